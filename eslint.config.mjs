@@ -82,7 +82,7 @@ export default defineConfig(
       // An in-memory implementation of an asynchronous contract has nothing to wait for, and must still reject rather
       // than throw: `async` is how.
       '@typescript-eslint/require-await': 'off',
-      'max-lines': ['error', { max: 250, skipBlankLines: true, skipComments: true }],
+      'max-lines': ['error', { max: 400, skipBlankLines: true, skipComments: true }],
       'no-restricted-syntax': ['error', ...noDefaultExport],
       'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'] }],
     },

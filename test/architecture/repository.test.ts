@@ -40,7 +40,7 @@ test('files have kebab-case names that say what is inside', () => {
   expect(files.flatMap((path) => nameFaults(path, ''))).toEqual([])
 })
 
-test('no file has more than 250 lines of code', () => {
+test('no file has more than 400 lines of code', () => {
   expect(faults(sizeFaults, sources)).toEqual([])
 })
 

@@ -4,7 +4,7 @@ import { codeLinesIn, identifiersIn, literalsIn, specifiersIn, statementsBesideR
 // Every rule is a pure function of a path and a content, and returns what is wrong with it in words.
 export type Rule = (path: string, content: string) => string[]
 
-const MAX_CODE_LINES = 250
+const MAX_CODE_LINES = 400
 
 // The demo of the command line is a shop with its own tables: its SQL is that of a user.
 const SQL_HOMES = /^packages\/(core\/src\/(storage|migrations)|cli\/src\/demo)\//

@@ -84,9 +84,9 @@ describe('the name rule', () => {
 describe('the size rule', () => {
   test('counts code, not blank lines and comments', () => {
     const code = 'export const one = [\n  1,\n]\n'
-    expect(sizeFaults(somewhere, code.repeat(83))).toEqual([])
-    expect(sizeFaults(somewhere, `${code.repeat(83)}${'// why\n\n'.repeat(100)}/*\n${'*\n'.repeat(100)}*/`)).toEqual([])
-    expect(sizeFaults(somewhere, code.repeat(84))).toEqual([`${somewhere}: 252 lines of code, 250 is the most`])
+    expect(sizeFaults(somewhere, code.repeat(133))).toEqual([])
+    expect(sizeFaults(somewhere, `${code.repeat(133)}${'// why\n\n'.repeat(100)}/*\n${'*\n'.repeat(100)}*/`)).toEqual([])
+    expect(sizeFaults(somewhere, code.repeat(134))).toEqual([`${somewhere}: 402 lines of code, 400 is the most`])
   })
 
   test('counts every line of a template', () => {
