@@ -45,7 +45,7 @@ type Step =
 
 const writer = fc.nat({ max: 3 })
 const step: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 4, arbitrary: fc.record({ do: fc.constant('write'), writer, key: fc.constantFrom('a', 'b') }) },
+  { weight: 12, arbitrary: fc.record({ do: fc.constant('write'), writer, key: fc.constantFrom('a', 'b') }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constantFrom('commit', 'commit', 'rollback'), writer }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('poll') }) },
 )
@@ -54,8 +54,8 @@ describe('polls', () => {
   it('return each committed event once, in the order of its key, and no rolled back one', async () => {
     const clients = await Promise.all([0, 1, 2, 3].map(() => database.connect()))
     const play = async (script: readonly Step[]): Promise<void> => {
-      // A page of two events, so that many polls are full.
-      const { poll } = await reader(everySlot, 2)
+      // A page of one event and long transactions, so that a position has several steps.
+      const { poll } = await reader(everySlot, 1)
       const open = clients.map((): string[] => [])
       /** Each event with those of its key that were committed before it was written. */
       const before = new Map<string, ReadonlySet<string>>()
@@ -91,7 +91,7 @@ describe('polls', () => {
         for (const earlier of before.get(event) ?? []) expect(read.indexOf(earlier)).toBeLessThan(place)
     }
     try {
-      const scripts = fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), play)
+      const scripts = fc.asyncProperty(fc.array(step, { maxLength: 80, size: 'max' }), play)
       expect(fc.defaultReportMessage(await fc.check(scripts, { seed: 1, numRuns: 60 }))).toBeUndefined()
     } finally {
       for (const client of clients) client.release(true)
