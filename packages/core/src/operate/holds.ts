@@ -36,6 +36,7 @@ export async function pause(parts: OperatorParts, target: PauseTarget, options: 
   return withSession(parts, async (session) => {
     const statement = dryRun ? heldStatement(parts.names)(target) : holdStatement(parts.names)(target, reason, audit)
     const { count } = readHeld((await session.run(statement)).rows)
+    if (!dryRun && count > 0) parts.wake()
     return { action: audit.action, dryRun, changed: dryRun ? count === 0 : count > 0 }
   })
 }

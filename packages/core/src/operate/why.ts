@@ -1,6 +1,6 @@
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/event-facts.ts'
 import type { LaterPublished } from '../storage/count-later-published.ts'
-import { erasedError } from '../storage/erase-events.ts'
+import { erasedError } from '../storage/erased.ts'
 import type { Released } from '../storage/count-released.ts'
 import { inSpan, span, time } from './span.ts'
 import { blockedBy, inFront, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
@@ -84,7 +84,9 @@ type Answer = Pick<Why, 'state' | 'sentence' | 'action'>
 
 /** Decides which reason to report first. Pure. */
 export function decideWhy(facts: WhyFacts): Why {
-  const { state, sentence, action } = answer(facts)
+  const { state, sentence: cause, action } = answer(facts)
+  const sentence =
+    facts.event !== undefined && isErased(facts.event) ? `An operator erased its content. ${cause}` : cause
   const verdict = oldNames[state] ?? (state as WhyVerdict)
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old fields stay
   return { ...facts, state, sentence, action, verdict, next: action }

@@ -2,13 +2,17 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
-import { type Breakers, createBreakers } from './publish/breaker.ts'
+import { type Breakers, createBreakers, wholePublisher } from './publish/breaker.ts'
 import { samplerChannel } from './diagnostics.ts'
 import { createInFlight, type InFlight } from './in-flight.ts'
 import { createIsolatedRuns } from './slots/isolated-runs.ts'
 import { createIsolation } from './slots/isolation.ts'
-import { createKeys, type WaitingKeys } from './keys.ts'
-import { createOutcomes } from './outcomes/outcomes.ts'
+import { createKeys } from './keys/keys.ts'
+import type { WaitingKeys } from './keys/places.ts'
+import type { Limits } from './limits.ts'
+import { lineOf } from './publish/publish-run.ts'
+import { requireSchema } from './sessions/require-schema.ts'
+import { createOutcomes } from './outcomes.ts'
 import { createOwnership, type Ownership } from './slots/ownership.ts'
 import { createDeadlines, type Deadlines } from './publish/deadlines.ts'
 import { createPayloadLoader } from './publish/payload-loader.ts'
@@ -51,6 +55,7 @@ export interface EngineOptions {
   readonly client: SqlConnector
   readonly names: Names
   readonly settings: RelaySettings
+  readonly limits: Limits
   readonly emit: (signal: RelaySignal) => void
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
   readonly wake: () => void
@@ -66,14 +71,15 @@ export interface EngineOptions {
  * 1. The outcome of an event is in its row. How far a relay has read is only in its memory (`position.ts`) and may
  *    always be forgotten: that costs time and no event.
  * 2. A row that an operator or `due` stamps with a new transaction id reads like a late commit.
- * 3. A key that has to wait is read separately, from its first pending event (`keys.ts`). So its order never depends on
+ * 3. A key that has to wait is read separately, from its first pending event (`keys/`). So its order never depends on
  *    what its slot has read.
  * 4. An event in memory is accepted once, however often it is read.
- * 5. Where a relay cannot know what it missed, its slots are read from the start: after a takeover, on another server,
- *    and when a paused topic continues.
+ * 5. Where a relay cannot know what it missed, its slots are read from the start: after a takeover and on another server.
+ * 6. No publish call begins with a row that was read before the last change that a poll saw, or too long ago.
+ * 7. Keys that do not fit into memory are forgotten, and found again in the table (`keys/forgotten.ts`).
  */
 export function createEngine(options: EngineOptions): Engine {
-  const { client, names, settings, emit, wake, closing, stopped } = options
+  const { client, names, settings, limits, emit, wake, closing, stopped } = options
   const { publisher, group, topics, leaseMs } = settings
   const sessions = createSessions(client, names, settings, {
     wake,
@@ -83,13 +89,19 @@ export function createEngine(options: EngineOptions): Engine {
   })
   const sampler = samplerChannel(names.schema)
   const slots = createSlotTable(settings)
-  const keys = createKeys({ epochOf: (slot) => slots.epoch(slot), onBehind: wake })
+  const keys = createKeys({
+    limits,
+    epochOf: (slot) => slots.epoch(slot),
+    destinationOf: (row) => lineOf(row, publisher),
+    onDue: wake,
+  })
   const rates = createRateLimits({
     limit: settings.maxPerSecond,
     slots: () => slots.size,
     now: () => performance.now(),
   })
-  const inFlight = createInFlight(settings, rates)
+  const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
+  const inFlight = createInFlight({ ...settings, batchSize, slowMs: limits.slowMs }, () => performance.now(), rates)
   const isolation = createIsolation(slots)
   const breakers = createBreakers({ minMs: settings.breakerMinMs, maxMs: settings.breakerMaxMs })
   const deadlines = createDeadlines({ ms: settings.publishTimeoutMs, graceMs: settings.publishGraceMs })
@@ -139,11 +151,14 @@ export function createEngine(options: EngineOptions): Engine {
   })
   const mayPublish = (): boolean => link.state === 'ready' && ownership.holds() && !closing()
   const ready = createReadyKeys({
-    publisher,
+    limits,
     keys,
     inFlight,
     breakers,
     mayPublish,
+    // If the slot moved since the events were read, another relay may have published them.
+    isCurrent: ({ slot, epoch, queue }, now) =>
+      epoch !== undefined && epoch === slots.epoch(slot) && keys.isCurrent(queue[0]?.readAt ?? 0, now),
     mayRun({ slot, queue: [first], inFlight: unsaved }, now) {
       if (settings.batchSize === 1 && unsaved > 0) return false
       return first === undefined || !isolation.applies(slot) || isolation.mayStart(slot, first.eventId, now)
@@ -194,7 +209,7 @@ export function createEngine(options: EngineOptions): Engine {
     isolated,
     context: {
       publisher,
-      limits: { ...settings, batchSize: Math.min(settings.batchSize, publisher.capabilities.maxRun) },
+      limits: { ...settings, batchSize },
       deadlines,
       emit,
       load: createPayloadLoader(sessions.load, names, emit),
@@ -214,6 +229,12 @@ export function createEngine(options: EngineOptions): Engine {
     slots,
     keys,
     ready,
+    limits,
+    commonWait() {
+      if (!mayPublish() || !breakers.closed(wholePublisher)) return 'publisher'
+      return inFlight.waitsForDatabase ? 'database' : undefined
+    },
+    checkServer: () => requireSchema(sessions.find, names, settings),
     isBusy: () => runs.running > 0 || inFlight.events > 0,
     emit,
   })
@@ -230,12 +251,12 @@ export function createEngine(options: EngineOptions): Engine {
     deadlines,
     sessions,
     quiet: () => runs.quiet(),
-    isWaiting: () => ready.isWaiting,
-    waitingKeys: () => keys.waiting(),
+    isWaiting: () => keys.places.lines.size > 0,
+    waitingKeys: () => keys.places.counts(),
     startKeys() {
       const now = performance.now()
-      ready.start(now)
-      return mayPublish() ? Math.min(ready.probe(now), isolation.waitsUntil(now) - now, rates.nextAt() - now) : Infinity
+      const probeAt = ready.start(now)
+      return mayPublish() ? Math.min(probeAt, isolation.waitsUntil(now), rates.nextAt()) - now : Infinity
     },
   }
 }

@@ -1,15 +1,17 @@
 import type { EventRow } from '../storage/event-row.ts'
-import type { Key } from './key.ts'
+import type { Key } from './keys/key.ts'
 import type { RateLimits } from './publish/rate-limits.ts'
 
 export interface InFlightLimits {
   readonly maxInFlight: number
   readonly maxInFlightBytes: number
   readonly maxInFlightPerDestination: number
+  readonly batchSize: number
   readonly batchBytes: number
+  readonly slowMs: number
 }
 
-/** Events of one key that are published in sequence, in one or several calls of the publisher. */
+/** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
 export interface Run {
   readonly key: Key
   readonly epoch: string
@@ -29,18 +31,26 @@ export interface Run {
  *
  * `maxInFlight` limits the events at the publisher. Answered events whose outcome is being stored have their own limit,
  * so publishing and storing run in parallel. After a crash both kinds are published again.
+ *
+ * Slow destinations cannot take all events or bytes:
+ * - A destination gets half of what the others leave. Alone, it gets all events up to `maxInFlightPerDestination`.
+ * - Destinations that hang give nothing back. So a destination with nothing in flight may send one event, as long as the calls
+ *   that are not slow leave room for it.
  */
 export interface InFlight {
   readonly events: number
   /** Keys with an event in flight. */
   readonly keys: number
+  /** No destination has room until more outcomes are stored. */
+  readonly waitsForDatabase: boolean
+  bytesOf(destination: string): number
   /** How many more events may go to a destination. */
   roomFor(destination: string): number
   /** The first events of a queue for which there is room: none, or at least one and at most a fair part of the room. */
-  fitting(key: Key, destination: string): readonly EventRow[]
+  fitting(key: Pick<Key, 'queue'>, destination: string): readonly EventRow[]
   add(run: Run): void
   /** The publisher answered for some events of a batch. */
-  answered(run: Run, events: number): void
+  answered(run: Run, rows: readonly EventRow[]): void
   /** These answered events of a batch are saved, or were never sent. */
   free(run: Run, rows: readonly EventRow[]): void
   hasIn(slot: number): boolean
@@ -58,89 +68,139 @@ const partOfAKey = 5
 /** Bytes of one key, in batches. */
 const runsOfAKey = 4
 
-export function createInFlight(limits: InFlightLimits, rates?: Pick<RateLimits, 'room' | 'take'>): InFlight {
-  const perDestination = new Map<string, number>()
+/** What is at the publisher. */
+interface Load {
+  events: number
+  bytes: number
+}
+
+const noLoad = (): Load => ({ events: 0, bytes: 0 })
+const nothing: Readonly<Load> = noLoad()
+
+export function createInFlight(
+  limits: InFlightLimits,
+  now: () => number,
+  rates?: Pick<RateLimits, 'room' | 'take'>,
+): InFlight {
+  const { maxInFlight, maxInFlightBytes, maxInFlightPerDestination } = limits
+  const perDestination = new Map<string, Load>()
   const perSlot = new Map<number, number>()
-  const maxUnsaved = Math.max(limits.maxInFlight, Math.min(limits.maxInFlight * unsavedPerSent, mostExtraUnsaved))
-  const mostOfAKey = Math.max(1, Math.floor(limits.maxInFlightPerDestination / partOfAKey))
+  const perKey = new Map<Key, number>()
+  const maxUnsaved = Math.max(maxInFlight, Math.min(maxInFlight * unsavedPerSent, mostExtraUnsaved))
+  const mostOfAKey = Math.max(1, Math.floor(maxInFlightPerDestination / partOfAKey))
+  const sent = noLoad()
+  /** The batches that began in this half of `slowMs`, and in the one before. */
+  let recent = { period: 0, current: noLoad(), before: noLoad() }
+  const begunIn = new Map<Key, Load>()
   let events = 0
-  let sent = 0
-  let bytes = 0
-  let keys = 0
   /**
    * One large event is in flight outside the limits. If it needed room, steady traffic would delay it without a limit.
    * If it used most of the room, a slow one would delay all other keys.
    */
   let apart: EventRow | undefined
-  const large = Math.min(limits.batchBytes * runsOfAKey, limits.maxInFlightBytes / 2)
+  const large = Math.min(limits.batchBytes * runsOfAKey, maxInFlightBytes / 2)
 
-  const roomFor = (destination: string): number =>
-    events - sent >= maxUnsaved
-      ? 0
-      : Math.min(
-          limits.maxInFlight - sent,
-          limits.maxInFlightPerDestination - (perDestination.get(destination) ?? 0),
-          rates?.room(destination) ?? Infinity,
-        )
+  const waitsForDatabase = (): boolean => events - sent.events >= maxUnsaved
 
-  function countSent(destination: string, change: number): void {
-    sent += change
-    bump(perDestination, destination, change)
+  function recentLoads(): typeof recent {
+    const period = Math.floor((2 * now()) / limits.slowMs)
+    if (period > recent.period)
+      recent = { period, current: noLoad(), before: period === recent.period + 1 ? recent.current : noLoad() }
+    return recent
+  }
+
+  /** Whether a destination may send one event of this size although it has no share. */
+  function mayBegin(destination: string, size: number): boolean {
+    if (perDestination.has(destination)) return false
+    const { current, before } = recentLoads()
+    const bytes = current.bytes + before.bytes
+    return (
+      current.events + before.events < maxInFlight && (bytes === 0 || bytes + size <= maxInFlightBytes || size === 0)
+    )
+  }
+
+  function roomFor(destination: string): number {
+    if (waitsForDatabase()) return 0
+    const own = (perDestination.get(destination) ?? nothing).events
+    const share = own === sent.events ? maxInFlight - own : halfLeft(maxInFlight, sent.events, own)
+    const room = share <= 0 && mayBegin(destination, 0) ? 1 : share
+    return Math.min(room, maxInFlightPerDestination - own, rates?.room(destination) ?? Infinity)
+  }
+
+  function countSent({ key, destination }: Run, rows: readonly EventRow[], sign: 1 | -1): void {
+    const own = perDestination.get(destination) ?? noLoad()
+    const begun = begunIn.get(key) ?? noLoad()
+    const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
+    for (const load of [sent, own, begun]) {
+      load.events += sign * rows.length
+      if (rows[0] !== apart || load === begun) load.bytes += sign * bytes
+    }
+    if (own.events === 0) perDestination.delete(destination)
+    else perDestination.set(destination, own)
   }
 
   function count(key: Key, change: number): void {
-    if (key.inFlight === 0) keys += 1
-    key.inFlight += change
-    if (key.inFlight === 0) keys -= 1
     events += change
+    bump(perKey, key, change)
     bump(perSlot, key.slot, change)
   }
+
+  const bytesOf = (destination: string): number => (perDestination.get(destination) ?? nothing).bytes
 
   return {
     get events() {
       return events
     },
     get keys() {
-      return keys
+      return perKey.size
     },
+    get waitsForDatabase() {
+      return waitsForDatabase()
+    },
+    bytesOf,
     roomFor,
     fitting({ queue }, destination) {
-      const most = Math.min(roomFor(destination), mostOfAKey)
-      const mostBytes = Math.min(limits.batchBytes * runsOfAKey, limits.maxInFlightBytes - bytes)
+      const room = roomFor(destination)
+      const most = Math.min(room, mostOfAKey)
+      const share = halfLeft(maxInFlightBytes, sent.bytes, bytesOf(destination))
+      const mostBytes = Math.min(limits.batchBytes * runsOfAKey, share)
       let size = 0
       let taken = 0
       for (const row of queue) {
-        if (taken >= most) break
         size += row.size ?? 0
-        // A first event larger than a few batches is published alone, and needs no room if no other such event is in
-        // flight.
-        const alone = taken === 0 && (size <= limits.maxInFlightBytes - bytes || (size > large && apart === undefined))
-        if (size > mostBytes && !alone) break
+        if (taken >= most || size > mostBytes) break
+        // Events behind the first call only wait, so they take a part of what is left: many slow keys must leave room too.
+        const isInFirstCall = taken < limits.batchSize && size <= limits.batchBytes
+        if (!isInFirstCall && (taken >= room / partOfAKey || size > share / partOfAKey)) break
         taken += 1
       }
-      return queue.slice(0, taken)
+      if (taken > 0 || most <= 0) return queue.slice(0, taken)
+      const fitsAlone = size <= share || (size > large && apart === undefined) || mayBegin(destination, size)
+      return queue.slice(0, fitsAlone ? 1 : 0)
     },
     add(run) {
-      const [first] = run.rows
-      if (first !== undefined && run.rows.length === 1 && (first.size ?? 0) > large) apart ??= first
-      for (const row of run.rows) if (row !== apart) bytes += row.size ?? 0
-      count(run.key, run.rows.length)
-      countSent(run.destination, run.rows.length)
-      rates?.take(run.destination, run.rows.length)
+      const { key, destination, rows } = run
+      if (rows.length === 1 && (rows[0]?.size ?? 0) > large) apart ??= rows[0]
+      begunIn.set(key, recentLoads().current)
+      count(key, rows.length)
+      countSent(run, rows, 1)
+      rates?.take(destination, rows.length)
     },
-    answered({ destination }, answeredEvents) {
-      countSent(destination, -answeredEvents)
+    answered(run, rows) {
+      countSent(run, rows, -1)
+      if (rows[0] === apart) apart = undefined
+      if (rows.at(-1) === run.rows.at(-1)) begunIn.delete(run.key)
     },
     free(run, rows) {
-      if (rows.length === 0) return
-      for (const row of rows) {
-        if (row === apart) apart = undefined
-        else bytes -= row.size ?? 0
-      }
-      count(run.key, -rows.length)
+      if (rows.length > 0) count(run.key, -rows.length)
     },
     hasIn: (slot) => perSlot.has(slot),
   }
+}
+
+/** How much more a destination may have, if it gets half of what the others leave of a limit. */
+function halfLeft(limit: number, all: number, own: number): number {
+  return Math.ceil((limit - (all - own)) / 2) - own
 }
 
 function bump<K>(counts: Map<K, number>, key: K, by: number): void {

@@ -30,20 +30,6 @@ export function unreadFrom(position: Position): string {
   return position.at(-1)?.below ?? '0'
 }
 
-/** One index scan of a poll, in the order of ids. */
-export interface Scan {
-  readonly last: string
-  /** It returned as many events as allowed, so there may be more behind the last one. */
-  readonly full: boolean
-}
-
-/** A poll is complete up to the lowest last id of its full scans; undefined when all scans were complete. */
-export function cutOf(scans: Iterable<Scan>): string | undefined {
-  let cut: string | undefined
-  for (const { last, full } of scans) if (full && (cut === undefined || compareIds(last, cut) < 0)) cut = last
-  return cut
-}
-
 /**
  * The position after a poll in the snapshot `now`. Without a cut every id was read, so `end` may be any id from
  * `unreadFrom` on: equal ends let positions that differed become one.

@@ -6,6 +6,7 @@ import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import { createEngine, type Engine } from './engine.ts'
+import { type Limits, usualLimits } from './limits.ts'
 import { errorText } from './publish/error-text.ts'
 import { createPace, longestTimerMs, pause, retryPauseMs } from './pace.ts'
 import { countsOf, type RelayCounts } from './outcomes/relay-counts.ts'
@@ -48,9 +49,10 @@ export interface RelayParts {
   readonly onRunning: (running: boolean) => void
   /** Receives every signal before `onSignal` does. It must not throw. */
   readonly observe?: (signal: RelaySignal) => void
+  readonly limits?: Limits
 }
 
-export function createRelay({ client, names, settings, onRunning, observe }: RelayParts): Relay {
+export function createRelay({ client, names, settings, limits = usualLimits, onRunning, observe }: RelayParts): Relay {
   const pace = createPace(settings.pollMinMs, settings.pollMaxMs)
   const counts = { published: 0, failedAttempts: 0, failed: 0 }
   const idleWaiters = new Set<() => void>()
@@ -165,7 +167,7 @@ export function createRelay({ client, names, settings, onRunning, observe }: Rel
     // Every wait listens to it, and Node reports more than ten listeners as a leak.
     setMaxListeners(0, stopped)
     const closing = (): boolean => state === 'stopping'
-    const current = createEngine({ client, names, settings, emit, onFailed, wake: pace.wake, closing, stopped })
+    const current = createEngine({ client, names, settings, limits, emit, onFailed, wake: pace.wake, closing, stopped })
     name = () => current.ownership.relay
     try {
       await requireSchema(current.sessions.ownership, names, settings)

@@ -2,11 +2,11 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { Breakers } from './publish/breaker.ts'
 import type { InFlight, Run } from './in-flight.ts'
 import type { IsolatedRuns } from './slots/isolated-runs.ts'
-import type { Key } from './key.ts'
-import type { Keys } from './keys.ts'
+import type { Key } from './keys/key.ts'
+import type { Keys } from './keys/keys.ts'
 import type { Outcome } from './publish/outcome.ts'
-import type { Outcomes } from './outcomes/outcomes.ts'
-import { publishRows, type RunContext } from './publish/publish-run.ts'
+import type { Outcomes } from './outcomes.ts'
+import { lineOf, publishRows, type RunContext } from './publish/publish-run.ts'
 import type { RateLimits } from './publish/rate-limits.ts'
 import type { SlotTable } from './slots/slot-table.ts'
 
@@ -43,9 +43,11 @@ export function createRuns(options: RunsOptions): Runs {
   function publish(run: Run): Promise<Outcome> {
     const { key, epoch, destination, rows } = run
     return publishRows(rows, context, {
-      mayPublish: (to) =>
+      mayPublish: (to, next, since) =>
         mayPublish() &&
         slots.epoch(key.slot) === epoch &&
+        next.every(({ readAt }) => keys.isCurrent(readAt, since)) &&
+        // It differs only if it depends on a payload that was loaded since.
         (to === destination || (breakers.closed(to) && !rates.has(to))),
       onAcknowledged(to, events) {
         outcomes.acknowledged(to, events)
@@ -82,19 +84,16 @@ export function createRuns(options: RunsOptions): Runs {
       return running
     },
     start(key, destination) {
-      const { epoch, slot } = key
-      if (epoch === undefined || epoch !== slots.epoch(slot)) {
-        // The slot moved since these events were read: another relay may have published them.
-        keys.fallBehind(key, 0)
-        return
-      }
+      const { epoch = '', slot } = key
       const isIsolated = slots.isolated(slot)
       const fitting = inFlight.fitting(key, destination)
-      const rows = isIsolated || oneByOne ? fitting.slice(0, 1) : fitting
+      const end = fitting.findIndex(
+        (row, index) => index > 0 && (isIsolated || oneByOne || lineOf(row, context.publisher) !== destination),
+      )
+      const rows = end < 0 ? fitting : fitting.slice(0, end)
       const run: Run = { key, epoch, destination, rows, isIsolated, written: 0, unsaved: 0, hasEnded: false }
-      keys.take(key, rows.length)
+      keys.started(key, rows.length)
       inFlight.add(run)
-      key.running = true
       running += 1
       void complete(run)
     },

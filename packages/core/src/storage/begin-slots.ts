@@ -1,60 +1,68 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
 import { type Names, statementName } from './names.ts'
-import { inSlotsSql, opaqueSql, serverSql, slotBits } from './poll.ts'
+import { inSlotsSql, slotBits } from './poll.ts'
+import { serverSql } from './server-name.ts'
 
-/** Where a relay begins to read slots that it has just taken. */
+/** Most pending events that one statement reads. A literal in the text, so that it caps the planner's estimate. */
+const maxRows = 50_000
+
+/** Pending and held events at a similar distance from the end of the table. */
+export interface PendingRange {
+  readonly first: string
+  readonly events: number
+  readonly slots: readonly number[]
+}
+
+/** A part of what is pending in slots that a relay has just taken. */
 export interface SlotsBegin {
   readonly snapshot: string
   readonly server: string
-  /** The first pending event of all keys that nothing blocks, or the id behind the last event. */
-  readonly first: string
-  /** Keys with a retrying or held event; undefined when there are more than the limit. */
-  readonly blocked: readonly string[] | undefined
+  /** The id of the last event of the table. */
+  readonly lastId: string
+  readonly ranges: readonly PendingRange[]
+  /** There are more held events than one statement reads, so any slot may have some. */
+  readonly hasMoreHeld: boolean
+  /** The transaction and the id behind which the next part begins; null in the last part. */
+  readonly next: readonly [string, string] | null
 }
 
 /**
- * Finds the first id that a relay has to read in slots, and the blocked keys, which it leaves out.
+ * Reads where in the table the pending events of slots are, one part at a time. The first part includes the held events.
  *
- * Parameters: $1 slots as bits, $2 topics or null, $3 blocked keys to return at most. Indexes: `held`, `retried` and all of
- * `arrival`: 1.0 s with a million pending events. Locks: none.
+ * Parameters: $1 slots as bits, $2 topics or null, $3 rows (at most 50,000), $4 and $5 `next` of the part before, or null.
+ * Indexes: `arrival` and `held`, which have no published events. Locks: none.
  *
- * - `first` leaves out blocked keys. Events behind them may be days old, and the relay would read everything published since.
- * - `blocked` is a subquery, which the server hashes. It would search an array once for each event.
- * - The orders, and limits that the planner can't see, make it prefer the index that is in order. For the lowest id it read
- *   the primary key through all published events.
- * - With misleading statistics the planner may search for held events among all pending ones, which doubles the reads.
+ * - The orders, and limits that the planner can't see, make it prefer the index that is in order.
+ * - With misleading statistics the planner may search for held events among all pending ones.
  */
 export function beginSlotsStatement(
   names: Names,
-): (slots: readonly number[], topics: readonly string[] | null, limit: number) => Statement {
+): (slots: readonly number[], topics: readonly string[] | null, rows: number, after?: SlotsBegin['next']) => Statement {
   const events = names.table('events')
-  const ours = (event: string): string =>
-    opaqueSql(
-      `${inSlotsSql("(select decode($1, 'hex'))", event)} and ((select $2::text[]) is null or ${event}.topic = any((select $2::text[])::text[]))`,
-    )
-  const all = 'limit (select null::int)'
-  const text = `with blocked as materialized (
-  select distinct lane from (
-    (select lane from ${events} held where status = 'held' and ${ours('held')} order by failed_at ${all})
-    union all
-    (select lane from ${events} retried where status = 'pending' and available_at is not null and ${ours('retried')}
-     order by available_at, id ${all})) waiting)
-select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'server', ${serverSql}, 'blocked', (select count(*) from blocked),
-    'first', coalesce(
-      (select min(id) from (
-        select id, lane from ${events} pending where (status = 'pending') is true and ${ours('pending')} order by xid, id ${all}) e
-       where not (lane in (select lane from blocked))),
-      (select max(id) + (max(id) < 9223372036854775807)::int from ${events} last), 1)::text), null::bigint
-union all
-select null, lane from (select lane from blocked limit (select $3::int)) returned`
+  const limit = `limit ${String(maxRows)}) capped limit (select $3::int)`
+  const text = `with part as materialized (select * from (
+  select xid, id, lane, topic from ${events} pending where (status = 'pending') is true
+    and (xid, id) > ((select coalesce($4::text, '0')::xid8), (select coalesce($5::bigint, 0))) order by xid, id ${limit}),
+held_events as materialized (select * from (
+  select xid, id, lane, topic from ${events} held where status = 'held' and (select $4::text is null) order by failed_at ${limit}),
+last_event as materialized (select coalesce(max(id), 0) id from ${events} last),
+of_slots as (
+  select ln(((select id from last_event) - id)::float8 + 1)::int distance, (lane >> 56) + 128 slot, min(id) first_id, count(*) events
+  from (select * from part union all select * from held_events) e
+  where ${inSlotsSql("(select decode($1, 'hex'))")} and ((select $2::text[]) is null or e.topic = any((select $2::text[])::text[]))
+  group by 1, 2)
+select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'server', ${serverSql(names)}, 'lastId', (select id::text from last_event),
+  'ranges', array(select jsonb_build_object('first', min(first_id)::text, 'events', sum(events), 'slots', array_agg(slot)) from of_slots group by distance),
+  'hasMoreHeld', (select count(*) >= $3::int from held_events),
+  'next', (select array[xid::text, id::text] from (select xid, id from part offset (select $3::int - 1)) last_of_part))`
   const name = statementName('begin', text)
-  return (slots, topics, limit) => ({ name, text, values: [slotBits(slots), topics, limit] })
+  return (slots, topics, rows, after) => ({
+    name,
+    text,
+    values: [slotBits(slots), topics, Math.min(rows, maxRows), ...(after ?? [null, null])],
+  })
 }
 
-export function readSlotsBegin(rows: readonly Row[]): SlotsBegin {
-  const about = rows.find(([column]) => column !== null)?.[0]
-  if (about === undefined) throw new Error('the beginning of slots has no row, although it always has its snapshot')
-  const { blocked, ...begin } = JSON.parse(about as string) as Omit<SlotsBegin, 'blocked'> & { blocked: number }
-  const lanes = rows.flatMap(([, lane]) => (typeof lane === 'string' ? [lane] : []))
-  return { ...begin, blocked: lanes.length < blocked ? undefined : lanes }
+export function readSlotsBegin([row]: readonly Row[]): SlotsBegin {
+  return JSON.parse(row?.[0] as string) as SlotsBegin
 }

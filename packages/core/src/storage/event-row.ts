@@ -1,4 +1,5 @@
 import type { Row } from '../contract/sql-client.ts'
+import { isErasedSql } from './erased.ts'
 
 /** A pending or held event, as polls and key reads return it. */
 export interface EventRow {
@@ -19,21 +20,28 @@ export interface EventRow {
   readonly size: number | null
   /** Null for a tombstone, and for a large payload, which the relay loads later. */
   readonly payload: Uint8Array | null
+  readonly isErased: boolean
+  /** When the relay received this copy, by its own clock. */
+  readonly readAt: number
 }
 
 /** Payloads up to this many bytes come with the row. The relay loads larger ones later, within its byte budget. */
-const inlinePayloadBytes = 4096
+export const inlinePayloadBytes = 4096
 
 /** The content type of most events. The server sends null instead: to read a text from an answer costs more than to compare. */
 const usualContentType = 'application/json'
 
 /** The columns of an `EventRow` in the order `readEventRow` expects them; `e` is the event. */
-export const eventRowColumns: string = `e.id, e.event_id, e.topic, e.key, e.type, nullif(e.content_type, '${usualContentType}'), nullif(e.headers, '{}'),
+export const eventRowColumns = (
+  inlineBytes: number,
+): string => `e.id, e.event_id, e.topic, e.key, e.type, nullif(e.content_type, '${usualContentType}'), nullif(e.headers, '{}'),
       e.attempts, e.requeues, date_part('epoch', e.created_at), date_part('epoch', nullif(e.ready_at, e.created_at)), octet_length(e.payload),
-      case when octet_length(e.payload) <= ${String(inlinePayloadBytes)} then e.payload end`
+      case when octet_length(e.payload) <= ${String(inlineBytes)} then e.payload end, ${isErasedSql}`
+
+export const eventRowWidth = 14
 
 /** Reads the event of a row from a column on. Undefined for a row without an event. */
-export function readEventRow(row: Row, from: number): EventRow | undefined {
+export function readEventRow(row: Row, from: number, readAt: number): EventRow | undefined {
   const id = row[from]
   if (id === null || id === undefined) return undefined
   const text = (offset: number): string | null => row[from + offset] as string | null
@@ -53,6 +61,8 @@ export function readEventRow(row: Row, from: number): EventRow | undefined {
     readyAtMs: milliseconds(text(10) ?? createdAt),
     size: size === null ? null : Number(size),
     payload: row[from + 12] as Uint8Array | null,
+    isErased: text(13) === 't',
+    readAt,
   }
 }
 

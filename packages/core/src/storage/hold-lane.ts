@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
+import { countChangeSql } from './changes.ts'
 import type { Names } from './names.ts'
 import { type AuditEntry, auditValues } from './record-audit.ts'
 
@@ -13,10 +14,10 @@ const targetSql = `select case when $2::bigint is null and $3::text is null then
     coalesce($2::bigint, case when $3::text is not null then hashtextextended($1::text || chr(31) || $3::text, 0) end) lane`
 
 /**
- * Pauses a topic or a lane, from the next poll of each relay on. Relays still publish events that are in flight.
+ * Pauses a topic or a lane, from the next poll of each relay on. Publish calls that have begun continue.
  *
- * Parameters: $1 topic, $2 lane, $3 key, $4 action, $5 actor, $6 verb, $7 filter as JSON, $8 reason. Locks: its new row. Only
- * another operator who pauses the same topic or lane at the same time waits for it.
+ * Parameters: $1 topic, $2 lane, $3 key, $4 action, $5 actor, $6 verb, $7 filter as JSON, $8 reason. Locks: its new row, and
+ * the row of the settings.
  *
  * A topic or lane that is already paused keeps its first reason.
  */
@@ -24,6 +25,7 @@ export function holdStatement(names: Names): (target: PauseTarget, reason: strin
   const text = `with target as materialized (${targetSql}),
 paused as (insert into ${names.table('holds')} (topic, lane, lane_topic, lane_key, reason, held_by)
   select topic, lane, case when topic is null then $1::text end, $3::text, $8::text, $5::text from target on conflict do nothing returning 1),
+${countChangeSql(names, 'paused')},
 record as (insert into ${names.table('audit')} (action, actor, verb, filter, affected, detail)
   select $4::uuid, $5::text, $6::text, $7::jsonb, count(*), jsonb_build_object('reason', $8::text) from paused having count(*) > 0)
 select count(*) from paused`
@@ -33,18 +35,17 @@ select count(*) from paused`
 /**
  * Ends the pause of a topic or a lane.
  *
- * Parameters: $1 to $7 as in `holdStatement`. Locks: the row of the pause, and for a topic the row of the settings.
+ * Parameters: $1 to $7 as in `holdStatement`. Locks: the row of the pause, and the row of the settings.
  *
- * - Polls do not return events again that they skipped during the pause. So the end of a topic's pause raises `holds_version`
- *   in the same transaction. Heartbeats return it, and a relay that reads a new number sweeps with snapshots that see no
- *   pause.
+ * - Polls do not return events again that they skipped during the pause. For a topic, relays read the keys that they
+ *   found paused.
  * - For a lane, `stampLanesStatement` runs after this transaction, in a separate one. The answer has the lane.
  */
 export function releaseHoldStatement(names: Names): (target: PauseTarget, audit: AuditEntry) => Statement {
   const text = `with target as materialized (${targetSql}),
 released as (delete from ${names.table('holds')} h using target where h.topic = target.topic or h.lane = target.lane
   returning h.topic, h.lane, h.reason, h.held_by),
-new_version as (update ${names.table('settings')} set holds_version = holds_version + 1 where exists (select 1 from released where topic is not null)),
+${countChangeSql(names, 'released')},
 record as (insert into ${names.table('audit')} (action, actor, verb, filter, affected, detail)
   select $4::uuid, $5::text, $6::text, $7::jsonb, count(*), jsonb_build_object('reason', max(reason), 'heldBy', max(held_by)) from released having count(*) > 0)
 select count(*), max(lane) from released`

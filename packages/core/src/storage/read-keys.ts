@@ -1,25 +1,24 @@
 import { compareIds } from '../contract/lane.ts'
 import type { Row, Statement } from '../contract/sql-client.ts'
-import { blocksKeySql } from './blocked-keys.ts'
-import { type EventRow, eventRowColumns, readEventRow } from './event-row.ts'
+import { type EventRow, eventRowColumns, eventRowWidth, inlinePayloadBytes, readEventRow } from './event-row.ts'
+import { readWaits, type Waits, waitsSql } from './event-waits.ts'
 import { type Names, statementName } from './names.ts'
-import { opaqueSql, readWaitsMs, waitsMsSql } from './poll.ts'
+import { opaqueSql } from './poll.ts'
+import { otherServerSql } from './server-name.ts'
 
 /** Most events of one key in one answer. A literal in the text, so that it caps the planner's estimate. */
 export const maxEventsOfAKey = 1000
 
-/** The pending events of one key from its first on, up to the first that waits. */
-export interface KeyPage {
+/** The pending events of one key from its first on, up to the first that waits. Only the last row can wait. */
+export interface KeyPage extends Waits {
   readonly lane: string
   readonly rows: readonly EventRow[]
-  /** The event that blocks the key, which is the last of the rows. */
-  readonly waitsMs: number | null
 }
 
 /**
- * Reads the next events of keys, each from its first pending event up to the first that is retrying or held.
+ * Reads the next events of keys, each from its first pending event up to the first that is retrying, held or paused.
  *
- * Parameters: $1 lanes, $2 events of each (at most 1,000), $3 topics or null. Index: `lane`. Locks: none.
+ * Parameters: $1 lanes, $2 events of each (at most 1,000), $3 topics or null, $4 the expected server. Index: `lane`. Locks: none.
  *
  * - The count of what waits before a row ends the scan, so a blocked key costs one event (before PostgreSQL 15 up to the
  *   limit).
@@ -29,37 +28,39 @@ export interface KeyPage {
  */
 export function readKeysStatement(
   names: Names,
-): (lanes: readonly string[], events: number, topics: readonly string[] | null) => Statement {
+  inlineBytes: number = inlinePayloadBytes,
+): (lanes: readonly string[], events: number, topics: readonly string[] | null, server?: string) => Statement {
   const isOfTopics = '(select $3::text[]) is null or unpublished.topic = any((select $3::text[])::text[])'
-  const text = `select keys.lane, ${waitsMsSql}, ${eventRowColumns}
+  const text = `select keys.lane, e.waits, ${eventRowColumns(inlineBytes)}
 from unnest((select $1::bigint[])) keys(lane) cross join lateral (
   select * from (
-    select page.*, count(*) filter (where ${blocksKeySql('page')})
+    select page.*, count(page.waits)
       over (order by page.lane, page.id rows between unbounded preceding and 1 preceding) waiting_before
-    from (select * from (
+    from (select capped.*, ${waitsSql(names, 'capped')} waits from (
       select * from ${names.table('events')} unpublished
       where unpublished.status in ('pending', 'held') and (unpublished.lane, unpublished.id) >= (keys.lane, 0)
         and unpublished.lane <= keys.lane and ${opaqueSql(isOfTopics)}
       order by unpublished.lane, unpublished.id limit ${String(maxEventsOfAKey)}) capped
     order by capped.lane, capped.id limit (select $2::int)) page) counted
-  where counted.waiting_before = 0) e`
+  where counted.waiting_before = 0) e
+${otherServerSql(names, '$4', 2 + eventRowWidth)}`
   const name = statementName('keys', text)
-  return (lanes, events, topics) => ({ name, text, values: [lanes, events, topics] })
+  return (lanes, events, topics, server) => ({ name, text, values: [lanes, events, topics, server ?? null] })
 }
 
 /** A page for each key that has pending events. */
-export function readKeyPages(rows: readonly Row[]): KeyPage[] {
-  const pages = new Map<string, { lane: string; rows: EventRow[]; waitsMs: number | null }>()
+export function readKeyPages(rows: readonly Row[], readAt = 0): KeyPage[] {
+  const pages = new Map<string, KeyPage & { rows: EventRow[] }>()
   for (const row of rows) {
-    const event = readEventRow(row, 2)
+    const event = readEventRow(row, 2, readAt)
     if (event === undefined) continue
     const lane = row[0] as string
-    const waitsMs = readWaitsMs(row[1])
+    const waits = readWaits(row[1], event)
     const page = pages.get(lane)
-    if (page === undefined) pages.set(lane, { lane, rows: [event], waitsMs })
+    if (page === undefined) pages.set(lane, { lane, rows: [event], ...waits })
     else {
       page.rows.push(event)
-      page.waitsMs ??= waitsMs
+      if (waits.waitsMs !== null) pages.set(lane, { ...page, ...waits })
     }
   }
   for (const { rows: events } of pages.values()) events.sort((a, b) => compareIds(a.id, b.id))

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
+import { isErasedSql } from './erased.ts'
 import { type Names, statementName } from './names.ts'
 import { updateEventsSql } from './update-events.ts'
 
@@ -58,6 +59,7 @@ export interface Settled {
  * - If the event already ended as its entry says, the answer that reported it was lost. It is reported as counted again,
  *   because the relay has yet to signal its end.
  * - A deleted row is distinguished from a locked one, or its key would wait for it forever.
+ * - An erased event gets no error text: a call that began before may quote its content.
  * - The last 20 failures of an event are kept, so that operators can see why it failed.
  */
 export function settleStatement(
@@ -84,12 +86,13 @@ failures as materialized (
   select array_agg(id order by id) ids, array_agg(error order by id) errors, array_agg(retry_in_ms order by id) retries_in_ms,
     array_agg(end_status order by id) end_statuses, array_agg(outcome order by id) outcomes
   from outcomes where error is not null),
-counted as (${updateEventsSql(names)} attempts = ${oneMoreSql('greatest(e.attempts, 0)')}, last_error = failures.errors[${position}],
+counted as (${updateEventsSql(names)} attempts = ${oneMoreSql('greatest(e.attempts, 0)')},
+    last_error = case when ${isErasedSql} then e.last_error else failures.errors[${position}] end,
     status = coalesce(failures.end_statuses[${position}], 'pending'),
     failed_at = case when failures.end_statuses[${position}] is not null then now() end,
     available_at = case when failures.end_statuses[${position}] is null then now() + failures.retries_in_ms[${position}] * interval '1 ms' end
   from failures where e.id = any(array(select unnest(ids) from failures))
-  returning e.id, e.attempts, e.requeues, failures.errors[${position}] error, failures.outcomes[${position}] outcome),
+  returning e.id, e.attempts, e.requeues, e.last_error error, failures.outcomes[${position}] outcome),
 counted_before as (
   select given.id from locked_events locked join given using (id, event_id)
   where locked.status = given.end_status and locked.attempts = ${oneMoreSql('given.attempts')} and locked.requeues = given.requeues),

@@ -23,7 +23,7 @@ export interface Heartbeat {
   readonly free: number
   /** How many of the free slots have been free for a whole heartbeat. */
   readonly stale: number
-  /** Rises whenever an operator ends the pause of a topic. */
+  /** Rises with every operator action. */
   readonly holdsVersion: string
   /** Ms until the first lease of another relay expires, unless that relay renews it. */
   readonly nextExpiryMs: number

@@ -1,4 +1,5 @@
 import type { Row } from '../contract/sql-client.ts'
+import { countChangeSql } from './changes.ts'
 import { criteriaValues, type EventCriteria, filterSql } from './event-filter.ts'
 import type { Names } from './names.ts'
 import { type AuditEntry, auditValues } from './record-audit.ts'
@@ -36,7 +37,7 @@ export interface OpenedLanes {
  *
  * Parameters: $1 to $14 the filter, $15 name of the advisory lock, $16 ids, $17 shut lanes, $18 action, $19 actor, $20 verb,
  * $21 filter as JSON. Index: primary key. Locks: the rows, in id order, skipping locked ones, so that no action waits or
- * deadlocks. Also one advisory lock until the transaction ends.
+ * deadlocks. Also one advisory lock and the row of the settings, until the transaction ends.
  *
  * - Two operators take turns, one statement each. The one that does not get the advisory lock learns it and tries again.
  *   Without the lock, two operators with the same action would meet each other's locked rows all the time.
@@ -70,9 +71,10 @@ skipped as materialized (select id, lane from candidates where id >= 0 and (${fr
 export const takenColumns = `(select mine from turn), (select count(*) from changed),
   (select array_agg(id order by id) from skipped), (select array_agg(lane order by id) from skipped)`
 
-/** Records in the audit what is in `changed`, with details that depend on the action. */
+/** Records in the audit what is in `changed`, with details that depend on the action, and tells the relays. */
 export function auditSql(names: Names, detail = `'{}'`): string {
-  return `record as (insert into ${names.table('audit')} (action, actor, verb, filter, affected, detail)
+  return `${countChangeSql(names, 'changed')},
+record as (insert into ${names.table('audit')} (action, actor, verb, filter, affected, detail)
   select $18::uuid, $19, $20, $21::jsonb, count(*), ${detail} from changed having count(*) > 0)`
 }
 

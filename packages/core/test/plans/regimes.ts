@@ -17,6 +17,7 @@ const slots = 256
 const polled = {
   waiting: 'waiting',
   unread: 'events_pkey',
+  beyond: 'events_pkey',
   late: 'arrival',
   ended: 'arrival',
   newest: 'arrival',
@@ -35,7 +36,6 @@ export const usual: Regime['expected'] = {
   begin_slots: {
     indexes: {
       held: ['held', 'lane', 'a bitmap of lane', 'a bitmap of failed'],
-      retried: 'retried',
       pending: 'arrival',
       last: 'events_pkey',
     },

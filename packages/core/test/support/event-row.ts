@@ -16,6 +16,8 @@ export function eventRow(id: string, changes: Partial<EventRow> = {}): EventRow 
     readyAtMs: 0,
     size: 1,
     payload: new Uint8Array(1),
+    isErased: false,
+    readAt: 0,
     ...changes,
   }
 }

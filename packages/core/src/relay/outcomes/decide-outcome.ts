@@ -1,4 +1,5 @@
 import type { FailureKind } from '../../contract/publisher.ts'
+import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/event-row.ts'
 import type { SettleEntry } from '../../storage/settle.ts'
 import { type Backoff, backoffMs } from './backoff.ts'
@@ -80,12 +81,20 @@ export function decideRun(run: readonly EventRow[], outcome: Outcome, judgement:
 
 /** Adds an uncounted attempt to the state of the event. */
 export function oneMoreTry(
-  { id, eventId, topic }: EventRow,
+  { id, eventId, topic, isErased }: EventRow,
   cause: unknown,
   { before, nowMs, acknowledgedNow }: Pick<Judgement, 'before' | 'nowMs' | 'acknowledgedNow'>,
 ): UnknownTries {
   const { tries, sinceMs } = before?.eventId === eventId ? before : { tries: 0, sinceMs: nowMs }
-  return { id, eventId, topic, tries: tries + 1, sinceMs, cause, acknowledgedThen: acknowledgedNow }
+  return {
+    id,
+    eventId,
+    topic,
+    tries: tries + 1,
+    sinceMs,
+    cause: isErased ? erasedError : cause,
+    acknowledgedThen: acknowledgedNow,
+  }
 }
 
 function counted(

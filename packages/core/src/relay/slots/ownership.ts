@@ -64,8 +64,7 @@ export interface OwnershipOptions {
   /** The state that the relay reports with each heartbeat. */
   readonly state: () => RelayState
   /**
-   * There may be more to publish: slots were gained, crashes of old owners are forgotten, or a topic is no longer
-   * paused.
+   * There may be more to publish: slots were gained, crashes of old owners are forgotten, or an operator acted.
    */
   readonly wake: () => void
   readonly stopped: AbortSignal

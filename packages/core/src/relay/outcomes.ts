@@ -1,14 +1,13 @@
-import type { Publisher } from '../../contract/publisher.ts'
-import type { RelaySignal } from '../../contract/signals.ts'
-import type { EventRow } from '../../storage/event-row.ts'
-import type { SettleEntry } from '../../storage/settle.ts'
-import { type Breakers, wholePublisher } from '../publish/breaker.ts'
-import type { InFlight, Run } from '../in-flight.ts'
-import type { Key } from '../key.ts'
-import type { Keys } from '../keys.ts'
-import type { Outcome } from '../publish/outcome.ts'
-import type { ReadyKeys } from '../ready-keys.ts'
-import { toSignalEvent } from '../publish/relay-event.ts'
+import type { Publisher } from '../contract/publisher.ts'
+import type { RelaySignal } from '../contract/signals.ts'
+import type { EventRow } from '../storage/event-row.ts'
+import type { SettleEntry } from '../storage/settle.ts'
+import { type Breakers, wholePublisher } from './publish/breaker.ts'
+import type { InFlight, Run } from './in-flight.ts'
+import type { Keys, Stop } from './keys/keys.ts'
+import type { Outcome } from './publish/outcome.ts'
+import type { ReadyKeys } from './ready-keys.ts'
+import { toSignalEvent } from './publish/relay-event.ts'
 import {
   acknowledgedEntries,
   decideRun,
@@ -17,9 +16,9 @@ import {
   insteadOf,
   type Judgement,
   oneMoreTry,
-} from './decide-outcome.ts'
-import type { Settler } from './settler.ts'
-import type { SlotTable } from '../slots/slot-table.ts'
+} from './outcomes/decide-outcome.ts'
+import type { Settler } from './outcomes/settler.ts'
+import type { SlotTable } from './slots/slot-table.ts'
 
 export interface OutcomesOptions {
   readonly publisher: Publisher
@@ -65,24 +64,13 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     })
   }
 
-  function goOn(key: Key): void {
-    if (key.running) return
-    if (key.queue.length > 0) ready.add(key)
-    else keys.rest(key)
+  function leaveFlight(run: Run, rows: readonly EventRow[]): void {
+    inFlight.free(run, rows)
+    keys.stored(run.key, rows)
     startSoon()
   }
 
-  function leaveFlight(run: Run, rows: readonly EventRow[]): void {
-    inFlight.free(run, rows)
-    keys.release(rows)
-  }
-
-  function save(
-    run: Run,
-    rows: readonly EventRow[],
-    entries: readonly SettleEntry[],
-    after: (counted: ReadonlySet<string>) => void = () => undefined,
-  ): void {
+  function save(run: Run, rows: readonly EventRow[], entries: readonly SettleEntry[], ended?: Decision['ended']): void {
     const { key } = run
     const refused: Decision['ended'][] = []
     run.unsaved += 1
@@ -94,19 +82,19 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
         const row = rows.find(({ id }) => id === entry.id)
         const instead = insteadOf(entry, cause, policy.exhausted)
         if (row === undefined) return instead
-        if (instead === undefined) key.unknown = oneMoreTry(row, cause, judgementOf(run))
+        if (instead === undefined) keys.tried(key, oneMoreTry(row, cause, judgementOf(run)))
         else if (entry.failure?.end === undefined && instead.failure?.end !== undefined) refused.push({ row, cause })
         return instead
       },
       done({ owned, counted }) {
         if (!owned && slots.epoch(key.slot) === run.epoch) slots.lose(key.slot)
         run.unsaved -= 1
+        // The event was changed, or its slot moved: the table shows what is next.
+        const last = entries.at(-1)
+        if (refused.length > 0 || (last?.failure !== undefined && !counted.has(last.id))) keys.readAgain(key)
         leaveFlight(run, rows)
-        after(counted)
-        for (const ended of refused) reportEnd(ended, counted)
-        if (refused.length > 0) key.readAt = 0
+        for (const each of [ended, ...refused]) reportEnd(each, counted)
         finish(run)
-        goOn(key)
       },
     })
   }
@@ -141,10 +129,8 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     const now = performance.now()
     if (failure?.kind === 'unavailable') {
       const down = failure.destination === undefined ? wholePublisher : destination
-      if (breakers.unavailable(down, now, failure.cause, failure.retryAfterMs)) {
+      if (breakers.unavailable(down, now, failure.cause, failure.retryAfterMs))
         emit({ kind: 'breaker', destination: down, open: true, cause: failure.cause })
-        ready.fail(down)
-      }
     } else if (failure?.kind === 'rejected' || failure?.kind === 'transient') answered(destination)
     breakers.probeEnded(run.key.lane, now)
   }
@@ -156,21 +142,6 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     }
   }
 
-  /** The key waits behind the first event that was not acknowledged. */
-  function fallBehind(run: Run, first: EventRow, outcome: Outcome, { entries, pauseMs }: Decision): void {
-    const { key } = run
-    const now = performance.now()
-    const failure = entries.at(-1)?.failure
-    key.pausedUntil = pauseMs === undefined ? 0 : now + pauseMs
-    if (pauseMs !== undefined) keys.fallBehind(key, key.pausedUntil, first.id)
-    else if (failure === undefined) {
-      if (outcome.failure?.kind === 'unavailable') ready.addTo(outcome.destination ?? run.destination, key)
-      keys.fallBehind(key, 0)
-    } else if (failure.end === 'held') keys.fallBehind(key, Infinity, first.id)
-    else if (failure.end === 'failed') keys.fallBehind(key, 0)
-    else keys.fallBehind(key, now + failure.retryInMs, first.id)
-  }
-
   return {
     acknowledged(destination, events) {
       acknowledgedBy.set(destination, (acknowledgedBy.get(destination) ?? 0) + events)
@@ -178,36 +149,38 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     },
     progress(run, acknowledged) {
       const rows = run.rows.slice(run.written, acknowledged)
-      inFlight.answered(run, rows.length)
+      inFlight.answered(run, rows)
       save(run, rows, acknowledgedEntries(run.rows, run.written, acknowledged))
       run.written = acknowledged
     },
     end(run, outcome) {
       const { key, rows, written } = run
-      inFlight.answered(run, rows.length - written)
+      inFlight.answered(run, rows.slice(written))
       judgeDestination(run, outcome)
       const decision = decideRun(rows, outcome, judgementOf(run), written)
-      key.running = false
-      key.unknown = decision.unknown
-      run.hasEnded = true
       const stored = written + decision.entries.length
-      const first = rows[outcome.acknowledged]
+      run.hasEnded = true
+      keys.tried(key, decision.unknown)
+      // Events in memory need not wait until the outcomes are stored.
+      keys.answered(key, stopOf(run, outcome, decision, performance.now()))
       leaveFlight(run, rows.slice(stored))
-      if (first !== undefined) fallBehind(run, first, outcome, decision)
-      if (decision.entries.length === 0) {
-        finish(run)
-        goOn(key)
-        return
-      }
-      save(run, rows.slice(written, stored), decision.entries, (counted) => {
-        reportEnd(decision.ended, counted)
-        // The event was changed, or its slot moved: the table shows what is next.
-        if (decision.entries.at(-1)?.failure !== undefined && !counted.has(first?.id ?? '')) key.readAt = 0
-      })
-      // Events in memory need not wait until that is stored.
-      goOn(key)
+      if (decision.entries.length === 0) finish(run)
+      else save(run, rows.slice(written, stored), decision.entries, decision.ended)
     },
   }
+}
+
+/** How a key waits behind the first event that was not acknowledged. */
+function stopOf(run: Run, outcome: Outcome, { entries, pauseMs }: Decision, now: number): Stop | undefined {
+  const first = run.rows[outcome.acknowledged]
+  if (first === undefined) return undefined
+  const { destination = run.destination } = outcome
+  const failure = entries.at(-1)?.failure
+  if (pauseMs !== undefined)
+    return { is: 'delayed', by: first.id, eventId: first.eventId, until: now + pauseMs, destination }
+  if (outcome.failure?.kind === 'unavailable') return { is: 'waiting', destination }
+  if (failure === undefined || failure.end === 'failed') return { is: 'to-read' }
+  return { is: 'blocked', by: first.id, until: failure.end === 'held' ? Infinity : now + failure.retryInMs }
 }
 
 /** An uncounted retry comes before the broker forgets the event id, with some margin. */

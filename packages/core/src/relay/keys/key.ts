@@ -1,0 +1,71 @@
+import type { EventRow } from '../../storage/event-row.ts'
+import type { UnknownTries } from '../outcomes/decide-outcome.ts'
+
+/** A key in memory. Only `keys.ts` changes one, and lists the transitions. */
+export interface Key {
+  readonly lane: string
+  readonly slot: number
+  readonly turn: Turn
+  readonly source: Source
+  /** Read and not yet handed to the publisher, in the order of ids. */
+  readonly queue: readonly EventRow[]
+  /** Events that were handed to the publisher and have no stored outcome. */
+  readonly inFlight: number
+  /** Under which epoch of its slot the events in `queue` were read. */
+  readonly epoch: string | undefined
+  /** When its first event was last read. */
+  readonly checkedAt: number
+  /** `slow` from when it had to drop its events until it has caught up. Polls never wait for slow keys. */
+  readonly budget: 'usual' | 'slow'
+  /** The uncounted attempts of its first event. */
+  readonly unknown: UnknownTries | undefined
+}
+
+/** How close a key is to the publisher. */
+export type Turn =
+  | { readonly is: 'idle' | 'publishing' }
+  /** In the line of a destination, with or without its events. A called key keeps its turn while it is read. */
+  | { readonly is: 'waiting' | 'called'; readonly destination: string }
+
+/** Where the events behind the queue of a key come from. */
+export type Source =
+  | { readonly is: 'polled' }
+  /**
+   * It is read from its first pending event, once its queue is empty and nothing of it is in flight. Thousands of keys can
+   * be `woken` together, so they are read after the others. A delay continues if its event is still the first.
+   */
+  | { readonly is: 'to-read' | 'woken'; readonly delay?: Delayed | undefined }
+  | Blocked
+  | Delayed
+
+/** The table says that its first event waits: for a retry, or without an end for an operator. */
+export interface Blocked {
+  readonly is: 'blocked'
+  readonly by: string
+  readonly until: number
+  readonly pausedTopic?: string | undefined
+}
+
+/** Its first event waits for a time that only this relay knows. */
+export interface Delayed {
+  readonly is: 'delayed'
+  readonly by: string
+  readonly eventId: string
+  readonly until: number
+  readonly destination: string
+}
+
+/** What keys without events in memory wait for. Each reason gets an equal share of memory. */
+export type Reason = 'blocked' | `${'destination' | 'delayed' | 'paused'} ${string}`
+
+export function reasonOf({ turn, source }: Key): Reason | undefined {
+  if (turn.is === 'waiting') return `destination ${turn.destination}`
+  if (source.is === 'delayed') return `delayed ${source.destination}`
+  if (source.is !== 'blocked') return undefined
+  return source.pausedTopic === undefined ? 'blocked' : `paused ${source.pausedTopic}`
+}
+
+export function delayOf({ source }: Key): Delayed | undefined {
+  if (source.is === 'delayed') return source
+  return 'delay' in source ? source.delay : undefined
+}

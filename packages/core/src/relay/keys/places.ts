@@ -1,0 +1,185 @@
+import { type Key, type Reason, reasonOf } from './key.ts'
+
+/** Keys with pending events that publish nothing now. Keys that this relay does not have in memory are not counted. */
+export interface WaitingKeys {
+  /** Their next event is retrying or held, or an operator paused them. */
+  readonly blocked: number
+  /** Their next event is retried without counting an attempt: `why` names the cause. */
+  readonly uncounted: number
+  /** Their destination is unavailable, or its room is used up. */
+  readonly destination: number
+  /** Their next events are about to be read. */
+  readonly reading: number
+}
+
+/** The keys that wait for one destination, each set in the order of their turns. */
+export interface Line {
+  /** With their next events in memory. */
+  readonly loaded: ReadonlySet<Key>
+  readonly called: ReadonlySet<Key>
+  /** Without events. */
+  readonly parked: ReadonlySet<Key>
+}
+
+/** Finds keys by their state. The place of a key follows from its state alone, so no key is in two places or in none. */
+export interface Places {
+  readonly lines: ReadonlyMap<string, Line>
+  /** Keys without events in memory, by what they wait for. No set is empty. */
+  readonly parked: ReadonlyMap<Reason, ReadonlySet<Key>>
+  /** Parked and woken keys. */
+  readonly stuck: number
+  /** Keys that got events and are in no line yet. */
+  readonly filled: ReadonlySet<Key>
+  /** Includes the called keys. */
+  readonly toRead: ReadonlySet<Key>
+  readonly woken: ReadonlySet<Key>
+  /** No key's wait ends before this time. */
+  readonly nextAt: number
+  /** Moves a key to the place of its state. It keeps its turn if that is the same place. */
+  put(key: Key): void
+  remove(key: Key): void
+  /** Keys with events in a queue or in flight. */
+  withEvents(): Key[]
+  /** Parked keys whose wait has ended. */
+  due(now: number): Key[]
+  /** Lets the other keys of its place go first. */
+  yieldKey(key: Key): void
+  /** Lets the other destinations go first. */
+  yieldLine(destination: string): void
+  counts(): WaitingKeys
+}
+
+interface Place extends Set<Key> {
+  readonly destination?: string
+  readonly reason?: Reason
+}
+
+/** `onDue` is called when a key is to be read now, or before all others. */
+export function createPlaces(onDue: () => void): Places {
+  const placed = new Map<Key, Place>()
+  const lines = new Map<string, Record<keyof Line, Place>>()
+  const parked = new Map<Reason, Place>()
+  const [busy, filled, toRead, woken] = [new Set<Key>(), new Set<Key>(), new Set<Key>(), new Set<Key>()]
+  const timed = new Map<Key, number>()
+  let parkedKeys = 0
+  let nextAt = Infinity
+
+  const newPlace = (of: Pick<Place, 'destination' | 'reason'>): Place => Object.assign(new Set<Key>(), of)
+
+  function lineOf(destination: string): Record<keyof Line, Place> {
+    const line = lines.get(destination) ?? {
+      loaded: newPlace({ destination }),
+      called: newPlace({ destination }),
+      parked: newPlace({ destination, reason: `destination ${destination}` }),
+    }
+    lines.set(destination, line)
+    return line
+  }
+
+  function placeOf(key: Key): Place {
+    const { turn, source, queue, inFlight } = key
+    if (turn.is === 'publishing') return busy
+    if (queue.length > 0) return turn.is === 'waiting' ? lineOf(turn.destination).loaded : filled
+    if (inFlight > 0) return busy
+    if (turn.is === 'called') return lineOf(turn.destination).called
+    if (turn.is === 'waiting') return lineOf(turn.destination).parked
+    const reason = reasonOf(key)
+    if (reason !== undefined) return parked.get(reason) ?? newPlace({ reason })
+    return source.is === 'woken' ? woken : toRead
+  }
+
+  function leave(key: Key, place: Place | undefined): void {
+    if (place === undefined) return
+    const { reason, destination } = place
+    place.delete(key)
+    if (reason !== undefined) {
+      parkedKeys -= 1
+      timed.delete(key)
+      if (place.size === 0) parked.delete(reason)
+    }
+    if (destination === undefined) return
+    const line = lineOf(destination)
+    if (place === line.called) toRead.delete(key)
+    if (line.loaded.size + line.called.size + line.parked.size === 0) lines.delete(destination)
+  }
+
+  function park(key: Key, place: Place, reason: Reason): void {
+    parked.set(reason, place)
+    parkedKeys += 1
+    const until = 'until' in key.source ? key.source.until : Infinity
+    if (until < Infinity) timed.set(key, until)
+    if (until >= nextAt) return
+    nextAt = until
+    onDue()
+  }
+
+  return {
+    lines,
+    parked,
+    filled,
+    toRead,
+    woken,
+    get stuck() {
+      return parkedKeys + woken.size
+    },
+    get nextAt() {
+      return nextAt
+    },
+    put(key) {
+      const from = placed.get(key)
+      const to = placeOf(key)
+      if (from === to) return
+      // First, so that a line that the key stays in is never empty.
+      to.add(key)
+      leave(key, from)
+      placed.set(key, to)
+      if (to.reason !== undefined) park(key, to, to.reason)
+      else if (to !== busy && key.queue.length === 0) {
+        if (to !== woken) toRead.add(key)
+        onDue()
+      }
+    },
+    remove(key) {
+      leave(key, placed.get(key))
+      placed.delete(key)
+    },
+    withEvents: () => [...busy, ...filled, ...[...lines.values()].flatMap(({ loaded }) => [...loaded])],
+    due(now) {
+      if (now < nextAt) return []
+      const due: Key[] = []
+      nextAt = Infinity
+      timed.forEach((until, key) => {
+        if (until <= now) due.push(key)
+        else nextAt = Math.min(nextAt, until)
+      })
+      return due
+    },
+    yieldKey(key) {
+      const place = placed.get(key)
+      place?.delete(key)
+      place?.add(key)
+    },
+    yieldLine(destination) {
+      const line = lines.get(destination)
+      lines.delete(destination)
+      if (line !== undefined) lines.set(destination, line)
+    },
+    counts() {
+      const counts = { blocked: 0, uncounted: 0, destination: 0, reading: toRead.size + woken.size }
+      for (const line of lines.values()) counts.destination += line.loaded.size + line.parked.size
+      for (const [reason, { size, destination }] of parked)
+        if (destination === undefined) counts[reason.startsWith('delayed') ? 'uncounted' : 'blocked'] += size
+      return counts
+    },
+  }
+}
+
+/** The first keys of a set, without a copy of all. */
+export function firstOf(keys: Iterable<Key>, count: number): Key[] {
+  const first: Key[] = []
+  for (const key of keys) {
+    if (first.length >= count) break
+    first.push(key)
+  }
+  return first
+}

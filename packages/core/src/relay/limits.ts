@@ -1,0 +1,33 @@
+import { inlinePayloadBytes } from '../storage/event-row.ts'
+import { usualScanRows } from '../storage/poll.ts'
+
+/** The bounds of a relay that are not options. Tests shrink them, so that a few events reach each one. */
+export interface Limits {
+  /** Waiting keys in memory, some 400 bytes each. More are forgotten, and found again in the table. */
+  readonly keys: number
+  /** Events in queues at which polls wait. Memory holds up to four times as many. */
+  readonly queue: number
+  /** Keys that one statement reads or sweeps. */
+  readonly keysPerRead: number
+  /** Rows that one scan of a poll may pass. */
+  readonly scan: number
+  readonly inlineBytes: number
+  /** How long polls wait for room in the queues. Then they read past the slow keys. */
+  readonly patienceMs: number
+  /** A publish call is slow after half to all of this time. */
+  readonly slowMs: number
+  /** No publish call begins with a row that was read longer ago. */
+  readonly copyMs: number
+  readonly onReached?: (limit: 'keys' | 'queue' | 'keysPerRead' | 'scan') => void
+}
+
+export const usualLimits: Limits = {
+  keys: 50_000,
+  queue: 2000,
+  keysPerRead: 500,
+  scan: usualScanRows,
+  inlineBytes: inlinePayloadBytes,
+  patienceMs: 500,
+  slowMs: 250,
+  copyMs: 5000,
+}

@@ -1,0 +1,18 @@
+import type { Names } from './names.ts'
+
+/**
+ * Tells relays that an operator has changed the rows in `changed`. Their next poll reads the counter, and they drop their
+ * copies. A part of a WITH. Locks: the row of the settings.
+ */
+export function countChangeSql(names: Names, changed: string): string {
+  return `counted_change as (update ${names.table('settings')} set holds_version = holds_version + 1 where exists (select from ${changed}))`
+}
+
+/**
+ * A text that differs after every operator action. Tools of earlier releases do not raise the counter for a pause, so it
+ * includes the first 100 pauses.
+ */
+export function changesSql(names: Names): string {
+  return `concat_ws(' ', (select holds_version from ${names.table('settings')} limit 1),
+    (select concat_ws(' ', count(*), extract(epoch from max(held_at))) from (select held_at from ${names.table('holds')} limit 100) pauses))`
+}
