@@ -112,3 +112,40 @@ describe('an event costs the server no more than its budget', () => {
     expect(budgetFaults(mode, cost, known[mode])).toEqual([])
   })
 })
+
+describe('a relay that starts and publishes one event reads at most twice the pages', () => {
+  const pausedEvent = `insert into outbox.holds (topic) values ('paused'); insert into outbox.events (topic) values ('paused')`
+  let usual: number
+  beforeAll(async () => {
+    usual = await pagesAfter('')
+  })
+
+  async function pagesAfter(oldest: string): Promise<number> {
+    const url = await migrated(async (pool) => {
+      await pool.query(oldest)
+      // Wide rows, so that few make 8,000 pages.
+      await fill(pool, 40_000, "'key-' || n", {
+        status: "'published'",
+        published_at: 'now()',
+        last_error: "repeat('x', 1300)",
+      })
+      await fill(pool, 1, "'new'")
+    })
+    const publisher = testPublisher((run) => ({ acknowledged: run.length }))
+    const cost = await measureCost(url, () =>
+      withOutbox(url, async (outbox) => {
+        expect((await outbox.relay({ publisher }).drain()).published).toBeGreaterThan(0)
+        return 1
+      }),
+    )
+    return cost.buffers
+  }
+
+  test.each([
+    ['with a paused event before a long history', pausedEvent],
+    ['with a ready event before a long history', `insert into outbox.events (topic) values ('orders')`],
+    ['with 200,000 paused keys', 'insert into outbox.holds (lane) select generate_series(1, 200000)'],
+  ])('%s', async (_, oldest) => {
+    expect(await pagesAfter(oldest)).toBeLessThan(2 * usual)
+  })
+})

@@ -30,8 +30,9 @@ export async function measureCost(url: string, work: () => Promise<number>): Pro
     const { rows } = await client.query<{ calls: string; buffers: string }>(
       `select coalesce(sum(calls), 0)::text calls, coalesce(sum(shared_blks_hit + shared_blks_read), 0)::text buffers
        from pg_stat_statements
-       where dbid = (select oid from pg_database where datname = current_database()) and query not like $1`,
-      ['%pg_stat_%'],
+       where dbid = (select oid from pg_database where datname = current_database()) and query !~ $1`,
+      // The statements of this function, and heartbeats, whose number depends on the time.
+      ['pg_stat_(activity|user_tables|statements)'],
     )
     return {
       statements: Number(rows[0]?.calls) / events,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { pause } from '../support/pause.ts'
 import { failed, insertEvents, outboxFixture } from '../support/outbox-fixture.ts'
 
 const rejected = { kind: 'rejected', cause: new Error('jane@example.org is not an address') } as const
@@ -51,6 +52,30 @@ describe('erase', () => {
     await fixture.operator.reschedule({ ids: ['1'] }, { at: 'now' })
     expect(await fixture.deliveries(2)).toEqual(['', '2'])
     expect(fixture.events[0]).toMatchObject({ id: '1', payload: null, headers: {} })
+  })
+
+  it.each(['rejected', 'transient'] as const)(
+    'keeps the error out of all tables when a call that had begun is %s',
+    async (kind) => {
+      const call = pause()
+      await using fixture = await outboxFixture(() => call.stop().then(() => ({ ...rejected, kind })))
+      await fixture.enqueue({ payload: 'secret' })
+      await fixture.relay({ backoffMinMs: 3_600_000, leaseMs: 3000 }).start()
+      await call.reached
+      await fixture.operator.erase({ ids: ['1'] })
+      call.goOn()
+      await expect
+        .poll(async () => (await fixture.operator.why({ id: '1' })).sentence)
+        .toMatch(/^An operator erased its content.*Last error: The error text was erased/)
+      expect(JSON.stringify([await fixture.contents(), await fixture.operator.relays()])).not.toContain('example.org')
+    },
+  )
+
+  it('changes an event once', async () => {
+    await using fixture = await outboxFixture()
+    await fixture.enqueue({ payload: 'secret' })
+    expect(await fixture.operator.erase({ ids: ['1'] })).toMatchObject({ changed: 1 })
+    expect(await fixture.operator.erase({ ids: ['1'] })).toMatchObject({ changed: 0, skipped: 0 })
   })
 
   it('refuses an empty filter, which would erase the whole outbox', async () => {

@@ -24,7 +24,6 @@ describe('a plan check', () => {
     ['poll', 'waiting'],
     ['poll', 'lane'],
     ['begin_slots', 'arrival'],
-    ['begin_slots', 'retried'],
     ['read_keys', 'lane'],
     ['due', 'waiting'],
     ['sweep', 'lane'],

@@ -107,6 +107,14 @@ describe('an unavailable broker', () => {
     expect(breakers.admit('bills', 'b', 100)).toBe('go')
   })
 
+  it('is probed at every other destination when its probe hangs', () => {
+    const breakers = createBreakers(pause)
+    breakers.unavailable(wholePublisher, 0, 'down')
+    breakers.admit('hanging', 'a', 100)
+    const admitted = ['hanging', 'orders', 'bills', 'orders'].map((to, lane) => breakers.admit(to, String(lane), 2100))
+    expect(admitted).toEqual(['wait', 'probe', 'probe', 'wait'])
+  })
+
   it('does not open a destination that is also down alone', () => {
     const breakers = createBreakers(pause)
     breakers.unavailable(wholePublisher, 0, 'down')

@@ -1,151 +1,223 @@
-import { describe, expect, it } from 'vitest'
-import { createKeys, type Keys } from '../../src/relay/keys.ts'
+import fc from 'fast-check'
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { Key } from '../../src/relay/keys/key.ts'
+import type { Keys, Stop } from '../../src/relay/keys/keys.ts'
+import type { EventRow } from '../../src/storage/event-row.ts'
 import type { Arrival } from '../../src/storage/poll.ts'
 import { eventRow } from '../support/event-row.ts'
+import { keyWith, someKeys } from '../support/some-keys.ts'
 
 const lane = '7'
-const now = 1000
+const slot = 128
+const held = { waitsMs: Infinity }
+const delayed = { is: 'delayed', by: '5', eventId: 'event 5', until: 500, destination: 'orders' } as const
 
-const arrival = (id: string, changes: Partial<Arrival> = {}): Arrival => ({
-  group: 0,
-  scan: 'new',
-  lane,
-  waitsMs: null,
-  row: eventRow(id),
-  ...changes,
+let keys: Keys
+beforeEach(() => {
+  keys = someKeys()
 })
 
-function someKeys(): Keys {
-  return createKeys({ epochOf: () => '1', onBehind: () => undefined })
+const arrive = (id: string, changes: Partial<Arrival> = {}, now = 0): boolean =>
+  keys.arrived({ group: 0, scan: 'new', lane, waitsMs: null, row: eventRow(id), ...changes }, now)
+
+/** The events that would be published now. */
+const queued = (): string[] => keys.places.withEvents().flatMap(({ queue }) => queue.map(({ id }) => id))
+
+/** Publishes event 5, and lets something happen during the call. */
+function publish(stop?: Stop, during: () => unknown = () => undefined): Key {
+  const rows = [eventRow('5')]
+  const key = keyWith(keys, rows, lane)
+  keys.started(key, 1)
+  during()
+  keys.answered(key, stop)
+  keys.stored(key, rows)
+  return key
 }
 
-/** The events that the key would publish now. */
-function filled(keys: Keys): string[] {
-  return [...keys.takeFilled()].flatMap(({ queue }) => queue.map(({ id }) => id))
+function read(ids: readonly string[], waitsMs: number | null = null, limit = 10): void {
+  for (const key of keys.due(0)) keys.read(key, { lane, rows: ids.map((id) => eventRow(id)), waitsMs }, limit, 0)
 }
 
 describe('a key', () => {
   it('publishes a late commit before the events behind it', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('30'), now)
-    keys.arrive(arrival('20', { scan: 'late' }), now)
-    expect(filled(keys)).toEqual(['20', '30'])
+    arrive('30')
+    arrive('20', { scan: 'late' })
+    expect(queued()).toEqual(['20', '30'])
   })
 
   it('accepts an event once, until no late answer can contain it', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1'), now)
-    const [key] = [...keys.takeFilled()]
-    if (key === undefined) throw new Error('nothing to publish')
-    const rows = [...key.queue]
-    keys.take(key, 1)
-    expect(keys.arrive(arrival('1', { scan: 'late' }), now)).toBe(false)
-    keys.release(rows)
-    keys.rest(key)
-    expect(keys.arrive(arrival('1', { scan: 'late' }), now)).toBe(false)
+    publish(undefined, () => expect(arrive('5', { scan: 'late' })).toBe(false))
+    expect(arrive('5', { scan: 'late' })).toBe(false)
     keys.refresh()
-    expect(keys.arrive(arrival('1', { scan: 'late' }), now)).toBe(true)
+    expect(arrive('5', { scan: 'late' })).toBe(true)
   })
 
-  it('is read again when an event in memory was requeued', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1'), now)
-    const [key] = [...keys.takeFilled()]
-    if (key === undefined) throw new Error('nothing to publish')
-    const rows = [...key.queue]
-    keys.take(key, 1)
-    keys.arrive(arrival('1', { scan: 'late', row: eventRow('1', { requeues: 1 }) }), now)
-    keys.release(rows)
-    keys.rest(key)
-    expect(keys.due(now, 10)).toEqual([key])
+  it.each([
+    ['its event was requeued', () => arrive('5', { scan: 'late', row: eventRow('5', { requeues: 1 }) })],
+    ['its retry became due', () => arrive('5', { scan: 'late', row: eventRow('5', { attempts: 1 }) })],
+    ['an older event committed', () => arrive('4', { scan: 'late' })],
+    ['its next event was paused', () => arrive('6', held)],
+    ['an operator acted', () => keys.changed([], 0)],
+    ['its slot moved', () => keys.slotsLost(new Set([slot]))],
+  ])('is read again after a failed call during which %s', (_, happen) => {
+    const key = publish({ is: 'blocked', by: '5', until: Infinity }, happen)
+    expect(keys.due(0)).toEqual([key])
   })
 
   it('waits for a retrying event, and ignores the events behind it', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1', { waitsMs: 500 }), now)
-    expect(keys.arrive(arrival('2'), now)).toBe(false)
-    expect(filled(keys)).toEqual([])
-    expect(keys.due(now + 499, 10)).toEqual([])
-    expect(keys.due(now + 500, 10)).toHaveLength(1)
+    arrive('1', { waitsMs: 500 })
+    expect(arrive('2')).toBe(false)
+    expect([queued(), keys.due(499)]).toEqual([[], []])
+    expect(keys.due(500)).toHaveLength(1)
   })
 
   it('publishes events in front of a retrying one', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1'), now)
-    keys.arrive(arrival('2', { waitsMs: 500 }), now)
-    expect(filled(keys)).toEqual(['1'])
+    arrive('1')
+    arrive('2', { waitsMs: 500 })
+    arrive('3')
+    expect(queued()).toEqual(['1'])
   })
 
-  it('is read when its pause ends while one of its events is in flight', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1'), now)
-    const [key] = [...keys.takeFilled()]
-    if (key === undefined) throw new Error('nothing to publish')
-    const rows = [...key.queue]
-    keys.take(key, 1)
-    key.running = true
-    keys.pause([], [lane])
-    keys.arrive(arrival('2'), now)
-    keys.pause([], [])
-    key.running = false
-    keys.release(rows)
-    keys.rest(key)
-    expect(keys.due(now, 10)).toEqual([key])
+  it.each([
+    ['its first event appears again', () => arrive('1', { scan: 'late' })],
+    ['its topic is resumed', () => keys.changed([], 1)],
+    ['an event arrives long after it was read', () => arrive('2', {}, 60_000)],
+    ['a sweep finds another first event', () => keys.swept({ lane, id: '2', waits: true })],
+    ['a sweep finds its event ready', () => keys.swept({ lane, id: '1', waits: false })],
+  ])('that is blocked is read when %s', (_, happen) => {
+    arrive('1', { ...held, pausedTopic: 'orders' })
+    keys.swept({ lane, id: '1', waits: true })
+    keys.changed(['orders'], 0)
+    expect(keys.due(1)).toEqual([])
+    happen()
+    expect(keys.due(1)).toHaveLength(1)
   })
 
-  it('is read immediately when the event that it waits for appears', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1', { waitsMs: Infinity }), now)
-    keys.arrive(arrival('1', { scan: 'late' }), now)
-    expect(keys.due(now, 10)).toHaveLength(1)
+  it('that is blocked is read when an event arrives after an operator acted, who may have discarded the first', () => {
+    arrive('1', held)
+    keys.changed([], 1)
+    arrive('2', {}, 2)
+    expect(keys.due(2)).toHaveLength(1)
   })
 
-  it('publishes its events up to the first one that waits', () => {
-    const keys = someKeys()
-    keys.look(lane)
-    const [key] = keys.due(now, 10)
-    if (key === undefined) throw new Error('nothing to read')
-    keys.read(key, { lane, rows: ['1', '2', '3'].map((id) => eventRow(id)), waitsMs: 500 }, false, now)
-    expect(filled(keys)).toEqual(['1', '2'])
-    expect(key).toMatchObject({ behind: true, blockedBy: '3' })
+  it.each([
+    ['up to one that waits', 500, 10, ['1']],
+    ['of a full page', null, 2, ['1', '2']],
+    ['of polls again once it has caught up', null, 10, ['1', '2', '9']],
+  ])('that was read takes the events %s', (_, waitsMs, limit, expected) => {
+    keys.swept({ lane, id: '1', waits: false })
+    read(['1', '2'], waitsMs, limit)
+    arrive('9')
+    expect(queued()).toEqual(expected)
   })
 
-  it('stops before the first event of a paused topic', () => {
-    const keys = someKeys()
-    keys.pause(['stopped'], [])
-    keys.look(lane)
-    const [key] = keys.due(now, 10)
-    if (key === undefined) throw new Error('nothing to read')
-    const rows = [eventRow('1'), eventRow('2', { topic: 'stopped' }), eventRow('3')]
-    keys.read(key, { lane, rows, waitsMs: null }, false, now)
-    expect(filled(keys)).toEqual(['1'])
-    expect(key).toMatchObject({ blockedBy: '2', readAt: Infinity })
+  it('that was read ahead takes no event of a poll', () => {
+    arrive('5', { scan: 'ahead' })
+    arrive('9')
+    expect(queued()).toEqual(['5'])
   })
 
-  it('that appears while blocked keys are unknown is read before it publishes', () => {
-    const keys = someKeys()
-    keys.knowsBlocked(false)
-    keys.arrive(arrival('5'), now)
-    expect(filled(keys)).toEqual([])
-    expect(keys.due(now, 10)).toHaveLength(1)
+  it('that appears in a slot with forgotten keys is read before it publishes', () => {
+    keys.forgotten.add(slot, 'unread', 0)
+    arrive('5')
+    expect(queued()).toEqual([])
+    expect(keys.due(0)).toHaveLength(1)
   })
 
-  it('keeps the delay of an uncounted failure when its slot comes back', () => {
-    const keys = someKeys()
-    keys.look(lane)
-    const [key] = keys.due(now, 10)
-    if (key === undefined) throw new Error('nothing to read')
-    key.pausedUntil = now + 500
-    keys.fallBehind(key, key.pausedUntil, '1')
-    keys.leave(new Set([128]))
-    expect(keys.due(now + 499, 10)).toEqual([])
-    expect(keys.due(now + 500, 10)).toEqual([key])
+  it.each([
+    ['5', []],
+    ['6', ['6']],
+  ])('keeps a delay over a move of its slot only for the same event: with %s it publishes %j', (first, expected) => {
+    publish(delayed)
+    keys.slotsLost(new Set([slot]))
+    read([first])
+    expect([queued(), keys.due(499)]).toEqual([expected, []])
   })
 
-  it('is forgotten with its slot, except for events in flight', () => {
-    const keys = someKeys()
-    keys.arrive(arrival('1'), now)
-    keys.leave(new Set([128]))
-    expect(keys.has(lane)).toBe(false)
+  it('leaves memory and the line of its destination with its slot', () => {
+    publish({ is: 'waiting', destination: 'orders' })
+    keys.slotsLost(new Set([slot]))
+    expect([keys.has(lane), keys.places.lines.size]).toEqual([false, 0])
   })
+
+  it('is forgotten only if its destination has more than its share of memory', () => {
+    keys = someKeys({ keys: 10 })
+    for (let n = 1; n <= 23; n++)
+      keys.park(keyWith(keys, [eventRow(String(n), { topic: n > 20 ? 'small' : 'large' })], String(n)))
+    keys.trim(0)
+    expect([...keys.places.lines.values()].map(({ parked }) => parked.size)).toEqual([6, 3])
+    expect([keys.forgotten.hasIn(slot), keys.forgotten.next(0)]).toEqual([true, undefined])
+  })
+})
+
+it('a key with pending events is always in flight, waiting, due or forgotten, and starts with its first event', () => {
+  const kinds = ['write', 'write', 'start', 'acknowledge', 'fail', 'store', 'read', 'search', 'change', 'shed'] as const
+  const steps = fc.array(fc.tuple(fc.constantFrom(...kinds), fc.nat(5)), { maxLength: 150, size: 'max' })
+  const property = fc.property(steps, (script) => {
+    keys = someKeys({ keys: 2, queue: 1, keysPerRead: 2 })
+    const { places, forgotten } = keys
+    /** The events that are not acknowledged. Their key is their lane. */
+    let table: EventRow[] = []
+    const of = (lane: string | null): EventRow[] => table.filter(({ key }) => key === lane)
+    const calls: [Key, EventRow][] = []
+    const unsaved: [Key, EventRow][] = []
+    const play: Record<(typeof kinds)[number], (n: number, now: number) => void> = {
+      write(n, now) {
+        const row = eventRow(String(now + 1), { key: String(n), topic: String(now % 2) })
+        table.push(row)
+        arrive(row.id, { lane: String(n), row }, now)
+        for (const key of places.filled) keys.lineUp(key)
+      },
+      start(n) {
+        const line = places.lines.get(String(n % 2))
+        const [key] = [...(line?.loaded ?? []), ...(line?.parked ?? [])]
+        if (key === undefined) return
+        const [row] = key.queue
+        if (row === undefined) return keys.readAgain(key)
+        expect([row.id, calls.some(([other]) => other.lane === key.lane)]).toEqual([of(key.lane)[0]?.id, false])
+        calls.push([key, row])
+        keys.started(key, 1)
+      },
+      acknowledge() {
+        for (const [key, row] of calls.splice(0, 1)) {
+          table = table.filter((each) => each !== row)
+          keys.answered(key, undefined)
+          unsaved.push([key, row])
+        }
+      },
+      fail(n, now) {
+        for (const [key, row] of calls.splice(0, 1)) {
+          const wait = { by: row.id, eventId: row.eventId, until: now + 9, destination: row.topic }
+          keys.answered(key, { ...wait, is: (['blocked', 'delayed', 'waiting'] as const)[n] ?? 'to-read' })
+          unsaved.push([key, row])
+        }
+      },
+      store() {
+        for (const [key, row] of unsaved.splice(0, 1)) keys.stored(key, [row])
+      },
+      read(_, now) {
+        keys.refresh()
+        for (const key of keys.due(now)) keys.read(key, { lane, rows: of(key.lane).slice(0, 2), waitsMs: null }, 2, now)
+      },
+      search(_, now) {
+        if (forgotten.next(now) === undefined) return
+        for (const { key, id } of table) if (of(key)[0]?.id === id) keys.swept({ lane: key ?? '', id, waits: false })
+        forgotten.searched(undefined)
+      },
+      change: (_, now) => keys.changed([], now),
+      shed: () => keys.shed('usual'),
+    }
+    for (const [now, [kind, n]] of script.entries()) {
+      play[kind](n, now)
+      keys.trim(now)
+      const placed = [places.withEvents(), places.toRead, places.woken, ...places.parked.values()].flatMap((set) => [
+        ...set,
+      ])
+      const timesPlaced = ({ key }: EventRow): number => placed.filter((each) => each.lane === key).length
+      const isForgotten = ({ key }: EventRow): boolean => !keys.has(key ?? '') && forgotten.hasIn(slot)
+      expect(table.filter((row) => timesPlaced(row) !== (isForgotten(row) ? 0 : 1))).toEqual([])
+      expect(keys.queued.usual + keys.queued.slow).toBe(queued().length)
+    }
+  })
+  fc.assert(property, { seed: 1, numRuns: 300 })
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { advance, cutOf, lateRanges, type Position, samePosition, unreadFrom } from '../../src/relay/position.ts'
+import { advance, lateRanges, type Position, samePosition, unreadFrom } from '../../src/relay/position.ts'
+import { decideBeginning } from '../../src/relay/survey.ts'
 
 const seen = '810:815:812'
 const now = '820:820:'
@@ -49,18 +50,17 @@ describe('a position', () => {
   })
 })
 
-describe("the end of a poll's range", () => {
-  it('is the lowest last id of its full scans', () => {
-    expect(
-      cutOf([
-        { last: '1000', full: true },
-        { last: '99', full: false },
-        { last: '999', full: true },
-      ]),
-    ).toBe('999')
-  })
+describe('the first position of gained slots, with a million rows', () => {
+  const old = { first: '5', events: 1, slots: [1] }
+  const backlog = { first: '800000', events: 200_000, slots: [2] }
 
-  it('is undefined when every scan was complete', () => {
-    expect(cutOf([{ last: '1000', full: false }])).toBeUndefined()
+  it.each([
+    ['is behind the last row when nothing is pending', [], '1000001', []],
+    ['is before a recent event', [{ ...old, first: '999990' }], '999990', []],
+    ['leaves an old event to a search', [old], '1000001', [1]],
+    ['is before a backlog, and not before an old event behind it', [old, backlog], '800000', [1]],
+    ['leaves thinly spread events to a search', [{ ...old, events: 10_000 }], '1000001', [1]],
+  ])('%s', (_, ranges, first, searched) => {
+    expect(decideBeginning(ranges, '1000000', 100)).toEqual({ first, searched: new Set(searched) })
   })
 })

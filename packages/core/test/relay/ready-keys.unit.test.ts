@@ -1,31 +1,38 @@
 import { expect, it } from 'vitest'
 import { firstLane } from '../../src/contract/lane.ts'
 import { createInFlight } from '../../src/relay/in-flight.ts'
-import { newKey } from '../../src/relay/key.ts'
-import { createKeys } from '../../src/relay/keys.ts'
+import { usualLimits } from '../../src/relay/limits.ts'
 import { createBreakers } from '../../src/relay/publish/breaker.ts'
 import { createReadyKeys } from '../../src/relay/ready-keys.ts'
 import { eventRow } from '../support/event-row.ts'
-import { testPublisher } from '../support/test-publisher.ts'
+import { keyWith, someKeys } from '../support/some-keys.ts'
 
 it('a key starts although hundreds before it are blocked', () => {
-  const limits = { maxInFlight: 10, maxInFlightBytes: 100, maxInFlightPerDestination: 10, batchBytes: 10 }
+  const limits = {
+    maxInFlight: 10,
+    maxInFlightBytes: 100,
+    maxInFlightPerDestination: 10,
+    batchSize: 1,
+    batchBytes: 10,
+    slowMs: 1,
+  }
+  const keys = someKeys()
   const started: string[] = []
   const ready = createReadyKeys({
-    publisher: testPublisher(() => ({ acknowledged: 0 })),
-    keys: createKeys({ epochOf: () => '1', onBehind: () => undefined }),
-    inFlight: createInFlight(limits),
+    limits: usualLimits,
+    keys,
+    inFlight: createInFlight(limits, () => 0),
+    isCurrent: () => true,
     breakers: createBreakers({ minMs: 1, maxMs: 1 }),
     mayPublish: () => true,
     mayRun: ({ slot }) => slot === 2,
-    run: ({ lane }) => started.push(lane),
+    run: (key) => {
+      started.push(key.lane)
+      keys.started(key, 1)
+    },
   })
-  const keyOf = (slot: number, number: number): ReturnType<typeof newKey> => ({
-    ...newKey((BigInt(firstLane(slot)) + BigInt(number)).toString()),
-    queue: [eventRow('1', { size: 1 })],
-  })
-  for (let number = 0; number < 250; number++) ready.add(keyOf(1, number))
-  ready.add(keyOf(2, 0))
+  for (let n = 1n; n <= 250n; n++) keyWith(keys, [eventRow(String(n))], String(BigInt(firstLane(1)) + n))
+  keyWith(keys, [eventRow('251')], firstLane(2))
   for (let turn = 0; turn < 3; turn++) ready.start(0)
   expect(started).toEqual([firstLane(2)])
 })

@@ -4,7 +4,10 @@ import { createSlotGroups, type SlotGroups } from '../../src/relay/slot-groups.t
 import type { Arrival, Polled } from '../../src/storage/poll.ts'
 import { eventRow } from '../support/event-row.ts'
 
-const arrival = (id: number, { slot = 1, group = 0, scan = 'new' } = {}): Arrival => ({
+const arrival = (
+  id: number,
+  { slot = 1, group = 0, scan = 'new' }: Partial<Arrival> & { slot?: number } = {},
+): Arrival => ({
   group,
   scan,
   lane: firstLane(slot),
@@ -17,8 +20,9 @@ const polled = (snapshot: string, ...arrivals: Arrival[]): Polled => ({
   server: 's',
   nextDueMs: null,
   lastId: null,
-  pausedTopics: [],
-  pausedLanes: [],
+  changes: '0',
+  pausedTopics: null,
+  beyond: [],
   arrivals,
 })
 
@@ -49,10 +53,10 @@ describe('slots with a position', () => {
     expect(unreadAfter('5000')).toBe('5001')
   })
 
-  it('accept a full page up to its last event, and nothing behind that', () => {
+  it('have read a full page up to its last event, and nothing behind that', () => {
     const groups = begun(new Map([[1, 'a']]))
     const late = arrival(50, { scan: 'late' })
-    const page = groups.accept(polled('9:9:', arrival(100), arrival(101), arrival(40, { scan: 'late' }), late), 2)
+    const page = groups.accept(polled('9:9:', arrival(40, { scan: 'late' }), late), 2)
     expect(page.truncated).toBe(true)
     expect(ids(page.arrivals)).toEqual(['40', '50'])
     expect(groups.polled()[0]).toMatchObject({
@@ -69,6 +73,19 @@ describe('slots with a position', () => {
     const page = groups.accept(polled('9:9:', arrival(100), arrival(900, { scan: 'ahead' })), 1)
     expect(ids(page.arrivals)).toEqual(['100', '900'])
     expect(groups.polled()[0]?.unreadFrom).toBe('101')
+  })
+
+  it('continue behind the rows that a scan passed without finding an event', () => {
+    const groups = begun(new Map([[1, 'a']]))
+    expect(groups.accept({ ...polled('9:9:'), beyond: ['10101'] }, 10).truncated).toBe(true)
+    expect(groups.polled()[0]?.unreadFrom).toBe('10101')
+  })
+
+  it('are left to a search when they have more late events than a poll can sort', () => {
+    const groups = begun(new Map([[1, 'a']]))
+    const page = groups.accept(polled('9:9:', arrival(60, { scan: 'overflow' }), arrival(50, { scan: 'late' })), 2)
+    expect(page).toEqual({ arrivals: [], skipped: new Set([1]), truncated: true })
+    expect(groups.polled()[0]?.late).toEqual([{ first: '0', below: '100', seen: '9:9:' }])
   })
 
   it('become one group when they have read everything', () => {

@@ -2,14 +2,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { firstLane, lastLane, slotCount } from '../../src/contract/lane.ts'
 import type { Row, Statement } from '../../src/contract/sql-client.ts'
 import { backlogStatement, readBacklogFacts } from '../../src/storage/backlog.ts'
-import { beginSlotsStatement, readSlotsBegin } from '../../src/storage/begin-slots.ts'
 import { countEventsStatement, readCounted } from '../../src/storage/count-events.ts'
 import { countReleasedStatement, readReleased } from '../../src/storage/count-released.ts'
 import { lineFactsStatement, type LineFacts, readFacts } from '../../src/storage/event-facts.ts'
 import { firstEventsStatement, readFirstEvents } from '../../src/storage/first-events.ts'
 import { readKeyPages, readKeysStatement } from '../../src/storage/read-keys.ts'
 import { readBlockedKeys, stoppedLanesStatement } from '../../src/storage/stopped-lanes.ts'
-import { everySlot, insert, type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
+import { insert, type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 
 /** The first event of a key in each state, and whether it blocks the second one. */
 const cases = [
@@ -47,7 +46,6 @@ describe('a key', () => {
     const sweep = readFirstEvents(
       await rowsOf(firstEventsStatement(names)(firstLane(0), lastLane(slotCount - 1), cases.length)),
     )
-    const begin = readSlotsBegin(await rowsOf(beginSlotsStatement(names)(everySlot, null, cases.length)))
     const counted = readCounted(await rowsOf(countEventsStatement(names)(100)))
     const released = readReleased(await rowsOf(countReleasedStatement(names)([ids[0]])))
     const [around] = readFacts<LineFacts>(await rowsOf(lineFactsStatement(names)({ lane, id: ids[1], topic: first })))
@@ -55,7 +53,6 @@ describe('a key', () => {
     expect({
       read: page?.waitsMs !== null,
       swept: sweep.find((event) => event.lane === lane)?.waits,
-      begun: begin.blocked?.includes(lane),
       counted: counted.rows.some(({ topic, state }) => topic === first && state === 'blocked'),
       released: released.events === 1,
       explained: around?.stop?.id === ids[0],
@@ -63,7 +60,6 @@ describe('a key', () => {
     }).toEqual({
       read: blocks,
       swept: blocks,
-      begun: blocks,
       counted: blocks,
       released: blocks,
       explained: blocks,

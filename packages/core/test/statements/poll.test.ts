@@ -116,6 +116,21 @@ describe('polls', () => {
     expect(read).toBe(2000)
   })
 
+  it('return one page, however many transactions commit together', async () => {
+    const { poll, answer } = await reader(everySlot, 2)
+    const writers = await Promise.all(
+      ['AB', 'CD', 'EF'].map(async (events) => ({ events, client: await database.connect() })),
+    )
+    for (const { events, client } of writers) {
+      await client.query('begin')
+      for (const payload of events) await insert(client, 'k', payload)
+    }
+    await insert(database.pool, 'other', 'X')
+    await poll()
+    for (const { client } of writers) await client.query('commit').finally(() => client.release())
+    expect(payloads((await answer()).arrivals)).toBe('AB')
+  })
+
   it('omit events of other slots and topics', async () => {
     const { lane } = await insert(database.pool, 'k', '')
     const slot = Number((BigInt(lane) >> 56n) + 128n)

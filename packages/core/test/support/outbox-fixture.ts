@@ -4,10 +4,12 @@ import type { OutboxEvent } from '../../src/contract/event.ts'
 import type { Failure, Publisher } from '../../src/contract/publisher.ts'
 import type { RelaySignal } from '../../src/contract/signals.ts'
 import type { SqlClient } from '../../src/contract/sql-client.ts'
-import type { RelayOptions } from '../../src/options.ts'
+import { readRelayOptions, type RelayOptions } from '../../src/options.ts'
 import type { Operator } from '../../src/operate/operator.ts'
 import { createOutbox, type Outbox } from '../../src/outbox.ts'
-import type { Relay } from '../../src/relay/relay.ts'
+import { type Limits, usualLimits } from '../../src/relay/limits.ts'
+import { createRelay, type Relay } from '../../src/relay/relay.ts'
+import { namesOf } from '../../src/storage/names.ts'
 import type { WatchedOutbox } from '../../src/watch.ts'
 import type { EventInput } from '../../src/write/validate-event.ts'
 import { freshOutbox } from './fresh-outbox.ts'
@@ -27,6 +29,10 @@ export interface OutboxFixture extends AsyncDisposable {
   /** What the functions of `@inorder/core/watch` take. */
   readonly watched: WatchedOutbox
   relay(options?: Partial<RelayOptions>): Relay
+  /** Starts a relay with other internal limits and without a sweep. The test has to stop it. */
+  limited(limits: Partial<Limits>, options?: Partial<RelayOptions>): Promise<Relay>
+  /** Resolves when a relay has the answer to a poll that it sent after this call. */
+  polled(): Promise<void>
   /** Starts a relay that has swept all its slots: from now on it learns of events only from its polls. */
   polling(options?: Partial<RelayOptions>): Promise<Relay>
   enqueue(...events: Partial<EventInput>[]): Promise<void>
@@ -62,7 +68,8 @@ export async function outboxFixture(
   const url = given ?? (await freshOutbox())
   const pool = new pg.Pool({ connectionString: url, max: 40 })
   pool.on('error', () => undefined)
-  const outbox = createOutbox({ client: alter(fromPg(pool)), schema })
+  const client = alter(fromPg(pool))
+  const outbox = createOutbox({ client, schema })
   if (given !== undefined) await outbox.migrate()
   const delivered: string[] = []
   const events: OutboxEvent[] = []
@@ -84,16 +91,16 @@ export async function outboxFixture(
     return { acknowledged }
   }, publisher)
 
-  const relay: OutboxFixture['relay'] = ({ onSignal, ...options } = {}) =>
-    outbox.relay({
-      publisher: broker,
-      ...options,
-      onSignal(signal) {
-        signals.push(signal)
-        changed()
-        onSignal?.(signal)
-      },
-    })
+  const observed = ({ onSignal, ...options }: Partial<RelayOptions> = {}): RelayOptions => ({
+    publisher: broker,
+    ...options,
+    onSignal(signal) {
+      signals.push(signal)
+      changed()
+      onSignal?.(signal)
+    },
+  })
+  const relay: OutboxFixture['relay'] = (options) => outbox.relay(observed(options))
 
   return {
     url,
@@ -105,6 +112,22 @@ export async function outboxFixture(
     operator: outbox.operator({ actor: 'jane' }),
     watched: { client: fromPg(pool) },
     relay,
+    async limited(limits, options) {
+      const settings = readRelayOptions(observed({ sweepIntervalMs: 3_600_000, ...options }))
+      const started = createRelay({
+        client,
+        names: namesOf(schema),
+        settings,
+        limits: { ...usualLimits, ...limits },
+        onRunning: () => undefined,
+      })
+      await started.start()
+      return started
+    },
+    async polled() {
+      const earlier = signals.length
+      await until(() => signals.slice(earlier).filter(({ kind }) => kind === 'found')[1])
+    },
     async polling(options = {}) {
       const started = relay({ sweepIntervalMs: 3_600_000, ...options })
       const earlier = signals.length

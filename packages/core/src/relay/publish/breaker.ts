@@ -21,6 +21,9 @@ export interface OpenBreaker {
  * closed: every lane may publish. An `unavailable` answer opens it.
  * open: every lane waits until the pause has ended; then one lane at a time is a probe. A probe that is answered
  * (acknowledged, rejected) closes the breaker; one that is not opens it again with a longer pause.
+ *
+ * The probe of the whole publisher may have gone to a destination that hangs. After the longest pause without an answer, each
+ * other destination gets a probe too.
  */
 export interface Breakers {
   /** Whether this lane may publish to this destination now. `probe` is given to one lane at a time. */
@@ -52,11 +55,20 @@ interface State {
 
 export function createBreakers(pause: BreakerPause): Breakers {
   const states = new Map<string, State>()
+  /** For each destination the lane that probes the whole publisher there. */
+  const probing = new Map<string, string>()
 
-  function admitOne(destination: string, lane: string, now: number): Admission {
-    const state = states.get(destination)
+  function nextProbeAt(name: string, destination: string): number {
+    const state = states.get(name)
+    if (state === undefined) return 0
+    const isProbed = name === wholePublisher ? probing.has(destination) : state.probe !== null
+    return isProbed ? Infinity : state.until
+  }
+
+  function admitOne(name: string, destination: string, lane: string, now: number): Admission {
+    const state = states.get(name)
     if (state === undefined) return 'go'
-    if (now < state.until || state.probe !== null) return 'wait'
+    if (now < nextProbeAt(name, destination)) return 'wait'
     if (state.lastProbe === lane) {
       state.lastProbe = null
       return 'wait'
@@ -73,17 +85,20 @@ export function createBreakers(pause: BreakerPause): Breakers {
 
   return {
     admit(destination, lane, now) {
-      const whole = admitOne(wholePublisher, lane, now)
+      const whole = admitOne(wholePublisher, destination, lane, now)
       if (whole === 'wait') return 'wait'
-      const own = admitOne(destination, lane, now)
+      const own = admitOne(destination, destination, lane, now)
       if (own === 'wait') return 'wait'
       for (const [name, answer] of [
         [wholePublisher, whole],
         [destination, own],
       ] as const) {
         const state = states.get(name)
-        if (answer === 'probe' && state !== undefined) state.probe = lane
+        if (answer !== 'probe' || state?.probe !== null) continue
+        state.probe = lane
+        state.until = now + pause.maxMs
       }
+      if (whole === 'probe') probing.set(destination, lane)
       return whole === 'probe' ? whole : own
     },
     unavailable(destination, now, cause, retryAfterMs) {
@@ -109,17 +124,11 @@ export function createBreakers(pause: BreakerPause): Breakers {
       return [wholePublisher, destination].filter((name) => states.delete(name))
     },
     probeEnded(lane, now) {
+      for (const [destination, probe] of probing) if (probe === lane) probing.delete(destination)
       for (const state of states.values()) if (state.probe === lane) again(state, now)
     },
     closed: (destination) => !states.has(destination) && !states.has(wholePublisher),
-    probeAt(destination) {
-      const times = [destination, wholePublisher].map((name) => {
-        const state = states.get(name)
-        if (state === undefined) return 0
-        return state.probe === null ? state.until : Infinity
-      })
-      return Math.max(...times)
-    },
+    probeAt: (destination) => Math.max(nextProbeAt(destination, destination), nextProbeAt(wholePublisher, destination)),
     open: () => [...states].map(([destination, { sinceMs, cause }]) => ({ destination, sinceMs, cause })),
   }
 }

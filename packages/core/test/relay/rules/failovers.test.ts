@@ -1,7 +1,7 @@
 import { startPostgres, startProxy, startStandby } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { type Around, aroundStatements, stopAfterSave } from '../../support/around-statements.ts'
+import { type Around, aroundStatements, purposeOf, stopAfterSave } from '../../support/around-statements.ts'
 import { insert } from '../../support/outbox-database.ts'
 import { pause } from '../../support/pause.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
@@ -104,6 +104,49 @@ describe('a relay that is connected to a standby without the last transactions',
       await insert(writer, 'k', 'after')
     })
     await fixture.when(() => fixture.delivered.includes('after'))
+  }, 60_000)
+
+  it('publishes no event with the payload of the one that has its id now', async () => {
+    const [loading, polling] = [pause(), pause()]
+    let isLoading = false
+    await using failover = await failoverFixture(async (statement, run) => {
+      if (isLoading && purposeOf(statement) === 'find') await polling.stop()
+      if (isLoading || purposeOf(statement) !== 'load') return run()
+      isLoading = true
+      await loading.stop()
+      // As behind a pooler, the statement reaches the new server before any poll does.
+      const connection = await failover.fixture.watched.client.connect()
+      const answer = await connection.run(statement).finally(() => connection.close())
+      setImmediate(polling.goOn)
+      return answer
+    })
+    const { fixture } = failover
+    await fixture.polling(still)
+    await failover.cutOff()
+    await fixture.enqueue({ key: 'a', payload: 'a'.repeat(5000) })
+    await loading.reached
+    await failover.failOver(async (writer) => {
+      expect(await insert(writer, 'b', 'b'.repeat(5000))).toMatchObject({ id: '1' })
+    })
+    loading.goOn()
+    await fixture.deliveries(1)
+    expect(fixture.events.map(({ key }) => key)).toEqual(['b'])
+  }, 60_000)
+
+  it('publishes nothing while the sequence of the new server is behind its events', async () => {
+    await using failover = await failoverFixture()
+    const { fixture } = failover
+    const relay = await fixture.polling(still)
+    await failover.cutOff()
+    await failover.failOver(async (writer) => {
+      await writer.query(
+        `insert into outbox.events (id, topic, payload) overriding system value values (500, 'orders', 'copied')`,
+      )
+    })
+    await expect.poll(() => relay.health().database.cause).toMatchObject({ code: 'SCHEMA_CHANGED' })
+    expect(fixture.delivered).toEqual([])
+    await skipIds(fixture.pool, 500)
+    expect(await fixture.deliveries(1)).toEqual(['copied'])
   }, 60_000)
 
   it('delivers events inserted under reused ids in order', async () => {

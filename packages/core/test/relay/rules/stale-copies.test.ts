@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest'
+import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
+import { insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
+import { pause } from '../../support/pause.ts'
+
+const ids = ['2', '3']
+const reason = { reason: 'test' }
+
+/** Each event is a call. */
+const inOneBatch = { batchBytes: 2 }
+const twoBytes = { payload: `(n || '!')::bytea` }
+
+const actions: readonly [string, (fixture: OutboxFixture) => Promise<unknown>, string[]][] = [
+  ['erase', ({ operator }) => operator.erase({ ids }), ['', '']],
+  ['discard', ({ operator }) => operator.discard({ ids }), []],
+  ['reschedule', ({ operator }) => operator.reschedule({ ids }, { at: new Date(Date.now() + 3_600_000) }), []],
+  ['a pause of the topic', ({ operator }) => operator.pause({ topic: 'orders' }, reason), []],
+  ['a pause of the key', ({ operator }) => operator.pause({ topic: 'orders', key: 'k' }, reason), []],
+  ['a pause by an earlier release', ({ pool }) => pool.query(`insert into outbox.holds (topic) values ('orders')`), []],
+]
+
+describe.each([
+  ['in a batch that has begun', inOneBatch],
+  ['in the queue of their key', { maxInFlight: 1 }],
+])('events %s', (_, options) => {
+  it.each(actions)('are read again after %s and one poll', async (_name, act, sent) => {
+    const call = pause()
+    await using fixture = await outboxFixture(() => call.stop().then(() => undefined))
+    await insertEvents(fixture.pool, 3, twoBytes)
+    await using relay = await fixture.limited({ copyMs: Infinity }, options)
+    await call.reached
+    await act(fixture)
+    await fixture.polled()
+    call.goOn()
+    await relay.drain()
+    expect(fixture.delivered).toEqual(['1!', ...sent])
+  })
+
+  it('are not published once their copies are old, although no poll answers', async () => {
+    const [call, poll] = [pause(), pause()]
+    let calledAt = Infinity
+    await using fixture = await outboxFixture(
+      async () => {
+        calledAt = performance.now()
+        return call.stop().then(() => undefined)
+      },
+      {
+        alter: (client) =>
+          aroundStatements(client, async (statement, run) => {
+            if (purposeOf(statement) === 'find' && performance.now() > calledAt + 500) await poll.stop()
+            return run()
+          }),
+      },
+    )
+    await insertEvents(fixture.pool, 3, twoBytes)
+    await using relay = await fixture.limited({ copyMs: 500 }, options)
+    await poll.reached
+    await fixture.pool.query('delete from outbox.events where id = 2')
+    call.goOn()
+    await fixture.signal(({ kind }) => kind === 'settled')
+    poll.goOn()
+    await relay.drain()
+    expect(fixture.delivered).toEqual(['1!', '3!'])
+  })
+})

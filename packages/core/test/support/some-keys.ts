@@ -1,0 +1,23 @@
+import type { Key } from '../../src/relay/keys/key.ts'
+import { createKeys, type Keys } from '../../src/relay/keys/keys.ts'
+import { type Limits, usualLimits } from '../../src/relay/limits.ts'
+import type { EventRow } from '../../src/storage/event-row.ts'
+
+/** The memory of a relay that owns all slots, and whose destinations are the topics. */
+export function someKeys(limits: Partial<Limits> = {}): Keys {
+  return createKeys({
+    limits: { ...usualLimits, ...limits },
+    epochOf: () => '1',
+    destinationOf: ({ topic }) => topic,
+    onDue: () => undefined,
+  })
+}
+
+/** A key that has these events from a poll, and waits for its turn. */
+export function keyWith(keys: Keys, rows: readonly EventRow[], lane: string): Key {
+  for (const row of rows) keys.arrived({ group: 0, scan: 'new', lane, waitsMs: null, row }, 0)
+  const [key] = keys.places.filled
+  if (key === undefined) throw new Error('nothing to publish')
+  keys.lineUp(key)
+  return key
+}
