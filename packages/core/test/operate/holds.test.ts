@@ -90,7 +90,7 @@ describe('hold and release', () => {
       { verb: 'release', filter: { topic: 'orders' }, detail: { reason: 'first', heldBy: 'jane' } },
     ])
     expect((await fixture.pool.query('select holds_version from outbox.settings')).rows).toEqual([
-      { holds_version: '1' },
+      { holds_version: '3' },
     ])
   })
 
