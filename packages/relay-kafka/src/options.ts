@@ -21,9 +21,9 @@ export type Compression = (typeof compressions)[number]
 /** The options of the publisher. Only the configuration of the client depends on the client. */
 export interface PublisherOptions<Config> {
   /**
-   * The configuration of the client: brokers, TLS, SASL, client id. Required. `new Kafka` of kafkajs or `new Producer`
-   * of @platformatic/kafka accepts the same. The publisher creates its own clients, because a producer shared with
-   * other code loses acknowledged events.
+   * The configuration of the client: brokers, TLS, SASL, client id. Required. Only options for reaching the cluster
+   * are used: serializers are refused, and a process warning names the rest. The publisher creates its own clients,
+   * because a producer shared with other code loses acknowledged events.
    */
   readonly config: Config
   /** Name of the publisher in logs. Default `kafka`. */
@@ -141,4 +141,20 @@ export function settingsOf(options: PublisherOptions<unknown>, clientProblems: r
 export function decidedHere(config: object, names: ReadonlySet<string>): Problem[] {
   const given = Object.keys(config).filter((name) => names.has(name))
   return given.map((name) => ({ path: `config.${name}`, message: 'is decided by this package' }))
+}
+
+/** The part of a configuration that gets to the client. An option that is not listed might change records. */
+export function onlyListed<Config extends object>(config: Config, names: ReadonlySet<string>): Partial<Config> {
+  return Object.fromEntries(Object.entries(config).filter(([name]) => names.has(name))) as Partial<Config>
+}
+
+/** Not an error, because applications share one configuration with their own producers and consumers. */
+export function warnOfUnlisted(caller: string, config: object, names: ReadonlySet<string>): void {
+  const ignored = Object.entries(config).filter(([name, value]) => value !== undefined && !names.has(name))
+  if (ignored.length === 0) return
+  const paths = ignored.map(([name]) => `config.${name}`).join(', ')
+  process.emitWarning(
+    `${caller} ignores ${paths}. Keep only options for reaching the cluster in config, such as brokers, TLS and SASL.`,
+    'InorderWarning',
+  )
 }

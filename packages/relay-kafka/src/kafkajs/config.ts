@@ -5,6 +5,20 @@ import { decidedHere } from '../options.ts'
 
 const ownSettings: ReadonlySet<string> = new Set(['retry', 'requestTimeout', 'enforceRequestTimeout'])
 
+/** The options that get to the client. */
+export const connectionSettings: ReadonlySet<string> = new Set([
+  'authenticationTimeout',
+  'brokers',
+  'clientId',
+  'connectionTimeout',
+  'logCreator',
+  'logLevel',
+  'reauthenticationThreshold',
+  'sasl',
+  'socketFactory',
+  'ssl',
+])
+
 /** Problems of the configuration, apart from its type. */
 export function configProblems(config: KafkaConfig | undefined): Problem[] {
   if (typeof config !== 'object' || (config as unknown) === null) return []

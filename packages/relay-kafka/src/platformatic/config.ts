@@ -2,7 +2,7 @@ import type { Problem } from '@inorder/core'
 // Our declarations are CommonJS, the client is an ES module.
 import type { BaseOptions } from '@platformatic/kafka' with { 'resolution-mode': 'import' }
 import type { Access } from '../failure.ts'
-import { decidedHere } from '../options.ts'
+import { decidedHere, onlyListed } from '../options.ts'
 import { shuffled } from '../session.ts'
 
 const ownSettings = [
@@ -15,6 +15,29 @@ const ownSettings = [
   'strict',
   'timeout',
 ] as const
+
+/** The options that get to the client: the rest of its `BaseOptions` in versions 1.35 and 2.15. */
+export const connectionSettings: ReadonlySet<string> = new Set([
+  'bootstrapBrokers',
+  'clientId',
+  'clientRack',
+  'connectionsMaxIdle',
+  'connectTimeout',
+  'context',
+  'handleBackPressure',
+  'keepAlive',
+  'knownBrokersMaxAge',
+  'maxAbsentKnownBrokers',
+  'metrics',
+  'ownerId',
+  'sasl',
+  'ssl',
+  'tls',
+  'tlsServerName',
+])
+
+/** With a serializer for strings, the client sends null in place of bytes. */
+const serializing = ['beforeSerialization', 'registry', 'serializers']
 
 /** What `new Producer` of @platformatic/kafka accepts to reach a cluster: brokers, TLS, SASL, client id. */
 export type KafkaConfig = Omit<BaseOptions, (typeof ownSettings)[number] | 'clientId'> & {
@@ -30,6 +53,14 @@ export function configProblems(config: KafkaConfig | undefined): Problem[] {
   if (!Array.isArray(brokers) || brokers.length === 0)
     problems.push({ path: 'config.bootstrapBrokers', message: 'must be a list of host:port' })
   return problems
+}
+
+/** A publisher that ignored these options would write another format than consumers expect. */
+export function serializerProblems(config: KafkaConfig | undefined): Problem[] {
+  const message = 'must be left out, because key and payload are sent unchanged. Serialize the payload before enqueue'
+  return Object.entries<unknown>(config ?? {})
+    .filter(([name, value]) => serializing.includes(name) && value !== undefined && value !== null)
+    .map(([name]) => ({ path: `config.${name}`, message }))
 }
 
 export function accessOf(config: KafkaConfig): Access {
@@ -54,7 +85,7 @@ export function clientOptions(config: KafkaConfig, requestTimeoutMs: number): Ba
     connectTimeout: 3000,
     // Before version 2 the client does not name the host, which shared addresses need. An IP address is not allowed.
     ...(named ? { tlsServerName: true } : {}),
-    ...config,
+    ...onlyListed(config, connectionSettings),
     bootstrapBrokers: shuffled(bootstrapBrokers),
     requestTimeout: requestTimeoutMs,
     timeout: Math.max(1, requestTimeoutMs - 500),

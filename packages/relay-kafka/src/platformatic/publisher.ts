@@ -1,9 +1,9 @@
 import type { Problem, Publisher } from '@inorder/core'
 import { compressionsAlgorithms } from '@platformatic/kafka'
-import { type Compression, type PublisherOptions, settingsOf } from '../options.ts'
+import { type Compression, type PublisherOptions, settingsOf, warnOfUnlisted } from '../options.ts'
 import { createPublisher } from '../publisher.ts'
 import { openSession } from '../session.ts'
-import { accessOf, configProblems, type KafkaConfig } from './config.ts'
+import { accessOf, configProblems, connectionSettings, type KafkaConfig, serializerProblems } from './config.ts'
 import { createSessionClient } from './session.ts'
 
 export type KafkaPublisherOptions = PublisherOptions<KafkaConfig>
@@ -22,7 +22,12 @@ export type KafkaPublisherOptions = PublisherOptions<KafkaConfig>
  */
 export function kafkaPublisher(options: KafkaPublisherOptions): Publisher {
   const { config } = options
-  const settings = settingsOf(options, [...configProblems(config), ...codecProblems(options.compression)])
+  const settings = settingsOf(options, [
+    ...configProblems(config),
+    ...serializerProblems(config),
+    ...codecProblems(options.compression),
+  ])
+  warnOfUnlisted('kafkaPublisher', config, connectionSettings)
   return createPublisher(settings, {
     access: accessOf(config),
     open: (signals) => openSession(createSessionClient({ ...settings, config }), signals),

@@ -1,0 +1,53 @@
+import { stringSerializers } from '@platformatic/kafka'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import * as kafkaJs from '../src/index.ts'
+import { clientOptions } from '../src/platformatic/config.ts'
+import * as platformatic from '../src/platformatic/index.ts'
+
+const brokers = ['kafka.invalid:9092']
+const topics = ['orders']
+
+/** None of them connects. */
+const creators = {
+  'the publisher of kafkajs': (more: object) => kafkaJs.kafkaPublisher({ config: { brokers, ...more } }),
+  'the reader of kafkajs': (more: object) => kafkaJs.kafkaReader({ config: { brokers, ...more }, topics }),
+  'the publisher of platformatic': (more: object) =>
+    platformatic.kafkaPublisher({ config: { bootstrapBrokers: brokers, ...more } }),
+  'the reader of platformatic': (more: object) =>
+    platformatic.kafkaReader({ config: { bootstrapBrokers: brokers, ...more }, topics }),
+}
+
+function watchWarnings(): readonly unknown[] {
+  const spy = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => {
+    spy.mockRestore()
+  })
+  return spy.mock.calls
+}
+
+describe('options of the client', () => {
+  it.each(Object.entries({ serializers: stringSerializers, beforeSerialization: () => undefined, registry: {} }))(
+    'that would change records are refused by the publisher, and not by the reader: %s',
+    (name, value) => {
+      const warnings = watchWarnings()
+      expect(() => creators['the publisher of platformatic']({ [name]: value })).toThrow(`config.${name}`)
+      creators['the reader of platformatic']({ [name]: value })
+      expect(warnings).toHaveLength(1)
+    },
+  )
+
+  it.each(Object.entries(creators))('that have no effect are named in a warning by %s', (_, create) => {
+    const warnings = watchWarnings()
+    create({ clientId: 'shop', ssl: {}, serializers: undefined })
+    expect(warnings).toEqual([])
+    create({ acks: 0, groupId: 'billing' })
+    expect(warnings).toEqual([[expect.stringContaining('config.acks, config.groupId'), 'InorderWarning']])
+  })
+
+  it('get to it only if they are for reaching the cluster', () => {
+    const reaching = { bootstrapBrokers: brokers, clientId: 'shop', tls: {}, connectTimeout: 7, connectionsMaxIdle: 9 }
+    const all = { ...reaching, producerId: 7n, transactionalId: 'shop', ofALaterVersion: true }
+    expect(clientOptions(all, 1000)).toEqual(clientOptions(reaching, 1000))
+    expect(clientOptions(all, 1000)).toMatchObject(reaching)
+  })
+})
