@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs'
-import { createInbox, createOutbox, fromPg } from '@inorder/core'
+import { Readable } from 'node:stream'
+import { createInbox, createOutbox, fromPg, type Operator } from '@inorder/core'
 import { diagnose } from '@inorder/core/doctor'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { neededRights } from '../../packages/core/src/diagnose/needed-rights.ts'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
 const grants = /```sql\n([\s\S]+?)```/.exec(page)?.[1] ?? ''
@@ -87,34 +89,79 @@ test('the doctor accepts these rights, and reports each that is revoked', async 
   await as('postgres').query('grant delete on outbox.holds to operator')
 })
 
-test('these rights are sufficient for every operator action except that of the owner', async () => {
-  const owner = createOutbox({ client: fromPg(as('postgres')) })
-  await owner.transaction(as('postgres'), async (tx) => {
-    for (const key of ['a', 'b', 'c']) await owner.enqueue(tx, { topic: 'bills', key, payload: {} })
-  })
-  await as('postgres').query(
-    `update outbox.events set status = 'failed', failed_at = now(), attempts = 10, last_error = 'no' where topic = 'bills' and key <> 'c'`,
-  )
-  const outbox = createOutbox({ client: fromPg(as('operator')) })
-  const operator = outbox.operator({ actor: 'jane' })
-  expect(await operator.requeue({ topic: 'bills', key: 'a' })).toMatchObject({ changed: 1 })
-  expect(await operator.discard({ topic: 'bills', status: 'failed' })).toMatchObject({ changed: 1 })
-  const later = { at: new Date(Date.now() + 3_600_000) }
-  expect(await operator.reschedule({ topic: 'bills', key: 'c' }, later)).toMatchObject({ changed: 1 })
-  expect(await operator.pause({ topic: 'bills' }, { reason: 'audit' })).toMatchObject({ changed: true })
-  expect(await operator.resume({ topic: 'bills' })).toMatchObject({ changed: true })
-  expect((await operator.replay({ topic: 'orders' })).changed).toBeGreaterThan(0)
-  await operator.purge({ retainPublishedMs: 0 })
-  await Promise.all([
-    operator.counts(),
-    operator.blockedKeys(),
-    operator.failures(),
-    operator.relays(),
-    operator.audit(),
-  ])
-  await expect(operator.setOrdering('none', { force: true })).rejects.toMatchObject({ code: '42501' })
-  await Promise.all([owner.close(), outbox.close()])
-})
+test.each(Object.entries({ shop: 'writer', relay: 'relay', consumer: 'consumer', operator: 'operator' } as const))(
+  'the doctor asks for exactly the rights on tables that SECURITY.md grants to %s',
+  async (role, use) => {
+    const { rows } = await as('postgres').query<{ granted: string }>(
+      `select table_name || ' ' || privilege_type granted from information_schema.table_privileges where grantee = $1
+union select table_name || ' ' || privilege_type from information_schema.column_privileges where grantee = $1`,
+      [role],
+    )
+    const needed = neededRights[use].flatMap(({ table, privileges }) => privileges.map((each) => `${table} ${each}`))
+    expect(needed.toSorted()).toEqual(rows.map(({ granted }) => granted).toSorted())
+  },
+)
+
+const topic = 'bills'
+const eventId = crypto.randomUUID()
+const blocked = { keys: [{ blockedBy: { key: 'held' } }] }
+const emptyReader = { name: 'empty', empties: false, read: () => Readable.from([]) }
+
+/** A call of each method and a part of its result. A new method does not compile until it has a row. */
+const calls: Record<keyof Operator, readonly [(operator: Operator) => Promise<unknown>, object]> = {
+  why: [(operator) => operator.why({ eventId }), { state: 'failed' }],
+  content: [(operator) => operator.content({ eventId }), { headers: {} }],
+  blockedKeys: [(operator) => operator.blockedKeys(), blocked],
+  failures: [(operator) => operator.failures(), { groups: { length: 2 } }],
+  recover: [recover, { published: 1 }],
+  events: [(operator) => operator.events({ topic }), { rows: { length: 4 } }],
+  find: [(operator) => operator.find(eventId), [{ eventId }]],
+  relays: [(operator) => operator.relays(), {}],
+  audit: [(operator) => operator.audit(), {}],
+  counts: [(operator) => operator.counts(), {}],
+  requeue: [(operator) => operator.requeue({ topic }), { changed: 2 }],
+  discard: [(operator) => operator.discard({ topic, status: 'held' }), { changed: 1 }],
+  erase: [(operator) => operator.erase({ topic, key: 'failed' }), { changed: 1 }],
+  reschedule: [(operator) => operator.reschedule({ topic }, { at: new Date(Date.now() + 3_600_000) }), { changed: 1 }],
+  replay: [(operator) => operator.replay({ topic }), { changed: 1 }],
+  pause: [(operator) => operator.pause({ topic, key: 'pending' }, { reason: 'audit' }), { changed: true }],
+  resume: [(operator) => operator.resume({ topic: 'paused' }), { changed: true }],
+  purge: [(operator) => operator.purge({ retainPublishedMs: 0 }), { deleted: 1 }],
+  verify: [(operator) => operator.verify(emptyReader), {}],
+  // SECURITY.md leaves it to the owner.
+  setOrdering: [
+    (operator) => operator.setOrdering('none', { force: true }).catch((error: unknown) => error),
+    { code: '42501' },
+  ],
+  /* eslint-disable @typescript-eslint/no-deprecated -- released programs call the old names */
+  lanes: [(operator) => operator.lanes(), blocked],
+  hold: [(operator) => operator.hold({ topic }, { reason: 'audit' }), { changed: true }],
+  release: [(operator) => operator.release({ topic: 'paused' }), { changed: true }],
+  /* eslint-enable @typescript-eslint/no-deprecated */
+}
+
+async function recover(operator: Operator): Promise<unknown> {
+  await using outbox = createOutbox({ client: fromPg(as('relay')) })
+  await outbox.relay({ publisher: memoryPublisher(memoryBroker()) }).start()
+  const { groups } = await operator.failures()
+  return await operator.recover({ fingerprint: groups[0]?.fingerprint ?? '' })
+}
+
+test.each(Object.entries(calls))(
+  'these rights are sufficient for every operator action except that of the owner: %s',
+  async (_, [call, result]) => {
+    await as('postgres').query(`delete from outbox.events; delete from outbox.failures; delete from outbox.holds;
+insert into outbox.events (event_id, topic, key, payload, status, attempts, last_error, failed_at, published_at) values
+  ('${eventId}', '${topic}', 'failed', '{}', 'failed', 10, 'too large', now(), null),
+  (default, '${topic}', 'held', '{}', 'held', 10, 'refused', now(), null),
+  (default, '${topic}', 'pending', '{}', 'pending', 0, null, null, null),
+  (default, '${topic}', 'published', '{}', 'published', 0, null, null, now() - interval '1 minute');
+insert into outbox.failures select id, now(), 0, 10, 'relay', status, last_error from outbox.events where attempts > 0;
+insert into outbox.holds (topic) values ('paused')`)
+    await using outbox = createOutbox({ client: fromPg(as('operator')) })
+    expect(await call(outbox.operator({ actor: 'jane' }))).toMatchObject(result)
+  },
+)
 
 test.each(['shop', 'consumer'])('with these rights, %s cannot read a payload or change an event', async (role) => {
   const denied = { code: '42501' }
