@@ -63,12 +63,17 @@ test('the locks of a key end with the transaction of the plain INSERT', async ()
   expect(locks.rows).toEqual([])
 })
 
-test('after a switch to a logical replica, the next event gets the id after the last one', async () => {
-  const pool = await database()
-  await pool.query("insert into outbox.events (id, topic) overriding system value values (20, 'orders')")
-  await run(pool, 'set-sequences.sql')
-  const { rows } = await pool.query("insert into outbox.events (topic) values ('orders') returning id")
-  expect(rows).toEqual([{ id: '21' }])
+test('after a switch to a logical replica, ids continue where they were, even if all events were purged', async () => {
+  const [old, next] = [await database(), await database()]
+  await old.query(
+    "insert into outbox.events (topic) select 'orders' from generate_series(1, 20); delete from outbox.events",
+  )
+  for (const { statement } of (await run(old, 'set-sequences.sql')) as { statement: string }[])
+    await next.query(statement)
+  const { rows } = await next.query(
+    "select nextval('outbox.events_id_seq') event, nextval('outbox.audit_id_seq') audit",
+  )
+  expect(rows).toEqual([{ event: '21', audit: '1' }])
 })
 
 test('a row inserted into the old table becomes an event with its id, and the old table stays empty', async () => {

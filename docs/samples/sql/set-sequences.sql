@@ -1,2 +1,3 @@
-select setval(pg_get_serial_sequence('outbox.events', 'id'), (select max(id) from outbox.events)),
-  setval(pg_get_serial_sequence('outbox.audit', 'id'), (select max(id) from outbox.audit));
+select format('select setval(%L, %s, %L);', 'outbox.events_id_seq', last_value, is_called) as statement from outbox.events_id_seq
+union all
+select format('select setval(%L, %s, %L);', 'outbox.audit_id_seq', last_value, is_called) from outbox.audit_id_seq;

@@ -3,6 +3,7 @@ import {
   advanceSequenceSql,
   grantSequenceSql,
   type IdSequence,
+  renumberEventsSql,
   restoreSequenceSql,
   type SequencePlace,
 } from '../storage/id-sequence.ts'
@@ -65,7 +66,7 @@ export function judgePlace(names: Names, table: TableName, place: SequencePlace)
       severity: 'error',
       what: `The sequence ${sequence} is behind the table ${table}, whose largest id is ${largestId}: ${effect}.`,
       evidence: { sequence, largestId },
-      fix: sql(advanceSequenceSql(names, table)),
+      fix: sql(table === 'events' ? renumberEventsSql(names, place) : advanceSequenceSql(names, table)),
     },
   ]
 }

@@ -1,5 +1,5 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
-import { type Names, quoteIdentifier, quoteLiteral, type TableName } from './names.ts'
+import { type Names, quoteBody, quoteIdentifier, quoteLiteral, type TableName } from './names.ts'
 
 /** The sequence that gives events their ids. */
 export interface IdSequence {
@@ -70,6 +70,37 @@ export function isBehind([row]: readonly Row[]): boolean | null {
 export function advanceSequenceSql(names: Names, table: TableName): string {
   const name = names.table(table)
   return `select setval(pg_get_serial_sequence(${quoteLiteral(name)}, 'id'), (select max(id) from ${name}))`
+}
+
+/**
+ * Advances the sequence of the events, and moves the events that it has numbered too low behind all others. Does nothing if
+ * the sequence is not behind. Index: primary key. Locks: the table, against writes.
+ *
+ * - A low id alone does not show that an event is new: a writer that fails with a duplicate key also uses up a number. So
+ *   the event must also be younger than all events above the sequence.
+ * - RESTART makes the change of the sequence part of the transaction. `setval` alone would survive a failure, and silence
+ *   the check.
+ * - With the new `xid` and `holds_version`, running relays read the moved events again.
+ */
+export function renumberEventsSql(names: Names, { sequence }: SequencePlace): string {
+  const events = names.table('events')
+  return `do ${quoteBody(`declare last_given bigint; largest bigint; old_id bigint; new_id bigint;
+begin
+  lock table ${events} in exclusive mode;
+  last_given := coalesce(pg_sequence_last_value(${quoteLiteral(sequence)}), 0);
+  largest := coalesce((select max(id) from ${events}), 0);
+  if largest <= last_given then return; end if;
+  alter sequence ${sequence} restart;
+  perform setval(${quoteLiteral(sequence)}, largest);
+  for old_id in select id from ${events} where id <= last_given
+    and created_at > (select max(created_at) from ${events} where id > last_given) order by id
+  loop
+    update ${events} set id = default, xid = case status when 'pending' then pg_current_xact_id() else xid end
+    where id = old_id returning id into new_id;
+    update ${names.table('failures')} set event = new_id where event = old_id;
+  end loop;
+  update ${names.table('settings')} set holds_version = holds_version + 1;
+end`)}`
 }
 
 export function grantSequenceSql({ sequence, role }: SequencePlace): string {

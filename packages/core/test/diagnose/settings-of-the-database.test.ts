@@ -1,5 +1,6 @@
 import { type PostgresServer, startPostgres } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import pg from 'pg'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { CheckId } from '../../src/diagnose/index.ts'
 import { doctorFixture } from '../support/doctor-fixture.ts'
 
@@ -91,5 +92,38 @@ describe('the doctor reports, with the statement that fixes it:', () => {
     expect(found).toMatchObject([{ severity: 'error', evidence: { table: 'events', publications: ['failures'] } }])
     await fixture.applyFix(found[0])
     expect(await fixture.look('publications')).toMatchObject([{ severity: 'ok' }])
+  })
+})
+
+describe('the fix for a sequence that is behind', () => {
+  // A writer that meets the id of a copied row fails, but uses up the number.
+  const switched = [
+    `insert into outbox.events (id, topic, type, created_at) overriding system value
+select id, 'orders', 'copied ' || id, now() - interval '1 minute' from unnest(array[2, 51, 52]) id`,
+    `insert into outbox.events (topic, type) select 'orders', 'new ' || n from generate_series(1, 4) n on conflict do nothing`,
+    `insert into outbox.failures values (3, now(), 0, 1, 'relay', 'retry', 'no')`,
+  ]
+
+  it('moves the events that were written since behind the copied ones, once', async () => {
+    await using fixture = await doctorFixture(server)
+    await fixture.owner(...switched)
+    const [found] = await fixture.look('id-sequence')
+    await fixture.applyFix(found)
+    await fixture.owner(`insert into outbox.events (topic, type) values ('orders', 'later')`)
+    await fixture.applyFix(found)
+    const pool = new pg.Pool({ connectionString: fixture.url }).on('error', () => undefined)
+    onTestFinished(() => pool.end())
+    const { rows } = await pool.query(`select array(select type from outbox.events order by id) events,
+  (select type from outbox.failures join outbox.events on id = event) failed, holds_version from outbox.settings`)
+    const events = ['copied 2', 'copied 51', 'copied 52', 'new 1', 'new 3', 'new 4', 'later']
+    expect(rows).toEqual([{ events, failed: 'new 3', holds_version: '1' }])
+  })
+
+  it('leaves the finding in place if it fails', async () => {
+    await using fixture = await doctorFixture(server)
+    await fixture.owner(...switched, 'alter table outbox.events add check (id < 54)')
+    const found = await fixture.look('id-sequence')
+    await expect(fixture.applyFix(found[0])).rejects.toMatchObject({ code: '23514' })
+    expect(await fixture.look('id-sequence')).toEqual(found)
   })
 })
