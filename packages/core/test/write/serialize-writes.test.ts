@@ -48,7 +48,7 @@ describe('with serialized writes, a second writer of a key', () => {
 })
 
 describe('without serialized writes', () => {
-  it('the higher id may commit first; both are delivered once, in commit order', async () => {
+  it('the higher id may commit first; both are delivered once, the higher first if the relay reads between the commits', async () => {
     await using fixture = await outboxFixture()
     const relay = fixture.relay()
     await relay.start()
@@ -60,6 +60,18 @@ describe('without serialized writes', () => {
     await first.query('commit')
     first.release()
     expect(await fixture.deliveries(2)).toEqual(['higher id', 'lower id'])
+  })
+
+  it('the lower id arrives first although it commits last, if the relay reads after both commits', async () => {
+    await using fixture = await outboxFixture()
+    const first = await fixture.pool.connect()
+    await first.query('begin')
+    await fixture.outbox.enqueue(first, of('a', 'lower id'))
+    await fixture.enqueue({ key: 'a', payload: 'higher id' })
+    await first.query('commit')
+    first.release()
+    await fixture.relay().start()
+    expect(await fixture.deliveries(2)).toEqual(['lower id', 'higher id'])
   })
 })
 
