@@ -6,7 +6,6 @@ import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { neededRights } from '../../packages/core/src/diagnose/needed-rights.ts'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
 const grants = /```sql\n([\s\S]+?)```/.exec(page)?.[1] ?? ''
@@ -89,16 +88,23 @@ test('the doctor accepts these rights, and reports each that is revoked', async 
   await as('postgres').query('grant delete on outbox.holds to operator')
 })
 
+async function rightsOf(role: string): Promise<object[]> {
+  const { rows } = await as('postgres').query<object>(
+    `select table_name, privilege_type from information_schema.table_privileges where grantee = $1
+union select table_name, privilege_type from information_schema.column_privileges where grantee = $1 order by 1, 2`,
+    [role],
+  )
+  return rows
+}
+
 test.each(Object.entries({ shop: 'writer', relay: 'relay', consumer: 'consumer', operator: 'operator' } as const))(
   'the doctor asks for exactly the rights on tables that SECURITY.md grants to %s',
   async (role, use) => {
-    const { rows } = await as('postgres').query<{ granted: string }>(
-      `select table_name || ' ' || privilege_type granted from information_schema.table_privileges where grantee = $1
-union select table_name || ' ' || privilege_type from information_schema.column_privileges where grantee = $1`,
-      [role],
-    )
-    const needed = neededRights[use].flatMap(({ table, privileges }) => privileges.map((each) => `${table} ${each}`))
-    expect(needed.toSorted()).toEqual(rows.map(({ granted }) => granted).toSorted())
+    const fresh = `fresh_${role}`
+    await as('postgres').query(`create role ${fresh}`)
+    const { findings } = await diagnose({ client: fromPg(as('postgres')), roles: [{ role: fresh, use }] })
+    for (const line of findings.find(({ id }) => id === 'rights')?.fix?.lines ?? []) await as('postgres').query(line)
+    expect(await rightsOf(fresh)).toEqual(await rightsOf(role))
   },
 )
 
