@@ -2,11 +2,11 @@
  * What a process does for one outbox.
  *
  * asleep: it has no relay, and the search for work includes it.
- * changing: its relay starts or stops.
+ * starting, stopping: its relay starts or stops.
  * awake: its relay runs.
  */
 export interface OutboxActivity {
-  readonly phase: 'asleep' | 'changing' | 'awake'
+  readonly phase: 'asleep' | 'starting' | 'awake' | 'stopping'
   /** Whether a relay may have something to do. True until a search has found nothing. */
   readonly hasWork: boolean
   /** When its relay last published or started. */

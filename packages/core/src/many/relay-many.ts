@@ -97,10 +97,11 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     const { name, client, pool, schema } = listed
     const database = databases.get(pool) ?? serveDatabase(client, relaySettings, settings.idleMs)
     databases.set(pool, database)
+    const names = namesOf(schema)
     const outbox = createServedOutbox({
       name,
-      names: namesOf(schema),
-      client: database.client,
+      names,
+      client: database.clientOf(names),
       settings: settings.relayOf(name),
       onFault(fault) {
         report({ outbox: name, ok: fault === undefined, cause: fault?.cause })

@@ -1,6 +1,8 @@
+import { OutboxError } from '../contract/errors.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
 import { createPace, pause, retryPauseMs } from '../relay/pace.ts'
+import type { Names } from '../storage/names.ts'
 import { decide, isSearched } from './decide.ts'
 import { fewestSessions } from './many-options.ts'
 import type { ServedOutbox } from './served-outbox.ts'
@@ -9,8 +11,8 @@ import { createWorkFinder } from './work-finder.ts'
 
 /** The outboxes of one database, which share its connections. */
 export interface ServedDatabase {
-  /** For the relays of its outboxes. */
-  readonly client: SqlConnector
+  /** For the relay of one of its outboxes. */
+  readonly clientOf: (names: Names) => SqlConnector
   add(outbox: ServedOutbox): void
   /** Begins to stop its relay. */
   remove(outbox: ServedOutbox): void
@@ -18,8 +20,11 @@ export interface ServedDatabase {
   stop(graceMs: number): Promise<void>
 }
 
-/** Relays of a database that start at the same time. A start takes some twenty statements. */
+/** Relays of a database that start at the same time, not counting those that wait for a lock. A start takes some twenty statements. */
 const mostStarting = 8
+
+/** A shorter lock on a table of an idle outbox is not reported. A starting relay waits as long by default. */
+const longLockMs = 5000
 
 /** For clients without a limit: the default of `pg`. */
 const usualSessions = 10
@@ -35,8 +40,9 @@ export function serveDatabase(
   const stopped = new AbortController()
   const pace = createPace(settings.pollMaxMs, settings.pollMaxMs)
   // One is for the search, and one for `findOutboxes`.
-  const shared = shareConnections(connector, (connector.maxSessions ?? usualSessions) - (fewestSessions - 1))
-  const finder = createWorkFinder(connector, settings, (channel) => {
+  const shared = shareConnections(connector, (connector.maxSessions ?? usualSessions) - (fewestSessions - 1), pace.wake)
+  const { locks } = shared
+  const finder = createWorkFinder(connector, settings, locks, (channel) => {
     shared.notify(channel)
     for (const outbox of outboxes) {
       if (outbox.names.channel !== channel || outbox.phase === 'awake') continue
@@ -53,7 +59,12 @@ export function serveDatabase(
         [...outboxes].map(({ names }) => names),
         new Set(asked.map(({ names }) => names)),
       )
-      for (const outbox of asked) outbox.searched(found.has(outbox.names))
+      for (const outbox of asked) {
+        const lock = locks.lockOf(outbox.names)
+        // Locked events were not searched, and a sleeping outbox keeps its fault until the lock ends.
+        if (lock !== undefined && (outbox.phase === 'asleep' || lock.tables.includes('events'))) continue
+        outbox.searched(found.has(outbox.names))
+      }
     } catch (cause) {
       for (const outbox of outboxes) outbox.unreachable(cause)
       throw cause
@@ -61,11 +72,15 @@ export function serveDatabase(
   }
 
   function act(now: number): void {
-    let starting = [...outboxes].filter(({ phase }) => phase === 'changing').length
-    for (const outbox of outboxes) {
+    let starting = [...outboxes].filter(({ phase, names }) => phase === 'starting' && !locks.isWaiting(names)).length
+    // Outboxes whose last start failed go last.
+    for (const outbox of [...outboxes].sort((a, b) => a.retryAt - b.retryAt)) {
       const action = decide(outbox, now, idleMs)
       if (action === 'stop') void outbox.stop()
-      if (action !== 'start' || starting >= mostStarting) continue
+      const lock = locks.lockOf(outbox.names)
+      if (lock !== undefined && now >= lock.since + longLockMs)
+        outbox.unreachable(lockedError(outbox.names, lock.tables))
+      if (action !== 'start' || lock !== undefined || starting >= mostStarting) continue
       starting += 1
       // The next one may start.
       void outbox.start().then(pace.wake)
@@ -96,7 +111,7 @@ export function serveDatabase(
   }
 
   return {
-    client: shared.client,
+    clientOf: shared.clientOf,
     add(outbox) {
       outboxes.add(outbox)
       pace.wake()
@@ -109,7 +124,15 @@ export function serveDatabase(
       await loop
       for (const outbox of outboxes) remove(outbox, graceMs)
       await Promise.all(leaving)
+      await locks.close()
       await shared.closeUnused(0)
     },
   }
+}
+
+function lockedError({ schema }: Names, tables: readonly string[]): OutboxError {
+  return new OutboxError(
+    'DATABASE_UNREACHABLE',
+    `Another session has locked tables of the outbox in schema "${schema}": ${tables.join(', ')}. Wait for its transaction, or end it.`,
+  )
 }

@@ -17,7 +17,7 @@ export interface ServedOutbox extends OutboxActivity {
   wake(): void
   /** The result of a search that included this outbox. */
   searched(hasWork: boolean): void
-  /** The database could not be searched. */
+  /** The database could not be searched, or a table of this outbox stays locked. */
   unreachable(cause: unknown): void
   /** Starts its relay, and never rejects. A relay that can't start is started again later. */
   start(): Promise<void>
@@ -89,10 +89,11 @@ export function createServedOutbox({ name, names, client, settings, onFault }: S
       if (phase === 'asleep') report({ cause })
     },
     async start() {
-      phase = 'changing'
+      phase = 'starting'
       try {
         await relay.start()
         failures = 0
+        retryAt = 0
         activeAt = performance.now()
         phase = 'awake'
         report(undefined)
@@ -104,7 +105,7 @@ export function createServedOutbox({ name, names, client, settings, onFault }: S
       }
     },
     async stop(graceMs) {
-      phase = 'changing'
+      phase = 'stopping'
       await relay.stop(graceMs === undefined ? {} : { graceMs })
       phase = 'asleep'
     },

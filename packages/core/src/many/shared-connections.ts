@@ -1,14 +1,19 @@
 import { OutboxError } from '../contract/errors.ts'
-import type { RowSet, SqlConnection, SqlConnector } from '../contract/sql-client.ts'
+import type { RowSet, SqlConnection, SqlConnector, Statement } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
-import { beginStatement, commitStatement, rollbackStatement } from '../relay/sessions/session.ts'
+import { beginStatement, rollbackStatement } from '../relay/sessions/session.ts'
 import { requireWritable } from '../relay/sessions/require-writable.ts'
+import { expectsLockTimeout } from '../storage/locked-tables.ts'
+import type { Names } from '../storage/names.ts'
 import { isListen } from '../storage/wake.ts'
+import { endsTransaction, withSettings } from './connection-settings.ts'
+import { createLockWaits, lockTimeoutMs, type LockWaits, type Unanswered } from './lock-waits.ts'
 
 /** Few connections for the sessions of many relays. */
 export interface SharedConnections {
-  /** Its sessions take a connection for one statement, or for one transaction. */
-  readonly client: SqlConnector
+  /** Its sessions take a connection for one statement, or for one transaction. They wait for locks without one. */
+  readonly clientOf: (names: Names) => SqlConnector
+  readonly locks: LockWaits
   /** Calls all sessions that wait for notifications. */
   notify(channel: string): void
   /** Closes the connections that no session has used for `forMs`. */
@@ -30,7 +35,9 @@ const mostPrepared = 400
 
 const noRows: RowSet = { rows: [], affected: 0 }
 
-export function shareConnections(connector: SqlConnector, most: number): SharedConnections {
+export function shareConnections(connector: SqlConnector, most: number, onLocks: () => void): SharedConnections {
+  const withTimeout = withSettings(connector, { lock_timeout: String(lockTimeoutMs) })
+  const locks = createLockWaits(clientOf(), onLocks)
   const unused: Shared[] = []
   const waiting: (() => void)[] = []
   const listeners = new Set<(channel: string) => void>()
@@ -44,7 +51,7 @@ export function shareConnections(connector: SqlConnector, most: number): SharedC
     open += 1
     let connection: SqlConnection | undefined
     try {
-      connection = await connector.connect()
+      connection = await withTimeout.connect()
       // Before any statement, because the sessions check only the first connection that they get.
       await requireWritable(connection)
     } catch (error) {
@@ -85,17 +92,18 @@ export function shareConnections(connector: SqlConnector, most: number): SharedC
     }
   }
 
-  function openSession(): SqlConnection {
+  function openSession(names: Names | undefined): SqlConnection {
     let held: Shared | undefined
-    let closed = false
-    let inTransaction = false
+    const closed = new AbortController()
+    /** BEGIN is sent with the first statement, so that both can be retried. A lock timeout of a later one is an error. */
+    let transaction: 'none' | 'announced' | 'open' = 'none'
     let finish: (reason: undefined) => void
     let listener: ((channel: string) => void) | undefined
     const ended = new Promise<undefined>((resolve) => {
       finish = resolve
     })
 
-    const isClosed = (): boolean => closed
+    const isClosed = (): boolean => closed.signal.aborted
 
     async function hold(): Promise<Shared> {
       const shared = held ?? (isClosed() ? undefined : await take())
@@ -107,19 +115,55 @@ export function shareConnections(connector: SqlConnector, most: number): SharedC
     }
 
     function release(): void {
-      if (held === undefined || inTransaction) return
+      if (held === undefined || transaction === 'open') return
       giveBack(held)
       held = undefined
     }
 
     async function close(): Promise<void> {
-      closed = true
+      closed.abort()
       if (listener !== undefined) listeners.delete(listener)
       finish(undefined)
       // It may be in a statement or a transaction, which ends with it.
       const interrupted = held
       held = undefined
       await interrupted?.connection.close()
+    }
+
+    async function sendOn({ connection, prepared }: Shared, statement: Statement): Promise<RowSet | Unanswered> {
+      const was = transaction
+      // The lock may have been found while this session waited for a connection.
+      if (was !== 'open' && names !== undefined && locks.blocks(names, statement)) return 'blocked'
+      if (statement.name !== undefined) prepared.add(statement.name)
+      try {
+        if (was === 'announced') {
+          transaction = 'open'
+          await connection.run(beginStatement)
+        }
+        const answer = await connection.run(statement)
+        if (endsTransaction(statement)) transaction = 'none'
+        return answer
+      } catch (error) {
+        if (sqlFault(error) !== 'locked') throw error
+        if (was !== 'none') await connection.run(rollbackStatement)
+        transaction = was === 'none' ? 'none' : 'announced'
+        // Before the next session gets this connection, and waits for a table of the same migration.
+        await locks.look(connection)
+        if (was === 'open' || names === undefined || expectsLockTimeout(statement)) throw error
+        return 'timed out'
+      }
+    }
+
+    async function send(statement: Statement): Promise<RowSet | Unanswered> {
+      const shared = await hold()
+      try {
+        return await sendOn(shared, statement)
+      } catch (error) {
+        if (sqlFault(error) === 'connection') await close()
+        throw error
+      } finally {
+        release()
+      }
     }
 
     return {
@@ -132,29 +176,31 @@ export function shareConnections(connector: SqlConnector, most: number): SharedC
       async run(statement) {
         // One connection listens for all outboxes.
         if (isListen(statement)) return noRows
-        const { connection, prepared } = await hold()
-        if (statement.name !== undefined) prepared.add(statement.name)
-        if (statement.text === beginStatement.text) inTransaction = true
-        try {
-          const answer = await connection.run(statement)
-          if (statement.text === commitStatement.text || statement.text === rollbackStatement.text)
-            inTransaction = false
-          release()
-          return answer
-        } catch (error) {
-          if (sqlFault(error) === 'connection') await close()
-          release()
-          throw error
+        if (statement.text === beginStatement.text) {
+          if (transaction === 'none') transaction = 'announced'
+          return noRows
         }
+        if (transaction === 'announced' && endsTransaction(statement)) {
+          transaction = 'none'
+          return noRows
+        }
+        // In both cases a lock timeout is thrown.
+        if (names === undefined || transaction === 'open') return (await send(statement)) as RowSet
+        return locks.retry<RowSet>(names, statement, () => send(statement), closed.signal)
       },
     }
   }
 
-  return {
-    client: {
+  function clientOf(names?: Names): SqlConnector {
+    return {
       isEnding: () => connector.isEnding?.() ?? false,
-      connect: () => Promise.resolve(openSession()),
-    },
+      connect: () => Promise.resolve(openSession(names)),
+    }
+  }
+
+  return {
+    clientOf,
+    locks,
     notify(channel) {
       for (const listener of listeners) listener(channel)
     },

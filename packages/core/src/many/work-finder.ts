@@ -2,15 +2,17 @@ import type { SqlConnector } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import type { RelaySettings } from '../options.ts'
 import { createSession } from '../relay/sessions/session.ts'
-import { findWorkStatement, readFoundWork, workSessionStatement } from '../storage/find-work.ts'
+import { findWorkStatement, readFoundWork, workSettings } from '../storage/find-work.ts'
 import type { Names } from '../storage/names.ts'
 import { listenStatement } from '../storage/wake.ts'
+import { withSettings } from './connection-settings.ts'
+import { lockTimeoutMs, type LockWaits } from './lock-waits.ts'
 
 /** Finds the outboxes of a database that need a relay, and listens for the wake-ups of all, on one connection. */
 export interface WorkFinder {
   /**
    * Returns those of `asked` for which a relay may have something to do. Rejects when the database is unusable. `all` has
-   * every outbox of the database, so that the statement is the same each time.
+   * every outbox of the database, so that the statement is the same each time. Leaves out those whose events are locked.
    */
   find(all: readonly Names[], asked: ReadonlySet<Names>): Promise<ReadonlySet<Names>>
   close(): Promise<void>
@@ -18,9 +20,6 @@ export interface WorkFinder {
 
 /** Short, because outages are noticed by this. */
 const timeoutMs = 5000
-
-/** Another session may have locked a table, and the other outboxes wait for this one. */
-const lockTimeoutMs = 20
 
 /** Outboxes in one statement. While it is planned, it locks ten relations of each, and a server has 6,400 such locks. */
 const mostTogether = 100
@@ -37,6 +36,7 @@ const mostPrepared = 50
 export function createWorkFinder(
   client: SqlConnector,
   { listen, retainPublishedMs }: Pick<RelaySettings, 'listen' | 'retainPublishedMs'>,
+  locks: LockWaits,
   onNotification: (channel: string) => void,
 ): WorkFinder {
   let listening = new WeakSet<Names>()
@@ -51,14 +51,14 @@ export function createWorkFinder(
   let canListen = listen
   let thoroughAt = 0
   let isThorough = false
-  const session = createSession(client, {
+  const session = createSession(withSettings(client, { ...workSettings, lock_timeout: String(lockTimeoutMs) }), {
     timeoutMs,
-    async onConnect(connection) {
+    onConnect(connection) {
       listening = new WeakSet()
       prepared.clear()
-      await connection.run(workSessionStatement(lockTimeoutMs))
       canListen = listen && connection.onNotification !== undefined
       if (canListen) connection.onNotification?.(onNotification)
+      return Promise.resolve()
     },
   })
 
@@ -71,7 +71,10 @@ export function createWorkFinder(
     }
   }
 
-  async function findIn(outboxes: readonly Names[], asked: ReadonlySet<Names>, found: Set<Names>): Promise<void> {
+  const isLocked = (names: Names): boolean => locks.lockOf(names)?.tables.includes('events') ?? false
+
+  async function findIn(part: readonly Names[], asked: ReadonlySet<Names>, found: Set<Names>): Promise<void> {
+    const outboxes = part.filter((names) => !isLocked(names))
     if (!outboxes.some((names) => asked.has(names))) return
     const from = outboxes.map((names) =>
       asked.has(names) ? ((isThorough ? undefined : since.get(names)) ?? '0') : null,
@@ -89,6 +92,8 @@ export function createWorkFinder(
       }
     } catch (error) {
       if (sqlFault(error) === 'connection') throw error
+      if (sqlFault(error) === 'locked') await locks.look(session)
+      if (outboxes.some(isLocked)) return findIn(outboxes, asked, found)
       const [first] = outboxes
       if (outboxes.length > 1) {
         const middle = Math.ceil(outboxes.length / 2)

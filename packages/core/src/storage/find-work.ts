@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
+import type { ServerSettings } from './apply-settings.ts'
 import { type Names, statementName } from './names.ts'
 
 export interface FoundWork {
@@ -45,16 +46,12 @@ export function readFoundWork(rows: readonly Row[]): FoundWork {
 /**
  * For the session that looks for work.
  *
- * - It must not wait long for a table that another session has locked.
  * - It must not plan again each time. A plan made for new tables, which are small, would read them whole once they have grown.
  * - With parallel workers, a search in 100 outboxes took 17 ms of CPU time instead of 1.
- *
- * Parameters: $1 longest wait for a lock in ms. Reads no table. Locks: none.
  */
-export function workSessionStatement(lockTimeoutMs: number): Statement {
-  return {
-    text: `select set_config('lock_timeout', $1, false), set_config('plan_cache_mode', 'force_generic_plan', false),
-  set_config('enable_seqscan', 'off', false), set_config('jit', 'off', false), set_config('max_parallel_workers_per_gather', '0', false)`,
-    values: [String(lockTimeoutMs)],
-  }
+export const workSettings: ServerSettings = {
+  plan_cache_mode: 'force_generic_plan',
+  enable_seqscan: 'off',
+  jit: 'off',
+  max_parallel_workers_per_gather: '0',
 }

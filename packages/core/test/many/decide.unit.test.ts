@@ -19,6 +19,6 @@ test('a relay stops when it was quiet and a search found nothing', () => {
 })
 
 test('nothing is decided while a relay starts or stops', () => {
-  const changing: OutboxActivity = { ...awake, phase: 'changing', hasWork: false }
+  const changing: OutboxActivity = { ...awake, phase: 'stopping', hasWork: false }
   expect([isSearched(changing, 9000, 100), decide(changing, 9000, 100)]).toEqual([false, undefined])
 })
