@@ -1,136 +1,142 @@
-import type { Failure } from '../../src/contract/publisher.ts'
-import type { Relay } from '../../src/relay/relay.ts'
-import type { Mood, Step } from './script.ts'
-import type { ScriptFixture } from './fixture.ts'
+import { setTimeout } from 'node:timers/promises'
+import { createBroker, destinations } from './broker.ts'
+import { catchUp } from './catch-up.ts'
+import type { Database } from './database.ts'
+import type { Model } from './model.ts'
+import { createNetwork } from './network.ts'
+import { act, operatorOf, pauseTarget } from './operator-actions.ts'
+import { createRandom, type Random } from './random.ts'
+import { createRelayGroup, type RelayGroup } from './relay-group.ts'
+import { scriptOf } from './script.ts'
+import { setupOf } from './setup.ts'
+import type { Step } from './step.ts'
+import { storedRows } from './stored-rows.ts'
+import type { Surroundings } from './watched-relay.ts'
+import { createWriters, type Writers } from './writers.ts'
 
-/** An event as its writer knows it. */
-export interface Written {
-  readonly eventId: string
-  readonly lane: string
-  /** Events of its lane whose commit was answered before its INSERT was sent, or that precede it in its transaction. */
-  readonly before: readonly Written[]
-  fate: 'open' | 'committed' | 'rolled back'
+interface Playback extends Surroundings {
+  readonly relays: RelayGroup
+  readonly writers: Writers
+  readonly random: Random
 }
 
-/** The broker's side of a script: the order of arrivals, and the next answer. */
-export interface Arrivals {
-  readonly ids: string[]
-  mood: Mood
-  events: number
-  /** Answers that leave it open whether the events arrived, and refusals of single events. */
-  doubts: number
-  refusals: number
+/** Plays the script of a seed. Rejects with the first broken promise. */
+export async function play(seed: number, database: Database, model: Model): Promise<void> {
+  const [setup, steps] = [setupOf(seed), scriptOf(seed)]
+  model.story.push(JSON.stringify(setup))
+  await database.reset()
+  if (steps.some((step) => step.do === 'lag')) await database.addStandby()
+  const surroundings = { setup, model, database, network: createNetwork(), broker: createBroker(model, setup) }
+  await using writers = createWriters(model, database)
+  await using relays = createRelayGroup(surroundings)
+  const playback = { ...surroundings, writers, relays, random: createRandom(seed, 'operator') }
+  await relays.start()
+  for (const step of steps) {
+    model.story.push(JSON.stringify(step))
+    await perform(playback, step)
+    model.throwIfFailed()
+  }
+  await finish(playback)
+  await checkRows(playback)
+  model.throwIfFailed()
 }
 
-/** One script that is being played. */
-export interface Playback {
-  readonly fixture: ScriptFixture
-  readonly arrivals: Arrivals
-  /** What the transaction of each writer has written. */
-  readonly open: readonly Written[][]
-  readonly relays: readonly Relay[]
-  readonly written: Written[]
-  readonly story: string[]
-  /** Something happened that explains a second delivery. */
-  disturbed: boolean
-}
-
-/** How the broker answers for one event. */
-export function answerFor(arrivals: Arrivals, eventId: string): Failure | undefined {
-  const mood = arrivals.events > 0 ? arrivals.mood : 'takes'
-  arrivals.events -= 1
-  if (mood === 'takes' || mood === 'loses the answer') arrivals.ids.push(eventId)
-  if (mood === 'takes') return undefined
-  if (mood === 'rejected') arrivals.refusals += 1
-  else arrivals.doubts += 1
-  return { kind: mood === 'loses the answer' ? 'unknown' : mood, cause: new Error(`the broker: ${mood}`) }
-}
-
-function writerOf({ fixture, open }: Playback, writer: number): [ScriptFixture['writers'][number], Written[]] {
-  const [client, own] = [fixture.writers[writer], open[writer]]
-  if (client === undefined || own === undefined) throw new Error(`there is no writer ${writer}`)
-  return [client, own]
-}
-
-async function insert(playback: Playback, writer: number, topic: string, key: string): Promise<void> {
-  const { written, fixture } = playback
-  const [client, own] = writerOf(playback, writer)
-  if (own.length === 0) await client.query('begin')
-  const lane = `${topic}/${key}`
-  const before = written.filter((each) => each.lane === lane && (own.includes(each) || each.fate === 'committed'))
-  const { eventId } = await fixture.outbox.enqueue(client, { topic, key, payload: written.length + 1 })
-  const event: Written = { eventId, lane, before, fate: 'open' }
-  own.push(event)
-  written.push(event)
-}
-
-async function end(playback: Playback, writer: number, how: 'commit' | 'rollback'): Promise<void> {
-  const [client, own] = writerOf(playback, writer)
-  if (own.length === 0) return
-  await client.query(how)
-  for (const event of own.splice(0)) event.fate = how === 'commit' ? 'committed' : 'rolled back'
-}
-
-export async function perform(playback: Playback, step: Step): Promise<void> {
-  const { fixture, relays, arrivals } = playback
-  const { operator } = fixture
-  playback.story.push(JSON.stringify(step))
+async function perform(playback: Playback, step: Step): Promise<void> {
+  const { model, database, network, broker, relays, writers } = playback
   switch (step.do) {
-    case 'write': {
-      const writer = playback.open.findIndex((own) => own.length === 0)
-      if (writer === -1) return
-      for (const key of step.keys) await insert(playback, writer, step.topic, key)
-      return end(playback, writer, 'commit')
-    }
-    case 'open':
-      return insert(playback, step.writer, step.topic, step.key)
+    case 'write':
+      await writers.insert(0, step)
+      return writers.end(0, 'commit')
+    case 'insert':
+      return writers.insert(step.writer, step)
     case 'commit':
-      return end(playback, step.writer, 'commit')
-    case 'roll back':
-      return end(playback, step.writer, 'rollback')
-    case 'mood':
-      Object.assign(arrivals, { mood: step.mood, events: step.events })
-      return
-    case 'restart': {
-      const relay = relays[step.relay]
-      await relay?.stop()
-      await relay?.start()
-      return
-    }
-    case 'expire':
-      playback.disturbed = true
-      await fixture.pool.query(
-        `update outbox.relays set expires_at = clock_timestamp() - interval '1 hour' where id = (select id from outbox.relays order by started_at offset $1 limit 1)`,
-        [step.relay],
+    case 'rollback':
+      return writers.end(step.writer, step.do)
+    case 'commit all':
+      return writers.endAll('commit')
+    case 'operate':
+      return act(playback, step)
+    case 'make':
+      return broker.set(step.destination, step.condition)
+    case 'refuse':
+      broker.answers = Array.from({ length: step.after + step.events }, (_, at) =>
+        at < step.after ? undefined : step.refusal,
       )
       return
+    case 'outage':
+      broker.isDown = true
+      return
+    case 'stop':
+      return relays.replace(step.relay, 'stop')
+    case 'kill':
+      model.count('kill')
+      return relays.replace(step.relay, 'kill')
+    case 'expire':
+      return relays.expire(step.relay)
     case 'cut':
-      playback.disturbed = true
-      await fixture.cut(step.session)
-      return
-    case 'hold':
-      await operator.pause({ topic: step.topic }, { reason: 'the script' })
-      return
-    case 'release':
-      await operator.resume({ topic: step.topic })
-      return
-    case 'requeue':
-      await operator.requeue({ status: 'failed' })
-      return
+      return relays.cut(step.session)
+    case 'stall':
+      network.stall([step.at])
+      return setTimeout(step.ms)
+    case 'lag':
+      return database.lag()
+    case 'fail over':
+      return failOver(playback)
     case 'wait':
-      await fixture.finds(step.finds)
+      return relays.polls(step.polls)
+    case 'catch up':
+      broker.isDown = false
+      return catchUp(playback, relays)
   }
 }
 
-/** How long relays may take for what is left, once everything is well: the lease of a dead one, and room to spare. */
-const longestRestMs = 15_000
+async function failOver({ model, database, network, writers }: Playback): Promise<void> {
+  model.count('fail over')
+  model.isDisturbed = true
+  await writers.endAll('rollback')
+  network.stall(['before connect'])
+  await database.failOver()
+  const lost = { state: 'lost in a failover', stateAt: model.tick(), mayBeSkipped: true }
+  const rows = await storedRows(database)
+  for (const event of model.events.values())
+    if (event.state === 'committed' && !rows.has(event.eventId)) Object.assign(event, lost)
+}
 
-/** Every fault ends, and the relays publish the remaining events. Events that they never read again stay. */
-export async function heal(playback: Playback): Promise<void> {
-  const { fixture, arrivals } = playback
-  for (const writer of playback.open.keys()) await end(playback, writer, 'commit')
-  for (const topic of ['a', 'b']) await fixture.operator.resume({ topic })
-  arrivals.events = 0
-  const until = performance.now() + longestRestMs
-  while (performance.now() < until && (await fixture.left()) > 0) await fixture.finds(2)
+/** Ends every fault. The operator acts last, because an action may make a relay read events that it had lost. */
+async function finish(playback: Playback): Promise<void> {
+  const { model, database, broker, relays, writers } = playback
+  model.story.push('every fault ends')
+  await writers.endAll('commit')
+  broker.isDown = false
+  broker.answers = []
+  for (const destination of destinations) broker.set(destination, 'healthy')
+  await catchUp(playback, relays)
+
+  model.story.push('the operator unblocks every event')
+  const operator = operatorOf(database)
+  for (const paused of model.pauses.keys()) {
+    model.pauses.delete(paused)
+    await operator.resume(pauseTarget(paused))
+  }
+  for (const event of model.events.values()) if (event.state === 'scheduled') event.state = 'committed'
+  // An action skips locked rows, and a relay may store an earlier failure after it.
+  for (let round = 0; round < 10; round++) {
+    if ((await database.query(`select from outbox.events where status <> 'published'`)).length === 0) return
+    await operator.reschedule({ status: ['pending', 'scheduled'] }, { at: 'now' })
+    await operator.requeue({ status: ['failed', 'held'] })
+    await relays.polls(2)
+    await catchUp(playback, relays)
+  }
+}
+
+async function checkRows({ model, database }: Playback): Promise<void> {
+  const rows = await storedRows(database)
+  for (const { name, eventId, state, acknowledged, attempts } of model.events.values()) {
+    const row = rows.get(eventId)
+    if (state === 'committed' && acknowledged.size === 0) model.fail(`${name} was never acknowledged`)
+    if (row === undefined) continue
+    if (state !== 'committed' || row.status !== 'published') model.fail(`${name} was ${state}, and is ${row.status}`)
+    if (!acknowledged.has(row.requeues)) model.fail(`${name} was not acknowledged after its last requeue`)
+    if (row.attempts > attempts) model.fail(`${name} has ${row.attempts} attempts after ${attempts} failures`)
+  }
 }

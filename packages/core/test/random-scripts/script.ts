@@ -1,47 +1,211 @@
-import fc from 'fast-check'
-import type { FailureKind } from '../../src/contract/publisher.ts'
+import { type Condition, type Destination, destinations, refusals } from './broker.ts'
+import { stallPoints } from './network.ts'
+import { type Action, operatorMethods } from './operator-actions.ts'
+import { createRandom, type Random } from './random.ts'
+import type { Step } from './step.ts'
+import type { Insert, Topic } from './writers.ts'
 
-/** How the broker answers for the next events: takes them, or fails with or without having taken them. */
-export type Mood = 'takes' | Exclude<FailureKind, 'permanent'> | 'loses the answer'
+/** Steps that build a situation which single random steps would rarely reach. */
+type Episode = (random: Random) => Step[]
 
-/** A step next to running relays. Numbers select one of the existing items, modulo their count. */
-export type Step =
-  | { readonly do: 'write'; readonly keys: readonly string[]; readonly topic: string }
-  | { readonly do: 'open'; readonly writer: number; readonly key: string; readonly topic: string }
-  | { readonly do: 'commit' | 'roll back'; readonly writer: number }
-  | { readonly do: 'mood'; readonly mood: Mood; readonly events: number }
-  | { readonly do: 'restart' | 'expire'; readonly relay: number }
-  | { readonly do: 'cut'; readonly session: number }
-  | { readonly do: 'hold' | 'release'; readonly topic: string }
-  | { readonly do: 'requeue' }
-  | { readonly do: 'wait'; readonly finds: number }
+const topics: readonly Topic[] = [...destinations, 'mixed']
+const changes = ['erase', 'discard', 'pause', 'reschedule'] as const
+const catchUp: Step = { do: 'catch up' }
 
-const topic = fc.constantFrom('a', 'a', 'b')
-const key = fc.constantFrom('x', 'x', 'y', 'z')
-const writer = fc.nat({ max: 2 })
-const one = <T extends Step['do']>(name: T): fc.Arbitrary<T> => fc.constant(name)
+const times = (count: number, steps: () => Step[]): Step[] => Array.from({ length: count }, steps).flat()
+const wait = (polls: number): Step => ({ do: 'wait', polls })
+const write = (insert: Insert): Step => ({ do: 'write', ...insert })
+const make = (destination: Destination, condition: Condition): Step => ({ do: 'make', destination, condition })
+const others = (destination: Destination): Destination[] => destinations.filter((each) => each !== destination)
 
-const steps: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[] = [
-  [8, fc.record({ do: one('write'), keys: fc.array(key, { minLength: 1, maxLength: 4 }), topic })],
-  [6, fc.record({ do: one('open'), writer, key, topic })],
-  [5, fc.record({ do: one('commit'), writer })],
-  [1, fc.record({ do: one('roll back'), writer })],
-  [
-    6,
-    fc.record({
-      do: one('mood'),
-      mood: fc.constantFrom<Mood>('takes', 'rejected', 'unknown', 'unavailable', 'loses the answer'),
-      events: fc.integer({ min: 1, max: 4 }),
-    }),
-  ],
-  [2, fc.record({ do: fc.constantFrom('restart' as const, 'expire' as const), relay: fc.nat({ max: 1 }) })],
-  [2, fc.record({ do: one('cut'), session: fc.nat({ max: 9 }) })],
-  [2, fc.record({ do: fc.constantFrom('hold' as const, 'release' as const), topic })],
-  [1, fc.record({ do: one('requeue') })],
-  [6, fc.record({ do: one('wait'), finds: fc.integer({ min: 1, max: 3 }) })],
+function few({ int, pick }: Random, topic: Topic = pick(topics)): Insert {
+  return { topic, events: int(1, 5), keys: pick([0, 1, 1, 2, 3]), bytes: pick([20, 20, 60, 140, 500]) }
+}
+
+function bulk({ int, pick }: Random, topic: Topic = pick(topics)): Insert {
+  return { topic, events: int(12, 30), keys: pick([1, 3, 8, 30]), bytes: pick([20, 20, 60, 140]) }
+}
+
+function operate({ pick }: Random, method: Action['method'], topic: Topic = pick(topics)): Step {
+  return { do: 'operate', method, topic, scope: pick(['topic', 'topic', 'key', 'event']) }
+}
+
+function anyStep(random: Random): Step {
+  const { int, pick } = random
+  return pick<Step>([
+    write(few(random)),
+    write(few(random, 'mixed')),
+    { do: 'insert', writer: int(1, 3), ...few(random) },
+    { do: 'insert', writer: int(1, 3), ...bulk(random) },
+    { do: pick(['commit', 'commit', 'rollback']), writer: int(1, 3) },
+    operate(random, pick([...changes, 'resume', 'resume', 'requeue', 'replay'])),
+    make(pick(destinations), pick(['healthy', 'slow', 'hanging', 'dead'])),
+    { do: 'refuse', refusal: pick(refusals), after: int(0, 3), events: int(1, 4) },
+    { do: 'stall', at: pick(stallPoints), ms: int(0, 5) },
+    pick<Step>([{ do: 'outage' }, { do: 'stop', relay: int(0, 1) }]),
+    wait(int(1, 3)),
+  ])
+}
+
+/** Long transactions commit behind the position of a relay, one while it reads the pages of another. */
+const lateCommits: Episode = (random) => {
+  const { int, pick } = random
+  const inserts = [1, 2].map(
+    (writer): Step => ({ do: 'insert', writer, ...few(random), events: int(4, 10), keys: int(1, 4) }),
+  )
+  return [
+    ...times(int(2, 4), () => inserts),
+    write(few(random)),
+    catchUp,
+    { do: 'commit', writer: 1 },
+    wait(pick([0, 2, 3, 5])),
+    { do: 'commit all' },
+    catchUp,
+  ]
+}
+
+/** An operator changes events that a relay has in memory. */
+const changedBacklog: Episode = (random) => {
+  const { int, pick, oneIn } = random
+  const destination = pick(destinations)
+  const topic = oneIn(4) ? 'mixed' : destination
+  const method = pick(changes)
+  return [
+    make(destination, pick(['hanging', 'hanging', 'hanging', 'dead', 'slow'])),
+    write(bulk(random, topic)),
+    wait(int(2, 8)),
+    operate(random, method, topic),
+    wait(2),
+    make(destination, 'healthy'),
+    catchUp,
+    ...(method === 'pause' ? [operate(random, 'resume')] : []),
+  ]
+}
+
+/** Stuck destinations have more keys, events and bytes than fit in a relay. A healthy event is in the middle of them. */
+const stuckDestinations: Episode = (random) => {
+  const { int, pick } = random
+  const healthy = pick(destinations)
+  const stuck = others(healthy).slice(int(0, 1))
+  const bytes = pick([20, 140])
+  const flood = stuck.map(
+    (topic): Step => ({ do: 'insert', writer: 3, ...bulk(random, topic), keys: pick([0, 30]), bytes }),
+  )
+  return [
+    ...stuck.map((destination) => make(destination, pick(['dead', 'hanging']))),
+    ...flood,
+    { do: 'commit', writer: 3 },
+    wait(int(1, 8)),
+    { do: 'insert', writer: 3, ...few(random, healthy), bytes },
+    ...flood.slice(0, 1),
+    { do: 'commit', writer: 3 },
+    catchUp,
+    ...stuck.map((destination) => make(destination, 'healthy')),
+  ]
+}
+
+/** A relay reads its slots again while keys wait for a dead destination. */
+const resumeInOutage: Episode = (random) => {
+  const { int, pick } = random
+  const dead = pick(destinations)
+  return [
+    { do: 'operate', method: 'pause', topic: pick(others(dead)), scope: 'topic' },
+    make(dead, 'dead'),
+    write({ ...bulk(random, dead), keys: int(1, 5) }),
+    wait(int(3, 10)),
+    operate(random, 'resume'),
+    wait(int(2, 10)),
+    make(dead, 'slow'),
+    catchUp,
+  ]
+}
+
+/** A relay starts with pending events that are far behind the published ones. */
+const oldEvents: Episode = (random) => {
+  const { int, pick } = random
+  const dead = pick(destinations)
+  return [
+    make(dead, 'dead'),
+    write(few(random, dead)),
+    write({ ...bulk(random, pick(others(dead))), events: 40, keys: 8 }),
+    catchUp,
+    { do: 'stop', relay: int(0, 1) },
+    write(few(random, dead)),
+    make(dead, 'healthy'),
+  ]
+}
+
+const failingEvents: Episode = (random) => {
+  const { int, pick } = random
+  const topic = pick(topics)
+  return [
+    { do: 'refuse', refusal: pick(['rejected', ...refusals]), after: int(0, 4), events: int(3, 12) },
+    write(bulk(random, topic)),
+    pick([catchUp, wait(4)]),
+    operate(random, pick(['requeue', 'recover', 'discard', 'replay']), topic),
+  ]
+}
+
+const brokenRelay: Episode = (random) => {
+  const { int, pick } = random
+  return [
+    make(pick(destinations), 'slow'),
+    write(bulk(random, 'mixed')),
+    { do: 'stall', at: pick(stallPoints), ms: int(0, 15) },
+    pick<Step>([
+      { do: 'kill', relay: int(0, 1) },
+      { do: 'expire', relay: int(0, 1) },
+      { do: 'cut', session: int(0, 7) },
+    ]),
+  ]
+}
+
+/** The new server gives the row ids of lost events to others. The relays may publish before their first poll there. */
+const failover: Episode = (random) => {
+  const { int, pick } = random
+  const destination = pick(destinations)
+  const backlog = { ...bulk(random, destination), keys: int(1, 4), bytes: 40 }
+  return [
+    { do: 'lag' },
+    // The sequence of the standby is up to 32 ids ahead.
+    { do: 'insert', writer: 4, ...backlog, events: 33 },
+    { do: 'rollback', writer: 4 },
+    catchUp,
+    make(destination, 'hanging'),
+    write(backlog),
+    wait(8),
+    { do: 'fail over' },
+    write({ ...backlog, topic: pick(topics), events: 50 }),
+    pick<Step>([wait(2), { do: 'stall', at: 'before find', ms: 0 }]),
+    make(destination, 'healthy'),
+    { do: 'stall', at: 'before find', ms: 100 },
+    catchUp,
+  ]
+}
+
+const episodes = [
+  lateCommits,
+  changedBacklog,
+  changedBacklog,
+  stuckDestinations,
+  resumeInOutage,
+  oldEvents,
+  failingEvents,
 ]
 
-export const anyScript: fc.Arbitrary<Step[]> = fc.array(
-  fc.oneof(...steps.map(([weight, arbitrary]) => ({ weight, arbitrary }))),
-  { maxLength: 40, size: 'max' },
-)
+/** The steps of a seed. Half of the scripts break no relay, so that nothing in them explains a duplicate. */
+export function scriptOf(seed: number): Step[] {
+  const random = createRandom(seed, 'script')
+  const { int, pick, oneIn } = random
+  const mixed = (episode: Episode): Step[] =>
+    episode(random).flatMap((step) => (oneIn(4) ? [anyStep(random), step] : [step]))
+  const parts = [1, 2, 3, 4].map(() => mixed(pick(episodes)))
+  const add = (steps: Step[]): unknown => parts.splice(int(1, parts.length), 0, steps)
+  add(times(8, () => [anyStep(random)]))
+  // Any twelve seeds in a row call every method.
+  add(operatorMethods.filter((_, index) => index % 12 === seed % 12).map((method) => operate(random, method)))
+  if (seed % 2 === 0) for (let count = int(1, 3); count > 0; count--) add(mixed(brokenRelay))
+  // Without other steps: the model does not undo an operator action that the standby missed.
+  if (seed % 6 === 0) add(failover(random))
+  return [write(few(random)), ...parts.flat()]
+}

@@ -1,0 +1,141 @@
+import { setTimeout } from 'node:timers/promises'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import type { RelaySignal } from '../../src/contract/signals.ts'
+import type { RowSet, SqlConnection, Statement } from '../../src/contract/sql-client.ts'
+import { sqlState } from '../../src/contract/sql-state.ts'
+import { readRelayOptions } from '../../src/options.ts'
+import { usualLimits } from '../../src/relay/limits.ts'
+import type { RelayHealth } from '../../src/relay/relay-health.ts'
+import { createRelay } from '../../src/relay/relay.ts'
+import { aroundStatements, purposeOf } from '../support/around-statements.ts'
+import { testPublisher } from '../support/test-publisher.ts'
+import type { Broker } from './broker.ts'
+import type { Caller } from './check-call.ts'
+import { type Database, names } from './database.ts'
+import type { Model } from './model.ts'
+import type { Network } from './network.ts'
+import { neverMs, type Setup } from './setup.ts'
+
+export interface Surroundings {
+  readonly setup: Setup
+  readonly model: Model
+  readonly database: Database
+  readonly network: Network
+  readonly broker: Broker
+}
+
+/** A whole relay, whose polls and connections the model sees. */
+export interface WatchedRelay {
+  /** Polls that it has processed. */
+  polls(): number
+  /** Those of them at whose end no relay waited for the database. A slow server does not add to them. */
+  quietPolls(): number
+  health(): RelayHealth
+  stop(): Promise<void>
+  /** From now on nothing of it reaches the database or the broker, as after SIGKILL. */
+  kill(): Promise<void>
+}
+
+/** Classes of SQLSTATE that no step explains: a wrong value, a constraint, a deadlock, wrong SQL or a missing right. */
+const wrongStatement = /^(22|23|40|42)/
+
+/** A page, which each group of slots ($3) may round up, the newest events, and the row with the snapshot. */
+function mostRows({ values: [, , groups] }: Statement, pollLimit: number): number {
+  return pollLimit + (Array.isArray(groups) ? groups.length : 0) + Math.max(10, pollLimit / 5) + 1
+}
+
+export async function startRelay(name: string, surroundings: Surroundings): Promise<WatchedRelay> {
+  const { setup, model, database, network, broker } = surroundings
+  const caller: Caller = { name, polledAt: 0 }
+  const connections = new Set<SqlConnection>()
+  const stopping = new AbortController()
+  let isKilled = false
+  let pollSentAt = 0
+  let polls = 0
+  let quietPolls = 0
+
+  async function open(): Promise<SqlConnection> {
+    const connection = await fromPg(database.as('relay')).connect()
+    connections.add(connection)
+    void connection.ended.then(() => connections.delete(connection))
+    if (connections.size === setup.connections) model.count('connections')
+    if (connections.size > setup.connections) model.fail(`${name} has ${connections.size} connections`)
+    if (isKilled) await connection.close()
+    return connection
+  }
+
+  const connect = (): Promise<SqlConnection> =>
+    isKilled ? Promise.reject(new Error('killed')) : network.send('connect', open)
+
+  async function run(statement: Statement, send: () => Promise<RowSet>): Promise<RowSet> {
+    const purpose = purposeOf(statement)
+    if (purpose === 'find') pollSentAt = model.tick()
+    if (purpose === 'load') model.count('inlineBytes')
+    try {
+      const answer = await network.send(purpose, send)
+      if (purpose === 'find' && answer.rows.length > mostRows(statement, setup.options.pollLimit))
+        model.fail(`a poll of ${name} returned ${answer.rows.length} rows`)
+      return answer
+    } catch (error) {
+      if (wrongStatement.test(sqlState(error) ?? '')) model.fail(`${purpose} of ${name} failed: ${String(error)}`)
+      throw error
+    }
+  }
+
+  function onSignal(signal: RelaySignal): void {
+    if (isKilled) return
+    if (signal.kind === 'fault') model.fail(`${name} reports that ${signal.what}: ${String(signal.cause)}`)
+    if (signal.kind === 'database' && !signal.ok && !model.isDisturbed && sqlState(signal.cause) !== '55P03')
+      model.fail(`${name} reports an error of ${signal.use}: ${String(signal.cause)}`)
+    if (signal.kind !== 'found') return
+    caller.polledAt = pollSentAt
+    polls += 1
+    if (network.unanswered === 0) quietPolls += 1
+    if (signal.truncated) model.count('pollLimit')
+  }
+
+  const publisher = testPublisher((events, signal) => broker.publish(caller, events, signal), {
+    destination: ({ type }) => type ?? '',
+  })
+  const relay = createRelay({
+    client: aroundStatements({ maxSessions: setup.connections, connect }, run),
+    names,
+    settings: readRelayOptions({ ...setup.options, publisher, onSignal }),
+    onRunning: () => undefined,
+    limits: { ...usualLimits, ...setup.limits, onReached: (limit) => model.count(limit) },
+  })
+
+  /** Only `drain` works with one connection, so that relay runs like a cron job. */
+  async function keepDraining(): Promise<void> {
+    while (!stopping.signal.aborted) {
+      await relay.drain().catch((error: unknown) => {
+        if (!model.isDisturbed) model.fail(`drain of ${name} failed: ${String(error)}`)
+      })
+      await setTimeout(setup.options.pollMaxMs)
+    }
+  }
+
+  const draining = setup.connections === 1 ? keepDraining() : undefined
+  if (draining === undefined) await relay.start()
+
+  async function stop(graceMs: number): Promise<void> {
+    stopping.abort()
+    broker.disconnect(caller)
+    await relay.stop({ graceMs })
+    await draining
+  }
+
+  return {
+    polls: () => polls,
+    quietPolls: () => quietPolls,
+    health: () => relay.health(),
+    stop: () => stop(neverMs),
+    async kill() {
+      isKilled = true
+      model.isDisturbed = true
+      for (const connection of connections) void connection.close()
+      network.stall([])
+      await stop(0)
+    },
+  }
+}
