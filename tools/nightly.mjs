@@ -7,9 +7,9 @@ runParts('nightly', {
     run: ['tools/test.mjs', '--project=nightly*'],
   },
   scripts: {
-    does: 'hundreds of random scripts for two relays',
+    does: 'checks relays against a model with random scripts, for 20 minutes',
     run: ['tools/test.mjs', '--project=integration', 'packages/core/test/random-scripts'],
-    env: { INORDER_SCRIPTS: '300', ...process.env },
+    env: { INORDER_SCRIPTS_MINUTES: '20', ...process.env },
   },
   kafka: {
     does: 'what Kafka can do to a publisher, with its second client',

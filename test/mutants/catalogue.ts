@@ -1,4 +1,5 @@
 import { failures } from './catalogue/failures.ts'
+import { limitsAndChanges } from './catalogue/limits-and-changes.ts'
 import { operating } from './catalogue/operating.ts'
 import { reading } from './catalogue/reading.ts'
 import { settling } from './catalogue/settling.ts'
@@ -7,4 +8,12 @@ import { writing } from './catalogue/writing.ts'
 import type { Mutant } from './mutant.ts'
 
 /** Every mutant, in the order in which an event reaches the lines. */
-export const catalogue: readonly Mutant[] = [...writing, ...reading, ...slots, ...failures, ...settling, ...operating]
+export const catalogue: readonly Mutant[] = [
+  ...writing,
+  ...reading,
+  ...slots,
+  ...failures,
+  ...settling,
+  ...operating,
+  ...limitsAndChanges,
+]

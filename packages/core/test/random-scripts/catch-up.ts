@@ -17,7 +17,8 @@ const longestPauseMs = 3000
  * Waits until the relays have published every event that they can, while stuck destinations stay stuck. Throws if that
  * takes more polls than reading each event, and finding the forgotten keys of each slot, explains.
  */
-export async function catchUp({ model, database, broker }: Surroundings, relays: RelayGroup): Promise<void> {
+export async function catchUp({ model, database, network, broker }: Surroundings, relays: RelayGroup): Promise<void> {
+  network.stall([])
   const allowed = 2 * slotCount + 4 * model.events.size
   const before = relays.members.map((member) => member.quietPolls())
   const began = performance.now()

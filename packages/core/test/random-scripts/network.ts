@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises'
 import { createWatch } from '../support/watch.ts'
 
 /** Where a script can stall the relays: before they connect, and before or after the server runs a statement. */
@@ -24,12 +25,17 @@ export interface Network {
   send<T>(purpose: string, request: () => Promise<T>): Promise<T>
   /** Stalls at these points, and at no other. */
   stall(points: readonly StallPoint[]): void
+  /** Ends the stalls that would keep a relay with separate connections from polling. */
+  letPollsPass(): void
+  /** Resolves when the server has had no request for a moment. Polls must be stalled. */
+  rest(): Promise<void>
 }
 
 export function createNetwork(): Network {
   const { changed, until } = createWatch()
   let stalled: readonly string[] = []
   let unanswered = 0
+  let atServer = 0
   const pass = (point: string): Promise<true> => until(() => !stalled.includes(point) || undefined)
   return {
     get unanswered() {
@@ -40,12 +46,20 @@ export function createNetwork(): Network {
       unanswered += counted
       try {
         await pass(`before ${purpose}`)
-        const answer = await request()
+        atServer += 1
+        const answer = await request().finally(() => (atServer -= 1))
         await pass(`after ${purpose}`)
         return answer
       } finally {
         unanswered -= counted
       }
+    },
+    letPollsPass() {
+      stalled = stalled.filter((point) => /load|acknowledge|settle/.test(point))
+      changed()
+    },
+    async rest() {
+      for (let calm = 0; calm < 4; calm = atServer === 0 ? calm + 1 : 0) await setTimeout(2)
     },
     stall(points) {
       stalled = points

@@ -22,7 +22,8 @@ interface Playback extends Surroundings {
 
 /** Plays the script of a seed. Rejects with the first broken promise. */
 export async function play(seed: number, database: Database, model: Model): Promise<void> {
-  const [setup, steps] = [setupOf(seed), scriptOf(seed)]
+  const setup = setupOf(seed)
+  const steps = scriptOf(seed, setup)
   model.story.push(JSON.stringify(setup))
   await database.reset()
   if (steps.some((step) => step.do === 'lag')) await database.addStandby()
@@ -78,6 +79,9 @@ async function perform(playback: Playback, step: Step): Promise<void> {
     case 'stall':
       network.stall([step.at])
       return setTimeout(step.ms)
+    case 'stall polls':
+      network.stall([step.at])
+      return network.rest()
     case 'lag':
       return database.lag()
     case 'fail over':

@@ -13,7 +13,7 @@ export interface RelayGroup extends AsyncDisposable {
   cut(session: number): Promise<void>
   /** Does what time does with shorter leases: those of dead relays expire, and the others send a heartbeat. */
   heartbeat(): Promise<void>
-  /** Resolves when each relay has processed `count` more polls. Ends every stall. */
+  /** Resolves when each relay has processed `count` more polls. Ends the stalls that prevent it. */
   polls(count: number): Promise<void>
 }
 
@@ -35,7 +35,8 @@ export function createRelayGroup(surroundings: Surroundings): RelayGroup {
   }
 
   async function polls(count: number): Promise<void> {
-    network.stall([])
+    if (setup.connections === 1) network.stall([])
+    else network.letPollsPass()
     const enough = members.map((member) => member.polls() + count)
     await until(
       () => {

@@ -2,11 +2,12 @@ import { type Condition, type Destination, destinations, refusals } from './brok
 import { stallPoints } from './network.ts'
 import { type Action, operatorMethods } from './operator-actions.ts'
 import { createRandom, type Random } from './random.ts'
+import type { Setup } from './setup.ts'
 import type { Step } from './step.ts'
 import type { Insert, Topic } from './writers.ts'
 
 /** Steps that build a situation which single random steps would rarely reach. */
-type Episode = (random: Random) => Step[]
+type Episode = (random: Random, setup: Setup) => Step[]
 
 const topics: readonly Topic[] = [...destinations, 'mixed']
 const changes = ['erase', 'discard', 'pause', 'reschedule'] as const
@@ -48,39 +49,48 @@ function anyStep(random: Random): Step {
 }
 
 /** Long transactions commit behind the position of a relay, one while it reads the pages of another. */
-const lateCommits: Episode = (random) => {
+const lateCommits: Episode = (random, { options }) => {
   const { int, pick } = random
-  const inserts = [1, 2].map(
-    (writer): Step => ({ do: 'insert', writer, ...few(random), events: int(4, 10), keys: int(1, 4) }),
-  )
+  const insert = (writer: number): Step => ({
+    do: 'insert',
+    writer,
+    ...few(random),
+    events: options.pollLimit + int(0, 5),
+    keys: int(1, 4),
+  })
+  const [first, second] = [insert(1), insert(2)]
   return [
-    ...times(int(2, 4), () => inserts),
+    second,
+    ...times(int(1, 2), () => [first, second]),
     write(few(random)),
     catchUp,
+    { do: 'stall polls', at: 'before find' },
     { do: 'commit', writer: 1 },
-    wait(pick([0, 2, 3, 5])),
+    pick<Step>([wait(int(0, 3)), { do: 'stall polls', at: 'after find' }]),
     { do: 'commit all' },
     catchUp,
   ]
 }
 
-/** An operator changes events that a relay has in memory. */
-const changedBacklog: Episode = (random) => {
-  const { int, pick, oneIn } = random
-  const destination = pick(destinations)
-  const topic = oneIn(4) ? 'mixed' : destination
-  const method = pick(changes)
-  return [
-    make(destination, pick(['hanging', 'hanging', 'hanging', 'dead', 'slow'])),
-    write(bulk(random, topic)),
-    wait(int(2, 8)),
-    operate(random, method, topic),
-    wait(2),
-    make(destination, 'healthy'),
-    catchUp,
-    ...(method === 'pause' ? [operate(random, 'resume')] : []),
-  ]
-}
+/** An operator changes events that a relay has in memory: behind a call, or while it loads their payloads. */
+const changedBacklog =
+  (method: (typeof changes)[number]): Episode =>
+  (random, { limits }) => {
+    const { int, pick, oneIn } = random
+    const destination = pick(destinations)
+    const topic = oneIn(4) ? 'mixed' : destination
+    return [
+      make(destination, pick(['hanging', 'hanging', 'hanging', 'dead', 'slow'])),
+      { do: 'stall', at: 'after load', ms: 0 },
+      write({ ...bulk(random, topic), events: Math.min(limits.queue - 1, int(6, 20)), keys: int(1, 4) }),
+      wait(int(4, 8)),
+      operate(random, method, topic),
+      wait(2),
+      make(destination, 'healthy'),
+      catchUp,
+      ...(method === 'pause' ? [operate(random, 'resume')] : []),
+    ]
+  }
 
 /** Stuck destinations have more keys, events and bytes than fit in a relay. A healthy event is in the middle of them. */
 const stuckDestinations: Episode = (random) => {
@@ -161,51 +171,54 @@ const brokenRelay: Episode = (random) => {
 }
 
 /** The new server gives the row ids of lost events to others. The relays may publish before their first poll there. */
-const failover: Episode = (random) => {
+const failover: Episode = (random, { limits }) => {
   const { int, pick } = random
   const destination = pick(destinations)
-  const backlog = { ...bulk(random, destination), keys: int(1, 4), bytes: 40 }
+  const backlog = {
+    topic: destination,
+    events: Math.min(limits.queue - 1, 12),
+    keys: int(1, 2),
+    bytes: limits.inlineBytes + 20,
+  }
   return [
     { do: 'lag' },
     // The sequence of the standby is up to 32 ids ahead.
     { do: 'insert', writer: 4, ...backlog, events: 33 },
     { do: 'rollback', writer: 4 },
+    make(destination, 'healthy'),
     catchUp,
     make(destination, 'hanging'),
     write(backlog),
-    wait(8),
+    wait(16),
     { do: 'fail over' },
-    write({ ...backlog, topic: pick(topics), events: 50 }),
-    pick<Step>([wait(2), { do: 'stall', at: 'before find', ms: 0 }]),
+    write({ ...backlog, topic: pick(topics), events: 45, keys: 8, bytes: 20 }),
+    ...(random.oneIn(3) ? [wait(2)] : []),
     make(destination, 'healthy'),
-    { do: 'stall', at: 'before find', ms: 100 },
+    { do: 'stall polls', at: 'before find' },
     catchUp,
   ]
 }
 
-const episodes = [
-  lateCommits,
-  changedBacklog,
-  changedBacklog,
-  stuckDestinations,
-  resumeInOutage,
-  oldEvents,
-  failingEvents,
-]
+const episodes = [lateCommits, stuckDestinations, resumeInOutage, oldEvents, failingEvents]
 
 /** The steps of a seed. Half of the scripts break no relay, so that nothing in them explains a duplicate. */
-export function scriptOf(seed: number): Step[] {
+export function scriptOf(seed: number, setup: Setup): Step[] {
   const random = createRandom(seed, 'script')
   const { int, pick, oneIn } = random
   const mixed = (episode: Episode): Step[] =>
-    episode(random).flatMap((step) => (oneIn(4) ? [anyStep(random), step] : [step]))
-  const parts = [1, 2, 3, 4].map(() => mixed(pick(episodes)))
+    episode(random, setup).flatMap((step) => (oneIn(4) ? [anyStep(random), step] : [step]))
+  const parts = [
+    changedBacklog(pick(changes)),
+    pick(episodes),
+    pick(episodes),
+    pick([...episodes, ...changes.map(changedBacklog)]),
+  ].map(mixed)
   const add = (steps: Step[]): unknown => parts.splice(int(1, parts.length), 0, steps)
   add(times(8, () => [anyStep(random)]))
   // Any twelve seeds in a row call every method.
   add(operatorMethods.filter((_, index) => index % 12 === seed % 12).map((method) => operate(random, method)))
   if (seed % 2 === 0) for (let count = int(1, 3); count > 0; count--) add(mixed(brokenRelay))
   // Without other steps: the model does not undo an operator action that the standby missed.
-  if (seed % 6 === 0) add(failover(random))
+  if (seed % 6 === 0) add(failover(random, setup))
   return [write(few(random)), ...parts.flat()]
 }

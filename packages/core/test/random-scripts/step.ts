@@ -19,8 +19,10 @@ export type Step =
   | { readonly do: 'outage' }
   | { readonly do: 'stop' | 'kill' | 'expire'; readonly relay: number }
   | { readonly do: 'cut'; readonly session: number }
-  /** Lasts until the next step that waits for a relay. The next step follows after `ms`, on which no check depends. */
+  /** Lasts until another stall, or a step that it would block. The next step follows after `ms`, on which no check depends. */
   | { readonly do: 'stall'; readonly at: StallPoint; readonly ms: number }
+  /** Stalls the polls, and lets the relays do what they can without one. */
+  | { readonly do: 'stall polls'; readonly at: 'before find' | 'after find' }
   /** What is committed between these two is lost. The relays cannot connect until the next stall or wait. */
   | { readonly do: 'lag' | 'fail over' }
   | { readonly do: 'wait'; readonly polls: number }

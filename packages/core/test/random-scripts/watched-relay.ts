@@ -11,6 +11,7 @@ import { aroundStatements, purposeOf } from '../support/around-statements.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 import type { Broker } from './broker.ts'
 import type { Caller } from './check-call.ts'
+import { checkPolls } from './check-polls.ts'
 import { type Database, names } from './database.ts'
 import type { Model } from './model.ts'
 import type { Network } from './network.ts'
@@ -39,16 +40,12 @@ export interface WatchedRelay {
 /** Classes of SQLSTATE that no step explains: a wrong value, a constraint, a deadlock, wrong SQL or a missing right. */
 const wrongStatement = /^(22|23|40|42)/
 
-/** A page, which each group of slots ($3) may round up, the newest events, and the row with the snapshot. */
-function mostRows({ values: [, , groups] }: Statement, pollLimit: number): number {
-  return pollLimit + (Array.isArray(groups) ? groups.length : 0) + Math.max(10, pollLimit / 5) + 1
-}
-
 export async function startRelay(name: string, surroundings: Surroundings): Promise<WatchedRelay> {
   const { setup, model, database, network, broker } = surroundings
   const caller: Caller = { name, polledAt: 0 }
   const connections = new Set<SqlConnection>()
   const stopping = new AbortController()
+  const checks = checkPolls(setup, network, (wrong) => model.fail(`${name} ${wrong}`))
   let isKilled = false
   let pollSentAt = 0
   let polls = 0
@@ -69,12 +66,14 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
 
   async function run(statement: Statement, send: () => Promise<RowSet>): Promise<RowSet> {
     const purpose = purposeOf(statement)
-    if (purpose === 'find') pollSentAt = model.tick()
+    if (purpose === 'find') {
+      pollSentAt = model.tick()
+      checks.sent(statement, relay.health())
+    }
     if (purpose === 'load') model.count('inlineBytes')
     try {
       const answer = await network.send(purpose, send)
-      if (purpose === 'find' && answer.rows.length > mostRows(statement, setup.options.pollLimit))
-        model.fail(`a poll of ${name} returned ${answer.rows.length} rows`)
+      if (purpose === 'find') checks.answered(answer)
       return answer
     } catch (error) {
       if (wrongStatement.test(sqlState(error) ?? '')) model.fail(`${purpose} of ${name} failed: ${String(error)}`)
@@ -89,6 +88,7 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
       model.fail(`${name} reports an error of ${signal.use}: ${String(signal.cause)}`)
     if (signal.kind !== 'found') return
     caller.polledAt = pollSentAt
+    checks.processed(relay.health())
     polls += 1
     if (network.unanswered === 0) quietPolls += 1
     if (signal.truncated) model.count('pollLimit')

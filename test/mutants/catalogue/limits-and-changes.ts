@@ -1,0 +1,85 @@
+import { at, core, type Mutant } from '../mutant.ts'
+
+const test = at('random-scripts/model.test.ts', 'keep their promises in any order of steps')
+const uncounted = {
+  text: 'auditSql(names, idsDetail)',
+  becomes: "auditSql(names, idsDetail).replace('holds_version + 1', 'holds_version')",
+}
+
+/** Mutants that show only at a limit, or when a row changes under a relay. The model test has to find them. */
+export const limitsAndChanges: readonly Mutant[] = [
+  {
+    name: 'cut-step-counts-as-read',
+    promise: 'P3',
+    breaks: 'A transaction that commits while a relay reads the pages of another is read only in part.',
+    file: core('relay/slot-groups.ts'),
+    text: 'return lastOfPage?.row.id ??',
+    becomes: `if (lastOfPage && position.length > 1) return laterId(lastOfPage.row.id, idBefore(position[0].below))
+        return lastOfPage?.row.id ??`,
+    test,
+  },
+  {
+    name: 'payload-of-the-same-row-id',
+    promise: 'P7',
+    breaks: 'After a failover an event gets the payload of the event that has its row id now.',
+    file: core('relay/publish/publish-run.ts'),
+    text: 'payloads.get(row.eventId)',
+    becomes: 'payloads.get(row.eventId) ?? (await context.load([row.id]))?.values().next().value',
+    test,
+  },
+  {
+    name: 'erase-notifies-no-relay',
+    promise: 'operator',
+    breaks: 'A relay publishes the content of erased events from its memory.',
+    file: core('storage/erase-events.ts'),
+    ...uncounted,
+    test,
+  },
+  {
+    name: 'discard-notifies-no-relay',
+    promise: 'operator',
+    breaks: 'A relay publishes discarded events from its memory.',
+    file: core('storage/discard-events.ts'),
+    ...uncounted,
+    test,
+  },
+  {
+    name: 'no-check-between-calls',
+    promise: 'operator',
+    breaks: 'A key that has begun to publish continues with more calls after a pause.',
+    file: core('relay/runs.ts'),
+    text: 'keys.isCurrent(readAt, since)',
+    becomes: 'true',
+    test,
+  },
+  {
+    name: 'replaced-key-keeps-its-turn',
+    promise: 'copies',
+    breaks: 'After an operator action a key that waits for its destination is in memory twice, and both publish.',
+    file: core('relay/keys/keys.ts'),
+    text: 'changedAt = now',
+    becomes: `changedAt = now
+      for (const { parked } of places.lines.values())
+        for (const { lane, slot } of parked) become(add(lane, slot, 0), idle, toRead)`,
+    test,
+  },
+  {
+    name: 'stuck-keys-shrink-the-page',
+    promise: 'P4',
+    breaks: 'While the keys of a dead destination fill memory, a poll reads one event.',
+    file: core('relay/reader.ts'),
+    text: 'isPaging ? options.pollLimit : 1',
+    becomes: 'isPaging && places.stuck < limits.keys / 2 ? options.pollLimit : 1',
+    test,
+  },
+  {
+    name: 'bytes-without-shares',
+    promise: 'P4',
+    breaks: 'A slow destination takes all bytes in flight, and the others wait for it.',
+    file: core('relay/in-flight.ts'),
+    text: 'const share = halfLeft(maxInFlightBytes, sent.bytes, bytesOf(destination))',
+    becomes: `const share = maxInFlightBytes - sent.bytes
+      if (queue[0]?.size > share && queue[0].size <= large) return []`,
+    test,
+  },
+]
