@@ -2,7 +2,7 @@ import { type Condition, type Destination, destinations, refusals } from './brok
 import { stallPoints } from './network.ts'
 import { type Action, operatorMethods } from './operator-actions.ts'
 import { createRandom, type Random } from './random.ts'
-import type { Setup } from './setup.ts'
+import { neverMs, type Setup } from './setup.ts'
 import type { Step } from './step.ts'
 import type { Insert, Topic } from './writers.ts'
 
@@ -156,6 +156,13 @@ const failingEvents: Episode = (random) => {
   ]
 }
 
+/** Calls hang for longer than `publishTimeoutMs`. */
+const timeouts: Episode = (random) => [
+  ...destinations.flatMap((destination) => [make(destination, 'hanging'), write(few(random, destination))]),
+  catchUp,
+  wait(40),
+]
+
 const brokenRelay: Episode = (random) => {
   const { int, pick } = random
   return [
@@ -220,5 +227,6 @@ export function scriptOf(seed: number, setup: Setup): Step[] {
   if (seed % 2 === 0) for (let count = int(1, 3); count > 0; count--) add(mixed(brokenRelay))
   // Without other steps: the model does not undo an operator action that the standby missed.
   if (seed % 6 === 0) add(failover(random, setup))
+  if (setup.options.publishTimeoutMs < neverMs) parts.push(timeouts(random, setup))
   return [write(few(random)), ...parts.flat()]
 }
