@@ -32,7 +32,10 @@ export function checkPolls({ options, limits }: Setup, network: Network, fail: (
 
   return {
     sent({ values: [, page, positions] }, health) {
-      if (typeof page !== 'number' || !Array.isArray(positions)) return fail('polls with unknown parameters')
+      if (typeof page !== 'number' || !Array.isArray(positions)) {
+        fail('polls with unknown parameters')
+        return
+      }
       groups = Math.max(1, positions.length)
       if (page * groups >= pollLimit) shortPolls = 0
       else shortPolls = isHalted(health) ? 0 : shortPolls + 1

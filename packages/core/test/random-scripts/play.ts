@@ -58,7 +58,8 @@ async function perform(playback: Playback, step: Step): Promise<void> {
     case 'operate':
       return act(playback, step)
     case 'make':
-      return broker.set(step.destination, step.condition)
+      broker.set(step.destination, step.condition)
+      return
     case 'refuse':
       broker.answers = Array.from({ length: step.after + step.events }, (_, at) =>
         at < step.after ? undefined : step.refusal,
