@@ -16,7 +16,7 @@ import { createDisposal, type Disposal } from './disposal.ts'
 import { createFaultLog, type FaultLog, wallTime } from './faults.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 import { createRandom, type Random } from './random.ts'
-import { extractReleasedCore } from './released-core.ts'
+import { extractReleasedCore, type ReleasedCore, releases } from './released-core.ts'
 import { createRelays, type Relays } from './relays.ts'
 import { createWriters, type Writers } from './writers.ts'
 
@@ -98,8 +98,9 @@ async function build(
   const realBroker = options.broker === 'memory' ? undefined : open.use(await startBroker(realBrokers[options.broker]))
   const broker = realBroker ?? open.use(inProcessBroker(acknowledgeAfterMs))
 
-  const releasedCore = options.released ? open.use(await extractReleasedCore()).entry : undefined
-  const relays = createRelays(options, { databaseUrl, broker, releasedCore, seed, faults, say })
+  const releasedCores: ReleasedCore[] = []
+  if (options.released) for (const commit of releases) releasedCores.push(open.use(await extractReleasedCore(commit)))
+  const relays = createRelays(options, { databaseUrl, broker, releasedCores, seed, faults, say })
   open.defer(() => relays.end())
   const writers = createWriters(options, { databaseUrl, random, faults })
   open.defer(() => writers.end())

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { neededServers } from './fixture-options.ts'
 import { patience, play } from './play.ts'
 import { presets } from './presets.ts'
-import { hasReleasedCore } from './released-core.ts'
+import { hasReleasedCores } from './released-core.ts'
 
 // Runs each preset for a few seconds. `npm run campaign` runs them for longer.
 
@@ -18,7 +18,7 @@ const campaigns = presets
   }))
 
 describe.each(campaigns)('under the faults of $name', ({ name, args, servers, released }) => {
-  test.skipIf(!servers.every((server) => available(server, { own: true })) || (released && !hasReleasedCore()))(
+  test.skipIf(!servers.every((server) => available(server, { own: true })) || (released && !hasReleasedCores()))(
     'nothing is lost, out of order or duplicated without a reason',
     { timeout: patience },
     async () => {

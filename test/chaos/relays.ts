@@ -6,6 +6,7 @@ import { type FaultLog, wallTime } from './faults.ts'
 import type { Answer } from './faulty-publisher.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 import type { FromRelay, Look, RelayOrders, ToRelay } from './relay-messages.ts'
+import type { ReleasedCore } from './released-core.ts'
 
 /** The relay processes of a campaign, with their answers and faults. */
 export interface Relays {
@@ -43,8 +44,8 @@ export type FaultInFlight = 'relay killed' | 'acknowledgement lost'
 export interface RelaysParts {
   readonly databaseUrl: string
   readonly broker: Broker
-  /** The entry point of another version of `@inorder/core`, for every other relay. */
-  readonly releasedCore: string | undefined
+  /** Versions of `@inorder/core` that take turns with the working tree. */
+  readonly releasedCores: readonly ReleasedCore[]
   readonly seed: number
   readonly faults: FaultLog
   readonly say: (line: string) => void
@@ -54,7 +55,7 @@ const program = new URL('./relay-process.ts', import.meta.url)
 
 /**
  * In turn, so that relays which read and publish in other portions take over from each other. These options have their old
- * names, because the released relay knows no others.
+ * names, because the first release knows no others.
  */
 const portions = [
   { maxRun: 20, findLimit: 1000, maxInFlight: 10_000 },
@@ -109,12 +110,14 @@ export function createRelays(options: FixtureOptions, parts: RelaysParts): Relay
     }
     const skewMs = options.skewMs[number % Math.max(1, options.skewMs.length)] ?? 0
     const skew = skewMs === 0 ? [] : ['--import', new URL(`./skew-clock.mjs?ms=${skewMs}`, import.meta.url).href]
-    const isReleased = parts.releasedCore !== undefined && number % 2 === 1
-    const version = isReleased ? replaceModule('@inorder/core', parts.releasedCore) : []
+    const versions = [undefined, ...parts.releasedCores]
+    // Each round starts one version later, or a version would always get the same portions.
+    const released = versions[(number + Math.floor(number / versions.length)) % versions.length]
+    if (released !== undefined) say(`${name} is of release ${released.commit}`)
     const child = startChild<ToRelay>(program, orders, (news) => hear(child, news as FromRelay), [
       '--expose-gc',
       ...skew,
-      ...version,
+      ...(released?.nodeOptions ?? []),
     ])
     children.set(name, child)
     void child.ended.then((how) => {
@@ -256,14 +259,6 @@ export function createRelays(options: FixtureOptions, parts: RelaysParts): Relay
       await Promise.all([...children.values()].map((child) => child.ended))
     },
   }
-}
-
-/** Options of node that make a process import one module in place of another. */
-function replaceModule(from: string, to: string): string[] {
-  return [
-    '--import',
-    new URL(`./replace-module.mjs?${String(new URLSearchParams({ from, to }))}`, import.meta.url).href,
-  ]
 }
 
 /** A publisher that hangs is replaced: not an error of the relay, and the outcome of its batch is unknown. */

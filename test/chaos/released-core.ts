@@ -5,32 +5,43 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 
-/** The last commit of the released relay. */
-const releasedCommit = 'f8c6282'
+export const latestRelease = '03a5604'
+/** The commit of each release, the oldest first. */
+export const releases = ['f8c6282', latestRelease] as const
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
 /** False in a shallow clone, with one line that explains how to get the commit. */
-export function hasReleasedCore(): boolean {
-  if (spawnSync('git', ['cat-file', '-e', `${releasedCommit}^{commit}`], { cwd: repository }).status === 0) return true
-  console.error(`SKIPPED, the released commit ${releasedCommit} is missing: git fetch --unshallow.`)
+export function hasReleasedCores(): boolean {
+  const missing = releases.find(
+    (commit) => spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: repository }).status !== 0,
+  )
+  if (missing === undefined) return true
+  console.error(`SKIPPED, the released commit ${missing} is missing: git fetch --unshallow.`)
   return false
 }
 
-/** The sources of the released `@inorder/core`, in their own folder. */
+/** The sources of a released `@inorder/core`, in their own folder. */
 export interface ReleasedCore extends AsyncDisposable {
+  readonly commit: string
   readonly entry: string
+  /** Options of node that make a process import this version as `@inorder/core`. */
+  readonly nodeOptions: readonly string[]
 }
 
-export async function extractReleasedCore(): Promise<ReleasedCore> {
+export async function extractReleasedCore(commit: string): Promise<ReleasedCore> {
   const folder = await mkdtemp(join(tmpdir(), 'inorder-released-'))
   const archive = join(folder, 'core.tar')
   const run = promisify(execFile)
-  await run('git', ['archive', '-o', archive, releasedCommit, 'packages/core/src', 'packages/core/package.json'], {
+  await run('git', ['archive', '-o', archive, commit, 'packages/core/src', 'packages/core/package.json'], {
     cwd: repository,
   })
   await run('tar', ['-xf', archive, '-C', folder])
+  const entry = pathToFileURL(join(folder, 'packages/core/src/index.ts')).href
+  const replacement = String(new URLSearchParams({ from: '@inorder/core', to: entry }))
   return {
-    entry: pathToFileURL(join(folder, 'packages/core/src/index.ts')).href,
+    commit,
+    entry,
+    nodeOptions: ['--import', new URL(`./replace-module.mjs?${replacement}`, import.meta.url).href],
     [Symbol.asyncDispose]: () => rm(folder, { recursive: true }),
   }
 }

@@ -2,16 +2,16 @@ import { createOutbox, fromPg } from '@inorder/core'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { extractReleasedCore, hasReleasedCore, type ReleasedCore } from '../../chaos/released-core.ts'
+import { extractReleasedCore, hasReleasedCores, type ReleasedCore, releases } from '../../chaos/released-core.ts'
 import { type Core, disturbRelays } from './disturb-relays.ts'
 
 const current: Core = { createOutbox, fromPg }
-const hasReleased = hasReleasedCore()
-let released: ReleasedCore | undefined
+const hasReleased = hasReleasedCores()
+let released: ReleasedCore[] = []
 beforeAll(async () => {
-  if (hasReleased) released = await extractReleasedCore()
+  if (hasReleased) released = await Promise.all(releases.map(extractReleasedCore))
 })
-afterAll(() => released?.[Symbol.asyncDispose]())
+afterAll(() => Promise.all(released.map(async (core) => core[Symbol.asyncDispose]())))
 
 const kept = { lost: [], outOfOrder: [], phantoms: [] }
 
@@ -36,7 +36,7 @@ test('relays that hand over slots deliver every event once and keep every key in
 test.skipIf(!hasReleased)(
   'released relays and new ones share slots, lose no event and keep every key in order',
   async () => {
-    const releasedCore = (await import(released?.entry ?? '')) as Core
-    expect(await disturb([current, releasedCore], true)).toMatchObject(kept)
+    const releasedCores = await Promise.all(released.map(({ entry }) => import(entry) as Promise<Core>))
+    expect(await disturb([current, ...releasedCores], true)).toMatchObject(kept)
   },
 )
