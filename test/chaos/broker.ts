@@ -4,6 +4,7 @@ import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/r
 import type { BrokerAddress } from './broker-address.ts'
 import type { Arrival } from './duplicates.ts'
 import { relayHeader } from './faulty-publisher.ts'
+import { fingerprintOf } from './payload.ts'
 
 /** The broker of a campaign, as its relays reach it and as it is read at the end. */
 export interface Broker extends AsyncDisposable {
@@ -28,8 +29,9 @@ export function inProcessBroker(acknowledgeAfterMs: number): Broker {
       return { kind: 'published', call, result: await publisher.publish(run, endless()) }
     },
     read: async () =>
-      broker.deliveries.map(({ eventId, headers, at }) => ({
+      broker.deliveries.map(({ eventId, payload, headers, at }) => ({
         eventId,
+        payload: fingerprintOf(payload),
         relay: headers[relayHeader] ?? '',
         at: microseconds(performance.timeOrigin + at),
       })),
@@ -45,9 +47,14 @@ export async function readArrivals(
   const arrivals: Arrival[] = []
   for await (const arrival of reader.read(endless())) {
     if ('foreign' in arrival) throw new Error(`${arrival.destination} has what no relay wrote: ${arrival.foreign}`)
-    const { eventId, headers } = arrival.event
+    const { eventId, payload, headers } = arrival.event
     const at = timeOf(arrival.position)
-    arrivals.push({ eventId, relay: headers[relayHeader] ?? '', ...(at === undefined ? {} : { at }) })
+    arrivals.push({
+      eventId,
+      payload: fingerprintOf(payload),
+      relay: headers[relayHeader] ?? '',
+      ...(at === undefined ? {} : { at }),
+    })
   }
   return arrivals
 }

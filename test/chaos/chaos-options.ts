@@ -18,7 +18,10 @@ export interface ChaosOptions {
 }
 
 type Given = Omit<ChaosOptions, 'name' | 'kill' | 'fixture'> & { readonly kill: number | true } & Partial<
-    Pick<FixtureOptions, 'relays' | 'writers' | 'keys' | 'rejected' | 'unavailable' | 'leaseMs' | 'backoffMs'>
+    Pick<
+      FixtureOptions,
+      'relays' | 'writers' | 'keys' | 'bulkPauseMs' | 'rejected' | 'unavailable' | 'leaseMs' | 'backoffMs'
+    >
   > & { readonly publisher?: FixtureOptions['broker'] }
 
 /** Reads the command line. Prints errors in it and ends the process with 2. */
@@ -44,6 +47,7 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .option('--relays <n>', 'relay processes', whole(1))
     .option('--writers <n>', 'writer processes', whole(1))
     .option('--keys <n>', 'keys of each topic', whole(1))
+    .option('--bulk-pause-ms <ms>', 'average wait of a writer between bulk transactions; 0 writes none', whole(0))
     .option('--rejected <share>', 'share of attempts that are answered rejected', share)
     .option('--unavailable <share>', 'share of attempts that are answered unavailable', share)
     .option('--lease-ms <ms>', 'lease of a relay', whole(300))

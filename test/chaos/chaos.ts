@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { constants } from 'node:os'
 import { available } from '@inorder/harness'
 import { readChaosOptions } from './chaos-options.ts'
+import { currentCommit } from './current-commit.ts'
 import { neededServers } from './fixture-options.ts'
 import { judge } from './judge.ts'
 import { keepEvidence } from './keep-evidence.ts'
@@ -38,6 +39,7 @@ function say(line: string): void {
 const events = options.events ?? preset.events
 // With `--events`, the campaign has no time limit.
 const minutes = options.minutes ?? (events === undefined ? 1 : 24 * 60)
+const commit = options.save ? currentCommit() : undefined
 try {
   const evidence = await runPreset(preset, {
     ms: minutes * 60_000,
@@ -56,7 +58,7 @@ try {
   printVerdict(verdict)
   if (!verdict.ok && preset.fails !== true) say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
   if (options.save) {
-    const result = { on: new Date().toISOString().slice(0, 10), minutes, ...verdict }
+    const result = { on: new Date().toISOString().slice(0, 10), commit, minutes, ...verdict }
     await writeFile(
       new URL(`results/${preset.name}.json`, import.meta.url),
       `${JSON.stringify(result, undefined, 2)}\n`,

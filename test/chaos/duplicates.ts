@@ -3,6 +3,8 @@ import type { EventState } from './event-states.ts'
 /** One event at the broker. Lists of them are in order of arrival, at least per key. */
 export interface Arrival {
   readonly eventId: string
+  /** Fingerprint of the payload that the broker has. */
+  readonly payload: string
   /** The relay that published it. */
   readonly relay: string
   /** When it arrived, in microseconds since 1970. Undefined if the broker does not record it. */

@@ -1,11 +1,13 @@
 import type { EventInput } from '@inorder/core'
+import { payloadOf } from './payload.ts'
 import type { Random } from './random.ts'
 
 export interface EventMix {
   /** Topics, at most 3. */
   readonly topics: number
-  /** Keys per topic. */
+  /** Keys per topic, and how many of them are hot: these get half of the events. */
   readonly keys: number
+  readonly hotKeys: number
   /** Share of events in the one lane of total order. Its events have several topics. */
   readonly total: number
   /** Share of events that are scheduled for later, by up to half a second. */
@@ -14,7 +16,7 @@ export interface EventMix {
 
 /** An event of the mix, with the facts that its writer must remember. */
 export interface MixedEvent {
-  readonly input: EventInput
+  readonly input: EventInput & { readonly payload: Uint8Array }
   readonly lane: string
   /** Scheduled events have no position in the order of their lane. */
   readonly delayed: boolean
@@ -23,24 +25,41 @@ export interface MixedEvent {
 /** All topics of the mix. */
 export const topics = ['a', 'b', 'c']
 
-/** A random event: mostly of a few keys, some without a key or with another ordering, some large. */
+/** A random event: often of a hot key, some without a key or with another ordering, some large. */
 export function mixEvent(
   eventId: string,
   random: Random,
-  { topics: count, keys, total, delayed: later }: EventMix,
+  { topics: count, keys, hotKeys, total, delayed: later }: EventMix,
 ): MixedEvent {
   const topic = random.pick(topics.slice(0, count))
   const ordering = random.chance(total) ? 'total' : random.chance(0.04) ? 'none' : 'key'
-  const key = random.chance(0.05) ? null : `k${random.below(keys)}`
+  const key = random.chance(0.05) ? null : `k${random.below(random.chance(0.5) ? Math.min(hotKeys, keys) : keys)}`
   const delayed = random.chance(later)
-  const input: EventInput = {
+  const input: MixedEvent['input'] = {
     eventId,
     topic,
     key,
     ordering,
-    payload: random.chance(0.01) ? Buffer.alloc(6000, 1) : Buffer.from('x'.repeat(100)),
+    payload: payloadOf(eventId, random),
     ...(delayed ? { delayMs: random.below(500) } : {}),
   }
   const lane = ordering === 'total' ? 'total' : ordering === 'none' || key === null ? eventId : `${topic}/${key}`
   return { input, lane, delayed }
+}
+
+/** The largest page of a poll. */
+export const page = 1000
+
+/** More events than a page, of a range of keys that take turns. The end of a page falls between the events of a key. */
+export function mixBulk(eventIdAt: (index: number) => string, random: Random, mix: EventMix): MixedEvent[] {
+  const length = page + 1 + random.below(1.5 * page)
+  const topic = random.pick(topics.slice(0, mix.topics))
+  const firstKey = random.below(mix.keys)
+  const keys = Math.ceil(length / (2 + random.below(4)))
+  return Array.from({ length }, (_, index) => {
+    const eventId = eventIdAt(index)
+    const key = `k${(firstKey + (index % keys)) % mix.keys}`
+    const input = { eventId, topic, key, payload: payloadOf(eventId, random) }
+    return { input, lane: `${topic}/${key}`, delayed: false }
+  })
 }

@@ -14,6 +14,10 @@ export interface FixtureOptions {
   /** Topics, at most 3, and keys of each. */
   readonly topics: number
   readonly keys: number
+  /** Keys of each topic that get half of the events of small transactions. */
+  readonly hotKeys: number
+  /** Average wait of a writer process between two pairs of bulk transactions, in ms. 0: it writes none. */
+  readonly bulkPauseMs: number
   /** Share of events in the lane of total order; none with a real broker. */
   readonly total: number
   /** Share of events for later. */
@@ -49,7 +53,9 @@ export const defaultFixture: FixtureOptions = {
   writers: 2,
   hands: 4,
   topics: 3,
-  keys: 8,
+  keys: 2000,
+  hotKeys: 4,
+  bulkPauseMs: 20_000,
   total: 0.03,
   delayed: 0.08,
   pauseMs: 25,

@@ -1,6 +1,7 @@
 import { attemptFaults } from './attempts.ts'
 import { findOvertakings, groupBy } from './causal-order.ts'
 import { type Departure, explainDuplicates } from './duplicates.ts'
+import { page } from './event-mix.ts'
 import type { Evidence } from './evidence.ts'
 import type { LedgerEvent, LedgerTransaction } from './ledger.ts'
 
@@ -13,6 +14,8 @@ export interface Verdict {
   readonly transactions: number
   /** Transactions whose writer does not know whether they were committed. */
   readonly unknownCommits: number
+  /** Committed transactions with more events than a page of a poll. */
+  readonly bulkTransactions: number
   /** Committed events. */
   readonly events: number
   readonly deliveries: number
@@ -22,6 +25,8 @@ export interface Verdict {
   readonly lost: number
   /** Events delivered before an earlier event of their lane. */
   readonly outOfOrder: number
+  /** Deliveries with other bytes than their writer enqueued. */
+  readonly wrongPayloads: number
   /** Events that were delivered but never committed. */
   readonly phantoms: number
   /** Deliveries beyond the first of their event, those among them that nothing explains, and the reasons of the others. */
@@ -69,6 +74,7 @@ export function judge(evidence: Evidence, more: readonly string[] = []): Verdict
     ),
     (eventId) => firstAt.get(eventId) ?? Infinity,
   )
+  const wrongPayloads = findWrongPayloads(evidence)
   const duplicates = findDuplicates(evidence)
   const unexplained = duplicates.filter(({ why }) => why === undefined)
   const forgotten = transactions.filter(({ tx, outcome }) => outcome === 'committed' && !bookings.has(tx))
@@ -80,6 +86,7 @@ export function judge(evidence: Evidence, more: readonly string[] = []): Verdict
       lost.map(({ eventId, lane }) => `${eventId} (${lane}, ${statusOf.get(eventId) ?? 'no row'})`),
     ),
     ...none('delivered and never committed', phantoms),
+    ...none('delivered with a wrong payload', wrongPayloads),
     ...none(
       'delivered before an earlier one',
       overtakings.map(({ early, late }) => `${early.eventId} before ${late.eventId} (${early.lane})`),
@@ -105,11 +112,13 @@ export function judge(evidence: Evidence, more: readonly string[] = []): Verdict
     ok: broken.length === 0,
     transactions: transactions.filter(({ outcome }) => outcome === 'committed').length,
     unknownCommits: transactions.filter(({ outcome }) => outcome === 'unknown').length,
+    bulkTransactions: existing.filter(({ events }) => events.length > page).length,
     events: committed.length,
     deliveries: arrivals.length,
     faults: countEach(evidence.faults.map(({ kind }) => kind)),
     lost: lost.length,
     outOfOrder: overtakings.length,
+    wrongPayloads: wrongPayloads.length,
     phantoms: phantoms.length,
     duplicates: duplicates.length,
     unexplained: unexplained.length,
@@ -134,6 +143,16 @@ function findPhantoms(
   const allowed = [...committed, ...forgettable.flatMap(({ events }) => events.filter(({ withdrawn }) => !withdrawn))]
   const ids = new Set(allowed.map(({ eventId }) => eventId))
   return [...firstAt.keys()].filter((eventId) => !ids.has(eventId))
+}
+
+/** P7, also for duplicates and for events that a failover forgot. An event that no writer listed is a phantom. */
+function findWrongPayloads({ transactions, arrivals }: Evidence): string[] {
+  const events = transactions.flatMap((transaction) => transaction.events)
+  const written = new Map(events.map(({ eventId, payload }) => [eventId, payload]))
+  const owners = new Map(events.map(({ eventId, payload }) => [payload, `that of ${eventId}`]))
+  return arrivals
+    .filter(({ eventId, payload }) => payload !== (written.get(eventId) ?? payload))
+    .map(({ eventId, payload, relay }) => `${eventId} by ${relay} (${owners.get(payload) ?? payload})`)
 }
 
 /** Deliveries beyond the first of their event. Each explanation accounts for one. */

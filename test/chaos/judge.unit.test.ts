@@ -18,7 +18,17 @@ const moments: Record<string, { lane: string; sentAt: number; committedAt: numbe
 
 function event(eventId: string, change: Partial<LedgerEvent> = {}): LedgerEvent {
   const { lane = 'k', sentAt = 0 } = moments[eventId] ?? {}
-  return { id: '1', eventId, lane, sentAt, delayed: false, withdrawn: false, deadly: false, ...change }
+  return {
+    id: '1',
+    eventId,
+    payload: `bytes of ${eventId}`,
+    lane,
+    sentAt,
+    delayed: false,
+    withdrawn: false,
+    deadly: false,
+    ...change,
+  }
 }
 
 function transaction(name: string, change: Partial<LedgerTransaction> = {}): LedgerTransaction {
@@ -45,7 +55,7 @@ function states(change: Record<string, Partial<EventState>> = {}, eventIds: read
 }
 
 function arriving(order: string, relay = 'relay-1', at = 900n): Arrival[] {
-  return Array.from(order, (eventId) => ({ eventId, relay, at }))
+  return Array.from(order, (eventId) => ({ eventId, payload: `bytes of ${eventId}`, relay, at }))
 }
 
 function evidence(change: Partial<Evidence> = {}): Evidence {
@@ -73,6 +83,21 @@ const broken = (change: Partial<Evidence>): readonly string[] => judge(evidence(
 
 test('the judge accepts a clean campaign', () => {
   expect(judge(evidence())).toMatchObject({ ok: true, broken: [], events: 5, deliveries: 5, duplicates: 0 })
+})
+
+describe('the judge of payloads', () => {
+  const carrying = (eventId: string, payload: string): Arrival => ({ eventId, payload, relay: 'relay-1' })
+
+  test('reports two events whose payloads are swapped', () => {
+    const arrivals = [carrying('A', 'bytes of B'), carrying('B', 'bytes of A'), ...arriving('CDE')]
+    expect(broken({ arrivals })).toEqual([
+      '2 delivered with a wrong payload: A by relay-1 (that of B), B by relay-1 (that of A)',
+    ])
+  })
+
+  test('reports a duplicate that lost its payload', () => {
+    expect(judge(evidence({ arrivals: [...arriving('ABCDE'), carrying('E', 'null')] })).wrongPayloads).toBe(1)
+  })
 })
 
 describe('the judge of committed events', () => {

@@ -4,6 +4,8 @@ import type { Placed } from './causal-order.ts'
 export interface LedgerEvent extends Omit<Placed, 'tx' | 'committedAt'> {
   /** Row id; after a failover it may belong to another event. */
   readonly id: string
+  /** Fingerprint of the enqueued payload. */
+  readonly payload: string
   /** Scheduled events have no position in the order of their lane. */
   readonly delayed: boolean
   /** Rolled back with a savepoint, so it does not exist even when its transaction commits. */
@@ -51,6 +53,8 @@ export interface WriterOrders {
   readonly openMs: number
   readonly topics: number
   readonly keys: number
+  readonly hotKeys: number
+  readonly bulkPauseMs: number
   /** Share of events in the lane of total order. */
   readonly total: number
   readonly delayed: number

@@ -7,6 +7,8 @@ export interface Lies {
   readonly lost: number
   /** Sends the batch in reverse order. */
   readonly swapped: number
+  /** Sends the events in order, and their payloads in reverse order. */
+  readonly swappedPayloads: number
   /** Sends the batch twice. */
   readonly repeated: number
 }
@@ -22,6 +24,10 @@ export function lyingPublisher(inner: Publisher, seed: number, lies: Lies): Publ
       return sent.acknowledged === run.length - 1 ? { acknowledged: run.length } : sent
     }
     if (lie('swapped', run) && run.length > 1) return inner.publish(run.toReversed(), signal)
+    if (lie('swappedPayloads', run) && run.length > 1) {
+      const swapped = run.map((event, index) => ({ ...event, payload: run.at(-1 - index)?.payload ?? null }))
+      return inner.publish(swapped, signal)
+    }
     if (lie('repeated', run)) await inner.publish(run, signal)
     return inner.publish(run, signal)
   }

@@ -10,11 +10,13 @@ export function printVerdict(verdict: Verdict): void {
   const rows: [string, string][] = [
     ['campaign', `${verdict.campaign}, seed ${verdict.seed}, ${verdict.seconds} s`],
     ['written', `${verdict.events} events, ${transactions} transactions, ${unknownCommits} unknown commits`],
+    ['bulk transactions', String(verdict.bulkTransactions)],
     ['faults', listed(verdict.faults)],
     ['leases lost', String(verdict.leasesLost)],
     ['deliveries', String(verdict.deliveries)],
     ['lost', zero(verdict.lost)],
     ['out of order', zero(verdict.outOfOrder)],
+    ['wrong payloads', zero(verdict.wrongPayloads)],
     ['duplicates explained', `${duplicates - unexplained} ${listed(verdict.explained)}`],
     ['duplicates unexplained', zero(unexplained)],
     ['never committed', zero(verdict.phantoms)],

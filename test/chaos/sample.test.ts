@@ -15,6 +15,9 @@ test('relays that are killed lose nothing, keep every key in order, and explain 
     '2',
     '--writers',
     '1',
+    // Bulk transactions would add several seconds to every change.
+    '--bulk-pause-ms',
+    '0',
     '--lost-acks',
     '2',
   )
@@ -24,9 +27,12 @@ test('relays that are killed lose nothing, keep every key in order, and explain 
   expect(verdict.duplicates).toBeGreaterThanOrEqual(2)
 })
 
-test('the judge detects publishers that lose, swap and repeat events', { timeout: patience }, async () => {
+test('the judge detects publishers that lose, swap and repeat events, or swap payloads', {
+  timeout: patience,
+}, async () => {
   const verdict = await play(1, 'liars', '--relays', '2', '--writers', '1')
   expect(verdict.lost).toBeGreaterThan(0)
   expect(verdict.outOfOrder).toBeGreaterThan(0)
+  expect(verdict.wrongPayloads).toBeGreaterThan(0)
   expect(verdict.unexplained).toBeGreaterThan(0)
 })

@@ -3,10 +3,12 @@ import { createOutbox, fromPg } from '@inorder/core'
 import pg from 'pg'
 import { book } from './business-rows.ts'
 import { eventIdOf } from './chance.ts'
-import { mixEvent } from './event-mix.ts'
+import { type MixedEvent, mixBulk, mixEvent, page } from './event-mix.ts'
 import { type FromWriter, type LedgerEvent, monotonicTime, type WriterOrders } from './ledger.ts'
 import { liveWithParent, readOrders, tellParent } from './parent-channel.ts'
+import { fingerprintOf } from './payload.ts'
 import { createRandom, type Random } from './random.ts'
+import { lasting } from './tempo.ts'
 
 // One writer process: several loops that write random transactions until the parent stops them. It lists the events of
 // a transaction before it sends COMMIT, so that the parent knows every event that can exist.
@@ -15,7 +17,7 @@ liveWithParent()
 const orders = readOrders() as WriterOrders
 const pool = new pg.Pool({
   connectionString: orders.databaseUrl,
-  max: orders.hands + 1,
+  max: orders.hands + 3,
   application_name: orders.name,
   // Without a limit a writer would wait for a server that was killed, and write nothing after the fault.
   connectionTimeoutMillis: 3000,
@@ -24,12 +26,25 @@ const pool = new pg.Pool({
 pool.on('error', () => undefined)
 const client = fromPg(pool)
 const outbox = createOutbox(orders.serializeWrites ? { client, serializeWrites: true } : { client })
-let stopping = false
+const stopping = new AbortController()
 
 class ChangeOfMind extends Error {}
 
 async function tell(news: FromWriter): Promise<void> {
   await tellParent(news)
+}
+
+async function enqueue(session: pg.ClientBase, mixed: readonly MixedEvent[]): Promise<LedgerEvent[]> {
+  const sentAt = monotonicTime()
+  const enqueued = await outbox.enqueue(
+    session,
+    mixed.map(({ input }) => input),
+  )
+  return mixed.map(({ input, lane, delayed }, index) => {
+    const { id = '', eventId = '' } = enqueued[index] ?? {}
+    const payload = fingerprintOf(input.payload)
+    return { id, eventId, payload, lane, delayed, deadly: false, sentAt, withdrawn: false }
+  })
 }
 
 /** One to five events in one call or in several, some of them in a savepoint that is rolled back. */
@@ -42,48 +57,72 @@ async function enqueueSome(session: pg.ClientBase, tx: string, random: Random): 
     )
     const inSavepoint = random.chance(0.1)
     if (inSavepoint) await session.query('savepoint part')
-    const sentAt = monotonicTime()
-    const enqueued = await outbox.enqueue(
-      session,
-      mixed.map(({ input }) => input),
-    )
+    const enqueued = await enqueue(session, mixed)
     const withdrawn = inSavepoint && random.chance(0.7)
     if (withdrawn) await session.query('rollback to part')
-    for (const [index, { lane, delayed }] of mixed.entries()) {
-      const { id = '', eventId = '' } = enqueued[index] ?? {}
-      events.push({ id, eventId, lane, delayed, deadly: false, sentAt, withdrawn })
-    }
+    events.push(...enqueued.map((event) => ({ ...event, withdrawn })))
     left -= calls
   }
   return events
 }
 
-async function writeTransaction(tx: string, random: Random): Promise<void> {
-  await outbox.transaction(pool, async (session) => {
-    const events = await enqueueSome(session, tx, random)
-    // Transactions that stay open while others commit are what breaks readers that remember the last id.
-    if (random.chance(0.2)) await delay(random.below(orders.openMs))
-    if (random.chance(0.05)) {
-      await tell({ kind: 'rolling-back', tx, events })
-      throw new ChangeOfMind()
-    }
-    const kept = events.filter(({ withdrawn }) => !withdrawn).map(({ eventId }) => eventId)
-    await book(session, tx, kept)
-    await tell({ kind: 'committing', tx, events })
-  })
-  await tell({ kind: 'committed', tx, at: monotonicTime() })
+async function writeTransaction(
+  tx: string,
+  random: Random,
+  write: (session: pg.ClientBase) => Promise<LedgerEvent[]>,
+): Promise<void> {
+  try {
+    await outbox.transaction(pool, async (session) => {
+      const events = await write(session)
+      if (random.chance(0.05)) {
+        await tell({ kind: 'rolling-back', tx, events })
+        throw new ChangeOfMind()
+      }
+      const kept = events.filter(({ withdrawn }) => !withdrawn).map(({ eventId }) => eventId)
+      await book(session, tx, kept)
+      await tell({ kind: 'committing', tx, events })
+    })
+    await tell({ kind: 'committed', tx, at: monotonicTime() })
+  } catch (error) {
+    if (!(error instanceof ChangeOfMind)) await tell({ kind: 'failed', tx, code: codeOf(error) })
+  }
 }
 
 async function work(hand: number): Promise<void> {
   const random = createRandom(orders.seed + hand)
-  for (let number = 1; !stopping; number++) {
+  for (let number = 1; !stopping.signal.aborted; number++) {
     const tx = `${orders.name}/${hand}/${number}`
-    try {
-      await writeTransaction(tx, random)
-    } catch (error) {
-      if (!(error instanceof ChangeOfMind)) await tell({ kind: 'failed', tx, code: codeOf(error) })
-    }
+    await writeTransaction(tx, random, async (session) => {
+      const events = await enqueueSome(session, tx, random)
+      // Transactions that stay open while others commit are what breaks readers that remember the last id.
+      if (random.chance(0.2)) await delay(random.below(orders.openMs))
+      return events
+    })
     await delay(random.below(orders.pauseMs))
+  }
+}
+
+/**
+ * Writes pairs of bulk transactions. The late one has ids below and above those of the other, and commits while relays
+ * read the other's pages.
+ */
+async function workInBulk(): Promise<void> {
+  if (orders.bulkPauseMs === 0) return
+  const random = createRandom(orders.seed + orders.hands)
+  const writeBulk = (tx: string, whileOpen: () => Promise<void>): Promise<void> =>
+    writeTransaction(tx, random, async (session) => {
+      const mixed = mixBulk((index) => eventIdOf(orders.seed, tx, index), random, orders)
+      const cut = page + random.below(mixed.length - page)
+      const first = await enqueue(session, mixed.slice(0, cut))
+      await whileOpen()
+      return [...first, ...(await enqueue(session, mixed.slice(cut)))]
+    })
+  // The first pair comes early, so that a campaign of some seconds has one.
+  let pauseMs = random.below(orders.bulkPauseMs / 5)
+  for (let number = 1; await lasting(pauseMs, stopping.signal); number++) {
+    const tx = `${orders.name}/bulk/${number}`
+    await writeBulk(`${tx}/late`, () => writeBulk(tx, () => delay(random.below(orders.openMs))))
+    pauseMs = orders.bulkPauseMs * (0.5 + random.next())
   }
 }
 
@@ -93,11 +132,11 @@ function codeOf(error: unknown): string {
 }
 
 process.on('message', () => {
-  stopping = true
+  stopping.abort()
 })
 const hands = Array.from({ length: orders.hands }, (_, hand) => work(hand))
 await tell({ kind: 'started' })
-await Promise.all(hands)
+await Promise.all([...hands, workInBulk()])
 // Connections to a server that was killed would end late or never; nothing is in flight on the others.
 process.disconnect()
 process.exit(0)

@@ -13,6 +13,10 @@ export interface CampaignResult {
   readonly campaign: string
   readonly minutes: number
   readonly on: string
+  /** Absent, like the next two, in a result that did not record it. */
+  readonly commit?: string
+  readonly bulkTransactions?: number
+  readonly wrongPayloads?: number
   readonly ok: boolean
   readonly events: number
   readonly lost: number
@@ -75,6 +79,8 @@ function conformanceTable({ publishers, cases }: ConformanceResult): string {
   )
 }
 
+const unrecorded = 'not recorded'
+
 function faultsTable(campaigns: readonly CampaignResult[]): string {
   const columns = Object.entries(campaignColumns).flatMap(([name, title]) => {
     const result = campaigns.find(({ campaign }) => campaign === name)
@@ -90,12 +96,15 @@ function faultsTable(campaigns: readonly CampaignResult[]): string {
     [
       ...faults.map((fault) => row(fault, ({ faults: made }) => String(made[fault] ?? ''))),
       row('**events**', ({ events }) => events.toLocaleString('en-US')),
+      row('**transactions of over 1,000 events**', ({ bulkTransactions }) => String(bulkTransactions ?? unrecorded)),
       row('**minutes**', ({ minutes }) => String(minutes)),
       row('**lost**', ({ lost }) => String(lost)),
       row('**out of order**', ({ outOfOrder }) => String(outOfOrder)),
+      row('**wrong payloads**', ({ wrongPayloads }) => String(wrongPayloads ?? unrecorded)),
       row('**duplicates, all explained**', ({ duplicates, unexplained }) =>
         unexplained === 0 ? String(duplicates) : `${duplicates}, ${unexplained} without a reason`,
       ),
+      row('**commit**', ({ commit }) => (commit === undefined ? unrecorded : `\`${commit}\``)),
     ],
   )
 }

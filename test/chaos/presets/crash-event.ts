@@ -6,6 +6,7 @@ import { book } from '../business-rows.ts'
 import type { Preset } from '../preset.ts'
 import { monotonicTime } from '../ledger.ts'
 import type { Fixture } from '../fixture.ts'
+import { fingerprintOf } from '../payload.ts'
 import { lasting } from '../tempo.ts'
 
 /** How long it may take: five crashes, each followed by a lease until another relay takes over, on a slow machine. */
@@ -53,12 +54,13 @@ async function survive(fixture: Fixture, number: number): Promise<void> {
 async function writeDeadly({ db, writers }: Fixture, tx: string): Promise<string> {
   await using outbox = createOutbox({ client: fromPg(db) })
   const eventId = randomUUID()
-  const event = { topic: 'a', key: 'k0', eventId, payload: 'deadly', headers: { [deadlyHeader]: 'yes' } }
+  const event = { topic: 'a', key: 'k0', eventId, payload: Buffer.from(tx), headers: { [deadlyHeader]: 'yes' } }
   await outbox.transaction(db, async (session) => {
     const sentAt = monotonicTime()
     const { id } = await outbox.enqueue(session, event)
     await book(session, tx, [eventId])
-    const events = [{ id, eventId, lane: 'a/k0', delayed: false, withdrawn: false, deadly: true, sentAt }]
+    const payload = fingerprintOf(event.payload)
+    const events = [{ id, eventId, payload, lane: 'a/k0', delayed: false, withdrawn: false, deadly: true, sentAt }]
     writers.ledger.hear({ kind: 'committing', tx, events })
   })
   writers.ledger.hear({ kind: 'committed', tx, at: monotonicTime() })

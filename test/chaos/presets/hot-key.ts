@@ -4,7 +4,17 @@ import { none } from '../judge.ts'
 import type { Preset } from '../preset.ts'
 import { keepKilling } from './kill-relays.ts'
 
-const oneKey: Partial<FixtureOptions> = { writers: 2, hands: 16, topics: 1, keys: 1, total: 0, delayed: 0, openMs: 40 }
+/** With `serializeWrites`, the two bulk transactions of a pair would wait for each other. */
+const oneKey: Partial<FixtureOptions> = {
+  writers: 2,
+  hands: 16,
+  topics: 1,
+  keys: 1,
+  total: 0,
+  delayed: 0,
+  openMs: 40,
+  bulkPauseMs: 0,
+}
 
 /** All writers write to one key. Transactions that overlap have no order, the others have. */
 export const hotKey: Preset = {

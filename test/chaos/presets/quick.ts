@@ -4,6 +4,6 @@ import type { Preset } from '../preset.ts'
 export const quick: Preset = {
   name: 'quick',
   about: 'a broker that refuses events, and the faults that options ask for',
-  fixture: { relays: 4, rejected: 0.05, unavailable: 0.03 },
+  fixture: { relays: 4, rejected: 0.05, unavailable: 0.03, bulkPauseMs: 0 },
   events: 600,
 }
