@@ -1,12 +1,15 @@
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
+import { currentCommit } from '../../test/chaos/current-commit.ts'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
 import { brokersBenchmark } from './brokers.ts'
 import { dashboard } from './dashboard.ts'
 import { describe, judge } from './figure.ts'
 import { many } from './many.ts'
+import { neighbours } from './neighbours.ts'
 import { operate } from './operate.ts'
 import { peers } from './peers.ts'
+import { regression } from './regression.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { telemetry } from './telemetry.ts'
@@ -14,7 +17,16 @@ import { telemetry } from './telemetry.ts'
 // `npm run bench -- NAME` runs one benchmark with its own servers. Tables go to stdout, progress to stderr. Exit codes:
 // 0 every target was reached or nearly, 1 a target was missed or a promise broken, 2 invalid options.
 
-const benchmarks: readonly Benchmark[] = [operate, dashboard, telemetry, brokersBenchmark, peers, many]
+const benchmarks: readonly Benchmark[] = [
+  operate,
+  dashboard,
+  telemetry,
+  brokersBenchmark,
+  peers,
+  many,
+  neighbours,
+  regression,
+]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 
 interface Given extends BenchmarkOptions {
@@ -28,6 +40,7 @@ const command = new Command('npm run bench --')
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
   .option('--seconds <n>', 'length of each timed phase', whole, 20)
   .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)
+  .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 45)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>
     text.split(','),
   )
@@ -50,6 +63,7 @@ function say(line: string): void {
   console.error(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`)
 }
 
+const commit = options.save ? currentCommit() : undefined
 const result = await benchmark.run({ ...options, say })
 process.exitCode = await report(benchmark, result, options)
 
@@ -71,6 +85,7 @@ async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json
   )
   const document = {
     bench,
+    commit,
     ok: missed.length === 0 && broken.length === 0,
     missed: missed.map((figure) => figure.name),
     broken,

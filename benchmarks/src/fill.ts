@@ -6,7 +6,7 @@ export interface FillOptions {
   readonly rows: number
   /** SQL for the key of row `n`, counted from 1. */
   readonly key: string
-  /** SQL for other columns, such as status and attempts. */
+  /** SQL for other columns, such as status and attempts, or for another topic or payload. */
   readonly columns?: Readonly<Record<string, string>>
   readonly payloadBytes?: number
   /** SQL for the payload as text. Replaces `payloadBytes`. */
@@ -24,14 +24,13 @@ export async function fill(
   sql: Sql,
   { rows, key, columns = {}, payloadBytes = 200, payload }: FillOptions,
 ): Promise<void> {
-  const names = Object.keys(columns)
   const bytes =
     payload === undefined ? `decode(repeat('7b', ${payloadBytes}), 'hex')` : `convert_to(${payload}, 'UTF8')`
-  const extra = (parts: readonly string[]): string => parts.map((part) => `, ${part}`).join('')
+  const all = { event_id: 'uuidv7()', topic: "'orders'", key, payload: bytes, ...columns }
   for (let from = 1; from <= rows; from += chunk) {
     await (sql as pg.Client).query(
-      `insert into outbox.events (event_id, topic, key, payload${extra(names)})
-       select uuidv7(), 'orders', ${key}, ${bytes}${extra(Object.values(columns))}
+      `insert into outbox.events (${Object.keys(all).join(', ')})
+       select ${Object.values(all).join(', ')}
        from generate_series(${from}::int, ${Math.min(rows, from + chunk - 1)}::int) n order by n`,
     )
   }

@@ -27,3 +27,10 @@ export interface Backlog {
 export function backlogSql({ keys }: Backlog): { readonly key: string; readonly place: string } {
   return { key: `'key-' || (n - 1) % ${keys}`, place: `(n - 1) / ${keys} + 1` }
 }
+
+/** The number of events of each key. */
+export function writtenOf({ events, keys }: Backlog): Map<string, number> {
+  const written = new Map<string, number>()
+  for (let n = 0; n < keys; n++) written.set(`key-${n}`, Math.floor((events - 1 - n) / keys) + 1)
+  return written
+}

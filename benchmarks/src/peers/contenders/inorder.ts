@@ -56,7 +56,7 @@ export const inorder: Contender = {
   },
 }
 
-function sinkPublisher(sink: Sink): Publisher {
+export function sinkPublisher(sink: Sink): Publisher {
   return {
     name: 'sink',
     capabilities: {

@@ -9,7 +9,7 @@ import { describeVerdict, judge, type Verdict } from '../judge.ts'
 import type { Phase, PhaseResult } from '../phase.ts'
 import { openServerCost } from '../server-cost.ts'
 import { clock } from '../sink.ts'
-import type { Backlog } from '../work.ts'
+import { type Backlog, writtenOf } from '../work.ts'
 
 const defaultEvents = 20_000
 const numbersOfKeys = [1, 100, 1000, 20_000]
@@ -105,12 +105,6 @@ async function drainOnce(server: BenchmarkServer, contender: Contender, url: str
     wal: walBytes / arrived,
     verdict: judge(deliveries, writtenOf(backlog), await contender.left(client)),
   }
-}
-
-function writtenOf({ events, keys }: Backlog): Map<string, number> {
-  const written = new Map<string, number>()
-  for (let n = 0; n < keys; n++) written.set(`key-${n}`, Math.floor((events - 1 - n) / keys) + 1)
-  return written
 }
 
 function report({ events, keys }: Backlog, measured: readonly Measured[]): PhaseResult {
