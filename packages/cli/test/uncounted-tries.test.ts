@@ -1,24 +1,17 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import { handlerPublisher } from '@inorder/core/handlers'
+import { handlerPublisher, transient } from '@inorder/core/handlers'
 import { expect, test } from 'vitest'
 import { databaseFixture } from './database.ts'
 
-test('an event whose handler never answers is named with its last error by why, lanes, failed groups and doctor', async () => {
+test('an event that is retried without counted attempts is named with its last error by why, lanes, failed groups and doctor', async () => {
   const { pool, insert, cli } = await databaseFixture()
   await using outbox = createOutbox({ client: fromPg(pool) })
   await using relay = outbox.relay({
-    // Only other events of the same handler would make its attempts count.
     publisher: handlerPublisher({
-      slow: (_, { signal }) =>
-        new Promise((_resolve, reject) => {
-          signal.addEventListener('abort', () => {
-            reject(new Error('the shop did not answer'))
-          })
-        }),
+      slow: () => Promise.reject(transient(new Error('the shop did not answer'))),
       other: () => undefined,
     }),
-    publishTimeoutMs: 50,
-    backoffMinMs: 0,
+    backoffMinMs: 50,
     leaseMs: 3000,
   })
   await relay.start()
@@ -36,4 +29,24 @@ test('an event whose handler never answers is named with its last error by why, 
       stdout: expect.stringMatching(/#1 of orders blocks its key: tried .*did not answer/) as string,
     })
   expect(await said('doctor')).toMatch(/#1 of orders was tried .*did not answer/)
+})
+
+test('an event whose timeouts count is not named as uncounted', async () => {
+  const { pool, insert } = await databaseFixture()
+  await using outbox = createOutbox({ client: fromPg(pool) })
+  await using relay = outbox.relay({
+    publisher: handlerPublisher({
+      slow: () => new Promise(() => undefined),
+      down: () => Promise.reject(transient(new Error('down'))),
+    }),
+    publishTimeoutMs: 50,
+    backoffMinMs: 50,
+    maxAttempts: 1000,
+    leaseMs: 3000,
+  })
+  await insert(1, { type: `'slow'`, key: `'a'` })
+  await insert(1, { type: `'down'`, key: `'b'` })
+  await relay.start()
+  const operator = outbox.operator({ actor: 'test' })
+  await expect.poll(() => operator.blockedKeys()).toMatchObject({ uncounted: [{ id: '2' }] })
 })

@@ -75,6 +75,7 @@ export type { RelaySignal, SignalEvent } from './contract/signals.ts'
 export { type RelayMessage, relayChannel, samplerChannel } from './relay/diagnostics.ts'
 export { type OutboxEvent, type Ordering, type Serialize, wireNames } from './contract/event.ts'
 export type {
+  Answering,
   Failure,
   FailureKind,
   Finding,

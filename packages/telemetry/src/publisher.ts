@@ -88,6 +88,7 @@ export function observePublisher(
     }
   }
 
+  const answering = inner.answering?.bind(inner)
   return {
     name: inner.name,
     capabilities: inner.capabilities,
@@ -97,6 +98,9 @@ export function observePublisher(
     publish,
     ...(inner.validate === undefined ? {} : { validate: (event) => inner.validate?.(event) }),
     ...(inner.notices === undefined ? {} : { notices: () => inner.notices?.() ?? [] }),
+    ...(answering === undefined
+      ? {}
+      : { answering: (event, signal) => context.with(quiet(ROOT_CONTEXT), () => answering(event, signal)) }),
     check: () => context.with(quiet(ROOT_CONTEXT), () => inner.check()),
     close: () => inner.close(),
   }

@@ -1,4 +1,4 @@
-import type { Publisher, RunResult } from '@inorder/core'
+import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
 import type { MeterProvider, TracerProvider } from '@opentelemetry/api'
 import { expect, test } from 'vitest'
 import { createTelemetry } from '../src/index.ts'
@@ -62,3 +62,12 @@ test.each(Object.entries(tracers))(
     await telemetry.close()
   },
 )
+
+test('a wrapped publisher says what its destination answers, if the inner one does', async () => {
+  const telemetry = createTelemetry({ meterProvider })
+  const inner = publisherOf(broken)
+  expect(telemetry.publisher(inner)).not.toHaveProperty('answering')
+  const wrapped = telemetry.publisher({ ...inner, answering: () => Promise.resolve('nothing') })
+  expect(await wrapped.answering?.({} as OutboxEvent, AbortSignal.timeout(1000))).toBe('nothing')
+  await telemetry.close()
+})

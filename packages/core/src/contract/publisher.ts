@@ -32,6 +32,12 @@ export interface Publisher {
    */
   check(): Promise<Health>
   /**
+   * Asks the destination of this event what it answers now, and publishes nothing. The relay calls it while it retries
+   * an event that timed out, to decide whether another timeout counts an attempt. A rejection means `nothing`. Without
+   * this method the relay calls `check`, and `ok` means `reads`.
+   */
+  answering?(event: OutboxEvent, signal: AbortSignal): Promise<Answering>
+  /**
    * Events at the broker that an operator should know about and that no answer contains, such as keys that moved to
    * other partitions. Returns them from memory, without waiting: the relay asks with each heartbeat, and the doctor
    * shows them.
@@ -40,6 +46,16 @@ export interface Publisher {
   /** Destroys the sockets. Nothing is sent after it resolves. Safe to call twice. */
   close(): Promise<void>
 }
+
+/**
+ * What a destination answers while an event times out.
+ *
+ * - `writes`: a request that every outage would stop. The timeout counts an attempt.
+ * - `reads`: a request that may succeed while all writes hang. The timeout counts unless another event has timed out
+ *   since the destination's last acknowledgement.
+ * - `nothing`: no request, or the publisher cannot know. This is no reason to count the timeout.
+ */
+export type Answering = 'writes' | 'reads' | 'nothing'
 
 /**
  * The result of publishing a batch. `acknowledged` counts events from its start that the broker has stored durably.
@@ -62,7 +78,7 @@ export interface RunResult {
  *   destination does.
  * - `unavailable`: the destination, or the whole broker when `destination` is absent, accepts nothing; no attempt.
  * - `unknown`: may have been delivered; retried with the same deduplication id, counted only while the destination
- *   acknowledges other events, and never when it is `passing`.
+ *   acknowledges other events, or when it times out again while the destination answers. Never when it is `passing`.
  */
 export type FailureKind = 'rejected' | 'permanent' | 'transient' | 'unavailable' | 'unknown'
 
@@ -77,6 +93,11 @@ export interface Failure {
    * relay retries the event without counting an attempt. Default: false.
    */
   readonly passing?: boolean
+  /**
+   * With `unknown`: a timeout of the publisher or its client ended the call. The relay sets it for its own deadline.
+   * Default: false.
+   */
+  readonly timedOut?: boolean
   readonly cause: unknown
 }
 

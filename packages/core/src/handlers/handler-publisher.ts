@@ -169,6 +169,8 @@ export function handlerPublisher(
         signal.removeEventListener('abort', abort)
       }
     },
+    // There is no broker that could be down. A handler reports an outage of what it calls with `transient`.
+    answering: () => Promise.resolve(open === undefined ? 'nothing' : 'writes'),
     async check() {
       const findings: Finding[] = late.running().map((event) => ({
         severity: 'warning',

@@ -19,6 +19,7 @@ import { createPayloadLoader } from './publish/payload-loader.ts'
 import { createPublisherLink, type PublisherLink } from './publish/publisher-link.ts'
 import { createPurger, type Purger } from './outcomes/purger.ts'
 import { createRateLimits } from './publish/rate-limits.ts'
+import { createTimeouts } from './publish/timeouts.ts'
 import { createReader, type Reader } from './reader.ts'
 import { createReadyKeys } from './ready-keys.ts'
 import { registerRelay } from './slots/register.ts'
@@ -133,7 +134,7 @@ export function createEngine(options: EngineOptions): Engine {
           breakers,
           rates,
           inFlight,
-          uncounted: keys.uncounted(),
+          uncounted: keys.uncounted().filter(({ wasCounted }) => wasCounted !== true),
         },
         performance.now(),
       ),
@@ -211,6 +212,7 @@ export function createEngine(options: EngineOptions): Engine {
       publisher,
       limits: { ...settings, batchSize },
       deadlines,
+      timeouts: createTimeouts(publisher, deadlines),
       emit,
       load: createPayloadLoader(sessions.load, names, emit),
       generation: () => link.generation,

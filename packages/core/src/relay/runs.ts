@@ -43,6 +43,7 @@ export function createRuns(options: RunsOptions): Runs {
   function publish(run: Run): Promise<Outcome> {
     const { key, epoch, destination, rows } = run
     return publishRows(rows, context, {
+      timedOut: key.unknown?.timedOut === true ? key.unknown.eventId : undefined,
       mayPublish: (to, next, since) =>
         mayPublish() &&
         slots.epoch(key.slot) === epoch &&

@@ -136,7 +136,13 @@ describe('handlers of a relay', () => {
       },
     })
     await fixture.enqueue({ payload: 'slow' }, { payload: 'behind' })
-    await using relay = fixture.relay({ publisher, publishTimeoutMs: 30, backoffMinMs: 5, backoffMaxMs: 5 })
+    await using relay = fixture.relay({
+      publisher,
+      maxAttempts: 1000,
+      publishTimeoutMs: 30,
+      backoffMinMs: 5,
+      backoffMaxMs: 5,
+    })
     await relay.start()
     const gaveUp = (): number =>
       fixture.signals.filter((signal) => signal.kind === 'published' && signal.failure?.kind === 'unknown').length

@@ -169,7 +169,7 @@ describe('an unknown outcome', () => {
   it('is counted once the destination has acknowledged another event since', () => {
     const decision = stop(0, failure('unknown'), { before: remembered, acknowledgedNow: 51 })
     expect(decision.entries[0]?.failure).toMatchObject({ outcome: 'unknown', retryInMs: 1000 })
-    expect(decision.unknown).toEqual({ ...remembered, acknowledgedThen: 51 })
+    expect(decision.unknown).toEqual({ ...remembered, wasCounted: true, acknowledgedThen: 51 })
     expect(decision.pauseMs).toBeUndefined()
   })
 

@@ -85,7 +85,7 @@ describe('a publish call that was aborted', () => {
     answer(late)
     await fixture.enqueue({ payload: '3' })
     await untilPublished(fixture, 3)
-    expect(calls).toEqual(['12', '12', '3'])
+    expect(calls).toEqual(['12', '1', '2', '3'])
     expect(relay.counts()).toMatchObject({ published: 3, failedAttempts: 0, failed: 0 })
     expect(relay.health()).toMatchObject({ live: true, publisher: { state: 'ready' } })
     expect(unhandled).toEqual([])

@@ -1,4 +1,4 @@
-import type { FailureKind } from '../../contract/publisher.ts'
+import type { Failure } from '../../contract/publisher.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/event-row.ts'
 import type { SettleEntry } from '../../storage/settle.ts'
@@ -23,6 +23,10 @@ export interface UnknownTries {
   readonly cause: unknown
   /** How many events the destination had acknowledged when the last attempt ended. */
   readonly acknowledgedThen: number
+  /** The last attempt timed out. */
+  readonly timedOut?: boolean | undefined
+  /** The last attempt was counted after all, so operators find it in the table. */
+  readonly wasCounted?: boolean
 }
 
 export interface Decision {
@@ -62,14 +66,14 @@ export function decideRun(run: readonly EventRow[], outcome: Outcome, judgement:
   if (failure.kind === 'unknown' || failure.kind === 'transient') {
     const known = judgement.before?.eventId === stopped.eventId ? judgement.before : undefined
     // A first attempt cannot show whether the destination has an outage. Later ones count once it acknowledged another
-    // event.
+    // event, or answered while this one timed out.
     const counts =
       failure.kind === 'unknown' &&
       failure.passing !== true &&
       known !== undefined &&
-      judgement.acknowledgedNow > known.acknowledgedThen
+      (judgement.acknowledgedNow > known.acknowledgedThen || outcome.isEventAtFault === true)
     if (!counts) {
-      const unknown = oneMoreTry(stopped, failure.cause, judgement)
+      const unknown = { ...oneMoreTry(stopped, failure.cause, judgement), timedOut: failure.timedOut }
       const pauseMs =
         failure.retryAfterMs ??
         Math.min(backoffMs(unknown.tries, judgement.policy.backoff, judgement.random), judgement.longestPauseMs)
@@ -100,7 +104,7 @@ export function oneMoreTry(
 function counted(
   entries: SettleEntry[],
   row: EventRow,
-  failure: { readonly kind: FailureKind; readonly retryAfterMs?: number; readonly cause: unknown },
+  failure: Failure,
   { policy, random, before, acknowledgedNow }: Judgement,
 ): Decision {
   const attempts = row.attempts + 1
@@ -118,7 +122,14 @@ function counted(
     entries,
     ...(ends ? { ended: { row, cause: failure.cause } } : {}),
     ...(failure.kind === 'unknown' && before !== undefined
-      ? { unknown: { ...before, acknowledgedThen: acknowledgedNow } }
+      ? {
+          unknown: {
+            ...before,
+            acknowledgedThen: acknowledgedNow,
+            timedOut: failure.timedOut,
+            wasCounted: true,
+          },
+        }
       : {}),
   }
 }

@@ -10,6 +10,9 @@ export interface Deadlines {
   abortAll(reason: Error): void
 }
 
+/** The reason of a signal that aborted at its deadline, and not because the relay stops. */
+export class DeadlineError extends Error {}
+
 /** Work that begins within a hundredth of the deadline shares one timer. */
 const sharesOfATime = 100
 
@@ -42,7 +45,7 @@ export function createDeadlines({ ms, graceMs }: { readonly ms: number; readonly
     open.add(made)
     const expire = (): void => {
       open.delete(made)
-      abort(made, new Error(`no answer within ${String(ms)} ms`))
+      abort(made, new DeadlineError(`no answer within ${String(ms)} ms`))
     }
     setTimeout(expire, Math.min(ms + ms / sharesOfATime, longestTimerMs)).unref()
     return made

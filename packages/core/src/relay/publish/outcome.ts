@@ -8,6 +8,8 @@ export interface Outcome {
   readonly destination?: string
   /** How long the lane waits before it is read again, when the relay itself could not publish. */
   readonly pauseMs?: number
+  /** The event timed out again, while its destination answered. */
+  readonly isEventAtFault?: boolean
   /** How the adapter broke the contract; reported as a fault of the adapter. */
   readonly fault?: string
 }
@@ -36,12 +38,13 @@ export function readOutcome(result: unknown, length: number): Outcome {
 const longestWaitMs = 86_400_000
 
 function withUsableWait(failure: Failure): Failure {
-  const { kind, destination, retryAfterMs, passing, cause } = failure
+  const { kind, destination, retryAfterMs, passing, timedOut, cause } = failure
   const named = {
     kind,
     cause,
     ...(destination === undefined ? {} : { destination }),
     ...(passing === true ? { passing } : {}),
+    ...(timedOut === true && kind === 'unknown' ? { timedOut } : {}),
   }
   if (typeof retryAfterMs !== 'number' || !(retryAfterMs >= 0)) return named
   return { ...named, retryAfterMs: Math.min(retryAfterMs, longestWaitMs) }

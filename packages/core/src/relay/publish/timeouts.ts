@@ -1,0 +1,69 @@
+import type { OutboxEvent } from '../../contract/event.ts'
+import type { Answering, Publisher } from '../../contract/publisher.ts'
+import { late } from '../pace.ts'
+import { wholePublisher } from './breaker.ts'
+import type { Deadlines } from './deadlines.ts'
+import type { Outcome } from './outcome.ts'
+
+/** Distinguishes an event that always times out from an outage, which looks the same to a publish call. */
+export interface Timeouts {
+  /** Makes the call for an event that timed out before, and asks at the same time whether its destination answers. */
+  retry(event: OutboxEvent, destination: string, call: () => Promise<Outcome>): Promise<Outcome>
+  /** A call has ended. `stoppedAt` is the id of its first event without an acknowledgement. */
+  ended(destination: string, outcome: Outcome, stoppedAt: string | undefined): void
+}
+
+interface Question {
+  answer?: { readonly is: Answering; readonly at: number }
+}
+
+const several: unique symbol = Symbol('several')
+
+export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Timeouts {
+  const open = new Map<string, Question>()
+  /** For each destination, which event has timed out since its last acknowledgement. */
+  const timedOut = new Map<string, string | typeof several>()
+
+  async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
+    if (publisher.answering !== undefined) return publisher.answering(event, signal)
+    return (await publisher.check()).ok ? 'reads' : 'nothing'
+  }
+
+  /** In an outage every key retries, so they share one question. */
+  function ask(event: OutboxEvent, destination: string): Question {
+    const about = publisher.answering === undefined ? wholePublisher : destination
+    const shared = open.get(about)
+    if (shared !== undefined) return shared
+    const question: Question = {}
+    open.set(about, question)
+    void deadlines
+      .run((signal) => answering(event, signal))
+      .catch((): Answering => 'nothing')
+      .then((is) => {
+        open.delete(about)
+        if (is !== late) question.answer = { is, at: performance.now() }
+      })
+    return question
+  }
+
+  return {
+    async retry(event, destination, call) {
+      const started = performance.now()
+      // First, so that on a shared connection it does not wait behind the event.
+      const question = ask(event, destination)
+      const outcome = await call()
+      const { answer } = question
+      if (outcome.failure?.timedOut !== true || answer === undefined) return outcome
+      // A later answer may be the end of an outage, which left the call too little time.
+      if (answer.at > (started + performance.now()) / 2) return outcome
+      // A destination can answer reads while every write hangs. A second event that times out suggests that.
+      const isAlone = (timedOut.get(destination) ?? event.eventId) === event.eventId
+      return { ...outcome, isEventAtFault: answer.is === 'writes' || (answer.is === 'reads' && isAlone) }
+    },
+    ended(destination, { acknowledged, failure }, stoppedAt) {
+      if (acknowledged > 0) timedOut.delete(destination)
+      if (failure?.timedOut !== true || stoppedAt === undefined) return
+      timedOut.set(destination, (timedOut.get(destination) ?? stoppedAt) === stoppedAt ? stoppedAt : several)
+    },
+  }
+}
