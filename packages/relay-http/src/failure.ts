@@ -16,6 +16,9 @@ export interface Silence {
   readonly cause: unknown
 }
 
+/** The reason of a request that ended after `timeoutMs`. */
+export class RequestTimeoutError extends Error {}
+
 /** What an answer means for its event; undefined when the receiver accepted it. */
 export function failureOfAnswer({ status, retryAfter, text }: Answer, destination: string): Failure | undefined {
   if (status >= 200 && status < 300) return undefined
@@ -39,6 +42,11 @@ function kindOf(status: number, namesTime: boolean): FailureKind {
   return 'unknown'
 }
 
+/** Whether the answer to a HEAD request comes from a working receiver. Most refuse the method, some with 501. */
+export function showsReceiver({ status }: Answer): boolean {
+  return status < 300 || status === 501 || ['rejected', 'permanent'].includes(kindOf(status, false))
+}
+
 function hintOf(status: number): string {
   if (status >= 300 && status < 400) return 'Redirects are not followed. Use the new address as the url of the endpoint'
   return status === 410 ? 'It wants no more events. Remove the endpoint' : ''
@@ -58,5 +66,6 @@ export function waitMs(retryAfter: string | undefined, nowMs: number): number | 
 export function failureOfSilence({ connected, cause }: Silence, destination: string): Failure {
   if (!connected)
     return { kind: 'unavailable', destination, cause: new Error(`Cannot connect to ${destination}`, { cause }) }
-  return { kind: 'unknown', destination, cause: new Error(`No answer from ${destination}`, { cause }) }
+  const timedOut = cause instanceof RequestTimeoutError ? { timedOut: true } : {}
+  return { kind: 'unknown', destination, ...timedOut, cause: new Error(`No answer from ${destination}`, { cause }) }
 }

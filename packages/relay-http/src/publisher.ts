@@ -11,10 +11,17 @@ import {
 } from '@inorder/core'
 import { admittedLookup } from './addresses.ts'
 import type { Target } from './endpoint.ts'
-import { type Answer, failureOfAnswer, failureOfSilence, type Silence } from './failure.ts'
+import {
+  type Answer,
+  failureOfAnswer,
+  failureOfSilence,
+  RequestTimeoutError,
+  showsReceiver,
+  type Silence,
+} from './failure.ts'
 import { type HttpPublisherOptions, type Settings, settingsOf } from './options.ts'
 import { bodyOf, headersOf } from './record.ts'
-import { type Agents, openAgents, post } from './request.ts'
+import { type Agents, openAgents, request } from './request.ts'
 import { createTurns, type TakeTurn } from './turns.ts'
 
 interface Connection {
@@ -69,7 +76,10 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     work: (limit: AbortSignal) => Promise<T>,
   ): Promise<T> {
     const late = new AbortController()
-    const timer = setTimeout(() => late.abort(new Error(`It took more than ${timeoutMs} ms (timeoutMs)`)), timeoutMs)
+    const timer = setTimeout(
+      () => late.abort(new RequestTimeoutError(`It took more than ${timeoutMs} ms (timeoutMs)`)),
+      timeoutMs,
+    )
     const limit = firstAbort([closing.signal, signal, late.signal])
     try {
       return await work(limit.signal)
@@ -87,7 +97,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     const { destination, url, secrets } = target
     const send = (limit: AbortSignal): Promise<Answer | Silence> => {
       const headers = headersOf(event, secrets, settings.headers, Date.now())
-      return post({ url, headers, body: bodyOf(event) }, connection.agents, limit)
+      return request({ method: 'POST', url, headers, body: bodyOf(event) }, connection.agents, limit)
     }
     const outcome = await limited(connection, signal, (limit) =>
       connection.takeTurn(destination, () => limited(connection, signal, send), limit),
@@ -149,6 +159,17 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
       } finally {
         all?.delete(publishing)
       }
+    },
+
+    async answering(event, signal) {
+      const target = settings.targetFor(event)
+      const connection = current
+      if ('reason' in target || connection === undefined) return 'nothing'
+      // It takes no turn: the request that hangs may have the only one.
+      const answer = await limited(connection, signal, (limit) =>
+        request({ method: 'HEAD', url: target.url, headers: { 'user-agent': 'inorder' } }, connection.agents, limit),
+      )
+      return 'status' in answer && showsReceiver(answer) ? 'reads' : 'nothing'
     },
 
     async check() {

@@ -18,18 +18,23 @@ export function openAgents(lookup: LookupFunction, tls: SecureContextOptions): A
   return { http: new HttpAgent(shared), https: new HttpsAgent({ ...tls, ...shared }) }
 }
 
-export interface Post {
+export interface Outgoing {
+  readonly method: 'POST' | 'HEAD'
   readonly url: URL
   readonly headers: Readonly<Record<string, string>>
-  readonly body: Uint8Array
+  readonly body?: Uint8Array
 }
 
 /** Sends one request, and resolves when the receiver has answered or the signal aborts. Never follows a redirect. */
-export function post({ url, headers, body }: Post, agents: Agents, signal: AbortSignal): Promise<Answer | Silence> {
+export function request(
+  { method, url, headers, body }: Outgoing,
+  agents: Agents,
+  signal: AbortSignal,
+): Promise<Answer | Silence> {
   const isHttps = url.protocol === 'https:'
   return new Promise((resolve) => {
     let connected = false
-    const options = { method: 'POST', headers, signal }
+    const options = { method, headers, signal }
     const sending = isHttps
       ? requestHttps(url, { ...options, agent: agents.https })
       : requestHttp(url, { ...options, agent: agents.http })

@@ -4,16 +4,21 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
 import { decodeRequest, httpPublisher } from '../src/index.ts'
 import { receiverFor, secrets } from './fixture.ts'
-import type { Received, Receiver } from './receiver.ts'
+import type { Received, Receiver, Reply } from './receiver.ts'
 
 /** An outbox whose topics are customers, each with an endpoint. */
-async function openCustomers(receivers: Readonly<Record<string, Receiver>>, options: Partial<RelayOptions> = {}) {
+async function openCustomers(
+  receivers: Readonly<Record<string, Receiver>>,
+  options: Partial<RelayOptions> = {},
+  own: { timeoutMs?: number; concurrency?: number } = {},
+) {
   const pool = new pg.Pool({ connectionString: await freshOutbox() })
   const outbox = createOutbox({ client: fromPg(pool) })
   const publisher = httpPublisher({
     endpoint: ({ topic }) => ({ url: receivers[topic]?.url ?? '', secrets, name: topic }),
     headers: 'all',
     allowAddresses: ['127.0.0.1'],
+    ...own,
   })
   const relay = outbox.relay({ publisher, onSignal: () => undefined, backoffMinMs: 10, backoffMaxMs: 20, ...options })
   onTestFinished(async () => {
@@ -80,5 +85,37 @@ describe('webhooks of a relay', () => {
     await expect.poll(() => count("status = 'pending'")).toBe(0)
     const { k0 = [] } = numbersOf(shop.requests.filter((request) => !isBad(request)))
     expect(k0.slice(0, 2)).toEqual([0, 6])
+  })
+})
+
+describe('webhooks that time out', () => {
+  test('fail when the receiver hangs on that event alone, and their key continues', async () => {
+    const shop = await receiverFor()
+    shop.reply = ({ method }) => (method === 'HEAD' ? { status: 405 } : 'silence')
+    const { relay, enqueue, count } = await openCustomers(
+      { shop },
+      { maxAttempts: 2 },
+      { timeoutMs: 300, concurrency: 1 },
+    )
+    await enqueue('shop', 1)
+    await relay.start()
+    await expect.poll(() => count("status = 'failed' and attempts = 2")).toBe(1)
+    shop.reply = () => ({ status: 200 })
+    await enqueue('shop', 1)
+    await expect.poll(() => count("status = 'published'")).toBe(1)
+  })
+
+  test.each<[string, Reply, number]>([
+    ['the receiver answers nothing', 'silence', 1],
+    ['only a gateway answers', { status: 502 }, 1],
+    ['the receiver answers HEAD, and hangs on every event', { status: 405 }, 2],
+  ])('cost no attempt when %s', async (_, toHead, events) => {
+    const shop = await receiverFor()
+    shop.reply = ({ method }) => (method === 'HEAD' ? toHead : 'silence')
+    const { relay, enqueue, count } = await openCustomers({ shop }, { maxAttempts: 2, publishTimeoutMs: 200 })
+    await enqueue('shop', events)
+    await relay.start()
+    await expect.poll(() => shop.requests.filter(({ method }) => method === 'POST').length).toBeGreaterThan(3 * events)
+    expect(await count('attempts > 0')).toBe(0)
   })
 })

@@ -75,6 +75,12 @@ export function verdictOfTries(tries: readonly unknown[]): Verdict {
   return last === 'record' || last === 'topic' || !verdicts.includes('unknown') ? last : 'unknown'
 }
 
+/** Whether a broker left a request unanswered for `requestTimeoutMs`. */
+export function isTimeout(error: unknown): boolean {
+  const { name, code } = rootOf(error)
+  return name === 'KafkaJSRequestTimeoutError' || code === 'ETIMEDOUT'
+}
+
 /** Whether the broker reported a missing topic. It reports the same before it has learned of a new topic. */
 export function saysNoTopic(error: unknown): boolean {
   return rootOf(error).type === 'UNKNOWN_TOPIC_OR_PARTITION'

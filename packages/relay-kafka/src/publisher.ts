@@ -1,8 +1,10 @@
 import {
+  type Answering,
   coalesce,
   type Failure,
   firstAbort,
   type Health,
+  orAbort,
   type OutboxEvent,
   type Publisher,
   type PublisherCapabilities,
@@ -12,7 +14,7 @@ import {
   type Submit,
 } from '@inorder/core'
 import type { Verdict } from './answers.ts'
-import { recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
+import { isTimeout, recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
 import { findingsOf, movedKeys, readTopic } from './findings.ts'
 import type { Settings } from './options.ts'
 import { partitionOf, recordBytes, recordOf } from './record.ts'
@@ -38,6 +40,8 @@ interface Piece {
 export function createPublisher(settings: Settings, cluster: Cluster): Publisher {
   const { envelope } = settings
   const lanes = new Map<string, Submit<Piece, RunResult>>()
+  /** Topics whose last failed batch had a request that timed out. */
+  const unanswered = new Set<string>()
   const sessions = createSessions(cluster, settings.connectTimeoutMs)
   const topics = createTopics(settings, sessions)
 
@@ -132,7 +136,11 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
       // Both clients give their next batch the sequence number of this one. If an earlier attempt of this one was written
       // after all, Kafka would treat the next one as its repetition: acknowledged and never written.
       sessions.retire(session, error, 'when idle')
-      return failAll(await failureOf(tries.at(-1) ?? error, verdict, topic, events, deadline.signal))
+      const timedOut = verdict === 'unknown' && tries.some(isTimeout)
+      if (timedOut) unanswered.add(topic)
+      else unanswered.delete(topic)
+      const failure = await failureOf(tries.at(-1) ?? error, verdict, topic, events, deadline.signal)
+      return failAll(timedOut ? { ...failure, timedOut } : failure)
     } finally {
       deadline.release()
       sessions.release(session)
@@ -203,6 +211,16 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     return { events: events.slice(0, count), bytes, signal: target.signal }
   }
 
+  async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
+    const topic = settings.topic(event)
+    // A leader reports that it waits for a frozen replica just before the request times out. A shorter call misses that.
+    if (!unanswered.has(topic)) return 'nothing'
+    const session = await sessions.usable(signal)
+    if (session === undefined) return 'nothing'
+    await orAbort(session.askLeaders(topic), signal)
+    return 'reads'
+  }
+
   async function check(): Promise<Health> {
     const session = await sessions.usable(AbortSignal.timeout(settings.connectTimeoutMs))
     if (session === undefined) {
@@ -231,6 +249,7 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     validate,
     publish,
     check,
+    answering,
     notices: () => topics.grown().map(movedKeys),
     connect: sessions.connect,
     close: sessions.close,

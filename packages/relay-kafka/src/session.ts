@@ -3,7 +3,7 @@ import { orAbort } from '@inorder/core'
 import type { KafkaMessage } from './record.ts'
 
 /** A producer and its connections, used until its first fault. */
-export interface Session extends Pick<SessionClient, 'ended' | 'partitions' | 'config' | 'destroy'> {
+export interface Session extends Pick<SessionClient, 'ended' | 'partitions' | 'askLeaders' | 'config' | 'destroy'> {
   /** Batches in flight. */
   inFlight: number
   /**
@@ -22,6 +22,8 @@ export interface SessionClient {
   /** Whether another attempt with the same producer may succeed after this error. */
   mayPass(error: unknown): boolean
   partitions(topic: string): Promise<readonly Partition[]>
+  /** Resolves when the leader of each partition has answered. Any broker answers for metadata, so it reads offsets. */
+  askLeaders(topic: string): Promise<void>
   /** The values of these settings of a topic. */
   config(topic: string, names: readonly string[]): Promise<Readonly<Record<string, string>>>
   /** Resolves when all its sockets are closed and it has ended all work, after `destroy`. */
@@ -106,6 +108,7 @@ export async function openSession(client: SessionClient, signals: readonly Abort
     destroy,
     send: (batch, tries, signal) => untilEnded(sendInTries(batch, tries, signal)),
     partitions: (topic) => client.partitions(topic),
+    askLeaders: (topic) => client.askLeaders(topic),
     config: (topic, names) => client.config(topic, names),
   }
 }

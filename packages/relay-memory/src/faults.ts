@@ -49,6 +49,8 @@ export interface FaultList {
   forEvent(kind: 'reject' | 'lose', event: OutboxEvent): ActiveFault | undefined
   forRun(kind: 'hang' | 'late' | 'die', run: readonly OutboxEvent[]): ActiveFault | undefined
   unavailable(destination: string | undefined): ActiveFault | undefined
+  /** The fault that affects the whole broker, or the whole topic of this event. */
+  forTopic(kind: 'hang' | 'late', event: OutboxEvent): ActiveFault | undefined
   endAll(): void
 }
 
@@ -100,8 +102,14 @@ export function faultList(): FaultList {
     forRun: (kind, run) => find((fault) => fault.kind === kind && run.some((event) => matches(fault.match, event))),
     unavailable: (destination) =>
       find(({ kind, destination: only }) => kind === 'unavailable' && (only === undefined || only === destination)),
+    forTopic: (kind, event) =>
+      find((fault) => fault.kind === kind && !selectsEvents(fault.match) && matches(fault.match, event)),
     endAll() {
       for (const fault of [...active]) fault.end()
     },
   }
+}
+
+function selectsEvents(match: Match | undefined): boolean {
+  return typeof match === 'function' || match?.key !== undefined || match?.eventId !== undefined
 }

@@ -176,6 +176,14 @@ export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOp
       return result
     },
 
+    async answering(event, signal) {
+      const outage = faults.unavailable(destination(event)) ?? faults.forTopic('hang', event)
+      if (connection === undefined || outage !== undefined) return 'nothing'
+      const { perRunMs, perEventMs } = broker[inside].latency
+      const lateMs = faults.forTopic('late', event)?.ms ?? 0
+      return (await pause(perRunMs + perEventMs + lateMs, signal)) ? 'writes' : 'nothing'
+    },
+
     async check() {
       const down = connection === undefined || faults.unavailable(undefined) !== undefined
       if (!down) return { ok: true, findings: [] }

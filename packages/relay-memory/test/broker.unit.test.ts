@@ -192,3 +192,16 @@ test('an outage of one answer ends with the connect call that it refuses', async
   await publisher.connect(AbortSignal.timeout(1000))
   expect(fault.hits).toBe(1)
 })
+
+test.each<[string, string, (broker: MemoryBroker) => unknown]>([
+  ['hangs on one key', 'writes', (broker) => broker.hang({ match: { key: 'a' } })],
+  ['hangs on another topic', 'writes', (broker) => broker.hang({ match: { topic: 'mails' } })],
+  ['hangs on the topic', 'nothing', (broker) => broker.hang({ match: { topic: 'orders' } })],
+  ['hangs on everything', 'nothing', (broker) => broker.hang()],
+  ['acknowledges everything late', 'nothing', (broker) => broker.acknowledgeLate(60_000)],
+  ['is slow', 'nothing', (broker) => broker.setLatency({ perRunMs: 60_000 })],
+])('a broker that %s answers %s', async (_, answer, breakIt) => {
+  const { broker, publisher } = await connected()
+  breakIt(broker)
+  expect(await publisher.answering?.(event(), AbortSignal.timeout(10))).toBe(answer)
+})

@@ -187,6 +187,9 @@ export function rabbitMqPublisher(options: RabbitMqPublisherOptions): Publisher 
     validate,
     publish,
     check,
+    // A retry waits for the first confirm, and RabbitMQ withholds that for a whole queue, never for one message. The
+    // exchange still answers then, and a publisher cannot see the queues behind it.
+    answering: () => Promise.resolve('nothing'),
 
     async connect(signal) {
       if (closing.signal.aborted) closing = new AbortController()

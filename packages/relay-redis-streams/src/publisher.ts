@@ -1,9 +1,11 @@
 import {
+  type Answering,
   coalesce,
   type Failure,
   type Finding,
   firstAbort,
   type Health,
+  orAbort,
   type OutboxEvent,
   type Publisher,
   type PublisherCapabilities,
@@ -200,6 +202,16 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
     }
   }
 
+  /** Runs the script without events. CLIENT PAUSE WRITE stops it like an append, but lets reads and PING pass. */
+  async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
+    const stream = destination(event)
+    const session = servers.nodeOf(stream)?.session()
+    // Only a real write shows whether replicas and disks confirm.
+    if (session === undefined || settings.wait !== undefined) return 'nothing'
+    await orAbort(runScript(session, stream, appendArguments([], undefined), false), signal)
+    return 'writes'
+  }
+
   async function check(): Promise<Health> {
     const found = await Promise.all(servers.nodes().map(checkNode))
     if (found.length === 0) found.push([notConnected(servers.problem())])
@@ -230,6 +242,7 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
     validate,
     publish,
     check,
+    answering,
     connect: (signal) => servers.connect(signal),
     close: () => servers.close(),
   }

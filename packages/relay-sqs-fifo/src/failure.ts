@@ -54,8 +54,15 @@ export function failureOfAttempts(error: unknown, attempts: readonly unknown[], 
   const doubts = failures.filter(({ kind }) => kind === 'unknown')
   const [last = failureOf(error, queue)] = failures.slice(-1)
   if (doubts.length === 0) return last
-  const unknown: Failure = { kind: 'unknown', destination: queue, cause: spokenOf(error) }
+  const timedOut = isTimeout(error) ? { timedOut: true } : {}
+  const unknown: Failure = { kind: 'unknown', destination: queue, ...timedOut, cause: spokenOf(error) }
   return doubts.every(({ passing }) => passing === true) ? { ...unknown, passing: true } : unknown
+}
+
+/** The SDK gives the same name to a connection that was reset. */
+function isTimeout(error: unknown): boolean {
+  const { name, code } = shapeOf(error)
+  return name === 'TimeoutError' && (code === '' || code === 'ETIMEDOUT')
 }
 
 /** What a failed lookup means. It never sends a message. */

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import {
+  type Answering,
   coalesce,
   type Failure,
   type Finding,
@@ -155,6 +156,24 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     }
   }
 
+  async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
+    const connection = current
+    if (connection === undefined) return 'nothing'
+    const queue = settings.queue(event)
+    const limit = firstAbort([connection.closing.signal, signal])
+    try {
+      const url = await urlOf(connection, queue, limit.signal)
+      const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['FifoQueue'] })
+      await connection.client.send(command, { abortSignal: limit.signal })
+      return 'reads'
+    } catch (error) {
+      // Publishing does not need this permission, and a refusal is an answer.
+      return isDenied(error, queue) ? 'reads' : 'nothing'
+    } finally {
+      limit.release()
+    }
+  }
+
   async function check(): Promise<Health> {
     const connection = current
     if (connection === undefined) {
@@ -170,7 +189,7 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
         const { Attributes = {} } = await connection.client.send(command, { abortSignal: signal })
         findings.push(...findingsOf(queue, Attributes, settings.maxEventBytes))
       } catch (error) {
-        const denied = failureOf(error, queue).kind === 'unavailable' && /denied/i.test(String(error))
+        const denied = isDenied(error, queue)
         const fix = denied
           ? 'Allow sqs:GetQueueUrl and sqs:GetQueueAttributes for the check, or check the queue by hand'
           : 'Create the queue, or correct its name, the region or the endpoint'
@@ -186,6 +205,7 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     destination: settings.queue,
     publish,
     check,
+    answering,
 
     validate(event) {
       const entry = messageOf(event)
@@ -241,6 +261,10 @@ async function sayHello(connection: Connection, queues: readonly string[], abort
     const words = String(failure.cause)
     throw new Error(`SQS at ${await addressOf(connection.client)} cannot be used: ${words}`, { cause: error })
   }
+}
+
+function isDenied(error: unknown, queue: string): boolean {
+  return failureOf(error, queue).kind === 'unavailable' && /denied/i.test(String(error))
 }
 
 function stopped(receipts: readonly Receipt[], failure: Failure): RunResult {

@@ -95,3 +95,11 @@ test.each([
 ])('the queue %s is in %s', (queue, region) => {
   expect(regionOf(queue)).toBe(region)
 })
+
+test.each([
+  ['ETIMEDOUT', true],
+  ['ECONNRESET', undefined],
+])('a TimeoutError of the SDK with the code %s has timedOut %s', (code, timedOut) => {
+  const error = Object.assign(new Error('text'), { name: 'TimeoutError', code })
+  expect(failureOfAttempts(error, [error], 'orders.fifo').timedOut).toBe(timedOut)
+})

@@ -11,6 +11,8 @@ export interface TcpProxy extends AsyncDisposable {
   dropReplies: boolean
   /** Drops the client's data. */
   dropRequests: boolean
+  /** A client's data stops at this text, like a packet that is always lost. Earlier requests get their answers. */
+  stallAt: string | undefined
   /** Delays all data in both directions by this many milliseconds. Default: 0. */
   delayMs: number
   /**
@@ -82,12 +84,16 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
   })
 
   async function carry(link: Link, from: Socket, to: Socket, dropping: () => boolean): Promise<void> {
+    let stalled = false
     try {
       for await (const piece of from as AsyncIterable<Buffer>) {
         if (proxy.delayMs > 0) await delay(proxy.delayMs)
         while (frozen !== undefined) await frozen.end
         await link.held
-        if (!link.stranded && !dropping() && to.writable) to.write(piece)
+        if (stalled || link.stranded || dropping() || !to.writable) continue
+        const end = from === link.client && proxy.stallAt !== undefined ? piece.indexOf(proxy.stallAt) : -1
+        stalled = end >= 0
+        to.write(stalled ? piece.subarray(0, end) : piece)
       }
       if (!link.stranded) to.end()
     } catch {
@@ -100,6 +106,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     port: await listen(server),
     dropReplies: false,
     dropRequests: false,
+    stallAt: undefined,
     delayMs: 0,
     holdBack() {
       const now = [...links]

@@ -1,6 +1,14 @@
 import { CreateQueueCommand, SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
 import type { DestinationReader, Publisher } from '@inorder/core'
-import { type OwnServer, startElasticMq, startKafka, startRabbitMq, startRedis, until } from '@inorder/harness'
+import {
+  type OwnServer,
+  startElasticMq,
+  startKafka,
+  startRabbitMq,
+  startRedis,
+  type TcpProxy,
+  until,
+} from '@inorder/harness'
 import { rabbitMqPublisher, rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'
 import { sqsFifoPublisher, sqsFifoReader } from '@inorder/relay-sqs-fifo'
@@ -15,25 +23,33 @@ export interface Destination {
   readonly reader: DestinationReader
 }
 
-export async function redisDestination(): Promise<Destination> {
+/** The address of a server, or of the proxy that then leads to it. */
+function through(proxy: TcpProxy | undefined, { port }: OwnServer, address: string): string {
+  proxy?.retarget(port)
+  return address.replace(`:${port}`, `:${proxy?.port ?? port}`)
+}
+
+export async function redisDestination(proxy?: TcpProxy): Promise<Destination> {
   const server = await startRedis({ appendOnly: true })
   return {
     server,
-    publisher: redisStreamsPublisher({ connection: server.url }),
+    publisher: redisStreamsPublisher({ connection: through(proxy, server, server.url) }),
     reader: redisStreamsReader({ connection: server.url, streams: ['orders'] }),
   }
 }
 
-export async function kafkaDestination(): Promise<Destination> {
-  const server = await startKafka()
-  const config = { brokers: [server.broker] }
+export async function kafkaDestination(proxy?: TcpProxy): Promise<Destination> {
+  const server = await startKafka(proxy && { advertisedPort: proxy.port })
+  const config = { brokers: [through(proxy, server, server.broker)] }
   const admin = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING }).admin()
   await admin.connect()
   // kafkajs fails when the broker does not know the topic yet.
   await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 3 }], waitForLeaders: false })
   await until(() => admin.fetchTopicOffsets('orders'), { timeoutMs: 20_000, everyMs: 50 })
   await admin.disconnect()
-  return { server, publisher: kafkaPublisher({ config }), reader: kafkaReader({ config, topics: ['orders'] }) }
+  // Tests with a proxy wait for several timeouts.
+  const publisher = kafkaPublisher({ config, ...(proxy && { requestTimeoutMs: 1000 }) })
+  return { server, publisher, reader: kafkaReader({ config, topics: ['orders'] }) }
 }
 
 export async function rabbitMqDestination(): Promise<Destination> {
@@ -52,10 +68,10 @@ export async function rabbitMqDestination(): Promise<Destination> {
   }
 }
 
-export async function sqsDestination(): Promise<Destination> {
+export async function sqsDestination(proxy?: TcpProxy): Promise<Destination> {
   const server = await startElasticMq()
   const config: SQSClientConfig = {
-    endpoint: server.endpoint,
+    endpoint: through(proxy, server, server.endpoint),
     region: 'us-east-1',
     credentials: { accessKeyId: 'x', secretAccessKey: 'x' },
   }
@@ -64,7 +80,12 @@ export async function sqsDestination(): Promise<Destination> {
   client.destroy()
   return {
     server,
-    publisher: sqsFifoPublisher({ config, queue: 'orders.fifo' }),
+    // Its check fails because of another queue, which must not decide about timeouts.
+    publisher: sqsFifoPublisher({
+      config,
+      queue: 'orders.fifo',
+      ...(proxy && { queues: ['orders.fifo', 'missing.fifo'] }),
+    }),
     reader: sqsFifoReader({ config, queues: ['orders.fifo'] }),
   }
 }

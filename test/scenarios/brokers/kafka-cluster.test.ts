@@ -1,5 +1,6 @@
+import { exampleEvent } from '@inorder/conformance'
 import { available, type KafkaServer, startKafkaCluster } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { clientName } from '../../../packages/relay-kafka/test/clients.ts'
 import { type KafkaFixture, openKafkaFixture } from './kafka-fixture.ts'
 
@@ -187,3 +188,43 @@ describe.skipIf(!available('kafka'))('events in flight to a Kafka cluster', () =
     expect(await fixture.count(`status <> 'failed' and attempts > 0`)).toBe(0)
   }, 60_000)
 })
+
+test.skipIf(!available('kafka'))(
+  'timeouts on a quiet topic cost no attempt while its leader or a replica is frozen',
+  async () => {
+    // The cluster does not notice the frozen node, and the others keep answering for it.
+    const nodes = await startKafkaCluster(3, { settings: { 'broker.session.timeout.ms': '120000' } })
+    for (const node of nodes) onTestFinished(() => node.stop())
+    await using leader = await openKafkaFixture(nodes, { requestTimeoutMs: 1000 }, 3000)
+    // Its calls end before the leader reports the replica.
+    await using replica = await openKafkaFixture(nodes, { requestTimeoutMs: 3000 }, 2000)
+    const cases = [
+      { fixture: leader, topic: 'leader', replicas: [1, 2, 3] },
+      { fixture: replica, topic: 'replica', replicas: [2, 1, 3] },
+    ]
+    for (const { fixture, topic, replicas } of cases) {
+      await fixture.admin.createTopics({
+        topics: [{ topic, replicaAssignment: [{ partition: 0, replicas }] }],
+        waitForLeaders: false,
+      })
+      await fixture.write([{ topic, key: 'k', payload: 'first' }])
+      await fixture.allPublished()
+    }
+    nodes[0]?.pause()
+    try {
+      for (const { fixture, topic } of cases) {
+        const failures = (): number => fixture.failures().length
+        const before = failures()
+        await fixture.write([{ topic, key: 'k', payload: 'waits' }])
+        await expect.poll(failures, { timeout: 100_000 }).toBeGreaterThan(before + 3)
+        expect.soft(await fixture.count('id > 1 and attempts > 0'), topic).toBe(0)
+        // Some of these calls ended before they sent anything, so ask directly too.
+        const answer = fixture.publisher.answering?.(exampleEvent({ topic }), AbortSignal.timeout(5000))
+        expect.soft(await answer?.catch(() => 'nothing'), topic).toBe('nothing')
+      }
+    } finally {
+      nodes[0]?.resume()
+    }
+  },
+  400_000,
+)

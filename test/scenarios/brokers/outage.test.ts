@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { type Arrival, createOutbox, type DestinationReader, fromPg } from '@inorder/core'
-import { available, type OwnServer } from '@inorder/harness'
+import { available, type OwnServer, startProxy, type TcpProxy } from '@inorder/harness'
+import { Redis } from 'ioredis'
 import pg from 'pg'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import {
   type Destination,
   kafkaDestination,
@@ -116,3 +117,82 @@ describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to
     400_000,
   )
 })
+
+type Silence = (server: OwnServer, proxy: TcpProxy) => Promise<() => Promise<void>>
+
+const blackHole: Silence = async (_, proxy) => {
+  proxy.freeze()
+  return async () => proxy.thaw()
+}
+
+/** Redis still answers reads, as during a planned failover. */
+const pauseWrites: Silence = async ({ port }) => {
+  const redis = new Redis(port, '127.0.0.1')
+  await redis.call('CLIENT', 'PAUSE', 600_000, 'WRITE')
+  return async () => {
+    await redis.call('CLIENT', 'UNPAUSE')
+    redis.disconnect()
+  }
+}
+
+/** RabbitMQ never withholds the confirm of a single message: see rabbitmq.test.ts. */
+const quiet: [string, boolean, (proxy: TcpProxy) => Promise<Destination>, number, Silence[]][] = [
+  ['Kafka', available('kafka'), kafkaDestination, 1500, [freeze, blackHole]],
+  ['Redis Streams', available('redis', { own: true }), redisDestination, 500, [freeze, blackHole, pauseWrites]],
+  ['SQS FIFO', available('elasticmq'), sqsDestination, 500, [freeze, blackHole]],
+]
+
+describe.each(clientName === 'kafkajs' ? quiet : quiet.slice(0, 1))(
+  'timeouts on a quiet topic of %s',
+  (_, present, open, publishTimeoutMs, outages) => {
+    it.skipIf(!present)(
+      'cost no attempt in an outage, and fail an event that alone gets no answer',
+      async () => {
+        await using proxy = await startProxy(1)
+        const { server, publisher } = await open(proxy)
+        onTestFinished(() => server.stop())
+        const pool = new pg.Pool({ connectionString: await freshOutbox() })
+        onTestFinished(() => pool.end())
+        await using outbox = createOutbox({ client: fromPg(pool) })
+        const maxAttempts = 2
+        let failures = 0
+        await using relay = outbox.relay({
+          publisher,
+          publishTimeoutMs,
+          maxAttempts,
+          backoffMinMs: 50,
+          backoffMaxMs: 100,
+          onSignal(signal) {
+            if (signal.kind === 'published' && signal.failure !== undefined) failures += 1
+          },
+        })
+        await relay.start()
+        /** Returns a function that reads the row of the event. */
+        async function write(payload: string): Promise<() => Promise<unknown>> {
+          const { eventId } = await outbox.transaction(pool, (tx) =>
+            outbox.enqueue(tx, { topic: 'orders', key: 'k', payload }),
+          )
+          const sql = 'select status, attempts from outbox.events where event_id = $1'
+          return async () => (await pool.query<object>(sql, [eventId])).rows[0]
+        }
+        const patient = { timeout: 60_000 }
+
+        await expect.poll(await write('first'), patient).toMatchObject({ status: 'published' })
+        for (const breakIt of outages) {
+          const repair = await breakIt(server, proxy)
+          failures = 0
+          const row = await write('waits')
+          await expect.poll(() => failures, patient).toBeGreaterThan(maxAttempts)
+          expect(await row(), breakIt.name).toEqual({ status: 'pending', attempts: 0 })
+          await repair()
+          await expect.poll(row, patient).toMatchObject({ status: 'published' })
+        }
+        proxy.stallAt = 'never arrives'
+        const lost = await write('never arrives')
+        await expect.poll(await write('next'), patient).toMatchObject({ status: 'published' })
+        expect(await lost()).toEqual({ status: 'failed', attempts: maxAttempts })
+      },
+      400_000,
+    )
+  },
+)

@@ -269,4 +269,34 @@ describe.skipIf(!available('rabbitmq'))('a relay to RabbitMQ', async () => {
       expect(message && Object.keys(message.properties.headers ?? {})).not.toContain('u')
     })
   })
+
+  const tellQueue = (what: string): Promise<unknown> =>
+    server.ctl(
+      'eval',
+      `{ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"silent">>)), sys:${what}(amqqueue:get_pid(Q)).`,
+    )
+
+  test.each<[string, () => unknown, () => unknown]>([
+    ['the server is frozen', () => server.pause(), () => server.resume()],
+    ['the network moves no data', () => proxy.freeze(), () => proxy.thaw()],
+    ['a queue hangs behind an exchange that answers', () => tellQueue('suspend'), () => tellQueue('resume')],
+  ])('counts no timeout while %s', async (_, breakIt, repair) => {
+    await setUp(async (channel) => {
+      await channel.assertQueue('silent')
+      await channel.bindQueue('silent', 'amq.direct', 'silent')
+    })
+    const quick = { publishTimeoutMs: 400, backoffMinMs: 10, maxAttempts: 2 }
+    const { enqueue, published, count, failures } = await rabbitMqFixture({ exchange: 'amq.direct' }, quick)
+    await enqueue(...events('silent', 'k', 1))
+    await published(1)
+    await breakIt()
+    try {
+      await enqueue(...events('silent', 'k', 1))
+      await expect.poll(() => failures.length).toBeGreaterThan(quick.maxAttempts)
+    } finally {
+      await repair()
+    }
+    expect(await count('attempts > 0')).toBe(0)
+    await published(2)
+  })
 })

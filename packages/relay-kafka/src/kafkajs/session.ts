@@ -83,6 +83,16 @@ function createSessionClient({ config, compression, idempotent, requestTimeoutMs
       const { topics } = await (await administer()).fetchTopicMetadata({ topics: [topic] })
       return topics.find(({ name }) => name === topic)?.partitions ?? []
     },
+    async askLeaders(topic) {
+      // An admin remembers the topics whose offsets it has read, and fails for all when one of them was deleted.
+      const asking = kafka.admin({ retry: lookUpRetry })
+      try {
+        await asking.connect()
+        await asking.fetchTopicOffsets(topic)
+      } finally {
+        void asking.disconnect().catch(noop)
+      }
+    },
     async config(topic, names) {
       const { resources } = await (await administer()).describeConfigs({
         includeSynonyms: false,

@@ -37,7 +37,8 @@ export function inKafkaTerms(error: unknown): unknown {
       return new KafkaError(message, { type: 'UNSUPPORTED_COMPRESSION_TYPE', code: 76, retriable: false, cause: error })
     if (message.startsWith('Connection closed'))
       return new KafkaError(message, { code: 'ECONNRESET', retriable: true, cause: error })
-    if (message === 'Request timed out') return new KafkaError(message, { retriable: true, cause: error })
+    if (message === 'Request timed out')
+      return new KafkaError(message, { code: 'ETIMEDOUT', retriable: true, cause: error })
   }
   return error
 }

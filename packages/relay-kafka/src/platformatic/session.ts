@@ -71,6 +71,14 @@ export function createSessionClient(settings: PlatformaticSettings): SessionClie
       const { topics } = await admin.metadata({ topics: [topic], forceUpdate: true }).catch(rethrow)
       return topics.get(topic)?.partitions ?? []
     },
+    async askLeaders(topic) {
+      const { topics } = await admin.metadata({ topics: [topic], forceUpdate: true })
+      const partitions = (topics.get(topic)?.partitions ?? []).map((_, partitionIndex) => ({
+        partitionIndex,
+        timestamp: -1n,
+      }))
+      await admin.listOffsets({ topics: [{ name: topic, partitions }] })
+    },
     async config(topic, names) {
       const resource = { resourceType: ConfigResourceTypes.TOPIC, resourceName: topic, configurationKeys: [...names] }
       const described = await admin.describeConfigs({ resources: [resource] }).catch(rethrow)
