@@ -44,6 +44,13 @@ module.exports = {
       to: { path: `${core}(${useCases.filter((other) => other !== useCase).join('|')})/` },
     })),
     {
+      name: 'parts-of-the-relay-import-no-wiring',
+      comment: 'The files of relay/ put the parts in its folders together. Those know only its limits and how to wait.',
+      severity: 'error',
+      from: { path: `${core}relay/[^/]+/` },
+      to: { path: `${core}relay/[^/]+$`, pathNot: `${core}relay/(pace|limits)\\.ts$` },
+    },
+    {
       name: 'clients-import-the-contract-only',
       comment:
         'A client adapts a driver to the contract. It needs no use case, and no SQL except the guard around a statement.',

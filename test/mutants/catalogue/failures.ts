@@ -74,8 +74,8 @@ export const failures: readonly Mutant[] = [
     promise: 'P5',
     breaks: 'Every key publishes to a recovering broker at the same time.',
     file: core('relay/publish/breaker.ts'),
-    text: 'if (now < state.until || state.probe !== null)',
-    becomes: 'if (now < state.until)',
+    text: 'isProbed ? Infinity : state.until',
+    becomes: 'state.until',
     test: breaker('is probed by one lane at a time'),
   },
   {
@@ -91,7 +91,7 @@ export const failures: readonly Mutant[] = [
     name: 'one-outage-for-all',
     promise: 'P4',
     breaks: 'An unavailable destination blocks all others.',
-    file: core('relay/outcomes/outcomes.ts'),
+    file: core('relay/outcomes.ts'),
     text: 'failure.destination === undefined ? wholePublisher : destination',
     becomes: 'wholePublisher',
     test: at(

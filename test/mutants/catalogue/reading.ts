@@ -2,8 +2,7 @@ import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
 const poll = core('storage/poll.ts')
 const groups = core('relay/slot-groups.ts')
-const position = core('relay/position.ts')
-const keys = core('relay/keys.ts')
+const keys = core('relay/keys/keys.ts')
 const reader = core('relay/reader.ts')
 const polls = (title: string): NamedTest => at('statements/poll.test.ts', title)
 const everyEvent = polls('return each committed event once, in the order of its key, and no rolled back one')
@@ -32,19 +31,19 @@ export const reading: readonly Mutant[] = [
     name: 'full-page-taken-for-all',
     promise: 'P2',
     breaks: 'What a full page could not return is never read.',
-    file: position,
-    text: 'if (full && (cut === undefined',
-    becomes: 'if (full && last === cut && (cut === undefined',
+    file: groups,
+    text: 'lastOfPage?.row.id ?? idBefore(beyond[group])',
+    becomes: 'idBefore(beyond[group])',
     test: everyEvent,
   },
   {
     name: 'events-behind-the-cut-count',
     promise: 'P3',
     breaks: 'An event overtakes an older one of its key that did not fit into the page.',
-    file: groups,
-    text: 'const isRead = cut === undefined || compareIds(row.id, cut) <= 0',
-    becomes: 'const isRead = cut === undefined || compareIds(row.id, cut) <= Infinity',
-    test: at('relay/slot-groups.unit.test.ts', 'accept a full page up to its last event, and nothing behind that'),
+    file: poll,
+    text: 'then 0 else e.id end limit',
+    becomes: 'then 0 else -e.id end limit',
+    test: polls('return one page, however many transactions commit together'),
   },
   {
     name: 'slots-of-others-are-read',
@@ -69,8 +68,8 @@ export const reading: readonly Mutant[] = [
     promise: 'P3',
     breaks: 'A new event overtakes an earlier one of its key that waits for its retry.',
     file: keys,
-    text: 'if (key.behind) {',
-    becomes: "if (key.behind && scan !== 'new') {",
+    text: "if ('by' in source) {",
+    becomes: "if ('by' in source) { insert(key, row); become(key, turn, polled) } else if ('by' in source) {",
     test: at(
       'relay/rules/runs.test.ts',
       'stays behind one that waits for its retry, although only the later one was read',
@@ -90,8 +89,8 @@ export const reading: readonly Mutant[] = [
     promise: 'copies',
     breaks: 'A poll that was in flight while an outcome was stored returns the same events again.',
     file: keys,
-    text: 'if (held?.eventId === row.eventId && held.requeues === row.requeues) {',
-    becomes: 'if (held?.eventId === row.topic) {',
+    text: 'if (held?.eventId === row.eventId &&',
+    becomes: 'if (held?.eventId === row.topic &&',
     test: at('relay/keys.unit.test.ts', 'accepts an event once, until no late answer can contain it'),
   },
   {
@@ -99,17 +98,17 @@ export const reading: readonly Mutant[] = [
     promise: 'P2',
     breaks: 'Behind a pooler that moves to another server, no poll reads transaction ids that were used before.',
     file: reader,
-    text: 'if (!isContinued(polled)) {',
-    becomes: 'if (!isContinued(polled) && truncated) {',
+    text: 'if (!meet(polled)) return 1',
+    becomes: '',
     test: at('relay/hidden-failovers.test.ts', 'finds what is committed on the new server'),
   },
   {
     name: 'gained-slots-begin-at-the-end',
     promise: 'P2',
     breaks: 'No relay reads what was pending in a slot before it moved.',
-    file: core('storage/begin-slots.ts'),
-    text: '(select min(id) from (',
-    becomes: '(select max(id) + 1 from (',
+    file: reader,
+    text: 'decideBeginning(ranges,',
+    becomes: 'decideBeginning([],',
     test: at('relay/slots-that-move.test.ts', 'is published by the relay that takes the slot over'),
   },
   {

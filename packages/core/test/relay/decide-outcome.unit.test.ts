@@ -29,6 +29,8 @@ function row(id: number, attempts = 0): EventRow {
     readyAtMs: 0,
     size: 2,
     payload: Buffer.from('{}'),
+    isErased: false,
+    readAt: 0,
   }
 }
 
