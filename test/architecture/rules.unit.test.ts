@@ -85,7 +85,9 @@ describe('the size rule', () => {
   test('counts code, not blank lines and comments', () => {
     const code = 'export const one = [\n  1,\n]\n'
     expect(sizeFaults(somewhere, code.repeat(133))).toEqual([])
-    expect(sizeFaults(somewhere, `${code.repeat(133)}${'// why\n\n'.repeat(100)}/*\n${'*\n'.repeat(100)}*/`)).toEqual([])
+    expect(sizeFaults(somewhere, `${code.repeat(133)}${'// why\n\n'.repeat(100)}/*\n${'*\n'.repeat(100)}*/`)).toEqual(
+      [],
+    )
     expect(sizeFaults(somewhere, code.repeat(134))).toEqual([`${somewhere}: 402 lines of code, 400 is the most`])
   })
 

@@ -109,7 +109,7 @@ export const tableMeanings: Readonly<
       only_row: 'Limits the table to one row.',
       version: 'Version of the schema.',
       ordering: 'Ordering mode of events that do not set their own.',
-      holds_version: 'Changes when a paused topic is released, so that relays notice it.',
+      holds_version: 'Rises when an operator changes events or pauses, so that relays drop their copies.',
       serialize_writes: 'Whether the function `enqueue` makes writers of a key wait for each other.',
       hash_check: 'Hash of a fixed text. It shows whether this server hashes like the one that created the outbox.',
     },

@@ -76,7 +76,7 @@ export interface RelayOptions {
   readonly pollMinMs?: number
   /** Longest wait between two polls, in ms. Default 200, minimum 1: five statements a second while idle. */
   readonly pollMaxMs?: number
-  /** Events that one poll returns. Default and maximum 1,000, minimum 1. Reaching it makes the relay sweep. */
+  /** Events that one poll returns. Default and maximum 1,000, minimum 1. In a backlog, a fifth more of the newest. */
   readonly pollLimit?: number
   /**
    * Events of one key that are published in one call. Default and maximum 100, minimum 1: each event waits for the
@@ -85,16 +85,19 @@ export interface RelayOptions {
   readonly batchSize?: number
   /** Payload bytes of one call. Default 1 MiB, minimum 1. A larger event is published alone. */
   readonly batchBytes?: number
-  /** Events in flight in this relay. Default 10,000, minimum 1. Bounds memory, whatever the backlog is. */
+  /**
+   * Events in flight in this relay. Default 10,000, minimum 1. While slow calls take all room, each destination with nothing
+   * in flight may still send one event.
+   */
   readonly maxInFlight?: number
   /**
    * Payload bytes in flight in this relay, apart from one event larger than half of it or than four batches. Default 64
-   * MiB, minimum 1.
+   * MiB, minimum 1. One destination gets at most half. It has the same exception as `maxInFlight`.
    */
   readonly maxInFlightBytes?: number
   /**
-   * Events in flight to one destination. Default a quarter of `maxInFlight`, so that a hanging one leaves room for
-   * others.
+   * Events in flight to one destination. Default a quarter of `maxInFlight`. Next to other destinations, one gets at most
+   * half of what they leave.
    */
   readonly maxInFlightPerDestination?: number
   /**

@@ -56,9 +56,8 @@ export function retryAt(date: Date, cause?: unknown): Error {
 /**
  * Throw it in a handler for a fault that the event did not cause, such as an unavailable service. The event is retried
  * until it succeeds, without counting an attempt, whatever other events do. Its key waits, with pauses that grow like
- * the backoff, and no other key does. Those pauses are kept in memory: a relay that takes over retries immediately. The
- * handlers of up to `maxInFlightPerDestination` keys can wait like this at the same time; the other keys of that
- * handler then take turns with them.
+ * the backoff, and no other key does. Those pauses are kept in memory: a relay that takes over retries immediately. With more
+ * than 50,000 waiting keys, a relay forgets the pauses of some, and retries those about once a minute.
  */
 export function transient(cause?: unknown): Error {
   return new HandlerAnswer('not now', cause, { kind: 'transient', again: null })

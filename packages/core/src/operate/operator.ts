@@ -109,7 +109,7 @@ export interface Operator {
    * receives older events after newer ones, and the report counts them.
    */
   replay(filter: ReplayFilter, options?: VerbOptions): Promise<ReplayReport>
-  /** Pauses a topic or a key. Events in flight are still published, and none is lost. */
+  /** Pauses a topic or a key, from the next poll of each relay. Calls that have begun continue, and no event is lost. */
   pause(target: PauseTarget, options: PauseOptions): Promise<PauseReport>
   /** Resumes a topic or a key: a key immediately, a topic with the next heartbeat of its relays. */
   resume(target: PauseTarget, options?: ResumeOptions): Promise<PauseReport>
