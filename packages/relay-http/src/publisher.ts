@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events'
 import {
   type Failure,
   firstAbort,
@@ -28,6 +27,8 @@ interface Connection {
   readonly agents: Agents
   readonly takeTurn: TakeTurn<Answer | Silence>
   readonly closing: AbortController
+  /** What `close` aborts. Not listeners of `closing`: Node compares each new one with all others, for seconds with 10,000. */
+  readonly waits: Set<AbortController>
   /** Calls of `publish` in progress. */
   readonly publishing: Set<Promise<unknown>>
 }
@@ -71,7 +72,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
 
   /** Passes on a signal that also aborts when the publisher closes, and after `timeoutMs`. */
   async function limited<T>(
-    { closing }: Connection,
+    { closing, waits }: Connection,
     signal: AbortSignal,
     work: (limit: AbortSignal) => Promise<T>,
   ): Promise<T> {
@@ -80,11 +81,14 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
       () => late.abort(new RequestTimeoutError(`It took more than ${timeoutMs} ms (timeoutMs)`)),
       timeoutMs,
     )
-    const limit = firstAbort([closing.signal, signal, late.signal])
+    if (closing.signal.aborted) late.abort(closing.signal.reason)
+    waits.add(late)
+    const limit = firstAbort([signal, late.signal])
     try {
       return await work(limit.signal)
     } finally {
       clearTimeout(timer)
+      waits.delete(late)
       limit.release()
     }
   }
@@ -139,13 +143,11 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     async connect(signal) {
       if (current !== undefined) return
       signal.throwIfAborted()
-      const closing = new AbortController()
-      // Each request in flight adds a listener, and Node warns of more than ten.
-      setMaxListeners(0, closing.signal)
       current = {
         agents: openAgents(admittedLookup(settings.admits), settings.tls),
         takeTurn: createTurns(settings.concurrency),
-        closing,
+        closing: new AbortController(),
+        waits: new Set(),
         publishing: new Set(),
       }
     },
@@ -182,6 +184,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
       current = undefined
       if (connection === undefined) return
       connection.closing.abort(new Error('The publisher was closed'))
+      for (const wait of connection.waits) wait.abort(connection.closing.signal.reason)
       await Promise.allSettled(connection.publishing)
       connection.agents.http.destroy()
       connection.agents.https.destroy()

@@ -67,7 +67,9 @@ export function createPlaces(onDue: () => void): Places {
   const newPlace = (of: Pick<Place, 'destination' | 'reason'>): Place => Object.assign(new Set<Key>(), of)
 
   function lineOf(destination: string): Record<keyof Line, Place> {
-    const line = lines.get(destination) ?? {
+    const known = lines.get(destination)
+    if (known !== undefined) return known
+    const line = {
       loaded: newPlace({ destination }),
       called: newPlace({ destination }),
       parked: newPlace({ destination, reason: `destination ${destination}` }),
