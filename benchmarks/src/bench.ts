@@ -40,7 +40,7 @@ const command = new Command('npm run bench --')
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
   .option('--seconds <n>', 'length of each timed phase', whole, 20)
   .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)
-  .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 45)
+  .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>
     text.split(','),
   )

@@ -236,6 +236,7 @@ export function createEngine(options: EngineOptions): Engine {
       if (!mayPublish() || !breakers.closed(wholePublisher)) return 'publisher'
       return inFlight.waitsForDatabase ? 'database' : undefined
     },
+    isSlow: () => inFlight.isSlow(),
     checkServer: () => requireSchema(sessions.find, names, settings),
     isBusy: () => runs.running > 0 || inFlight.events > 0,
     emit,

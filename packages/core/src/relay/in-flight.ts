@@ -43,6 +43,8 @@ export interface InFlight {
   readonly keys: number
   /** No destination has room until more outcomes are stored. */
   readonly waitsForDatabase: boolean
+  /** Whether most events at the publisher are in slow calls. */
+  isSlow(): boolean
   bytesOf(destination: string): number
   /** How many more events may go to a destination. */
   roomFor(destination: string): number
@@ -156,6 +158,10 @@ export function createInFlight(
     },
     get waitsForDatabase() {
       return waitsForDatabase()
+    },
+    isSlow() {
+      const { current, before } = recentLoads()
+      return current.events + before.events < sent.events / 2
     },
     bytesOf,
     roomFor,

@@ -27,6 +27,8 @@ export interface PollParameters {
   readonly page: number
   /** How many of the newest events to look at for keys that have nothing older pending. */
   readonly ahead: number
+  /** Whether to return them even if their keys have older events, as `newest`. */
+  readonly anyAhead?: boolean
   /** Transactions from this one on are new. */
   readonly newFrom: string
   /** `changes` of the last poll. */
@@ -37,10 +39,13 @@ export interface PollParameters {
 export interface Arrival extends Waits {
   readonly group: number
   /** `overflow` says that the group has more late events than a poll can sort. */
-  readonly scan: 'new' | 'late' | 'ahead' | 'overflow'
+  readonly scan: 'new' | 'late' | 'ahead' | 'newest' | 'overflow'
   readonly lane: string
   readonly row: EventRow
 }
+
+/** Whether an event is not a part of the page, and may lie behind it. */
+export const isAhead = (scan: Arrival['scan']): boolean => scan === 'ahead' || scan === 'newest'
 
 export interface Polled {
   readonly snapshot: string
@@ -79,7 +84,7 @@ export function opaqueSql(condition: string): string {
  * Parameters: $1 topics or null, $2 events of a group, $3 and $4 a group of slots each: its first unread id and its slots,
  * $5 to $8 the ranges that were read: group, first id, id behind the last, snapshot, $9 newest events to look at, $10 the
  * first transaction that counts as new, or dead rows would be looked at for as long as an old snapshot pins them, $11
- * `changes`. Locks: none; it writes nothing, because its own transaction id would be missing from its snapshot's list.
+ * `changes`, $12 1 for `anyAhead`. Locks: none; it writes nothing, because its own transaction id would be missing from its snapshot's list.
  *
  * | Scan | What it finds | Index |
  * | --- | --- | --- |
@@ -155,19 +160,19 @@ select ${columns('e.scan')} from polled cross join lateral (select * from (
   where read_before.place = polled.place) e
   order by case when e.scan = 'overflow' then 0 else e.id end limit (select $2::int)) e
 union all
-select ${columns("'ahead'")} from (
+select ${columns("case when (select $12::int = 1) then 'newest' else 'ahead' end")} from (
   select * from (
     select * from ${events} newest where (newest.status = 'pending') is true and newest.xid >= (select $10::text::xid8)
       and ${opaqueSql('newest.attempts = 0')}
     order by newest.xid desc, newest.id desc limit ${String(maxPage)}) e
   limit (select $9::int)) e
 join polled on ${opaqueSql(ours('e'))} and e.id >= polled.unread_from
-where e.available_at is null and e.id = (
+where e.available_at is null and ((select $12::int = 1) or e.id = (
   select first_of_key.id from ${events} first_of_key where first_of_key.status in ('pending', 'held')
     and (first_of_key.lane, first_of_key.id) >= (e.lane, 0) and first_of_key.lane <= e.lane
-  order by first_of_key.lane, first_of_key.id limit 1)`
+  order by first_of_key.lane, first_of_key.id limit 1))`
   const name = statementName('find', text)
-  return ({ groups, topics, page: limit, ahead, newFrom, changes }) => {
+  return ({ groups, topics, page: limit, ahead, anyAhead, newFrom, changes }) => {
     const ranges = groups.flatMap(({ late }, index) => late.map((range) => ({ ...range, group: index + 1 })))
     return {
       name,
@@ -184,6 +189,7 @@ where e.available_at is null and e.id = (
         ahead,
         newFrom,
         changes ?? null,
+        anyAhead === true ? 1 : 0,
       ],
     }
   }

@@ -88,6 +88,21 @@ describe('next to more stuck keys than memory holds', () => {
   })
 })
 
+it('a key with a new event does not wait until polls reach its older one, behind the backlog of a dead topic', async () => {
+  await using fixture = await outboxFixture(({ topic }) =>
+    topic === 'dead' ? { kind: 'unavailable', destination: topic, cause: 'down' } : undefined,
+  )
+  const dead = { topic: `'dead'`, key: 'n::text' }
+  await insertEvents(fixture.pool, 2000, dead)
+  await fixture.enqueue({ payload: 'older' })
+  await insertEvents(fixture.pool, 20, dead)
+  await fixture.relay({ ...unswept, pollLimit: 2 }).start()
+  await fixture.signal(({ kind }) => kind === 'breaker')
+  await fixture.enqueue({ payload: 'new' })
+  expect(await fixture.deliveries(2)).toEqual(['older', 'new'])
+  expect(fixture.signals.filter(({ kind }) => kind === 'found').length).toBeLessThan(900)
+})
+
 it('a relay whose broker refuses connections leaves the backlog in the table', async () => {
   await using fixture = await outboxFixture(undefined, {
     publisher: { connect: () => Promise.reject(new Error('refused')) },

@@ -2,7 +2,7 @@ import { compareIds, slotOf } from '../../contract/lane.ts'
 import type { EventRow } from '../../storage/event-row.ts'
 import type { Waits } from '../../storage/event-waits.ts'
 import type { FirstEvent } from '../../storage/first-events.ts'
-import type { Arrival } from '../../storage/poll.ts'
+import { type Arrival, isAhead } from '../../storage/poll.ts'
 import type { KeyPage } from '../../storage/read-keys.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { Limits } from '../limits.ts'
@@ -209,7 +209,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
       if (forgotten.isFullFor(reason)) return forgotten.add(slot, reason, now)
     }
     const key = add(lane, slot, now)
-    if (isIncomplete && scan !== 'ahead') return become(key, idle, toRead)
+    if (scan === 'newest' || (isIncomplete && scan !== 'ahead')) return become(key, idle, toRead)
     if (waitsMs !== null) return become(key, idle, blockedBy(row, arrival, now))
     insert(key, row)
     // Polls may reach the next event of a key that was read ahead much later.
@@ -218,7 +218,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
 
   function arrivedAt(key: Key, { row, scan, waitsMs }: Arrival, now: number): boolean {
     const { turn, source, queue } = key
-    if (scan === 'ahead') return false
+    if (isAhead(scan)) return false
     if ('by' in source) {
       if (scan === 'new' && compareIds(row.id, source.by) > 0 && isCurrent(key.checkedAt, now)) return false
       wake(key)
