@@ -173,7 +173,10 @@ it('a key with pending events is always in flight, waiting, due or forgotten, an
         const [key] = [...(line?.loaded ?? []), ...(line?.parked ?? [])]
         if (key === undefined) return
         const [row] = key.queue
-        if (row === undefined) return keys.readAgain(key)
+        if (row === undefined) {
+          keys.readAgain(key)
+          return
+        }
         expect([row.id, calls.some(([other]) => other.lane === key.lane)]).toEqual([of(key.lane)[0]?.id, false])
         calls.push([key, row])
         keys.started(key, 1)

@@ -190,7 +190,10 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
 
   function lineUp(key: Key): void {
     const { turn, queue } = key
-    if (queue[0] === undefined) return become(key, idle, key.source)
+    if (queue[0] === undefined) {
+      become(key, idle, key.source)
+      return
+    }
     const destination = destinationOf(queue[0])
     // A slow key keeps its turn for what it has read. Any other would overtake the parked keys.
     const hasTurn = turn.is === 'called' || (turn.is === 'publishing' && key.budget === 'slow')
@@ -206,11 +209,20 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
     if (isIncomplete && scan !== 'late') {
       const reason =
         pausedTopic === undefined ? (`destination ${destinationOf(row)}` as const) : (`paused ${pausedTopic}` as const)
-      if (forgotten.isFullFor(reason)) return forgotten.add(slot, reason, now)
+      if (forgotten.isFullFor(reason)) {
+        forgotten.add(slot, reason, now)
+        return
+      }
     }
     const key = add(lane, slot, now)
-    if (scan === 'newest' || (isIncomplete && scan !== 'ahead')) return become(key, idle, toRead)
-    if (waitsMs !== null) return become(key, idle, blockedBy(row, arrival, now))
+    if (scan === 'newest' || (isIncomplete && scan !== 'ahead')) {
+      become(key, idle, toRead)
+      return
+    }
+    if (waitsMs !== null) {
+      become(key, idle, blockedBy(row, arrival, now))
+      return
+    }
     insert(key, row)
     // Polls may reach the next event of a key that was read ahead much later.
     become(key, idle, scan === 'ahead' ? toRead : polled)
@@ -258,7 +270,10 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
     },
     swept({ lane, id, waits }) {
       const key = all.get(lane)
-      if (key === undefined) return become(add(lane, slotOf(lane), 0), idle, toRead)
+      if (key === undefined) {
+        become(add(lane, slotOf(lane), 0), idle, toRead)
+        return
+      }
       const { turn, source } = key
       if (inHand.has(id)) return
       if (source.is === 'polled') become(key, turn, toRead)
@@ -273,15 +288,24 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
     },
     read(key, page, limit, now) {
       const first = page?.rows[0]
-      if (page === undefined || first === undefined) return remove(key)
+      if (page === undefined || first === undefined) {
+        remove(key)
+        return
+      }
       const { unknown, turn } = key
       const delay = delayOf(key)
       own(key).checkedAt = now
       if (unknown?.eventId !== first.eventId) tried(key, undefined)
       else if (first.isErased) tried(key, { ...unknown, cause: erasedError })
-      if (delay?.eventId === first.eventId && delay.until > now) return become(key, idle, delay)
+      if (delay?.eventId === first.eventId && delay.until > now) {
+        become(key, idle, delay)
+        return
+      }
       const ready = page.waitsMs === null ? page.rows : page.rows.slice(0, -1)
-      if (ready.length === 0) return become(key, idle, blockedBy(first, page, now))
+      if (ready.length === 0) {
+        become(key, idle, blockedBy(first, page, now))
+        return
+      }
       const hasCaughtUp = page.waitsMs === null && ready.length < limit
       if (hasCaughtUp && turn.is === 'idle') own(key).budget = 'usual'
       for (const row of ready) insert(key, row)
@@ -298,8 +322,14 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
       become(key, publishing, key.source)
     },
     answered(key, stop) {
-      if (stop === undefined) return lineUp(key)
-      if (stop.is === 'waiting') return park(key, stop)
+      if (stop === undefined) {
+        lineUp(key)
+        return
+      }
+      if (stop.is === 'waiting') {
+        park(key, stop)
+        return
+      }
       // During the call an older event may have arrived, or the table may have changed.
       const isFirst =
         'by' in stop && key.source.is === 'polled' && compareIds(key.queue[0]?.id ?? stop.by, stop.by) >= 0
