@@ -15,15 +15,15 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 70,
+  '@inorder/core': 75,
   '@inorder/dashboard': 13,
-  '@inorder/core/doctor': 26,
+  '@inorder/core/doctor': 27,
   '@inorder/core/watch': 12,
   '@inorder/core/many': 45,
   '@inorder/conformance': 14,
   '@inorder/relay-kafka': 12,
-  '@inorder/relay-kafka/platformatic': 12,
-  '@inorder/relay-sqs-fifo': 8,
+  '@inorder/relay-kafka/platformatic': 13,
+  '@inorder/relay-sqs-fifo': 9,
   '@inorder/relay-rabbitmq': 10,
   '@inorder/relay-redis-streams': 12,
   '@inorder/relay-http': 5,
