@@ -92,7 +92,7 @@ describe('the size rule', () => {
   })
 
   test('counts every line of a template', () => {
-    expect(sizeFaults(somewhere, `const text = \`${'line\n'.repeat(251)}\``)).toHaveLength(1)
+    expect(sizeFaults(somewhere, `const text = \`${'line\n'.repeat(401)}\``)).toHaveLength(1)
   })
 })
 
