@@ -61,3 +61,12 @@ describe('a rate limit', () => {
     expect([rates.room('bills'), rates.reached(), rates.nextAt()]).toEqual([1, [], Infinity])
   })
 })
+
+it('a destination at its limit wakes the relay once, if no event waits for it any more', () => {
+  let now = 10_000
+  const rates = createRateLimits({ limit: 1, slots: () => 256, now: () => now })
+  rates.take('mails', 1)
+  expect(rates.room('mails')).toBe(0)
+  now += 2000
+  expect([rates.nextAt(), rates.nextAt()]).toEqual([now, Infinity])
+})

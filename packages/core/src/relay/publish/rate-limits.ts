@@ -71,7 +71,10 @@ export function createRateLimits({ limit, slots, now }: RateLimitsOptions): Rate
       let next = Infinity
       for (const destination of full) {
         const { intervalMs, paid, most } = stateOf(destination, perSecond(destination) ?? 0)
-        next = Math.min(next, paid + Math.ceil(most / 2) * intervalMs)
+        const at = paid + Math.ceil(most / 2) * intervalMs
+        // If its events were paused or discarded, no key asks for room again.
+        if (at <= now()) full.delete(destination)
+        next = Math.min(next, at)
       }
       return next
     },
