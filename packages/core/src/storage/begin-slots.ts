@@ -34,6 +34,7 @@ export interface SlotsBegin {
  *
  * - The orders, and limits that the planner can't see, make it prefer the index that is in order.
  * - With misleading statistics the planner may search for held events among all pending ones.
+ * - For `max(id)` PostgreSQL 14 read the whole primary key, with the statistics of an empty table.
  */
 export function beginSlotsStatement(
   names: Names,
@@ -45,7 +46,7 @@ export function beginSlotsStatement(
     and (xid, id) > ((select coalesce($4::text, '0')::xid8), (select coalesce($5::bigint, 0))) order by xid, id ${limit}),
 held_events as materialized (select * from (
   select xid, id, lane, topic from ${events} held where status = 'held' and (select $4::text is null) order by failed_at ${limit}),
-last_event as materialized (select coalesce(max(id), 0) id from ${events} last),
+last_event as materialized (select coalesce((select id from ${events} last order by id desc limit 1), 0) id),
 of_slots as (
   select ln(((select id from last_event) - id)::float8 + 1)::int distance, (lane >> 56) + 128 slot, min(id) first_id, count(*) events
   from (select * from part union all select * from held_events) e

@@ -13,7 +13,8 @@ const open = 100
 
 const expected: Readonly<Record<'poll' | 'idle_poll' | 'full_poll' | 'begin_slots' | 'read_keys', Expectation>> = {
   poll: usual.poll,
-  idle_poll: { ...usual.idle_poll, buffers: 100 },
+  // 80 for the keys of the newest events, and a few for each other scan and the settings.
+  idle_poll: { ...usual.idle_poll, buffers: 120 },
   full_poll: usual.full_poll,
   // The pending events and the held ones, in the order in which the table has them. Not what was published.
   begin_slots: { ...usual.begin_slots, buffers: pages({ scans: 4, rows: (backlog + 2 * held) / 10 }) },
