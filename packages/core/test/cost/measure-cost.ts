@@ -28,11 +28,13 @@ export async function measureCost(url: string, work: () => Promise<number>): Pro
     await until(() => alone(client), { timeoutMs: 10_000 })
     const after = await written(client)
     const { rows } = await client.query<{ calls: string; buffers: string }>(
-      `select coalesce(sum(calls), 0)::text calls, coalesce(sum(shared_blks_hit + shared_blks_read), 0)::text buffers
+      `select coalesce(sum(calls) filter (where query !~ $2), 0)::text calls,
+         coalesce(sum(shared_blks_hit + shared_blks_read), 0)::text buffers
        from pg_stat_statements
        where dbid = (select oid from pg_database where datname = current_database()) and query !~ $1`,
-      // The statements of this function, and heartbeats, whose number depends on the time.
-      ['pg_stat_(activity|user_tables|statements)'],
+      // Leaves out the statements of this function, and heartbeats. A relay polls by the clock while it waits for the disk,
+      // so polls count with their buffers alone.
+      ['pg_stat_(activity|user_tables|statements)', 'read_before'],
     )
     return {
       statements: Number(rows[0]?.calls) / events,
