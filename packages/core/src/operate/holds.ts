@@ -1,7 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import type { Problem } from '../contract/errors.ts'
 import { flagOption, optionProblems, refuseProblems, required, textOption } from '../contract/option-table.ts'
-import { heldStatement, holdStatement, type PauseTarget, readHeld, releaseHoldStatement } from '../storage/hold-lane.ts'
+import {
+  heldStatement,
+  holdStatement,
+  otherOrderingStatement,
+  type PauseTarget,
+  readHeld,
+  releaseHoldStatement,
+} from '../storage/hold-lane.ts'
 import type { AuditEntry } from '../storage/record-audit.ts'
 import { laneTable } from './filter.ts'
 import { type OperatorParts, withSession } from './session.ts'
@@ -34,6 +41,13 @@ export async function pause(parts: OperatorParts, target: PauseTarget, options: 
   const { dryRun = false, reason } = options
   const audit = auditOf(parts, 'hold', target)
   return withSession(parts, async (session) => {
+    if ('key' in target && target.key !== undefined) {
+      const { rows } = await session.run(otherOrderingStatement(parts.names)(target))
+      refuseProblems(
+        'pause',
+        rows.map(([ordering]) => keyProblem(ordering as string)),
+      )
+    }
     const statement = dryRun ? heldStatement(parts.names)(target) : holdStatement(parts.names)(target, reason, audit)
     const { count } = readHeld((await session.run(statement)).rows)
     if (!dryRun && count > 0) parts.wake()
@@ -54,6 +68,13 @@ export async function resume(parts: OperatorParts, target: PauseTarget, options:
     }
     return { action: audit.action, dryRun, changed: count > 0 }
   })
+}
+
+function keyProblem(ordering: string): Problem {
+  return {
+    path: 'target.key',
+    message: `cannot be paused while the ordering is '${ordering}'. Pause its topic instead`,
+  }
 }
 
 function targetProblems(target: PauseTarget): Problem[] {

@@ -59,6 +59,21 @@ select count(*), max(h.lane) from target join ${names.table('holds')} h on h.top
   return (target) => ({ text, values: targetValues(target) })
 }
 
+/**
+ * Returns the ordering of the outbox if its keys have no lanes, and no row otherwise. Writers can choose `key` for single
+ * events, so it looks for those among the pending events of the key and the 1,000 newest.
+ *
+ * Parameters: $1 to $3 as in `holdStatement`. Indexes: `lane` and primary key. Locks: none.
+ */
+export function otherOrderingStatement(names: Names): (target: PauseTarget) => Statement {
+  const events = names.table('events')
+  const text = `with target as materialized (${targetSql})
+select ordering from ${names.table('settings')} where case when ordering <> 'key' then
+  not exists (select from ${events} where status in ('pending', 'held') and lane = (select lane from target))
+  and not exists (select from (select ordering from ${events} order by id desc limit 1000) newest where ordering = 'key') end`
+  return (target) => ({ text, values: targetValues(target) })
+}
+
 export function readHeld(rows: readonly Row[]): { readonly count: number; readonly lane: string | null } {
   const [count, lane] = rows[0] ?? []
   return { count: Number(count), lane: (lane as string | null | undefined) ?? null }

@@ -109,6 +109,18 @@ describe('hold and release', () => {
     await expect(fixture.operator.resume(target as never)).rejects.toMatchObject({ code: 'OPTIONS_INVALID' })
   })
 
+  it.each(['total', 'none'] as const)(
+    'refuse a key under the ordering %s, unless events choose key',
+    async (ordering) => {
+      await using fixture = await outboxFixture()
+      await fixture.operator.setOrdering(ordering)
+      const pause = () => fixture.operator.pause({ topic: 'orders', key: 'k' }, { reason: 'the test' })
+      await expect(pause()).rejects.toThrow(`cannot be paused while the ordering is '${ordering}'`)
+      await fixture.enqueue({ key: 'other', payload: 'keyed', ordering: 'key' })
+      expect(await pause()).toMatchObject({ changed: true })
+    },
+  )
+
   it('need a reason', async () => {
     await using fixture = await outboxFixture()
     await expect(fixture.operator.pause({ topic: 'orders' }, {} as never)).rejects.toMatchObject({
