@@ -97,7 +97,7 @@ export interface RelayOptions {
   readonly maxInFlightBytes?: number
   /**
    * Events in flight to one destination. Default a quarter of `maxInFlight`. Next to other destinations, one gets at most
-   * half of what they leave.
+   * half of what they leave. Those whose calls take over a second share this limit while other calls are quicker.
    */
   readonly maxInFlightPerDestination?: number
   /**

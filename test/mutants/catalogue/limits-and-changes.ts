@@ -6,7 +6,7 @@ const uncounted = {
   becomes: "auditSql(names, idsDetail).replace('holds_version + 1', 'holds_version')",
 }
 
-/** Mutants that show only at a limit, or when a row changes under a relay. The model test has to find them. */
+/** Mutants that show only at a limit, or when a row changes under a relay. The model test finds most of them. */
 export const limitsAndChanges: readonly Mutant[] = [
   {
     name: 'cut-step-counts-as-read',
@@ -81,5 +81,23 @@ export const limitsAndChanges: readonly Mutant[] = [
     becomes: `const share = maxInFlightBytes - sent.bytes
       if (queue[0]?.size > share && queue[0].size <= large) return []`,
     test,
+  },
+  {
+    name: 'hanging-writes-cost-attempts',
+    promise: 'P5',
+    breaks: 'Events fail while a destination answers reads and every write hangs.',
+    file: core('relay/publish/timeouts.ts'),
+    text: ' && isAlone)',
+    becomes: ')',
+    test: at('relay/timeouts.test.ts', 'costs no attempt when %s'),
+  },
+  {
+    name: 'timeout-fails-the-whole-batch',
+    promise: 'P2',
+    breaks: 'An event spends its attempts for a later event of its batch that always times out.',
+    file: core('relay/publish/publish-run.ts'),
+    text: 'isAlone ?',
+    becomes: 'false ?',
+    test: at('relay/timeouts.test.ts', 'does not fail the events before it in its batch'),
   },
 ]

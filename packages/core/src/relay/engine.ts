@@ -236,6 +236,8 @@ export function createEngine(options: EngineOptions): Engine {
       if (!mayPublish() || !breakers.closed(wholePublisher)) return 'publisher'
       return inFlight.waitsForDatabase ? 'database' : undefined
     },
+    // Behind thousands of publish calls, the round trips of a new connection took half a second.
+    onBacklog: () => sessions.settle.open(),
     isSlow: () => inFlight.isSlow(),
     checkServer: () => requireSchema(sessions.find, names, settings),
     isBusy: () => runs.running > 0 || inFlight.events > 0,

@@ -34,6 +34,7 @@ export interface Run {
  *
  * Slow destinations cannot take all events or bytes:
  * - A destination gets half of what the others leave. Alone, it gets all events up to `maxInFlightPerDestination`.
+ * - While a destination answers quickly, those that lag share the room of one. Thousands of open calls cost memory and CPU.
  * - Destinations that hang give nothing back. So a destination with nothing in flight may send one event, as long as the calls
  *   that are not slow leave room for it.
  */
@@ -76,6 +77,19 @@ interface Load {
   bytes: number
 }
 
+interface DestinationLoad extends Load {
+  /** It lags after this period, unless it answers quickly before. */
+  lagsAfter: number
+  /** The period of its last call or answer. */
+  usedIn: number
+}
+
+/** A period is half of `slowMs`. A destination lags after a second without a quick answer, and sooner without any. */
+const periodsToLag = 8
+const periodsToFirstAnswer = 2
+/** Room is kept for a minute after a quick answer. */
+const periodsOfKeptRoom = 480
+
 const noLoad = (): Load => ({ events: 0, bytes: 0 })
 const nothing: Readonly<Load> = noLoad()
 
@@ -85,7 +99,7 @@ export function createInFlight(
   rates?: Pick<RateLimits, 'room' | 'take'>,
 ): InFlight {
   const { maxInFlight, maxInFlightBytes, maxInFlightPerDestination } = limits
-  const perDestination = new Map<string, Load>()
+  const perDestination = new Map<string, DestinationLoad>()
   const perSlot = new Map<number, number>()
   const perKey = new Map<Key, number>()
   const maxUnsaved = Math.max(maxInFlight, Math.min(maxInFlight * unsavedPerSent, mostExtraUnsaved))
@@ -93,7 +107,10 @@ export function createInFlight(
   const sent = noLoad()
   /** The batches that began in this half of `slowMs`, and in the one before. */
   let recent = { period: 0, current: noLoad(), before: noLoad() }
-  const begunIn = new Map<Key, Load>()
+  /** For each batch, the load that it is a part of, and the period in which its last call began. */
+  const begun = new Map<Key, { readonly load: Load; calledIn: number }>()
+  const lagging = new Set<string>()
+  let quickIn = -Infinity
   let events = 0
   /**
    * One large event is in flight outside the limits. If it needed room, steady traffic would delay it without a limit.
@@ -106,14 +123,25 @@ export function createInFlight(
 
   function recentLoads(): typeof recent {
     const period = Math.floor((2 * now()) / limits.slowMs)
-    if (period > recent.period)
-      recent = { period, current: noLoad(), before: period === recent.period + 1 ? recent.current : noLoad() }
+    if (period <= recent.period) return recent
+    recent = { period, current: noLoad(), before: period === recent.period + 1 ? recent.current : noLoad() }
+    lagging.clear()
+    for (const [destination, own] of perDestination) {
+      if (own.events === 0 && period > own.usedIn + periodsToLag) perDestination.delete(destination)
+      else if (period > own.lagsAfter && period < quickIn + periodsOfKeptRoom) lagging.add(destination)
+    }
     return recent
+  }
+
+  /** How much of a limit a destination may have while it lags. */
+  function laggingShare(destination: string, limit: number): number {
+    if (!lagging.has(destination)) return Infinity
+    return Math.ceil((limit * maxInFlightPerDestination) / maxInFlight / lagging.size)
   }
 
   /** Whether a destination may send one event of this size although it has no share. */
   function mayBegin(destination: string, size: number): boolean {
-    if (perDestination.has(destination)) return false
+    if ((perDestination.get(destination) ?? nothing).events > 0) return false
     const { current, before } = recentLoads()
     const bytes = current.bytes + before.bytes
     return (
@@ -126,19 +154,31 @@ export function createInFlight(
     const own = (perDestination.get(destination) ?? nothing).events
     const share = own === sent.events ? maxInFlight - own : halfLeft(maxInFlight, sent.events, own)
     const room = share <= 0 && mayBegin(destination, 0) ? 1 : share
-    return Math.min(room, maxInFlightPerDestination - own, rates?.room(destination) ?? Infinity)
+    const most = Math.min(maxInFlightPerDestination, laggingShare(destination, maxInFlight))
+    return Math.min(room, most - own, rates?.room(destination) ?? Infinity)
   }
 
   function countSent({ key, destination }: Run, rows: readonly EventRow[], sign: 1 | -1): void {
-    const own = perDestination.get(destination) ?? noLoad()
-    const begun = begunIn.get(key) ?? noLoad()
-    const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
-    for (const load of [sent, own, begun]) {
-      load.events += sign * rows.length
-      if (rows[0] !== apart || load === begun) load.bytes += sign * bytes
+    const { period, current } = recentLoads()
+    const own = perDestination.get(destination) ?? {
+      events: 0,
+      bytes: 0,
+      lagsAfter: period + periodsToFirstAnswer,
+      usedIn: period,
     }
-    if (own.events === 0) perDestination.delete(destination)
-    else perDestination.set(destination, own)
+    const batch = begun.get(key) ?? { load: current, calledIn: period }
+    const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
+    for (const load of [sent, own, batch.load]) {
+      load.events += sign * rows.length
+      if (rows[0] !== apart || load === batch.load) load.bytes += sign * bytes
+    }
+    if (sign < 0 && period <= batch.calledIn + periodsToLag) {
+      quickIn = period
+      own.lagsAfter = period + periodsToLag
+    }
+    own.usedIn = batch.calledIn = period
+    perDestination.set(destination, own)
+    begun.set(key, batch)
   }
 
   function count(key: Key, change: number): void {
@@ -168,7 +208,11 @@ export function createInFlight(
     fitting({ queue }, destination) {
       const room = roomFor(destination)
       const most = Math.min(room, mostOfAKey)
-      const share = halfLeft(maxInFlightBytes, sent.bytes, bytesOf(destination))
+      const own = bytesOf(destination)
+      const share = Math.min(
+        halfLeft(maxInFlightBytes, sent.bytes, own),
+        laggingShare(destination, maxInFlightBytes) - own,
+      )
       const mostBytes = Math.min(limits.batchBytes * runsOfAKey, share)
       let size = 0
       let taken = 0
@@ -187,7 +231,6 @@ export function createInFlight(
     add(run) {
       const { key, destination, rows } = run
       if (rows.length === 1 && (rows[0]?.size ?? 0) > large) apart ??= rows[0]
-      begunIn.set(key, recentLoads().current)
       count(key, rows.length)
       countSent(run, rows, 1)
       rates?.take(destination, rows.length)
@@ -195,7 +238,7 @@ export function createInFlight(
     answered(run, rows) {
       countSent(run, rows, -1)
       if (rows[0] === apart) apart = undefined
-      if (rows.at(-1) === run.rows.at(-1)) begunIn.delete(run.key)
+      if (rows.at(-1) === run.rows.at(-1)) begun.delete(run.key)
     },
     free(run, rows) {
       if (rows.length > 0) count(run.key, -rows.length)

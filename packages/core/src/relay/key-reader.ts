@@ -19,6 +19,8 @@ export interface KeyReaderOptions {
   readonly slots: SlotTable
   readonly keys: Keys
   readonly ready: ReadyKeys
+  /** Whether the relay mostly waits for slow calls. */
+  readonly isSlow: () => boolean
 }
 
 /** Reads the table by key, for what no poll returns. */
@@ -35,8 +37,8 @@ export interface KeyReader {
 const partOfARead = 1 / 2
 const leastPartOfARead = 1 / 20
 
-/** A sweep reads each forgotten key that it meets, so it meets fewer keys in their slots. */
-const partSweptIfForgotten = 1 / 10
+/** Each forgotten key that a statement meets is read before the next poll. So it meets few, unless they can be published soon. */
+const partIfForgotten = 1 / 10
 
 /** `server` is the one of the last poll. Answers of any other are dropped, and the next poll meets that server. */
 export function createKeyReader(options: KeyReaderOptions, server: () => string | undefined): KeyReader {
@@ -95,7 +97,8 @@ export function createKeyReader(options: KeyReaderOptions, server: () => string 
     },
     async search() {
       const next = keys.forgotten.next(performance.now())
-      if (next !== undefined) keys.forgotten.searched(await compare(next.from, lastLane(next.slot), limits.keysPerRead))
+      const count = Math.ceil(limits.keysPerRead * (options.isSlow() ? partIfForgotten : 1))
+      if (next !== undefined) keys.forgotten.searched(await compare(next.from, lastLane(next.slot), count))
     },
     async sweep() {
       const first = slots.usable().find((slot) => slot >= slotOf(sweptTo)) ?? slots.usable()[0]
@@ -103,7 +106,7 @@ export function createKeyReader(options: KeyReaderOptions, server: () => string 
       let last = first
       while (slots.epoch(last + 1) !== undefined) last += 1
       const from = slotOf(sweptTo) === first ? sweptTo : firstLane(first)
-      const count = Math.ceil(limits.keysPerRead * (keys.forgotten.hasIn(first) ? partSweptIfForgotten : 1))
+      const count = Math.ceil(limits.keysPerRead * (keys.forgotten.hasIn(first) ? partIfForgotten : 1))
       sweptTo = (await compare(from, lastLane(last), count)) ?? firstLane((last + 1) % slotCount)
     },
   }

@@ -63,6 +63,24 @@ describe('events in flight', () => {
     expect([start('slow 0'), start('healthy'), start('healthy')]).toEqual([false, true, false])
   })
 
+  it.each([
+    ['share the room of one while another answers quickly', ['healthy'], 9],
+    ['may use all room while no other answers quickly', [], 99],
+    ['get their room back with a quick answer', ['healthy', 'slow 0'], 99],
+  ])('of ten destinations that lag %s', (_, answering, room) => {
+    let now = 0
+    const inFlight = createInFlight({ ...limits, maxInFlight: 400, maxInFlightPerDestination: 100 }, () => now)
+    for (let slow = 0; slow < 10; slow++) inFlight.add(run(1, 0, '1', `slow ${slow}`))
+    now = 10 * limits.slowMs
+    for (const quick of answering.map((destination) => run(1, 0, '2', destination))) {
+      inFlight.add(quick)
+      inFlight.answered(quick, quick.rows)
+    }
+    now += limits.slowMs
+    expect(inFlight.isSlow()).toBe(true)
+    expect(inFlight.roomFor('slow 0')).toBe(room)
+  })
+
   it('of twenty slow keys leave room at their destination', () => {
     const wide = { ...limits, maxInFlight: 2500, maxInFlightPerDestination: 2500, batchSize: 1 }
     const inFlight = createInFlight(wide, stopped)

@@ -21,6 +21,8 @@ export interface Forgotten {
   add(slot: number, reason: Reason | 'unread', now: number): void
   /** The parked keys to forget, so that memory is within its limit: the last ones of the reasons that have the most. */
   surplus(): (readonly [Key, Reason])[]
+  /** Whether a search has begun, or could begin. */
+  isDue(now: number): boolean
   /** Begins or continues a search, if one is due. */
   next(now: number): Search | undefined
   /** The search has come to this lane, or to the end of its slot. */
@@ -46,6 +48,9 @@ export function createForgotten(places: Pick<Places, 'parked' | 'stuck'>, limit:
   const isFullFor = (reason: Reason | 'unread'): boolean =>
     reason !== 'unread' && slotsOf.has(reason) && places.parked.has(reason) && places.stuck >= limit / 2
 
+  const firstDue = (now: number): [Reason | 'unread', Map<number, number>] | undefined =>
+    [...slotsOf].find(([reason, slots]) => !isFullFor(reason) || now >= (slots.values().next().value ?? 0))
+
   function clear(slot: number): void {
     if (search?.slot === slot) search = undefined
     if (!incomplete.delete(slot)) return
@@ -68,19 +73,18 @@ export function createForgotten(places: Pick<Places, 'parked' | 'stuck'>, limit:
       const kept = Math.max(fewestKept, equalShare(sizes, limit * partKept - woken))
       return [...places.parked].flatMap(([reason, keys]) => [...keys].slice(kept).map((key) => [key, reason] as const))
     },
+    isDue: (now) => search !== undefined || firstDue(now) !== undefined,
     next(now) {
-      if (search !== undefined) return search
-      for (const [reason, slots] of slotsOf) {
-        const [[slot, latest] = [0, 0]] = slots
-        if (isFullFor(reason) && now < latest) continue
-        // Reasons take turns.
-        slotsOf.delete(reason)
-        slotsOf.set(reason, slots)
-        // The search finds the keys of every reason. Those that still do not fit are added again.
-        clear(slot)
-        search = { slot, from: firstLane(slot) }
-        break
-      }
+      const due = search === undefined ? firstDue(now) : undefined
+      if (due === undefined) return search
+      const [reason, slots] = due
+      const [slot = 0] = slots.keys()
+      // Reasons take turns.
+      slotsOf.delete(reason)
+      slotsOf.set(reason, slots)
+      // The search finds the keys of every reason. Those that still do not fit are added again.
+      clear(slot)
+      search = { slot, from: firstLane(slot) }
       return search
     },
     searched(to) {

@@ -17,6 +17,8 @@ export interface Session {
    * share a session, a long statement of one would look like the death of the relay.
    */
   processId(): Promise<number | undefined>
+  /** Connects before it is needed. If that fails, the next statement tries again and reports the error. */
+  open(): void
   /** Rises with every new connection. Two equal readings around a statement mean that it ran on that connection. */
   readonly generation: number
   /** Drops the connection immediately; the next statement opens a new one. */
@@ -151,6 +153,9 @@ export function createSession(client: SqlConnector, options: SessionOptions): Se
     async close() {
       closed = true
       await drop()
+    },
+    open() {
+      void inTurn(() => connected().catch(drop))
     },
     run: (statement) => inTurn(() => runNow(statement)),
     processId: () => inTurn(async () => (options.onEnd === undefined ? undefined : (await connected()).processId)),
