@@ -77,9 +77,9 @@ export const limitsAndChanges: readonly Mutant[] = [
     promise: 'P4',
     breaks: 'A slow destination takes all bytes in flight, and the others wait for it.',
     file: core('relay/in-flight.ts'),
-    text: 'const share = halfLeft(maxInFlightBytes, sent.bytes, bytesOf(destination))',
-    becomes: `const share = maxInFlightBytes - sent.bytes
-      if (queue[0]?.size > share && queue[0].size <= large) return []`,
+    text: 'const mostBytes = Math.min(limits.batchBytes * runsOfAKey, share)',
+    becomes: `const mostBytes = Math.min(limits.batchBytes * runsOfAKey, maxInFlightBytes - sent.bytes)
+      if (queue[0]?.size > mostBytes && queue[0].size <= large) return []`,
     test,
   },
   {
