@@ -51,7 +51,7 @@ async function migrated(prepare?: (pool: pg.Pool) => Promise<unknown>): Promise<
 /** Transactions of `eventsOfEach` events with one key each. */
 const transactions = (count: number, eventsOfEach: number) => async (): Promise<Cost> => {
   const url = await migrated()
-  return measureCost(url, () =>
+  return measureCost(url, 'without polls', () =>
     withOutbox(url, async (outbox, pool) => {
       for (let n = 0; n < count; n++)
         await outbox.transaction(pool, (tx) =>
@@ -72,7 +72,7 @@ const drained =
   (key: string, options: Partial<RelayOptions> = {}, refuseOnce = false) =>
   async (): Promise<Cost> => {
     const url = await migrated((pool) => fill(pool, backlog, key))
-    return measureCost(url, () =>
+    return measureCost(url, 'without polls', () =>
       withOutbox(url, async (outbox) => {
         const refused = new Set<string>()
         let published = 0
@@ -132,7 +132,7 @@ describe('a relay that starts and publishes one event reads at most twice the pa
       await fill(pool, 1, "'new'")
     })
     const publisher = testPublisher((run) => ({ acknowledged: run.length }))
-    const cost = await measureCost(url, () =>
+    const cost = await measureCost(url, 'with polls', () =>
       withOutbox(url, async (outbox) => {
         expect((await outbox.relay({ publisher }).drain()).published).toBeGreaterThan(0)
         return 1

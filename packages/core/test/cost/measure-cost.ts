@@ -10,12 +10,19 @@ export interface Cost {
 }
 
 /**
+ * The statements of `measureCost` and heartbeats never count. A relay also polls by the clock while it waits, so polls cost more
+ * on a busy machine. The tests of plans limit what one poll costs.
+ */
+const notMeasured = 'pg_stat_(activity|user_tables|statements)'
+const leftOut = { 'with polls': notMeasured, 'without polls': `${notMeasured}|read_before` }
+
+/**
  * The cost of `work` for the server, per event. The server needs pg_stat_statements, and nothing else may write.
  *
  * @param url of the database, in which every session ends with `work`: only then it reports its writes to the server
  * @param work resolves with its number of events
  */
-export async function measureCost(url: string, work: () => Promise<number>): Promise<Cost> {
+export async function measureCost(url: string, polls: keyof typeof leftOut, work: () => Promise<number>): Promise<Cost> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
@@ -28,13 +35,10 @@ export async function measureCost(url: string, work: () => Promise<number>): Pro
     await until(() => alone(client), { timeoutMs: 10_000 })
     const after = await written(client)
     const { rows } = await client.query<{ calls: string; buffers: string }>(
-      `select coalesce(sum(calls) filter (where query !~ $2), 0)::text calls,
-         coalesce(sum(shared_blks_hit + shared_blks_read), 0)::text buffers
+      `select coalesce(sum(calls), 0)::text calls, coalesce(sum(shared_blks_hit + shared_blks_read), 0)::text buffers
        from pg_stat_statements
        where dbid = (select oid from pg_database where datname = current_database()) and query !~ $1`,
-      // Leaves out the statements of this function, and heartbeats. A relay polls by the clock while it waits for the disk,
-      // so polls count with their buffers alone.
-      ['pg_stat_(activity|user_tables|statements)', 'read_before'],
+      [leftOut[polls]],
     )
     return {
       statements: Number(rows[0]?.calls) / events,
