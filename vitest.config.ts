@@ -5,16 +5,24 @@ import { available } from './test/harness/src/require-server.ts'
 const places = ['packages/*/test', 'test', 'examples', 'benchmarks/test']
 const unit = places.map((place) => `${place}/**/*.unit.test.ts`)
 
-/** What `npm test` runs besides the unit tests: core, the command line, and the contract of each adapter. */
+/** What `npm test` runs besides the unit tests. It needs no server but PostgreSQL, PgBouncer and Redis. */
 const everyTime = [
   'packages/{core,cli,dashboard,telemetry,relay-memory,conformance}/test/**/*.test.ts',
-  'packages/relay-*/test/**/conformance.test.ts',
+  'packages/relay-{http,redis-streams}/test/conformance.test.ts',
+]
+
+/** Those of them that keep a core busy for long. `.ci/run` and the `test` of their package run them. */
+const heavy = [
+  'packages/core/test/{plans,cost,random-scripts}/**/*.test.ts',
+  'packages/core/test/{operate/plans,many/locked-outboxes,clients/readme-snippets}.test.ts',
+  'packages/dashboard/test/browser.test.ts',
 ]
 
 /** Files that take minutes, or that search deeply what others sample. */
 const nightly = [
   'test/chaos/presets.test.ts',
   'test/release/rehearsal.test.ts',
+  'test/release/install-with-pnpm.test.ts',
   'test/release/installed-core.test.ts',
   'packages/nestjs/test/new-project.test.ts',
   'test/release/installed-dashboard.test.ts',
@@ -33,11 +41,19 @@ const moreOnOldest = ['operate', 'consume'].map((part) => `packages/core/test/${
 /** These files start a Redis as they are loaded, so none of their tests could skip itself. */
 const withoutRedis = available('redis', { own: true }) ? [] : ['packages/relay-redis-streams/test/**']
 
+/** Projects with the same turn run together. Quick tests mostly wait for leases and retries, so two cores can serve four. */
+const turns = {
+  quick: { maxWorkers: 4, sequence: { groupOrder: 1 } },
+  busy: { maxWorkers: 2, sequence: { groupOrder: 2 } },
+  alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
+}
+type Turn = typeof turns.quick
+
 /** A project whose files share one PostgreSQL. */
 function withPostgres(
   name: string,
   include: readonly string[],
-  exclude: readonly string[] = [],
+  { exclude = [], setup = [], turn = turns.busy }: { exclude?: string[]; setup?: string[]; turn?: Turn } = {},
 ): TestProjectConfiguration {
   return {
     extends: true,
@@ -45,8 +61,8 @@ function withPostgres(
       name,
       include: [...include],
       exclude: ['**/node_modules/**', ...unit, ...withoutRedis, ...exclude],
-      globalSetup: ['test/harness/src/global-setup.ts'],
-      ...(include === timed ? { maxWorkers: 1, sequence: { groupOrder: 1 } } : {}),
+      globalSetup: ['test/harness/src/global-setup.ts', ...setup],
+      ...turn,
     },
   }
 }
@@ -56,7 +72,6 @@ export default defineConfig({
   ssr: { resolve: { conditions: ['@inorder/source'] } },
   test: {
     reporters: ['default', closingLine()],
-    maxWorkers: 2,
     // A worker keeps its process for all its files. Loading everything again for each one costs as much as a third of the
     // unit tests.
     isolate: false,
@@ -71,15 +86,16 @@ export default defineConfig({
     expect: { poll: { timeout: 20_000 } },
     // Without other words `npm test` runs the first two, `.ci/run` all but the nightly ones: see tools/test.mjs.
     projects: [
-      { extends: true, test: { name: 'unit', include: unit } },
-      withPostgres('integration', everyTime),
+      { extends: true, test: { name: 'unit', include: unit, ...turns.quick } },
+      withPostgres('integration', everyTime, { exclude: heavy, turn: turns.quick }),
+      withPostgres('heavy', heavy),
       withPostgres(
         'scenarios',
         places.map((place) => `${place}/**/*.test.ts`),
-        [...everyTime, ...nightly, ...timed],
+        { exclude: [...everyTime, ...nightly, ...timed] },
       ),
-      withPostgres('nightly', nightly),
-      withPostgres('nightly-timed', timed),
+      withPostgres('nightly', nightly, { setup: ['test/release/build-first.ts'] }),
+      withPostgres('nightly-timed', timed, { turn: turns.alone }),
       ...(available('postgres-14', { own: true })
         ? [withPostgres('postgres-14', sqlOnOldest), withPostgres('nightly-postgres-14', moreOnOldest)]
         : []),

@@ -1,4 +1,4 @@
-// Runs all checks, even after a failure, and exits with 1 if one failed.
+// Runs all checks, two at a time and even after a failure, and exits with 1 if one failed.
 // `npm run check -- lint types` runs only these two. With --json: progress on stderr, one JSON object as the last stdout line.
 import { checkLockFile, checkMachinePaths, checkPhrases } from './text-checks.mjs'
 import { checkApi } from './api-report.mjs'
@@ -6,6 +6,7 @@ import { root, runTool } from './run-tool.mjs'
 import { checkPackages } from './package-checks.mjs'
 
 // Fast checks that find many faults come first. A step resolves with its faults as text, or an empty text.
+// Types and lint load the repository as one program. Without turbo's cache that is cheaper than one for each package.
 const steps = {
   types: () => runTool('tsc', ['--noEmit']),
   // The phrases first: that takes a third of a second.
@@ -41,13 +42,19 @@ if (unknown.length > 0) {
 const report = json ? console.error : console.log
 
 const results = {}
-for (const name of asked.length > 0 ? asked : Object.keys(steps)) {
-  report(`check ${name} ...`)
-  const begin = performance.now()
-  const wrong = await steps[name]().catch((error) => `The check could not run: ${error.stack}`)
-  results[name] = { ok: wrong === '', ms: Math.round(performance.now() - begin) }
-  if (wrong !== '') report(`${wrong.trimEnd()}\ncheck ${name} FAILED`)
+const left = (asked.length > 0 ? asked : Object.keys(steps)).values()
+
+async function takeSteps() {
+  for (const name of left) {
+    report(`check ${name} ...`)
+    const begin = performance.now()
+    const wrong = await steps[name]().catch((error) => `The check could not run: ${error.stack}`)
+    results[name] = { ok: wrong === '', ms: Math.round(performance.now() - begin) }
+    if (wrong !== '') report(`${wrong.trimEnd()}\ncheck ${name} FAILED`)
+  }
 }
+
+await Promise.all([takeSteps(), takeSteps()])
 
 report('')
 for (const [name, { ok, ms }] of Object.entries(results)) {

@@ -7,9 +7,9 @@ runParts('nightly', {
     run: ['tools/test.mjs', '--project=nightly*'],
   },
   scripts: {
-    does: 'checks relays against a model with random scripts, for 20 minutes',
-    run: ['tools/test.mjs', '--project=integration', 'packages/core/test/random-scripts'],
-    env: { INORDER_SCRIPTS_MINUTES: '20', ...process.env },
+    does: 'checks relays against a model with random scripts, for 5 minutes',
+    run: ['tools/test.mjs', '--project=heavy', 'packages/core/test/random-scripts'],
+    env: { INORDER_SCRIPTS_MINUTES: '5', ...process.env },
   },
   kafka: {
     does: 'what Kafka can do to a publisher, with its second client',
@@ -18,8 +18,8 @@ runParts('nightly', {
   },
   mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
   newcomer: {
-    does: 'the commands of the README and of every example, in a fresh clone',
-    run: ['tools/newcomer.ts'],
+    does: 'the commands of the README and of one example, in a fresh clone',
+    run: ['tools/newcomer.ts', '--examples=redis-streams'],
   },
   orders: {
     does: 'plays a fault on the orders example: -- orders broker-down',

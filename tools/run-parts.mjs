@@ -13,7 +13,13 @@ export function runParts(command, parts) {
     process.exit(['--help', '-h'].includes(name) ? 0 : 2)
   }
   const chosen = name === undefined ? Object.keys(parts).filter((each) => !parts[each].onRequest) : [name]
-  const failed = chosen.filter((each) => !succeeds(parts[each], name === undefined ? [] : rest))
+  const failed = chosen.filter((each) => {
+    const began = performance.now()
+    const ok = succeeds(parts[each], rest)
+    const seconds = Math.round((performance.now() - began) / 1000)
+    if (name === undefined) console.log(`The part ${each} ${ok ? 'passed' : 'FAILED'} after ${seconds} s.`)
+    return !ok
+  })
   if (name === undefined) console.log(failed.length === 0 ? `All parts passed.` : `Failed: ${failed.join(', ')}.`)
   process.exitCode = failed.length === 0 ? 0 : 1
 }

@@ -1,4 +1,4 @@
-// `npm test` runs the unit tests, core, the command line, and the contract of each adapter.
+// `npm test` runs the quick tests: the projects `unit` and `integration` of vitest.config.ts.
 // `npm test -- proxy` runs every file whose path contains "proxy", `npm test -- --project=NAME` a project of vitest.config.ts.
 // All other arguments go to vitest. With --json: progress on stderr, and {passed, failed, skipped, seconds, ok} as the last
 // line on stdout.

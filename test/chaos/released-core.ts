@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { lacking } from '@inorder/harness'
 
 export const latestRelease = '03a5604'
 /** The commit of each release, the oldest first. */
@@ -15,9 +16,7 @@ export function hasReleasedCores(): boolean {
   const missing = releases.find(
     (commit) => spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: repository }).status !== 0,
   )
-  if (missing === undefined) return true
-  console.error(`SKIPPED, the released commit ${missing} is missing: git fetch --unshallow.`)
-  return false
+  return missing === undefined || lacking(`The released commit ${missing} is missing: git fetch --unshallow`)
 }
 
 /** The sources of a released `@inorder/core`, in their own folder. */

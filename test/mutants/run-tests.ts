@@ -39,14 +39,15 @@ const longestRunMs = 300_000
 /** Runs only the named tests in a copy of the repository. */
 export async function runTests(folder: string, tests: readonly NamedTest[], signal: AbortSignal): Promise<TestRun> {
   const files = [...new Set(tests.map(({ file }) => file))]
-  const projects = new Set(files.map((file) => (file.endsWith('.unit.test.ts') ? 'unit' : 'integration')))
   const report = join(folder, 'report.json')
   await rm(report, { force: true })
   const output = await runVitest(
     folder,
     [
-      ...[...projects].map((project) => `--project=${project}`),
+      ...['unit', 'integration', 'heavy'].map((project) => `--project=${project}`),
       `--testNamePattern=${tests.map(({ title }) => patternOf(title)).join('|')}`,
+      // Many mutants make their test hang. Without a mutant, each test has to pass in this time too.
+      '--testTimeout=30000',
       '--reporter=json',
       `--outputFile=${report}`,
       ...files,

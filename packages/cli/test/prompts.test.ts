@@ -2,6 +2,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { lacking } from '@inorder/harness'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { failed, databaseFixture, type DatabaseFixture } from './database.ts'
 import { folderWithConfig } from './program.ts'
@@ -66,7 +67,9 @@ function atTerminal(args: readonly string[], cwd: string): Terminal {
   }
 }
 
-describe.skipIf(!hasScript())('on a terminal', { timeout: 120_000 }, () => {
+const hasTerminal = hasScript() || lacking('script of util-linux is missing: apt-get install bsdutils')
+
+describe.skipIf(!hasTerminal)('on a terminal', { timeout: 120_000 }, () => {
   let fixture: DatabaseFixture
 
   beforeEach(async () => {

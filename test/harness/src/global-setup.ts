@@ -28,7 +28,8 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
     project.provide('postgresUrl', given)
     return () => dropDatabases(given, databasePrefix)
   }
-  const server = await startPostgres(oldest ? { major: 14 } : {})
+  // Autovacuum would visit each of a thousand abandoned databases every minute.
+  const server = await startPostgres({ settings: { autovacuum_naptime: '1d' }, ...(oldest ? { major: 14 } : {}) })
   project.provide('postgresUrl', server.url())
   // Its watchdog ends it after this process. Here it would take up to two minutes on a busy machine: hundreds of databases
   // are tens of thousands of files.

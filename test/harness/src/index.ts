@@ -18,7 +18,7 @@ export {
   startRedisCluster,
   startSentinel,
 } from './redis.ts'
-export { available, borrowRedis, givenUrl, missingPrograms, type ServerName } from './require-server.ts'
+export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
 export { type StandbyOptions, type StandbyServer, startStandby } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'
 export { until } from './until.ts'

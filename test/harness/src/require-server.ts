@@ -85,7 +85,11 @@ function isInstalled(server: ServerName): boolean {
 export function available(server: ServerName, options: { own?: boolean } = {}): boolean {
   if (isInstalled(server)) return true
   if (options.own !== true && givenUrl(server) !== undefined) return true
-  const message = `${server} is missing: ${SOURCES[server].howToGet}`
+  return lacking(`${server} is missing: ${SOURCES[server].howToGet}`)
+}
+
+/** Reports why tests are skipped. @throws Error if INORDER_REQUIRE=all requires them. */
+export function lacking(message: string): false {
   if (process.env.INORDER_REQUIRE === 'all')
     throw new Error(`${message}. INORDER_REQUIRE=all forbids skipping its tests.`)
   console.error(`SKIPPED, ${message}.`)

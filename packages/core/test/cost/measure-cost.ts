@@ -22,7 +22,11 @@ const leftOut = { 'with polls': notMeasured, 'without polls': `${notMeasured}|re
  * @param url of the database, in which every session ends with `work`: only then it reports its writes to the server
  * @param work resolves with its number of events
  */
-export async function measureCost(url: string, polls: keyof typeof leftOut, work: () => Promise<number>): Promise<Cost> {
+export async function measureCost(
+  url: string,
+  polls: keyof typeof leftOut,
+  work: () => Promise<number>,
+): Promise<Cost> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
