@@ -7,14 +7,12 @@ packages:
   - benchmarks
   - docs
 catalogs:
-  # npm cannot read catalogs. This name is what `npm install` prints, because it fails at the first one.
-  type-npm-test-instead-which-installs-what-it-needs:
-    "@arethetypeswrong/cli": 0.18.5
   # The last one that CommonJS loads without require() of ES modules. The example runs on the newest.
   nestjs-11:
     "@nestjs/common": 11.2.14
     "@nestjs/core": 11.2.14
 catalog:
+  "@arethetypeswrong/cli": 0.18.5
   "@aws-sdk/client-sqs": 3.1175.0
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 2.31.1

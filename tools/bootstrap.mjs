@@ -1,5 +1,5 @@
-// Installs the dependencies if they changed, which costs a hash and a file read. `bootstrap.mjs demo` installs only what the
-// demo needs, a tenth of all packages, so that it runs half a minute after a clone.
+// Installs the dependencies if they changed, which costs a hash and a file read. With `demo` or `pack` it installs only what
+// that command needs, a tenth of all packages or less.
 // It needs only Node and npm: npx fetches the pnpm version that package.json pins.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -22,15 +22,18 @@ for (const file of ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml'])
   hash.update(readFileSync(join(root, file)))
 hash.update(`${process.platform} ${process.arch}`)
 const wanted = hash.digest('hex')
-const everything = join(root, 'node_modules', '.bootstrap-stamp')
-const isInstalled = (stamp) => existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted
-const forDemo = process.argv[2] === 'demo'
-const stamp = forDemo ? `${everything}-demo` : everything
+const stamp = join(root, 'node_modules', '.bootstrap-stamp')
+const installed = existsSync(stamp) ? readFileSync(stamp, 'utf8') : ''
+// A build needs the `dependencies` of the root.
+const filters = { demo: '@inorder/demo...', pack: 'inorder' }
+// A partial installation would remove the tools of a contributor.
+const filter = existsSync(join(root, 'node_modules', 'vitest')) ? undefined : filters[process.argv[2]]
+const wantedPart = wanted + (filter ?? '')
 
-if (!isInstalled(everything) && !isInstalled(stamp)) {
+if (installed !== wantedPart) {
   const windows = process.platform === 'win32'
   // The output of the installation goes to stderr, because scripts parse the stdout of `--json`.
-  const only = forDemo ? ['--prod', '--filter', '@inorder/demo...'] : []
+  const only = filter === undefined ? [] : ['--prod', '--filter', filter]
   const args = ['--yes', packageManager, 'install', '--frozen-lockfile', ...only]
   const install = spawnSync(windows ? 'npx.cmd' : 'npx', args, {
     cwd: root,
@@ -44,5 +47,5 @@ if (!isInstalled(everything) && !isInstalled(stamp)) {
     )
     process.exit(install.status ?? 1)
   }
-  writeFileSync(stamp, wanted)
+  writeFileSync(stamp, wantedPart)
 }

@@ -10,7 +10,9 @@ const entryPoints = Object.values(exports).flatMap((conditions) => conditions.de
 
 // Otherwise the output of deleted sources would be published.
 rmSync('dist', { recursive: true, force: true })
-const problem = await runTool('tsc', ['-p', 'tsconfig.json'], { cwd: process.cwd() })
+// With `isolatedDeclarations` each file compiles alone, so no other package has to be installed or built. `typecheck` checks types.
+const alone = ['--noCheck', '--noResolve']
+const problem = await runTool('tsc', ['-p', 'tsconfig.json', ...alone], { cwd: process.cwd() })
 if (problem !== '') {
   console.error(problem)
   process.exit(1)

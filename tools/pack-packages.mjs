@@ -10,16 +10,25 @@ export function publicPackages() {
     .filter((folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).private !== true)
 }
 
-/** Builds every package. @throws Error with the output of a failed build. */
+let building
+
+/**
+ * Builds every package, once for this process and its children: a second build would replace files that are being packed.
+ *
+ * @throws Error with the output of a failed build.
+ */
 export async function buildPackages() {
-  const problem = await runTool('turbo', ['run', 'build', '--output-logs=errors-only', '--ui=stream'])
+  if (process.env.BUILT_INORDER === root) return
+  building ??= runTool('turbo', ['run', 'build', '--output-logs=errors-only', '--ui=stream'])
+  const problem = await building
   if (problem !== '') throw new Error(problem)
+  process.env.BUILT_INORDER = root
 }
 
-/** Packs a folder for publishing. Resolves with the tarball, the only file in `target`. */
+/** Packs a built folder for publishing. Resolves with the tarball, the only file in `target`. */
 export async function packFolder(folder, target) {
   mkdirSync(target, { recursive: true })
-  const problem = await runTool('pnpm', ['pack', '--pack-destination', target], { cwd: folder })
+  const problem = await runTool('pnpm', ['pack', '--config.ignore-scripts=true', '--pack-destination', target], { cwd: folder })
   if (problem !== '') throw new Error(problem)
   return join(target, readdirSync(target)[0])
 }

@@ -11,13 +11,13 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)))
  */
 export async function runTool(name, args, { cwd = root } = {}) {
   const windows = process.platform === 'win32'
-  const child = spawn(windows ? `${name}.cmd` : name, args, {
+  const child = spawn(name, args, {
     cwd,
     shell: windows,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       ...process.env,
-      // turbo looks for pnpm on the PATH. It is a devDependency, so that contributors need not install it.
+      // turbo looks for pnpm on the PATH. It is a dependency of the root, so that contributors need not install it.
       PATH: [join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter),
       NO_COLOR: '1',
       FORCE_COLOR: undefined,

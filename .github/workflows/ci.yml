@@ -20,6 +20,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          # Tests run the relays of released commits.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
@@ -51,11 +53,12 @@ jobs:
           package-manager-cache: false
       # PostgreSQL comes from npm, the other servers from Debian packages.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer
-      - run: npm test -- --project unit --project integration packages/core packages/relay-memory packages/relay-redis-streams
+      - run: npm test -- --project unit --project integration --project heavy packages/core packages/relay-memory packages/relay-redis-streams
 
   # Each change needs a changeset for users who upgrade. An empty one means that they need not know about it.
   changeset:
-    if: github.event_name == 'pull_request'
+    # The release pull request uses the changesets up.
+    if: github.event_name == 'pull_request' && github.head_ref != 'changeset-release/main'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

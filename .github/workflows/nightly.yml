@@ -1,7 +1,6 @@
 name: Nightly
 
-# What takes too long for every change: campaigns on real brokers, every example from packed packages, thousands of random
-# scripts, mutants of the engine, and the orders system held to its times on four brokers.
+# What takes too long for every change. tools/nightly.mjs lists it.
 on:
   schedule:
     - cron: "17 2 * * *"
@@ -13,10 +12,12 @@ permissions:
 jobs:
   everything:
     runs-on: ubuntu-latest
-    timeout-minutes: 350
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
+          # Tests run the relays of released commits.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:

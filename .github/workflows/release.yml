@@ -53,13 +53,11 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - run: npm run check -- packages
-      # Each version can be installed from the URL of this repository, too.
-      - run: node tools/push-packed.mjs
       - uses: changesets/action@v1
         with:
           version: npm run bump
           publish: npm run release
           title: Release
-          commit: The packages have the versions of their changesets
+          commit: Give the packages their next version
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}

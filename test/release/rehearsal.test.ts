@@ -8,7 +8,6 @@ describe.skipIf(!available('redis', { own: true }))('a release', () => {
     expect(end, end.stderr).toMatchObject({ how: 0 })
     expect(end.stdout).toMatch(/run an ES module.*6 events of 2 keys, in order/)
     expect(end.stdout).toMatch(/run a program with require\(\).*6 events of 2 keys, in order/)
-    expect(end.stdout).toMatch(/install from a git URL.*6 events of 2 keys, in order/)
     expect(end.stdout).toMatch(/check the types of a TypeScript program.*without skipLibCheck/)
     expect(end.stdout).toMatch(/continue with.*11 events of 3 keys, in order; 2 sent again/)
   })

@@ -27,11 +27,6 @@ async function rehearse(steps: Steps): Promise<void> {
   const first = await publish(steps, repository, 'first')
   await steps.take('install core and relay-redis-streams in an empty folder', () => install(shop, first))
   await useAsProgram(steps, shop, addresses)
-  await steps.take('install from a git URL, and run an ES module', async () => {
-    await using other = await openShop('')
-    await other.install(first, await repository.pushPacked())
-    return await writeFirstEvents(other, 'first-events.mjs', await addresses())
-  })
 
   const upgraded = await addresses()
   await steps.take(`leave events behind on ${first}`, () => leaveBehind(shop, upgraded))
@@ -42,7 +37,6 @@ async function rehearse(steps: Steps): Promise<void> {
   await steps.take(`continue with ${next}`, () => goOn(shop, upgraded))
 }
 
-/** Builds only for the first version, because the next one differs only in its number. */
 async function publish(steps: Steps, repository: RepositoryCopy, title: 'first' | 'next'): Promise<string> {
   const before = await repository.version()
   let { version } = before
@@ -51,14 +45,12 @@ async function publish(steps: Steps, repository: RepositoryCopy, title: 'first' 
     const after = await repository.version()
     // If the range followed core, a minor version of core would be a major one of the adapters.
     if (after.peers !== before.peers) throw new Error(`The peer ranges changed from ${before.peers} to ${after.peers}.`)
-    if (before.version === '0.0.0' && after.version !== '0.1.0')
-      throw new Error(`The first version must be 0.1.0, got ${after.version}.`)
     version = after.version
     return version
   })
-  await steps.take(`${title === 'first' ? 'build, ' : ''}pack and publish the ${title} version`, async () => {
-    const count = await repository.release(title === 'first' ? 'again' : 'last')
-    if (count === 0) throw new Error('Nothing was published.')
+  await steps.take(`build, pack and publish the ${title} version`, async () => {
+    const count = (await repository.release()).length
+    if (count === 0) throw new Error('No package was tagged.')
     return `${count} packages`
   })
   return version

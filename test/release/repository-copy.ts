@@ -1,8 +1,7 @@
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { copyWorkingTree } from '../mutants/working-copy.ts'
-import { runCommand } from './run-command.ts'
+import { commitAll, runCommand } from './run-command.ts'
 
 interface Manifest {
   readonly name: string
@@ -19,10 +18,8 @@ export interface RepositoryCopy extends AsyncDisposable {
   addChangeset(): Promise<void>
   /** Sets the version of every package from the changesets. */
   bump(): Promise<void>
-  /** Publishes to the registry, built again or as they were built last, and resolves with how many packages were. */
-  release(built: 'again' | 'last'): Promise<number>
-  /** Pushes the packed packages to an empty repository. Resolves with its URL, as npm takes it. */
-  pushPacked(): Promise<string>
+  /** Publishes as a maintainer does the first time, and resolves with the tags that this made. */
+  release(): Promise<string[]>
 }
 
 /** @param npmrc registry and credentials for publishing */
@@ -50,22 +47,10 @@ export async function copyRepository(root: string, npmrc: string): Promise<Repos
     async bump() {
       await run(['run', 'bump'])
     },
-    async release(built) {
-      const options = ['--rehearsal', ...(built === 'last' ? ['--no-build'] : [])]
-      const output = await run(['run', 'release', '--', ...options])
-      return output.match(/^\S+ \S+ was published\.$/gm)?.length ?? 0
-    },
-    async pushPacked() {
-      const remote = join(folder, '.cache', 'remote.git')
-      const git = (args: readonly string[]): Promise<string> => runCommand('git', args, { cwd: folder })
-      await git(['init', '--quiet', '--bare', '--initial-branch=main', remote])
-      await git(['init', '--quiet'])
-      const author = ['-c', 'user.name=A test', '-c', 'user.email=test@localhost']
-      await git([...author, 'commit', '--quiet', '--allow-empty', '--message=Release'])
-      // npm asks for the default branch, whichever one it installs.
-      await git(['push', '--quiet', remote, 'HEAD:refs/heads/main'])
-      await runCommand('node', ['tools/push-packed.mjs', remote], { cwd: folder, env: { PATH: path } })
-      return `git+${pathToFileURL(remote).href}`
+    async release() {
+      await commitAll(folder)
+      await run(['run', 'release', '--', '--first'])
+      return (await runCommand('git', ['tag', '--points-at=HEAD'], { cwd: folder })).match(/\S+/g) ?? []
     },
     [Symbol.asyncDispose]: () => copy[Symbol.asyncDispose](),
   }

@@ -26,3 +26,15 @@ export async function runCommand(program: string, args: readonly string[], place
     throw new Error(`${[program, ...args].join(' ')} failed in ${place.cwd}:\n${stdout}${stderr}`, { cause })
   }
 }
+
+/** Commits all files of a folder to `main`, in a new repository if it has none. */
+export async function commitAll(cwd: string): Promise<void> {
+  for (const args of [
+    ['init', '--quiet', '--initial-branch=main'],
+    ['config', 'user.name', 'A test'],
+    ['config', 'user.email', 'test@localhost'],
+    ['add', '--all'],
+    ['commit', '--quiet', '--message=Add all files'],
+  ])
+    await runCommand('git', args, { cwd })
+}

@@ -14,11 +14,11 @@ export interface Addresses {
 export interface Shop extends AsyncDisposable {
   readonly folder: string
   /**
-   * Installs as a user does: from the registry, or from the branches of a git repository with packed packages.
+   * Installs from the registry.
    *
    * @throws Error when npm refuses, or gives anything but the wanted version of our packages.
    */
-  install(version: string, gitUrl?: string): Promise<void>
+  install(version: string): Promise<void>
   run(program: string, args: readonly string[], addresses?: Addresses): Promise<string>
 }
 
@@ -41,10 +41,8 @@ export async function openShop(npmrc: string): Promise<Shop> {
   return {
     folder,
     run,
-    async install(version, gitUrl) {
-      const packages = ours.map((name) =>
-        gitUrl === undefined ? `${name}@${version}` : `${gitUrl}#packed-${name.replace('@inorder/', '')}`,
-      )
+    async install(version) {
+      const packages = ours.map((name) => `${name}@${version}`)
       await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', ...packages, ...theirs])
       for (const name of ours) await mustBe(version, join(folder, 'node_modules', name, 'package.json'))
     },

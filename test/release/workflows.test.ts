@@ -12,6 +12,7 @@ const names = readdirSync(folder)
 interface Step {
   readonly uses?: string
   readonly run?: string
+  readonly with?: Readonly<Record<string, unknown>>
 }
 
 interface Workflow {
@@ -20,6 +21,7 @@ interface Workflow {
     Record<
       string,
       {
+        readonly if?: string
         readonly needs?: string
         readonly permissions?: Readonly<Record<string, string>>
         readonly 'timeout-minutes'?: number
@@ -82,6 +84,14 @@ test('every supported Node and PostgreSQL version is tested, and every test runs
   const { jobs } = workflow('ci.yml')
   expect(jobs.versions?.strategy?.matrix).toEqual({ node: [20, 22, 24], postgres: [14, 15, 16, 17, 18] })
   expect(jobs.everything?.steps.at(-1)).toEqual({ run: '.ci/run' })
+})
+
+test.each(names)('%s fetches the released commits for the job that runs all tests', (name) => {
+  expect(workflow(name).jobs.everything?.steps[0]?.with).toMatchObject({ 'fetch-depth': 0 })
+})
+
+test('the release pull request needs no changeset', () => {
+  expect(workflow('ci.yml').jobs.changeset?.if).toContain("github.head_ref != 'changeset-release/main'")
 })
 
 test('slow tests run every night', () => {

@@ -1,0 +1,52 @@
+import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { freshDatabase, startRedis } from '@inorder/harness'
+import { ownFiles } from '../../tools/text-checks.mjs'
+import { commitAll, runCommand } from './run-command.ts'
+
+const root = fileURLToPath(new URL('../../', import.meta.url))
+
+/** An empty folder outside the checkout, and a repository whose branch `main` has the working tree. */
+export interface EmptyProject extends AsyncDisposable {
+  readonly folder: string
+  /** The code block of the README that begins with these words, with the address of that repository. */
+  block(begin: string): string
+  /** Runs commands in the project, without the tools and npm's variables of this checkout. `pnpm` is our version. */
+  type(commands: string): Promise<string>
+  /** Runs a program of `user/` with a new database and a new Redis, and resolves with what it found there. */
+  publish(program: string): Promise<unknown>
+}
+
+export async function openEmptyProject(): Promise<EmptyProject> {
+  const place = await mkdtemp(join(tmpdir(), 'inorder-install-'))
+  const [origin, folder] = [join(place, 'origin.git'), join(place, 'my shop')]
+  await mkdir(folder)
+  for (const file of ownFiles(root)) await cp(join(root, file), join(origin, file))
+  await commitAll(origin)
+  const readme = (await readFile(join(root, 'README.md'), 'utf8')).replaceAll('REPOSITORY_URL', pathToFileURL(origin).href)
+  const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as { packageManager: string }
+  const env = {
+    PATH: process.env.PATH?.split(delimiter).filter((each) => !each.startsWith(root)).join(delimiter),
+    NODE_PATH: undefined,
+    INIT_CWD: undefined,
+    npm_config_audit: 'false',
+  }
+  return {
+    folder,
+    block(begin) {
+      const found = readme.split(/^```\w*\n/m).find((part) => part.startsWith(begin))
+      if (found === undefined) throw new Error(`No code block of README.md begins with "${begin}".`)
+      return found
+    },
+    type: (commands) => runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
+    async publish(program) {
+      await using redis = await startRedis({ appendOnly: true })
+      await cp(new URL(`user/${program}`, import.meta.url), join(folder, program))
+      const servers = { DATABASE_URL: await freshDatabase(), REDIS_URL: redis.url }
+      return JSON.parse(await runCommand('node', [program], { cwd: folder, env: { ...env, ...servers } })) as unknown
+    },
+    [Symbol.asyncDispose]: () => rm(place, { recursive: true, force: true }),
+  }
+}
