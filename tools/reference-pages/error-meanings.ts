@@ -22,7 +22,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   EVENT_CRASHED: {
     happened:
-      'This event was in flight in three crashes of a relay process, so the relay treats it as their cause and the event failed. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
+      'This event was in flight in three crashes of a relay process, so the relay treats it as their cause and the event failed. Relays begin this count after two crashes in a row, so there were at least five. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
     fix: 'Find out what ended those processes, such as a lack of memory. Then [requeue or discard](../how-to/operate-failed-events.md) the event.',
   },
   NOT_IN_TRANSACTION: {
