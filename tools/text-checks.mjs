@@ -75,9 +75,9 @@ const plainPhrases = [
   [/\blets itself\b/i, 'can be'],
 ]
 
-/** Decisions and changelogs keep their original words. Generated pages come from sources, which are checked. */
+/** Changelogs keep their original words. Generated pages come from sources, which are checked. */
 const notPlain =
-  /(^|\/)CHANGELOG\.md$|^\.changeset\/|^api\/|\/decisions\/|results|^docs\/reference\/(brokers|options|sql-schema|errors)\.md$|^test\/mutants\/README\.md$|^tools\/text-checks\.mjs$/
+  /(^|\/)CHANGELOG\.md$|^\.changeset\/|^api\/|results|^docs\/reference\/(brokers|options|sql-schema|errors)\.md$|^test\/mutants\/README\.md$|^tools\/text-checks\.mjs$/
 
 /** Returns the lines with such a phrase: in pages, in comments, and anywhere in the sources of a package. */
 export function phraseFaults(path, content) {
