@@ -7,10 +7,15 @@ const folder = join(dirname(dirname(fileURLToPath(import.meta.url))), 'results')
 const lineWidth = 120
 
 /** Writes a result to `benchmarks/results` as JSON, in the repository's format, and its tables as Markdown. */
-export async function save(name: string, document: object, tables: readonly Table[]): Promise<void> {
+export async function save(
+  name: string,
+  document: { readonly commit: string | undefined },
+  tables: readonly Table[],
+): Promise<void> {
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, `${name}.json`), `${format(document)}\n`)
-  await writeFile(join(folder, `${name}.md`), `${tables.map(formatTable).join('\n\n')}\n`)
+  const origin = document.commit === undefined ? 'an unknown commit' : `commit \`${document.commit}\``
+  await writeFile(join(folder, `${name}.md`), `Measured at ${origin}.\n\n${tables.map(formatTable).join('\n\n')}\n`)
 }
 
 function format(document: object): string {
