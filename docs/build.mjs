@@ -1,16 +1,14 @@
 import { fileURLToPath } from 'node:url'
 import { build } from 'vitepress'
 import { writeApiPages } from './.vitepress/api-pages.ts'
-import { writeCharts } from './.vitepress/charts.ts'
 import { anchorFaults } from './.vitepress/check-anchors.ts'
 
-// `npm run docs` builds the API pages, the charts and the site in docs/.vitepress/dist. A warning of TypeDoc or a link to a
+// `npm run docs` builds the API pages and the site in docs/.vitepress/dist. A warning of TypeDoc or a link to a
 // missing page, file or heading fails it.
 // JavaScript, like the configuration, so that `tsc` does not need to read the types of VitePress.
 
 const docs = fileURLToPath(new URL('.', import.meta.url))
 if (!(await writeApiPages())) process.exit(1)
-await writeCharts()
 await build(docs)
 const faults = await anchorFaults(`${docs}.vitepress/dist`)
 if (faults.length > 0) {

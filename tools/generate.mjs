@@ -9,6 +9,7 @@ runParts('generate', {
     does: 'docs/reference/brokers.md; with --run it runs the conformance tests first',
     run: ['tools/brokers-page.ts'],
   },
+  charts: { does: 'docs/explanation/charts, from the saved run of peers', run: ['tools/charts.ts'] },
   examples: { does: 'src/copied of each example, from examples/copied', run: ['tools/example-copies.ts'] },
   screenshot: {
     does: 'docs/how-to/dashboard.png; needs chromium',

@@ -1,15 +1,11 @@
-import { existsSync } from 'node:fs'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { parse, View } from 'vega'
 import { compile, type TopLevelSpec } from 'vega-lite'
 
 const results = new URL('../../benchmarks/results/peers.json', import.meta.url)
-const target = new URL('../public/charts/', import.meta.url)
-const themes = {
-  light: { text: '#3c3c43', grid: '#e2e2e3', ours: '#3451b2', others: '#a8b1c4' },
-  dark: { text: '#dfdfd6', grid: '#3c3f44', ours: '#a8b1ff', others: '#5c6370' },
-} as const
-type Colours = (typeof themes)[keyof typeof themes]
+export const chartFolder = new URL('../explanation/charts/', import.meta.url)
+/** With its own background, one image is readable on light and dark pages. */
+const colours = { background: '#ffffff', text: '#3c3c43', grid: '#e2e2e3', ours: '#3451b2', others: '#a8b1c4' }
 
 interface Chart {
   readonly file: string
@@ -18,27 +14,23 @@ interface Chart {
   readonly bars: readonly { readonly label: string; readonly value: number; readonly ours: boolean }[]
 }
 
-/**
- * Draws the charts of the last saved comparison into the site's files, for light and dark pages. The build fails if a page
- * shows a missing chart.
- */
-export async function writeCharts(): Promise<void> {
-  if (!existsSync(results)) return
+/** Draws the charts of the saved comparison. Resolves with the SVG of each, by its file name. */
+export async function drawCharts(): Promise<Map<string, string>> {
   const { charts } = JSON.parse(await readFile(results, 'utf8')) as { readonly charts: readonly Chart[] }
-  await mkdir(target, { recursive: true })
-  for (const chart of charts)
-    for (const [theme, colours] of Object.entries(themes))
-      await writeFile(new URL(`${chart.file}-${theme}.svg`, target), await drawBars(chart, colours))
+  const drawn = new Map<string, string>()
+  for (const chart of charts) drawn.set(`${chart.file}.svg`, await drawBars(chart))
+  return drawn
 }
 
 /** Draws a bar with its value for each library, in the order of the comparison. Resolves with SVG. */
-async function drawBars({ title, unit, bars }: Chart, colours: Colours): Promise<string> {
+async function drawBars({ title, unit, bars }: Chart): Promise<string> {
   const rows = bars.map((bar) => ({ ...bar, text: shown(bar.value) }))
   const spec: TopLevelSpec = {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     title: { text: title, subtitle: unit, color: colours.text, subtitleColor: colours.text },
     width: 420,
-    background: 'transparent',
+    background: colours.background,
+    padding: 12,
     data: { values: rows },
     encoding: {
       y: { field: 'label', type: 'nominal', sort: null, axis: { title: null, labelLimit: 260 } },

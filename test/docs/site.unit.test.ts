@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
+import { chartFolder, drawCharts } from '../../docs/.vitepress/charts.ts'
 import { anchorFaults } from '../../docs/.vitepress/check-anchors.ts'
 import { headingAnchor } from '../../docs/.vitepress/heading-anchor.ts'
 import { writeLlmsText } from '../../docs/.vitepress/llms-text.ts'
@@ -102,4 +103,11 @@ test('every page is in the sidebar', () => {
     'faq',
   ])
     expect(links).toContain(`"/${page}"`)
+})
+
+test('the tracked charts show the saved comparison', async () => {
+  const charts = await drawCharts()
+  expect(charts.size).toBeGreaterThan(0)
+  for (const [file, svg] of charts)
+    expect(readFileSync(new URL(file, chartFolder), 'utf8'), 'Run `npm run generate -- charts`').toBe(svg)
 })
