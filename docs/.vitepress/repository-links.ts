@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -32,23 +32,44 @@ function repositoryUrl(): string | undefined {
   return url?.replace(/^git\+/, '').replace(/\.git$/, '')
 }
 
+/** Files of the repository that the site has as pages: the READMEs that it includes, and the API of their packages. */
+function pagesOfFiles(): Map<string, string> {
+  const pages = new Map<string, string>()
+  for (const file of readdirSync(join(docs, 'reference')).filter((name) => name.endsWith('.md'))) {
+    const text = readFileSync(join(docs, 'reference', file), 'utf8')
+    const name = /^<!--@include: .*\/packages\/(.+)\/README\.md-->$/m.exec(text)?.[1]
+    if (name === undefined) continue
+    pages.set(`packages/${name}/README.md`, `/reference/${file}`)
+    pages.set(`api/${name}.api.md`, `/reference/api/@inorder/${name}.md`)
+  }
+  return pages
+}
+
 /**
  * Pages link to files of the repository by relative path, so that the links work on GitHub. On the site they lead to the
- * repository. A link to a missing file fails the build, like a link to a missing page.
+ * page that shows the file, or else to the repository. A link to a missing file fails the build.
  */
 export function repositoryLinks(markdown: Markdown): void {
   const url = repositoryUrl()
+  const pages = pagesOfFiles()
+  function addressOf(target: string, from: string): string | undefined {
+    const page = pages.get(target)
+    if (page !== undefined && join(docs, page) !== resolve(from)) return page
+    return url === undefined ? undefined : `${url}/tree/main/${target}`
+  }
   markdown.core.ruler.push('repository-links', ({ tokens, env }) => {
     const { path } = env as { path: string }
     for (const { children } of tokens)
       for (const [at, token] of (children ?? []).entries()) {
         if (token.type !== 'link_open') continue
-        const target = outsideOfDocs(path, token.attrGet('href') ?? '')
+        const href = token.attrGet('href') ?? ''
+        const target = outsideOfDocs(path, href)
         if (target === undefined) continue
         if (!existsSync(join(root, target)))
           throw new Error(`${relative(root, path)} links to ${target}, which does not exist.`)
-        if (url !== undefined) {
-          token.attrSet('href', `${url}/tree/main/${target}`)
+        const address = addressOf(target, path)
+        if (address !== undefined) {
+          token.attrSet('href', address + href.replace(/^[^#]*/, ''))
           continue
         }
         const close = children?.slice(at).find(({ type }) => type === 'link_close')

@@ -63,6 +63,13 @@ test('a link to a file of the repository leads to the repository, not to the sit
   expect(link('how-to/prove-order.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
 })
 
+test.each([
+  ['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break'],
+  ['../api/core.api.md', '/reference/api/@inorder/core.md'],
+])('a link to %s leads to its page on the site', (href, page) => {
+  expect(link('faq.md', href).attrs).toEqual([['href', page]])
+})
+
 test('a link to a missing heading is reported', async () => {
   const out = folder()
   writeFileSync(join(out, 'a.html'), '<h2 id="here"></h2><a href="#here"></a><a href="#gone"></a><a href="/b#x"></a>')
