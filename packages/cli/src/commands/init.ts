@@ -30,14 +30,11 @@ async function init({ io, output, options }: LocalContext, _: readonly string[],
     return exitCodes.fine
   }
   await write(file, text)
-  const next = [
-    `npm install ${packagesFor(broker).join(' ')}`,
-    'npx @inorder/cli migrate up',
-    'npx @inorder/cli relay run',
-    'npx @inorder/cli status',
-  ]
-  output.object({ file, broker, next })
-  output.line(`Wrote ${basename(file)} for ${broker}. Next:`)
+  const packages = packagesFor(broker)
+  const next = ['npx @inorder/cli migrate up', 'npx @inorder/cli relay run', 'npx @inorder/cli status']
+  output.object({ file, broker, packages, next })
+  output.line(`Wrote ${basename(file)} for ${broker}. It needs ${packages.join(', ')}.`)
+  output.line('Install them as README.md#install in the Inorder repository describes. Next:')
   for (const command of next) output.line(`  ${command}`)
   return exitCodes.fine
 }
