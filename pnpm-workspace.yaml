@@ -61,14 +61,17 @@ catalog:
   fast-check: 4.11.0
   fastify: 5.12.10
   fauxqs: 1.9.2
+  github-slugger: 2.0.0
   graphile-worker: 0.18.0
   hono: 4.13.19
+  ignore: 7.0.17
   ioredis: 6.0.0
   jiti: 2.7.0
   kafkajs: 2.2.4
   knex: 3.3.0
   knip: 6.44.2
   kysely: 0.28.19
+  markdown-it: 14.3.3
   nats: 2.29.3
   pg: 8.23.1
   pg-boss: 12.38.0
