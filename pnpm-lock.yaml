@@ -147,12 +147,18 @@ catalogs:
     fauxqs:
       specifier: 1.9.2
       version: 1.9.2
+    github-slugger:
+      specifier: 2.0.0
+      version: 2.0.0
     graphile-worker:
       specifier: 0.18.0
       version: 0.18.0
     hono:
       specifier: 4.13.19
       version: 4.13.19
+    ignore:
+      specifier: 7.0.17
+      version: 7.0.17
     ioredis:
       specifier: 6.0.0
       version: 6.0.0
@@ -171,6 +177,9 @@ catalogs:
     kysely:
       specifier: 0.28.19
       version: 0.28.19
+    markdown-it:
+      specifier: 14.3.3
+      version: 14.3.3
     nats:
       specifier: 2.29.3
       version: 2.29.3
@@ -321,9 +330,18 @@ importers:
       eslint:
         specifier: 'catalog:'
         version: 10.15.0(jiti@2.7.0)(supports-color@7.2.0)
+      github-slugger:
+        specifier: 'catalog:'
+        version: 2.0.0
+      ignore:
+        specifier: 'catalog:'
+        version: 7.0.17
       knip:
         specifier: 'catalog:'
         version: 6.44.2
+      markdown-it:
+        specifier: 'catalog:'
+        version: 14.3.3
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -5178,6 +5196,9 @@ packages:
   giget@3.3.1:
     resolution: {integrity: sha512-r+mvuDjrjMpsdw46Kmeydb8bdHm7wOKw8wNBtTndkjbPjgAp5oUJUxRE76wZFknxIPokfWvep2qSXK37aXE6zg==}
     hasBin: true
+
+  github-slugger@2.0.0:
+    resolution: {integrity: sha512-IaOQ9puYtjrkq7Y0Ygl9KDZnrf/aiUJYUpVf89y8kyaxbRG7Y1SrX/jaumrv81vc61+kiMempujsM3Yw7w5qcw==}
 
   glob-parent@5.1.2:
     resolution: {integrity: sha512-AOIgSQCepiJYwP3ARnGx+5VnTu2HBYdzbGP45eLw1vr3zB3vZLeyed1sC9hnbcOc9/SrMyM5RPQrkGz4aS9Zow==}
@@ -11797,6 +11818,8 @@ snapshots:
       assert-plus: 1.0.0
 
   giget@3.3.1: {}
+
+  github-slugger@2.0.0: {}
 
   glob-parent@5.1.2:
     dependencies:

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
+import { chartFolder, drawCharts } from '../../docs/.vitepress/charts.ts'
 import { anchorFaults } from '../../docs/.vitepress/check-anchors.ts'
 import { headingAnchor } from '../../docs/.vitepress/heading-anchor.ts'
 import { writeLlmsText } from '../../docs/.vitepress/llms-text.ts'
@@ -62,6 +63,13 @@ test('a link to a file of the repository leads to the repository, not to the sit
   expect(link('how-to/prove-order.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
 })
 
+test.each([
+  ['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break'],
+  ['../api/core.api.md', '/reference/api/@inorder/core.md'],
+])('a link to %s leads to its page on the site', (href, page) => {
+  expect(link('faq.md', href).attrs).toEqual([['href', page]])
+})
+
 test('a link to a missing heading is reported', async () => {
   const out = folder()
   writeFileSync(join(out, 'a.html'), '<h2 id="here"></h2><a href="#here"></a><a href="#gone"></a><a href="/b#x"></a>')
@@ -102,4 +110,11 @@ test('every page is in the sidebar', () => {
     'faq',
   ])
     expect(links).toContain(`"/${page}"`)
+})
+
+test('the tracked charts show the saved comparison', async () => {
+  const charts = await drawCharts()
+  expect(charts.size).toBeGreaterThan(0)
+  for (const [file, svg] of charts)
+    expect(readFileSync(new URL(file, chartFolder), 'utf8'), 'Run `npm run generate -- charts`').toBe(svg)
 })
