@@ -6,6 +6,9 @@
 /** How many ranges the lanes of an outbox are divided into. Fixed forever: a key never changes its slot. */
 export const slotCount = 256
 
+/** When a slot begins to publish one event at a time. One crash can have many causes; two in a row may come from an event. */
+export const crashesUntilIsolated = 2
+
 const slotBits = 56n
 
 /** The slot of a lane: the top 8 bits of its hash. */

@@ -1,3 +1,4 @@
+import { crashesUntilIsolated } from '../contract/lane.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/event-facts.ts'
 import type { LaterPublished } from '../storage/count-later-published.ts'
 import { erasedError } from '../storage/erased.ts'
@@ -287,8 +288,8 @@ function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined): A
     attempts > 0 ? `It failed ${times(attempts)} and will be retried (last error: ${lastError(event)})` : undefined,
     before > 0 ? inFront(before, ' of its key') : undefined,
     `The relay ${owner?.relay ?? ''} serves its key`,
-    crashes > 0
-      ? `Its slot lost ${String(crashes)} ${crashes === 1 ? 'owner' : 'owners in a row'}, so its events are published one at a time`
+    crashes >= crashesUntilIsolated
+      ? `Its slot lost ${String(crashes)} owners in a row, so its events are published one at a time`
       : undefined,
     limited.length > 0
       ? `Relays publish at most ${limited.map(({ destination, perSecond }) => `${perSecond} events a second to ${destination}`).join(' and ')} (maxPerSecond)`

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import type { WhyState } from '../../src/operate/why.ts'
+import { gate } from '../support/gate.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../support/outbox-fixture.ts'
 
 const rejected = { kind: 'rejected', cause: new Error('the broker says no') } as const
@@ -47,6 +48,20 @@ describe('why', () => {
       expect.stringContaining('discard'),
     ])
     expect((await fixture.operator.why({ id: '1' })).failures).toMatchObject([{ attempt: 1, outcome: 'rejected' }])
+  })
+
+  it.each([
+    [1, false],
+    [2, true],
+  ])('says whether a slot publishes one event at a time after %i crashes: %s', async (crashes, isIsolated) => {
+    const broker = gate()
+    await using fixture = await outboxFixture(() => broker.opened.then(() => undefined))
+    await using _ = await fixture.polling()
+    await fixture.enqueue({ payload: '1' })
+    await fixture.pool.query('update outbox.slots set crashes = $1', [crashes])
+    const [state, sentence] = await answerOf(fixture, '1')
+    broker.open()
+    expect([state, sentence.includes('one at a time')]).toEqual(['ready', isIsolated])
   })
 
   it('distinguishes an event that blocks its key from one that its key left behind', async () => {

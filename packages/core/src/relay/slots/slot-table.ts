@@ -1,3 +1,4 @@
+import { crashesUntilIsolated } from '../../contract/lane.ts'
 import type { OwnedSlot } from '../../storage/slots.ts'
 
 /**
@@ -41,9 +42,6 @@ export interface SlotTable {
   lose(slot: number): void
   clear(): void
 }
-
-/** One crash can have many causes; two in a row may come from an event in flight. */
-const crashesUntilIsolated = 2
 
 /** How many leases a suspected event has for its turn; it may have been deleted. */
 const leasesForSuspects = 6
