@@ -2,6 +2,7 @@
 // `npm run check -- lint types` runs only these two. With --json: progress on stderr, one JSON object as the last stdout line.
 import { checkLockFile, checkMachinePaths, checkPhrases } from './text-checks.mjs'
 import { checkApi } from './api-report.mjs'
+import { checkLinks } from './link-checks.mjs'
 import { root, runTool } from './run-tool.mjs'
 import { checkPackages } from './package-checks.mjs'
 
@@ -28,6 +29,7 @@ const steps = {
   packages: () => checkPackages(report),
   api: () => checkApi(),
   docs: () => runTool('tsx', ['docs/build.mjs']),
+  links: () => checkLinks(root),
   lockfile: () => checkLockFile(root),
   paths: () => checkMachinePaths(root),
 }

@@ -28,7 +28,9 @@ export async function buildPackages() {
 /** Packs a built folder for publishing. Resolves with the tarball, the only file in `target`. */
 export async function packFolder(folder, target) {
   mkdirSync(target, { recursive: true })
-  const problem = await runTool('pnpm', ['pack', '--config.ignore-scripts=true', '--pack-destination', target], { cwd: folder })
+  const problem = await runTool('pnpm', ['pack', '--config.ignore-scripts=true', '--pack-destination', target], {
+    cwd: folder,
+  })
   if (problem !== '') throw new Error(problem)
   return join(target, readdirSync(target)[0])
 }

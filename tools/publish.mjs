@@ -19,7 +19,8 @@ function npm(...args) {
 
 function onTerminal(program, ...args) {
   const { status } = spawnSync(program, args, { ...inRoot, stdio: 'inherit' })
-  if (status !== 0) throw new Error(`${program} ${args.join(' ')} ended with ${status}. Fix the cause and run this again.`)
+  if (status !== 0)
+    throw new Error(`${program} ${args.join(' ')} ended with ${status}. Fix the cause and run this again.`)
 }
 
 function refuse(message) {
@@ -44,7 +45,9 @@ function requireProvenance(manifests) {
     refuse('Only the workflow Release can sign a provenance. For a first version run `npm run release -- --first`.')
   const silent = manifests.filter(({ repository }) => repository === undefined).map(({ name }) => name)
   if (silent.length > 0)
-    refuse(`Provenance needs "repository" in the package.json of ${silent.join(', ')}: the address this workflow runs in.`)
+    refuse(
+      `Provenance needs "repository" in the package.json of ${silent.join(', ')}: the address this workflow runs in.`,
+    )
 }
 
 const packages = publicPackages().map((folder) => ({

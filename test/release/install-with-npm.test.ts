@@ -28,5 +28,7 @@ test.each([
   [['README.md', 'core'], 'README.md does not exist'],
   [['.', '@inorder/core'], 'is the clone of Inorder'],
 ])('pack refuses %j', async (args, message) => {
-  await expect(runCommand('node', ['tools/pack.mjs', ...args], { cwd: root, env: { INIT_CWD: root } })).rejects.toThrow(message)
+  await expect(runCommand('node', ['tools/pack.mjs', ...args], { cwd: root, env: { INIT_CWD: root } })).rejects.toThrow(
+    message,
+  )
 })

@@ -16,7 +16,8 @@ async function scriptsOf(folder: string): Promise<unknown> {
 
 // pnpm reports success for a script that a package lacks.
 test('all packages have the same scripts, each for its own folder', async () => {
-  for (const folder of publicPackages()) expect(await scriptsOf(folder), folder).toEqual(await scriptsOf(join(root, sample)))
+  for (const folder of publicPackages())
+    expect(await scriptsOf(folder), folder).toEqual(await scriptsOf(join(root, sample)))
 })
 
 test('a broken test fails the command of its package', async () => {
@@ -24,11 +25,18 @@ test('a broken test fails the command of its package', async () => {
   const tests = join(copy.folder, sample, 'test')
   await rm(tests, { recursive: true })
   await mkdir(tests)
-  await writeFile(join(tests, 'broken.unit.test.ts'), `import { expect, test } from 'vitest'
-    test.each([1, 2])('%i is 1', (n) => expect(n).toBe(1))`)
-  await expect(runCommand('npm', ['test'], { cwd: join(copy.folder, sample) })).rejects.toThrow('Tests: 1 passed, 1 failed')
+  await writeFile(
+    join(tests, 'broken.unit.test.ts'),
+    `import { expect, test } from 'vitest'
+    test.each([1, 2])('%i is 1', (n) => expect(n).toBe(1))`,
+  )
+  await expect(runCommand('npm', ['test'], { cwd: join(copy.folder, sample) })).rejects.toThrow(
+    'Tests: 1 passed, 1 failed',
+  )
 })
 
 test('npm publish in the folder of a package refuses, and names the command for a release', async () => {
-  await expect(runCommand('npm', ['publish', '--dry-run', '--offline'], { cwd: join(root, sample) })).rejects.toThrow('npm run release')
+  await expect(runCommand('npm', ['publish', '--dry-run', '--offline'], { cwd: join(root, sample) })).rejects.toThrow(
+    'npm run release',
+  )
 })

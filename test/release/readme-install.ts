@@ -25,10 +25,17 @@ export async function openEmptyProject(): Promise<EmptyProject> {
   await mkdir(folder)
   for (const file of ownFiles(root)) await cp(join(root, file), join(origin, file))
   await commitAll(origin)
-  const readme = (await readFile(join(root, 'README.md'), 'utf8')).replaceAll('REPOSITORY_URL', pathToFileURL(origin).href)
-  const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as { packageManager: string }
+  const readme = (await readFile(join(root, 'README.md'), 'utf8')).replaceAll(
+    'REPOSITORY_URL',
+    pathToFileURL(origin).href,
+  )
+  const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
+    packageManager: string
+  }
   const env = {
-    PATH: process.env.PATH?.split(delimiter).filter((each) => !each.startsWith(root)).join(delimiter),
+    PATH: process.env.PATH?.split(delimiter)
+      .filter((each) => !each.startsWith(root))
+      .join(delimiter),
     NODE_PATH: undefined,
     INIT_CWD: undefined,
     npm_config_audit: 'false',
@@ -40,7 +47,8 @@ export async function openEmptyProject(): Promise<EmptyProject> {
       if (found === undefined) throw new Error(`No code block of README.md begins with "${begin}".`)
       return found
     },
-    type: (commands) => runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
+    type: (commands) =>
+      runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
     async publish(program) {
       await using redis = await startRedis({ appendOnly: true })
       await cp(new URL(`user/${program}`, import.meta.url), join(folder, program))
