@@ -208,6 +208,7 @@ export function createEngine(options: EngineOptions): Engine {
     rates,
     outcomes,
     isolated,
+    confirm: (key, rows): Promise<boolean> => reader.confirm(key, rows),
     context: {
       publisher,
       limits: { ...settings, batchSize },

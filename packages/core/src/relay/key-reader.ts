@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util'
 import { firstLane, lastLane, slotCount, slotOf } from '../contract/lane.ts'
+import type { EventRow } from '../storage/event-row.ts'
 import { firstEventsStatement, readFirstEvents } from '../storage/first-events.ts'
 import type { Names } from '../storage/names.ts'
 import { maxEventsOfAKey, readKeyPages, readKeysStatement } from '../storage/read-keys.ts'
@@ -27,6 +29,8 @@ export interface KeyReaderOptions {
 export interface KeyReader {
   /** Reads the keys that are due, and returns their number. */
   read(): Promise<number>
+  /** Whether these copies are still the first events of their key, unchanged and ready. False if the database does not say. */
+  readonly confirm: (key: Key, copies: readonly EventRow[]) => Promise<boolean>
   /** Continues the search for forgotten keys with one statement, if it is due. */
   search(): Promise<void>
   /** No poll returns rows that were changed by hand, so the table is compared with memory, a few keys at a time. */
@@ -94,6 +98,16 @@ export function createKeyReader(options: KeyReaderOptions, server: () => string 
       // The last statement has room for woken keys. Keys that become due during these wait for the next poll.
       for (let left = keys.places.toRead.size; left >= 0; left -= limits.keysPerRead) read += await readSome()
       return read
+    },
+    async confirm({ lane }, copies) {
+      // Not `run`: a poll may be in flight, which must not see a refresh. The next poll reports an error of this session.
+      const answer = await session.run(keysSql([lane], copies.length, topics, server())).catch(() => undefined)
+      if (answer === undefined || isOtherServer(answer.rows)) return false
+      const [page] = readKeyPages(answer.rows)
+      return (
+        page?.waitsMs === null &&
+        copies.every((copy, index) => isDeepStrictEqual({ ...copy, readAt: 0 }, page.rows[index]))
+      )
     },
     async search() {
       const next = keys.forgotten.next(performance.now())

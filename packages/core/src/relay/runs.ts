@@ -2,6 +2,7 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { Breakers } from './publish/breaker.ts'
 import type { InFlight, Run } from './in-flight.ts'
 import type { IsolatedRuns } from './slots/isolated-runs.ts'
+import type { KeyReader } from './key-reader.ts'
 import type { Key } from './keys/key.ts'
 import type { Keys } from './keys/keys.ts'
 import type { Outcome } from './publish/outcome.ts'
@@ -18,6 +19,7 @@ export interface RunsOptions {
   readonly rates: Pick<RateLimits, 'has'>
   readonly outcomes: Outcomes
   readonly isolated: IsolatedRuns
+  readonly confirm: KeyReader['confirm']
   readonly context: RunContext
   /** An event is stored as published before the next one of its key is published. */
   readonly oneByOne: boolean
@@ -44,10 +46,11 @@ export function createRuns(options: RunsOptions): Runs {
     const { key, epoch, destination, rows } = run
     return publishRows(rows, context, {
       timedOut: key.unknown?.timedOut === true ? key.unknown.eventId : undefined,
-      mayPublish: (to, next, since) =>
+      isCurrent: (next, since) => next.every(({ readAt }) => keys.isCurrent(readAt, since)),
+      confirm: (next) => options.confirm(key, next),
+      mayPublish: (to) =>
         mayPublish() &&
         slots.epoch(key.slot) === epoch &&
-        next.every(({ readAt }) => keys.isCurrent(readAt, since)) &&
         // It differs only if it depends on a payload that was loaded since.
         (to === destination || (breakers.closed(to) && !rates.has(to))),
       onAcknowledged(to, events) {

@@ -63,3 +63,34 @@ describe.each([
     expect(fixture.delivered).toEqual(['1!', '3!'])
   })
 })
+
+describe('events whose payloads are being loaded', () => {
+  /** Drains three events, and lets the relay poll after `act` before it gets the answer to each load. */
+  async function drainedWith(act: (fixture: OutboxFixture, load: number) => Promise<unknown>) {
+    let loads = 0
+    await using fixture: OutboxFixture = await outboxFixture(undefined, {
+      alter: (client) =>
+        aroundStatements(client, async (statement, run) => {
+          const answer = await run()
+          if (purposeOf(statement) !== 'load' || loads >= 5) return answer
+          await act(fixture, loads++)
+          await fixture.polled()
+          return answer
+        }),
+    })
+    await insertEvents(fixture.pool, 3, twoBytes)
+    await using relay = await fixture.limited({ inlineBytes: 1 })
+    await relay.drain()
+    return { loads, delivered: fixture.delivered }
+  }
+
+  it.each(actions)('are read again after %s', async (name, act, sent) => {
+    const { delivered } = await drainedWith(async (fixture, load) => load === 0 && act(fixture))
+    expect(delivered).toEqual(name.includes('pause') ? [] : ['1!', ...sent])
+  })
+
+  it('are published after one load, although an operator keeps acting on other events', async () => {
+    const drained = await drainedWith(({ operator }, load) => operator.pause({ topic: `other-${load}` }, reason))
+    expect(drained).toEqual({ loads: 1, delivered: ['1!', '2!', '3!'] })
+  })
+})
