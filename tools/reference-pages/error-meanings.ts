@@ -69,8 +69,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   NOT_DRAINED: {
     happened:
-      'You tried to change the ordering of the outbox while events are pending or scheduled. They keep their old mode, so they would have no order with newer events.',
-    fix: 'Let the outbox drain first, or pass `force` if that order does not matter.',
+      'You tried to change the ordering of the outbox while events are pending or scheduled. They keep their old mode, so they would have no order with newer events. Or keys are paused, which works only under the ordering `key`.',
+    fix: 'Let the outbox drain and resume its keys first, or pass `force` if that does not matter.',
   },
   TABLE_BUSY: {
     happened: 'The ordering was not changed, because other transactions used the table the whole time.',

@@ -120,7 +120,12 @@ function busy(cause: unknown): OutboxError {
   )
 }
 
-function requireDrained({ drained }: OrderingState): void {
+function requireDrained({ ordering, drained, hasPausedKeys }: OrderingState): void {
+  if (ordering === 'key' && hasPausedKeys)
+    throw new OutboxError(
+      'NOT_DRAINED',
+      'The ordering was not changed: keys are paused, and their new events would be published. Resume them or pause their topics instead, or pass { force: true }.',
+    )
   if (drained) return
   throw new OutboxError(
     'NOT_DRAINED',

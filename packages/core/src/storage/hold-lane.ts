@@ -61,7 +61,8 @@ select count(*), max(h.lane) from target join ${names.table('holds')} h on h.top
 
 /**
  * Returns the ordering of the outbox if its keys have no lanes, and no row otherwise. Writers can choose `key` for single
- * events, so it looks for those among the pending events of the key and the 1,000 newest.
+ * events, so it looks for those among the pending events of the key and in its topic among the 1,000 newest since the
+ * ordering was set.
  *
  * Parameters: $1 to $3 as in `holdStatement`. Indexes: `lane` and primary key. Locks: none.
  */
@@ -70,7 +71,9 @@ export function otherOrderingStatement(names: Names): (target: PauseTarget) => S
   const text = `with target as materialized (${targetSql})
 select ordering from ${names.table('settings')} where case when ordering <> 'key' then
   not exists (select from ${events} where status in ('pending', 'held') and lane = (select lane from target))
-  and not exists (select from (select ordering from ${events} order by id desc limit 1000) newest where ordering = 'key') end`
+  and not exists (select from (select ordering, topic, created_at from ${events} order by id desc limit 1000) newest
+    where ordering = 'key' and topic = $1::text
+      and created_at > (select coalesce(max(at), '-infinity') from ${names.table('audit')} where verb = 'setOrdering')) end`
   return (target) => ({ text, values: targetValues(target) })
 }
 

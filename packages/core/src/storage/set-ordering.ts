@@ -40,6 +40,7 @@ export interface OrderingState {
   readonly ordering: Ordering
   /** Whether no event is pending, held or scheduled. */
   readonly drained: boolean
+  readonly hasPausedKeys: boolean
   /** Relay groups with a live relay, and their topics. Null is all topics. */
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] | null }[]
 }
@@ -59,17 +60,19 @@ export function orderingStateStatement(names: Names): Statement {
     select t.relay_group, case when bool_or(t.topic is null) then null else array_agg(t.topic order by t.topic) end topics
     from ${names.table('group_topics')} t
     where exists (select 1 from ${names.table('relays')} r where r.relay_group = t.relay_group and r.expires_at > clock_timestamp())
-    group by t.relay_group order by t.relay_group) live)
+    group by t.relay_group order by t.relay_group) live),
+  exists (select from ${names.table('holds')} where lane is not null)
 from ${names.table('settings')} s`,
     values: [],
   }
 }
 
 export function readOrderingState(rows: readonly Row[]): OrderingState {
-  const [ordering, drained, groups] = rows[0] ?? []
+  const [ordering, drained, groups, paused] = rows[0] ?? []
   return {
     ordering: ordering as Ordering,
     drained: drained === 't',
+    hasPausedKeys: paused === 't',
     groups: typeof groups === 'string' ? (JSON.parse(groups) as OrderingState['groups']) : [],
   }
 }

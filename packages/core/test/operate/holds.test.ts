@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { gate } from '../support/gate.ts'
-import { insertEvents, outboxFixture } from '../support/outbox-fixture.ts'
+import { insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
 
 describe('hold and release', () => {
   it('stop a key under a running relay, and resume it immediately', async () => {
@@ -113,13 +113,22 @@ describe('hold and release', () => {
     'refuse a key under the ordering %s, unless events choose key',
     async (ordering) => {
       await using fixture = await outboxFixture()
+      await insertEvents(fixture.pool, 1, published)
       await fixture.operator.setOrdering(ordering)
+      await fixture.enqueue({ topic: 'other', payload: 'keyed', ordering: 'key' })
       const pause = () => fixture.operator.pause({ topic: 'orders', key: 'k' }, { reason: 'the test' })
       await expect(pause()).rejects.toThrow(`cannot be paused while the ordering is '${ordering}'`)
       await fixture.enqueue({ key: 'other', payload: 'keyed', ordering: 'key' })
       expect(await pause()).toMatchObject({ changed: true })
     },
   )
+
+  it('of a key prevent a change of the ordering, which would end them', async () => {
+    await using fixture = await outboxFixture()
+    await fixture.operator.pause({ topic: 'orders', key: 'k' }, { reason: 'the test' })
+    await expect(fixture.operator.setOrdering('total')).rejects.toThrow('keys are paused')
+    expect(await fixture.operator.setOrdering('total', { force: true })).toMatchObject({ changed: true })
+  })
 
   it('need a reason', async () => {
     await using fixture = await outboxFixture()
