@@ -33,7 +33,7 @@ describe('maxPerSecond', () => {
     await using relay = fixture.relay({ maxPerSecond: 0.01, leaseMs: 3000 })
     await relay.start()
     await fixture.enqueue({ key: 'a', payload: '1' }, { key: 'b', payload: '2' })
-    await fixture.deliveries(1)
+    await fixture.signal(({ kind }) => kind === 'settled')
     const [pending] = (await fixture.operator.events({ status: 'pending' })).rows
     await expect
       .poll(async () => (await fixture.operator.why({ id: pending?.id ?? '' })).sentence)
