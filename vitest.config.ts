@@ -13,9 +13,11 @@ const everyTime = [
 
 /** Those of them that keep a core busy for long. `.ci/run` and the `test` of their package run them. */
 const heavy = [
-  'packages/core/test/{plans,cost,random-scripts}/**/*.test.ts',
+  'packages/core/test/{plans,cost,random-scripts,diagnose}/**/*.test.ts',
   'packages/core/test/{operate/plans,many/locked-outboxes,clients/readme-snippets}.test.ts',
-  'packages/dashboard/test/browser.test.ts',
+  'packages/core/test/clients/from-{prisma,knex,typeorm,mikro-orm,kysely,drizzle,sequelize}.test.ts',
+  'packages/cli/test/{relay-run,cold-start,prompts}.test.ts',
+  'packages/dashboard/test/{browser,outage}.test.ts',
 ]
 
 /** Files that take minutes, or that search deeply what others sample. */
