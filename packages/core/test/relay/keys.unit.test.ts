@@ -134,6 +134,18 @@ describe('a key', () => {
     expect([queued(), keys.due(499)]).toEqual([expected, []])
   })
 
+  const unavailable = { is: 'waiting', destination: 'orders' } as const
+  it.each<[string, number, () => unknown]>([
+    ['an older event during its call', 1, () => publish(unavailable, () => arrive('3', { scan: 'late' }))],
+    ['an operator action during its call', 1, () => publish(unavailable, () => keys.changed([], 1))],
+    ['a move of its slot during its call', 1, () => publish(unavailable, () => keys.slotsLost(new Set([slot])))],
+    ['an older event after its call', 1, () => [publish(unavailable), arrive('3', { scan: 'late' })]],
+    ['newer events', 0, () => [publish(unavailable, () => arrive('6')), arrive('7')]],
+  ])('of an unavailable destination may have another first event after %s: %i reads', (_, reads, happen) => {
+    happen()
+    expect(keys.due(1)).toHaveLength(reads)
+  })
+
   it('leaves memory and the line of its destination with its slot', () => {
     publish({ is: 'waiting', destination: 'orders' })
     keys.slotsLost(new Set([slot]))

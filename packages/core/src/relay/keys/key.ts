@@ -13,7 +13,7 @@ export interface Key {
   readonly inFlight: number
   /** Under which epoch of its slot the events in `queue` were read. */
   readonly epoch: string | undefined
-  /** When its first event was last read. */
+  /** When its first event was last read. -Infinity if another may be the first now. */
   readonly checkedAt: number
   /** `slow` from when it had to drop its events until it has caught up. Polls never wait for slow keys. */
   readonly budget: 'usual' | 'slow'

@@ -108,7 +108,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
   const forgotten = createForgotten(places, limits.keys)
   const queued = { usual: 0, slow: 0 }
   let released: EventRow[] = []
-  let changedAt = -Infinity
+  let changedAt = 0
 
   const isCurrent = (readAt: number, now: number): boolean => readAt >= changedAt && now - readAt <= limits.copyMs
   const isBusy = ({ turn, inFlight }: Key): boolean => turn.is === 'publishing' || inFlight > 0
@@ -231,6 +231,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
   function arrivedAt(key: Key, { row, scan, waitsMs }: Arrival, now: number): boolean {
     const { turn, source, queue } = key
     if (isAhead(scan)) return false
+    if (scan === 'late' && compareIds(row.id, queue[0]?.id ?? row.id) <= 0) own(key).checkedAt = -Infinity
     if ('by' in source) {
       if (scan === 'new' && compareIds(row.id, source.by) > 0 && isCurrent(key.checkedAt, now)) return false
       wake(key)
@@ -328,6 +329,8 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
       }
       if (stop.is === 'waiting') {
         park(key, stop)
+        // Another event may be its first now, for a destination that is available.
+        if (key.checkedAt < changedAt) readAgain(key)
         return
       }
       // During the call an older event may have arrived, or the table may have changed.
@@ -362,6 +365,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue }: KeysOption
       for (const key of all.values()) {
         if (!slots.has(key.slot)) continue
         dropQueue(key)
+        own(key).checkedAt = -Infinity
         if (isBusy(key))
           become(key, key.turn.is === 'publishing' ? publishing : idle, { is: 'to-read', delay: delayOf(key) })
         // A delay continues, even if the slot moves away and back before it ends.
