@@ -71,14 +71,12 @@ for (const name of names) {
 }
 
 const target = mkdtempSync(join(tmpdir(), 'inorder-vendor-'))
-try {
-  const tarballs = []
-  for (const name of [...names].sort()) tarballs.push(await pack(name, target))
-  // Only now, so that a failed build leaves the project as it was.
-  mkdirSync(vendor, { recursive: true })
-  for (const file of older) rmSync(join(vendor, file))
-  for (const { path, file } of tarballs) copyFileSync(path, join(vendor, file))
-  console.log(advice(tarballs))
-} finally {
-  rmSync(target, { recursive: true, force: true })
-}
+process.on('exit', () => rmSync(target, { recursive: true, force: true }))
+process.on('SIGINT', () => process.exit(130))
+const tarballs = []
+for (const name of [...names].sort()) tarballs.push(await pack(name, target))
+// Only now, so that a failed build leaves the project as it was.
+mkdirSync(vendor, { recursive: true })
+for (const file of older) rmSync(join(vendor, file))
+for (const { path, file } of tarballs) copyFileSync(path, join(vendor, file))
+console.log(advice(tarballs))

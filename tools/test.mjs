@@ -1,11 +1,13 @@
 // `npm test` runs the quick tests: the projects `unit` and `integration` of vitest.config.ts.
 // `npm test -- proxy` runs every file whose path contains "proxy", `npm test -- --project=NAME` a project of vitest.config.ts.
+// In the folder of a package it runs that package's files, except the nightly ones.
 // All other arguments go to vitest. With --json: progress on stderr, and {passed, failed, skipped, seconds, ok} as the last
 // line on stdout.
 import { spawn } from 'node:child_process'
+import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { constants } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { closingText } from './closing-text.mjs'
@@ -14,7 +16,9 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const json = process.argv.includes('--json')
 const given = process.argv.slice(2).filter((argument) => argument !== '--json')
 const choosesItself = given.some((argument) => !argument.startsWith('-') || argument.startsWith('--project'))
-const args = choosesItself ? given : ['--project=unit', '--project=integration', ...given]
+const quick = choosesItself ? [] : ['--project=unit', '--project=integration']
+const isInPackage = dirname(process.cwd()) === join(root, 'packages')
+const args = isInPackage ? ofPackage(given) : [...quick, ...given]
 const vitest = join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs')
 const began = performance.now()
 const run = spawn(process.execPath, [vitest, 'run', ...args], {
@@ -37,6 +41,18 @@ run.on('close', async (code, signal) => {
   console.log(json ? JSON.stringify({ ...tally, seconds, ok }) : `${closingText(tally)}\nTime: ${inWords(seconds)}`)
   process.exitCode = ok ? 0 : status || 1
 })
+
+/** Replaces the leading words with the matching files, because vitest would also run those of other packages. */
+function ofPackage(all) {
+  const firstOption = all.findIndex((argument) => argument.startsWith('-'))
+  const words = firstOption < 0 ? all : all.slice(0, firstOption)
+  const files = readdirSync('test', { recursive: true })
+    .map((file) => resolve('test', file))
+    .filter((file) => file.endsWith('.test.ts') && (words.length === 0 || words.some((word) => file.includes(word))))
+  if (files.length > 0) return ['--project=!nightly*', ...files, ...all.slice(words.length)]
+  console.error(`No test file of this package has ${words.join(' or ')} in its path.`)
+  process.exit(1)
+}
 
 function inWords(seconds) {
   return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`

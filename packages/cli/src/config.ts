@@ -80,7 +80,10 @@ async function exportOf(file: string): Promise<unknown> {
   } catch (error) {
     // The first line names the missing module; the others are its stack.
     const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
-    throw new CliError(`${file} cannot be read: ${reason}`, exitCodes.usage)
+    const advice = reason.includes("module '@inorder/")
+      ? '. Install it: see README.md#install in the Inorder repository.'
+      : ''
+    throw new CliError(`${file} cannot be read: ${reason}${advice}`, exitCodes.usage)
   }
 }
 
