@@ -219,7 +219,7 @@ describe('a relay that cannot start reports in one line', () => {
       'a package that is not installed',
       `import '@inorder/relay-pigeons'\nexport default {}`,
       2,
-      /cannot be read: .*@inorder\/relay-pigeons/,
+      /cannot be read: .*@inorder\/relay-pigeons.*README\.md#install/,
     ],
     [
       'a publisher that cannot be created',
