@@ -58,9 +58,9 @@ export const reading: readonly Mutant[] = [
     name: 'retry-blocks-no-key',
     promise: 'P3',
     breaks: 'The events behind a retrying one are published before it.',
-    file: core('storage/blocked-keys.ts'),
-    text: "${event}.status = 'held' or ${event}.available_at is not null",
-    becomes: "${event}.status = 'held'",
+    file: core('storage/event-waits.ts'),
+    text: 'when ${event}.available_at is not null',
+    becomes: 'when false',
     test: at('statements/poll.test.ts', 'stop before a retrying or held one'),
   },
   {

@@ -43,10 +43,14 @@ it('a relay behind a pooler that silently switches servers finds what is committ
   const replayed = "select 1 from outbox.events where status = 'published'"
   await expect.poll(async () => (await pool.query(replayed)).rowCount).toBe(1)
 
-  // What the standby never hears of: transaction ids that it is going to use again.
+  // What the standby never hears of: transaction ids and row ids that it is going to use again.
   wal.refuse(true)
   wal.reset()
-  for (let number = 0; number < 50; number++) await fixture.pool.query('select pg_current_xact_id()')
+  for (let number = 0; number < 50; number++)
+    await fixture.pool.query(`select pg_current_xact_id(), nextval('outbox.events_id_seq')`)
+  await fixture.enqueue({ payload: 'lost' })
+  await fixture.deliveries(2)
+  await relay.drain()
   const found = (from: number): Promise<unknown> =>
     fixture.signal((signal) => signal.kind === 'found' && fixture.signals.indexOf(signal) >= from)
   await found(fixture.signals.length)
@@ -60,7 +64,7 @@ it('a relay behind a pooler that silently switches servers finds what is committ
   await found(fixture.signals.length)
   const idle = fixture.signals.length
   await fixture.signal((signal) => signal.kind === 'idle' && fixture.signals.indexOf(signal) >= idle)
-  expect(fixture.delivered).toEqual(['before', 'after'])
+  expect(fixture.delivered).toEqual(['before', 'lost', 'after'])
   await fixture.outbox.close()
   await Promise.all(onPromoted.map((connection) => connection.close()))
   await pool.end()
