@@ -3,26 +3,21 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { runCommand } from './run-command.ts'
+import { commitAll, runCommand } from './run-command.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const changeset = join(root, 'node_modules', '.bin', 'changeset')
 const whatItNeeds = ['package.json', 'pnpm-workspace.yaml', '.changeset', 'packages/core/package.json']
 let folder = ''
 
-const git = (...args: string[]): Promise<string> =>
-  runCommand('git', ['-c', 'user.name=A test', '-c', 'user.email=test@localhost', ...args], { cwd: folder })
-
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'inorder-changeset-'))
   for (const path of whatItNeeds) await cp(join(root, path), join(folder, path), { recursive: true })
-  await git('init', '--quiet', '--initial-branch=main')
-  await git('add', '.')
-  await git('commit', '--quiet', '--message=Before')
+  await commitAll(folder)
 })
 
 beforeEach(async () => {
-  await git('checkout', '--quiet', '-B', 'change', 'main')
+  await runCommand('git', ['checkout', '--quiet', '-B', 'change', 'main'], { cwd: folder })
 })
 
 afterAll(() => rm(folder, { recursive: true, force: true }))
@@ -33,8 +28,7 @@ async function statusAfter(files: Readonly<Record<string, string>>): Promise<str
     await mkdir(dirname(join(folder, path)), { recursive: true })
     await writeFile(join(folder, path), content)
   }
-  await git('add', '.')
-  await git('commit', '--quiet', '--message=A change')
+  await commitAll(folder)
   return runCommand(changeset, ['status', '--since=main'], { cwd: folder })
 }
 

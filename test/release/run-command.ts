@@ -27,7 +27,7 @@ export async function runCommand(program: string, args: readonly string[], place
   }
 }
 
-/** Commits all files of a folder to `main`, in a new repository if it has none. */
+/** Commits all files of a folder. If it has no repository, it gets one with the branch `main`. */
 export async function commitAll(cwd: string): Promise<void> {
   for (const args of [
     ['init', '--quiet', '--initial-branch=main'],
