@@ -142,6 +142,7 @@ export type { PauseTarget } from './storage/operate/hold-lane.ts'
 export type * from './operate/old-names.ts'
 export type { LaterPublished } from './storage/operate/count-later-published.ts'
 export type { Released } from './storage/operate/count-released.ts'
+export { innermostCause } from './contract/innermost-cause.ts'
 
 // Writing an adapter
 export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce.ts'

@@ -1,3 +1,4 @@
+import { causeSeparator } from '../../contract/innermost-cause.ts'
 import { reasonOf } from '../../contract/reason-of.ts'
 
 /** Longest stored text. PostgreSQL could store more, but longer texts rarely explain more. */
@@ -14,7 +15,7 @@ export function errorText(cause: unknown): string {
     parts.push(describe(current).slice(0, maxRead))
     current = causeOf(current)
   }
-  const text = redact(parts.join(' < ') || 'unknown error')
+  const text = redact(parts.join(causeSeparator) || 'unknown error')
     .toWellFormed()
     .replaceAll('\0', '\uFFFD')
   const characters = Array.from(text.slice(0, maxCharacters * 2))

@@ -1,0 +1,28 @@
+import { html, given } from './html.ts'
+import { layout } from './layout.ts'
+
+const headers = {
+  'content-security-policy': "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'same-origin',
+  'cache-control': 'no-store',
+}
+
+export function message(status: number, text: string): Response {
+  return send(status, layout({ title: text, body: html`<h1>${given(text, 1000)}</h1>` }))
+}
+
+export function send(status: number, body: string, type = 'text/html'): Response {
+  return new Response(body, { status, headers: { ...headers, 'content-type': `${type}; charset=utf-8` } })
+}
+
+export function file(text: string, type: string): Response {
+  const response = send(200, text, type)
+  response.headers.set('cache-control', 'private, max-age=3600')
+  return response
+}
+
+/** The browser resolves it against the page that it asked for. */
+export function redirect(to: string): Response {
+  return new Response(null, { status: 303, headers: { ...headers, location: to } })
+}
