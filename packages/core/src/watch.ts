@@ -9,13 +9,21 @@ import {
 } from './contract/option-table.ts'
 import type { SqlConnector } from './contract/sql-client.ts'
 import { type Backlog, type BacklogState, readBacklogOnce } from './operate/backlog.ts'
+import type { CountsOptions } from './operate/counts.ts'
+import { type EventsInState, eventsInState as listInState, type InStateOptions } from './operate/events-in-state.ts'
 import { type Change, type FollowFilter, type FollowOptions, follow as followChanges } from './operate/follow.ts'
+import { databaseName as readDatabaseName, type Overview, overview as readOverview } from './operate/overview.ts'
 import { type ReadingOptions, readingTable } from './operate/reading.ts'
-import { recent as countRecent, type Recent, type RecentOptions } from './operate/recent.ts'
+import { history as countHistory, type HistoryOptions, recent as countRecent, type Recent, type RecentOptions } from './operate/recent.ts'
 import type { ReadingParts } from './operate/session.ts'
 import { namesOf } from './storage/names.ts'
+import type { History } from './storage/operate/count-history.ts'
 
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
+export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
+export type { Verdict, VerdictCause, VerdictProblem } from './operate/verdict.ts'
+export type { CountedState } from './storage/operate/count-events.ts'
+export type { HistoryStep } from './storage/operate/count-history.ts'
 
 /** The outbox that is watched. */
 export interface WatchedOutbox {
@@ -77,6 +85,33 @@ export function follow(
 export async function recent(outbox: WatchedOutbox, options: RecentOptions = {}): Promise<Recent> {
   checkOptions('recent', outbox, watchedTable)
   return countRecent(partsOf(outbox), options)
+}
+
+/**
+ * Judges an outbox: what is wrong, since when, the innermost error, and what to do. Also returns the counts, blocked keys and
+ * relays of the same snapshot. Its cost is bounded. @throws OutboxError as `readBacklog`.
+ */
+export async function overview(outbox: WatchedOutbox, options: CountsOptions = {}): Promise<Overview> {
+  checkOptions('overview', outbox, watchedTable)
+  return readOverview(partsOf(outbox), options)
+}
+
+/** Lists the events behind a count of `overview`. Its cost is bounded. @throws OutboxError as `readBacklog`. */
+export async function eventsInState(outbox: WatchedOutbox, options: InStateOptions): Promise<EventsInState> {
+  checkOptions('eventsInState', outbox, watchedTable)
+  return listInState(partsOf(outbox), options)
+}
+
+/** Counts the published events of a period, for charts. Its cost is bounded. @throws OutboxError as `readBacklog`. */
+export async function history(outbox: WatchedOutbox, options: HistoryOptions): Promise<History> {
+  checkOptions('history', outbox, watchedTable)
+  return countHistory(partsOf(outbox), options)
+}
+
+/** The name of the database that has this outbox. @throws OutboxError OPTIONS_INVALID, DATABASE_UNREACHABLE. */
+export async function databaseName(outbox: WatchedOutbox): Promise<string> {
+  checkOptions('databaseName', outbox, watchedTable)
+  return readDatabaseName(partsOf(outbox))
 }
 
 function partsOf({ client, schema = 'outbox' }: WatchedOutbox): ReadingParts {

@@ -1,4 +1,6 @@
-import { flagOption, numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { flagOption, numberOption, type OptionTable, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import type { SqlSession } from '../contract/sql-client.ts'
+import type { Names } from '../storage/names.ts'
 import {
   type CountedEvents,
   type CountedState,
@@ -40,36 +42,39 @@ export interface StateCounts {
   readonly failed: Count
   /** An approximate number: exact in a small table, otherwise estimated from a sample. */
   readonly published: { readonly about: number }
+  /** Age of the oldest pending event, since it became pending, in ms. Null without one. */
+  readonly oldestPendingAgeMs: number | null
   /** @deprecated Use `retrying`. */
   readonly waiting: Count
 }
 
 export interface Counts extends StateCounts {
-  /** Age of the oldest pending event, since it became pending, in ms. Null without one. */
-  readonly oldestPendingAgeMs: number | null
   /** Topics that have events, by name. With `more` above, some may be missing. */
   readonly topics: readonly (StateCounts & { readonly topic: string })[]
 }
 
 const defaultLimit = 10_000
 
+export const countsTable: OptionTable = {
+  ...readingTable,
+  limit: numberOption({ min: 1, max: maxCounted }),
+  published: flagOption(),
+}
+
 export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
-  refuseProblems(
-    'counts',
-    optionProblems(options, {
-      ...readingTable,
-      limit: numberOption({ min: 1, max: maxCounted }),
-      published: flagOption(),
-    }),
-  )
-  const { limit = defaultLimit, published: isEstimated = true } = options
-  return withReading(parts, options, async (session) => {
-    const counted = readCounted((await session.run(countEventsStatement(parts.names)(limit))).rows)
-    const published = isEstimated
-      ? readEstimated((await session.run(estimatePublishedStatement(parts.names))).rows)
-      : []
-    return summarize(counted, published)
-  })
+  refuseProblems('counts', optionProblems(options, countsTable))
+  return withReading(parts, options, async (session) => (await readCounts(session, parts.names, options)).counts)
+}
+
+/** The counts, and the rows that they were made of. */
+export async function readCounts(
+  session: SqlSession,
+  names: Names,
+  { limit = defaultLimit, published: isEstimated = true }: CountsOptions,
+): Promise<{ readonly counts: Counts; readonly counted: CountedEvents }> {
+  const counted = readCounted((await session.run(countEventsStatement(names)(limit))).rows)
+  const published = isEstimated ? readEstimated((await session.run(estimatePublishedStatement(names))).rows) : []
+  return { counts: summarize(counted, published), counted }
 }
 
 /** Combines the rows of both statements. Pure. */
@@ -82,6 +87,7 @@ function summarize(
     const sum = (state: CountedState): number =>
       mine.reduce((total, row) => total + (row.state === state ? row.count : 0), 0)
     const [ready, retrying, blocked] = [sum('ready'), sum('retrying'), sum('blocked')]
+    const ages = mine.flatMap(({ state, ageMs }) => (state === 'held' || state === 'failed' || ageMs === null ? [] : [ageMs]))
     const inLine = (count: number): Count => ({ count, more: more.inLine })
     return {
       ready: inLine(ready),
@@ -97,6 +103,7 @@ function summarize(
           0,
         ),
       },
+      oldestPendingAgeMs: ages.length === 0 ? null : Math.max(...ages),
       // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
       waiting: inLine(retrying),
     }

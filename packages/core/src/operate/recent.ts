@@ -1,4 +1,6 @@
-import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { numberOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
+import { countHistoryStatement, type History } from '../storage/operate/count-history.ts'
+import { readFacts } from '../storage/operate/event-facts.ts'
 import { countRecentStatement, readRecent, recentRows } from '../storage/operate/count-recent.ts'
 import type { Count } from './counts.ts'
 import { type ReadingOptions, readingTable, withReading } from './reading.ts'
@@ -29,5 +31,23 @@ export async function recent(parts: ReadingParts, options: RecentOptions): Promi
     )
     const count = (n: number): Count => ({ count: n, more: n >= recentRows })
     return { windowMs, enqueued: count(enqueued), published: count(published), failed: count(failed) }
+  })
+}
+
+/** A period, in ms since 1970 by the clock of the database. */
+export interface HistoryOptions extends ReadingOptions {
+  /** Its beginning, inclusive. */
+  readonly fromMs: number
+  /** Its end, exclusive. */
+  readonly toMs: number
+}
+
+export async function history(parts: ReadingParts, options: HistoryOptions): Promise<History> {
+  const rule = required(numberOption({ min: 0, max: 8.64e15, integer: false }))
+  refuseProblems('history', optionProblems(options, { ...readingTable, fromMs: rule, toMs: rule }))
+  const statement = countHistoryStatement(parts.names, options.fromMs, options.toMs)
+  return withReading(parts, options, async (session) => {
+    const [read] = readFacts<History>((await session.run(statement)).rows) as [History]
+    return read
   })
 }

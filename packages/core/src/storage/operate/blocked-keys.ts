@@ -10,7 +10,7 @@ export function blocksKeySql(event: string): string {
  * The events must come with all pending and held events before them in their keys, and `pauses` must be `holdsSql`.
  */
 export function isBlockedSql(event: string): string {
-  return `(count(*) filter (where ${blocksKeySql(event)}) over (partition by ${event}.lane order by ${event}.id rows unbounded preceding) > 0
-    or coalesce(${event}.topic = any((select topics from pauses)::text[]), false)
+  return `(count(*) filter (where ${blocksKeySql(event)} or ${event}.topic = any((select topics from pauses)::text[]))
+      over (partition by ${event}.lane order by ${event}.id rows unbounded preceding) > 0
     or coalesce(${event}.lane = any((select lanes from pauses)::bigint[]), false))`
 }

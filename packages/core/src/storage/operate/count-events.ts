@@ -13,8 +13,21 @@ export const maxCounted = 100_000
  */
 export type CountedState = 'ready' | 'retrying' | 'blocked' | 'scheduled' | 'held' | 'failed'
 
+/** The counted events of one topic in one state. */
+export interface CountedRow {
+  readonly topic: string
+  readonly state: CountedState
+  readonly count: number
+  /** How long the oldest of them has been pending, held or failed, in ms. Null for scheduled events. */
+  readonly ageMs: number | null
+  /** How long a relay could have published the first of them, in ms. Null when none is due. */
+  readonly dueMs: number | null
+  /** The id of the first of them; of failed events the last. */
+  readonly example: string
+}
+
 export interface CountedEvents {
-  readonly rows: readonly { readonly topic: string; readonly state: CountedState; readonly count: number }[]
+  readonly rows: readonly CountedRow[]
   /** Which scans reached their limit: what they counted is at least that many. */
   readonly more: { readonly inLine: boolean; readonly waiting: boolean; readonly failed: boolean }
   /** How long the oldest pending event has been ready, in ms. Null when there is none. */
@@ -25,7 +38,7 @@ export interface CountedEvents {
  * Counts unpublished events by topic and state.
  *
  * Parameters: $1 rows to read in each state, at most 100,000. Indexes: `lane`, `waiting`, `failed`, each once and in its
- * order, and the first 1,000 entries of `arrival`. Locks: none.
+ * order (`failed` backwards), and the first 1,000 entries of `arrival`. Locks: none.
  *
  * - The limit is on rows that are read, so the statement takes as long with ten million events as with ten thousand.
  * - Below the limit the age of the oldest event is exact. Above it, it is the oldest of the rows that were read and of the
@@ -36,19 +49,19 @@ export function countEventsStatement(names: Names): (limit: number) => Statement
   const literal = String(maxCounted)
   const text = `with pauses as materialized (${holdsSql(names)}),
 unpublished_events as materialized (
-  select e.topic, e.status, e.available_at, e.ready_at, ${isBlockedSql('e')} blocked
+  select e.id, e.topic, e.status, e.available_at, e.ready_at, ${isBlockedSql('e')} blocked
   from (
     select * from (
       select lane, id, topic, status, available_at, ready_at from ${events} unpublished
       where status in ('pending', 'held') order by lane, id limit ${literal}) capped
     limit (select $1::int)) e),
 waiting_events as materialized (
-  select topic, status from (
-    select topic, status from ${events} waiting where available_at is not null order by available_at, id limit ${literal}) capped
+  select * from (
+    select id, topic, status, available_at, created_at from ${events} waiting where available_at is not null order by available_at, id limit ${literal}) capped
   limit (select $1::int)),
 ended_events as materialized (
-  select topic, status from (
-    select topic, status from ${events} ended where status in ('failed', 'held') order by failed_at limit ${literal}) capped
+  select * from (
+    select id, topic, status, failed_at from ${events} ended where status in ('failed', 'held') order by failed_at desc limit ${literal}) capped
   limit (select $1::int)),
 oldest_event as materialized (
   select min(ready_at) ready_at from (
@@ -59,24 +72,32 @@ oldest_event as materialized (
         select ready_at from ${events} oldest where (status = 'pending') is true order by xid, id limit 1000) capped
       limit (select 1000)) earliest) pending),
 counts as (
-  select topic, case when available_at is not null then 'retrying' when blocked then 'blocked' else 'ready' end state, count(*) events
+  select topic, case when available_at is not null then 'retrying' when blocked then 'blocked' else 'ready' end state, count(*) events,
+    min(ready_at) since, min(case when available_at is not null or not blocked then greatest(available_at, ready_at) end) due_at, min(id) example
     from unpublished_events where status = 'pending' group by 1, 2
-  union all select topic, 'scheduled', count(*) from waiting_events where status = 'scheduled' group by 1
-  union all select topic, status, count(*) from ended_events group by 1, 2)
+  union all select topic, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1]
+    from waiting_events where status = 'scheduled' group by 1
+  union all select topic, status, count(*), min(failed_at), null, case when status = 'failed' then max(id) else min(id) end from ended_events group by 1, 2)
 select (select count(*) from unpublished_events) >= $1::int, (select count(*) from waiting_events) >= $1::int, (select count(*) from ended_events) >= $1::int,
-  (select case when ready_at is not null then greatest(0, (extract(epoch from clock_timestamp()) - extract(epoch from ready_at)) * 1000)::float8 end from oldest_event),
-  counts.topic, counts.state, counts.events
+  (select ${ageSql('ready_at')} from oldest_event),
+  counts.topic, counts.state, counts.events, ${ageSql('since')}, case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example
 from (select 1) one_row left join counts on true`
   return (limit) => ({ text, values: [limit] })
 }
+
+function ageSql(time: string): string {
+  return `case when ${time} is not null then greatest(0, (extract(epoch from clock_timestamp()) - extract(epoch from ${time})) * 1000)::float8 end`
+}
+
+const msOf = (value: unknown): number | null => (value === null || value === undefined ? null : Number(value))
 
 export function readCounted(rows: readonly Row[]): CountedEvents {
   const [inLine, waiting, failed, oldest] = rows[0] ?? []
   return {
     more: { inLine: inLine === 't', waiting: waiting === 't', failed: failed === 't' },
-    oldestMs: oldest === null || oldest === undefined ? null : Number(oldest),
-    rows: rows.flatMap(([, , , , topic, state, count]) =>
-      topic === null ? [] : [{ topic: topic as string, state: state as CountedState, count: Number(count) }],
+    oldestMs: msOf(oldest),
+    rows: rows.flatMap(([, , , , topic, state, count, age, due, example]) =>
+      topic === null ? [] : [{ topic: topic as string, state: state as CountedState, count: Number(count), ageMs: msOf(age), dueMs: msOf(due), example: example as string }],
     ),
   }
 }

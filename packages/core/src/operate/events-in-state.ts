@@ -1,0 +1,51 @@
+import { choiceOption, numberOption, optionProblems, refuseProblems, required, textOption } from '../contract/option-table.ts'
+import type { CountedState } from '../storage/operate/count-events.ts'
+import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
+import { listInStateStatement, searchedInState } from '../storage/operate/list-in-state.ts'
+import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import type { ReadingParts } from './session.ts'
+
+/** Which events are listed. All given fields must match. */
+export interface InStateOptions extends ReadingOptions {
+  /** The state, as the counts name it. */
+  readonly state: CountedState
+  readonly topic?: string
+  readonly key?: string
+  readonly type?: string
+  /** Text that the last error contains, case-sensitive. */
+  readonly cause?: string
+  /** Events on earlier pages. Default 0, at most 2,000. */
+  readonly skip?: number
+  /** Events of this page. Default 50, minimum 1, at most 1,000. */
+  readonly limit?: number
+}
+
+/** A page of the events in one state. */
+export interface EventsInState {
+  readonly rows: readonly EventFacts[]
+  /** Events on all pages. */
+  readonly matched: number
+  /** Whether more events may match, because only 2,000 rows are searched. */
+  readonly more: boolean
+}
+
+const table = {
+  ...readingTable,
+  state: required(choiceOption('ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed')),
+  topic: textOption({ maxBytes: 255 }),
+  key: textOption({ maxBytes: 1024 }),
+  type: textOption({ maxBytes: 255 }),
+  cause: textOption({ maxBytes: 1024 }),
+  skip: numberOption({ min: 0, max: searchedInState }),
+  limit: numberOption({ min: 1, max: 1000 }),
+}
+
+export async function eventsInState(parts: ReadingParts, options: InStateOptions): Promise<EventsInState> {
+  refuseProblems('eventsInState', optionProblems(options, table))
+  const { state, topic = null, key = null, type = null, cause = null, skip = 0, limit = 50 } = options
+  const statement = listInStateStatement(parts.names, { state, topic, key, type, cause }, skip, limit)
+  return withReading(parts, options, async (session) => {
+    const [page] = readFacts<EventsInState>((await session.run(statement)).rows) as [EventsInState]
+    return page
+  })
+}
