@@ -54,7 +54,9 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
       return entry('error', message, fields)
     }
     case 'breaker': {
-      const { destination, open, cause } = signal
+      const { destination, open, cause, unused } = signal
+      if (unused === true)
+        return entry('info', `no event waits for ${destination} any more`, { signal: signal.kind, destination, open })
       return open
         ? entry('warn', `${destination} is unavailable: ${messageOf(cause)}. Its events wait, which costs no attempt`, {
             signal: signal.kind,

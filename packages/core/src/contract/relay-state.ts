@@ -12,7 +12,12 @@ export interface RelayState {
   readonly publisher: string
   /** Why the publisher is not ready; null when it is. */
   readonly publisherCause: string | null
-  /** Unavailable destinations, the longest first. */
+  /**
+   * How long the publisher has not been ready; null when it is. A reconnect after which no event was acknowledged does not
+   * restart it. Absent from older relays.
+   */
+  readonly publisherForMs?: number | null
+  /** Unavailable destinations that events wait for, the longest first. */
   readonly unavailable: readonly UnavailableDestination[]
   /** Destinations at their rate limit: `maxPerSecond`. */
   readonly limited: readonly { readonly destination: string; readonly perSecond: number }[]
@@ -39,4 +44,10 @@ export interface UnavailableDestination {
   readonly destination: string
   readonly forMs: number
   readonly cause: string
+  /** Topics whose events wait for it, at most 20. Other events of them may go elsewhere. Absent from older relays. */
+  readonly topics?: readonly string[]
+  /** Lanes of all keys that wait for it. Absent for the whole broker, and if they are too many. */
+  readonly lanes?: readonly string[]
+  /** Instead of `lanes`: some keys of these topics that go elsewhere. */
+  readonly otherLanes?: readonly string[]
 }

@@ -49,7 +49,15 @@ export type RelaySignal =
   | { readonly kind: 'purged'; readonly events: number }
   /** An event became failed or held; `onFailed` receives the same. */
   | { readonly kind: 'failed'; readonly event: SignalEvent; readonly held: boolean; readonly cause: unknown }
-  | { readonly kind: 'breaker'; readonly destination: string; readonly open: boolean; readonly cause: unknown }
+  /** A destination became unavailable (`open`), or no longer counts as such. */
+  | {
+      readonly kind: 'breaker'
+      readonly destination: string
+      readonly open: boolean
+      readonly cause: unknown
+      /** It closed without an answer, because no event waits for the destination any more. */
+      readonly unused?: true
+    }
   /** The database could not be used for one of the relay's needs, or can be again; it is tried forever. */
   | {
       readonly kind: 'database'

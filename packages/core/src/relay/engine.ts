@@ -1,3 +1,4 @@
+import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
@@ -10,6 +11,7 @@ import { createIsolatedRuns } from './slots/isolated-runs.ts'
 import { createIsolation } from './slots/isolation.ts'
 import { createKeys } from './keys/keys.ts'
 import type { WaitingKeys } from './keys/places.ts'
+import { waitingFor } from './keys/waiting-for.ts'
 import type { Limits } from './limits.ts'
 import { lineOf } from './publish/publish-run.ts'
 import { requireSchema } from './sessions/require-schema.ts'
@@ -124,6 +126,15 @@ export function createEngine(options: EngineOptions): Engine {
     },
   })
   const purger = createPurger({ session: sessions.load, names, settings, emit, stopped })
+  function heartbeat(): RelayState {
+    const now = performance.now()
+    const waiting = waitingFor(breakers.open().length + rates.reached().length > 0 ? keys.values() : [])
+    for (const destination of breakers.closeUnused(waiting, now))
+      emit({ kind: 'breaker', destination, open: false, cause: undefined, unused: true })
+    const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
+    const samples = sampler.hasSubscribers
+    return relayState({ settings, samples, publisher, link, breakers, rates, waiting, inFlight, uncounted }, now)
+  }
   const ownership = createOwnership({
     session: sessions.ownership,
     names,
@@ -133,20 +144,7 @@ export function createEngine(options: EngineOptions): Engine {
     isInFlight: (slot) => inFlight.hasIn(slot),
     emit,
     register: () => registerRelay(sessions.ownership, { names, group, topics, leaseMs, storeWish: purger.register }),
-    state: () =>
-      relayState(
-        {
-          settings,
-          samples: sampler.hasSubscribers,
-          publisher,
-          link,
-          breakers,
-          rates,
-          inFlight,
-          uncounted: keys.uncounted().filter(({ wasCounted }) => wasCounted !== true),
-        },
-        performance.now(),
-      ),
+    state: heartbeat,
     wake,
     onDraining: () => settler.hurry(),
     stopped,
@@ -208,6 +206,7 @@ export function createEngine(options: EngineOptions): Engine {
     onStarted() {
       if (reader.wantsRoom) wake()
     },
+    onAcknowledged: () => link.acknowledged(),
     onFailure: wake,
     onSaved({ isIsolated, key, epoch }) {
       if (isIsolated) isolated.saved(key.slot, epoch)

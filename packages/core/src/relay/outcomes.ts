@@ -34,6 +34,7 @@ export interface OutcomesOptions {
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
   /** Keys may have started, so there may be room in memory again. */
   readonly onStarted: () => void
+  readonly onAcknowledged: () => void
   /** A batch ended with a failure, so a key or a destination may have a new time to wait for. */
   readonly onFailure: () => void
   /** All outcomes of a batch are stored. */
@@ -149,6 +150,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
   return {
     acknowledged(destination, events) {
       acknowledgedBy.set(destination, (acknowledgedBy.get(destination) ?? 0) + events)
+      options.onAcknowledged()
       answered(destination)
     },
     progress(run, acknowledged) {

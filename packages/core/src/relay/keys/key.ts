@@ -17,6 +17,9 @@ export interface Key {
   readonly checkedAt: number
   /** `slow` from when it had to drop its events until it has caught up. Polls never wait for slow keys. */
   readonly budget: 'usual' | 'slow'
+  /** Where its first event went when the key last stood in a line, and the topic of that event. */
+  readonly destination: string | undefined
+  readonly topic: string
   /** The uncounted attempts of its first event. */
   readonly unknown: UnknownTries | undefined
 }

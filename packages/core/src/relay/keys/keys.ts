@@ -41,6 +41,7 @@ export interface Keys {
   /** Events in the queues of each budget. */
   readonly queued: Readonly<Record<Key['budget'], number>>
   has(lane: string): boolean
+  values(): Iterable<Key>
   /** Whether what was read at this time may still be acted on: nothing changed since, and it is not too old. */
   isCurrent(readAt: number, now: number): boolean
   /** State of events whose attempts are not counted. */
@@ -127,6 +128,8 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       epoch: undefined,
       checkedAt,
       budget: 'usual',
+      destination: undefined,
+      topic: '',
       unknown: undefined,
     }
     all.set(lane, key)
@@ -144,6 +147,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
   function become(key: Key, turn: Turn, source: Source): void {
     own(key).turn = turn
     own(key).source = source
+    if ('destination' in turn) own(key).destination = turn.destination
     if (source.is !== 'polled' && turn.is !== 'publishing' && key.inFlight > 0 && key.queue.length === 0) onUnstored?.()
     if (source.is === 'polled' && !hasEvents(key)) remove(key)
     else places.put(key)
@@ -198,6 +202,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       return
     }
     const destination = destinationOf(queue[0])
+    own(key).topic = queue[0].topic
     // A slow key keeps its turn for what it has read. Any other would overtake the parked keys.
     const hasTurn = turn.is === 'called' || (turn.is === 'publishing' && key.budget === 'slow')
     if (!hasTurn && (places.lines.get(destination)?.parked.size ?? 0) > 0) park(key, { is: 'waiting', destination })
@@ -258,6 +263,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     forgotten,
     queued,
     has: (lane) => all.has(lane),
+    values: () => all.values(),
     isCurrent,
     uncounted: () =>
       [...withUnknown].flatMap(({ lane, unknown }) => (unknown === undefined ? [] : [{ ...unknown, lane }])),

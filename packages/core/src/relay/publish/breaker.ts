@@ -34,6 +34,8 @@ export interface Breakers {
    * A destination answered, so the whole publisher is available. Returns the destinations whose breakers this closed.
    */
   answered(destination: string): string[]
+  /** Closes the breakers whose pause has ended and that no event waits for: no probe ever would. Returns their names. */
+  closeUnused(waitedFor: Pick<ReadonlySet<string>, 'has' | 'size'>, now: number): string[]
   /** A probe ended without any answer. */
   probeEnded(lane: string, now: number): void
   /** True while no breaker blocks this destination. */
@@ -122,6 +124,12 @@ export function createBreakers(pause: BreakerPause): Breakers {
     },
     answered(destination) {
       return [wholePublisher, destination].filter((name) => states.delete(name))
+    },
+    closeUnused(waitedFor, now) {
+      const isUsed = (name: string): boolean => (name === wholePublisher ? waitedFor.size > 0 : waitedFor.has(name))
+      const unused = [...states].filter(([name, { until }]) => until <= now && !isUsed(name)).map(([name]) => name)
+      for (const name of unused) states.delete(name)
+      return unused
     },
     probeEnded(lane, now) {
       for (const [destination, probe] of probing) if (probe === lane) probing.delete(destination)

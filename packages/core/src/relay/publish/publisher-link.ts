@@ -14,6 +14,9 @@ import { late, pause, retryPauseMs, within } from '../../connection/pace.ts'
 export interface PublisherLink {
   readonly state: 'connecting' | 'ready' | 'replacing' | 'stuck' | 'closed'
   readonly cause: unknown
+  /** Since when it is not ready. The outage of a replaced publisher lasts until an event is acknowledged. */
+  readonly downSince: number | undefined
+  acknowledged(): void
   start(): void
   /** Replaces the connection, unless that has already happened since the publish call began. */
   replace(cause: unknown, generation: number): void
@@ -53,6 +56,8 @@ export function createPublisherLink({
   let state: PublisherLink['state'] = 'connecting'
   let cause: unknown
   let generation = 0
+  let connectingSince = performance.now()
+  let hangsSince: number | undefined
   const closing = new AbortController()
   const users = usersOf.get(publisher) ?? { reconnects: new Set() }
   usersOf.set(publisher, users)
@@ -60,6 +65,7 @@ export function createPublisherLink({
   function again(): void {
     if (state !== 'ready') return
     state = 'connecting'
+    connectingSince = performance.now()
     void connect()
   }
 
@@ -142,6 +148,12 @@ export function createPublisherLink({
     get cause() {
       return cause
     },
+    get downSince() {
+      return state === 'ready' ? undefined : (hangsSince ?? connectingSince)
+    },
+    acknowledged() {
+      if (state === 'ready') hangsSince = undefined
+    },
     start() {
       users.reconnects.add(again)
       void connect()
@@ -153,6 +165,7 @@ export function createPublisherLink({
       if (state !== 'ready' || since !== generation) return
       state = 'replacing'
       cause = reason
+      hangsSince ??= performance.now()
       void reconnect(reason)
     },
     async close() {

@@ -1,6 +1,7 @@
 import type { Finding, Publisher } from '../../contract/publisher.ts'
-import type { RelayState } from '../../contract/relay-state.ts'
-import type { Breakers } from '../publish/breaker.ts'
+import type { RelayState, UnavailableDestination } from '../../contract/relay-state.ts'
+import type { WaitingKey } from '../keys/waiting-for.ts'
+import { type Breakers, wholePublisher } from '../publish/breaker.ts'
 import type { RateLimits } from '../publish/rate-limits.ts'
 import type { UnknownTries } from '../outcomes/decide-outcome.ts'
 import { errorText } from '../publish/error-text.ts'
@@ -9,9 +10,11 @@ export interface RelayStateParts {
   readonly settings: { readonly maxAttempts: number; readonly retainPublishedMs: number }
   readonly samples: boolean
   readonly publisher: Pick<Publisher, 'notices'>
-  readonly link: { readonly state: string; readonly cause: unknown }
+  readonly link: { readonly state: string; readonly cause: unknown; readonly downSince: number | undefined }
   readonly breakers: Pick<Breakers, 'open'>
   readonly rates: Pick<RateLimits, 'reached'>
+  /** By destination. */
+  readonly waiting: ReadonlyMap<string, readonly WaitingKey[]>
   readonly inFlight: { readonly keys: number; readonly events: number }
   readonly uncounted: readonly (UnknownTries & { readonly lane: string })[]
 }
@@ -21,26 +24,31 @@ const maxDestinations = 20
 const maxNotices = 10
 const maxUncounted = 20
 const maxText = 300
+const maxTopics = 20
+/** Of all destinations together, some 23 bytes each. */
+const maxLanes = 400
 
 /** The state of a relay that a heartbeat stores. Reads, and changes nothing. */
 export function relayState(
-  { settings, samples, publisher, link, breakers, rates, inFlight, uncounted }: RelayStateParts,
+  { settings, samples, publisher, link, breakers, rates, waiting, inFlight, uncounted }: RelayStateParts,
   now: number,
 ): RelayState {
+  const open = breakers.open().toSorted((a, b) => a.sinceMs - b.sinceMs)
+  const shown = open.slice(0, maxDestinations)
+  const brokerDownSince = open.find(({ destination }) => destination === wholePublisher)?.sinceMs ?? Infinity
   return {
     maxAttempts: finite(settings.maxAttempts),
     retainPublishedMs: finite(settings.retainPublishedMs),
     samples,
     publisher: clean(link.state),
     publisherCause: link.cause === undefined ? null : shortText(link.cause),
-    unavailable: [...breakers.open()]
-      .sort((a, b) => a.sinceMs - b.sinceMs)
-      .slice(0, maxDestinations)
-      .map(({ destination, sinceMs, cause }) => ({
-        destination: clean(destination),
-        forMs: Math.round(now - sinceMs),
-        cause: shortText(cause),
-      })),
+    publisherForMs: link.downSince === undefined ? null : Math.round(now - Math.min(link.downSince, brokerDownSince)),
+    unavailable: shown.map(({ destination, sinceMs, cause }) => ({
+      destination: clean(destination),
+      forMs: Math.round(now - sinceMs),
+      cause: shortText(cause),
+      ...whoWaits(destination, waiting, maxLanes / shown.length),
+    })),
     limited: rates
       .reached()
       .slice(0, maxDestinations)
@@ -60,6 +68,27 @@ export function relayState(
     lanesInFlight: inFlight.keys,
     eventsInFlight: inFlight.events,
   }
+}
+
+/** If many keys wait for one shard or customer, the keys that go elsewhere are few: they get published. */
+function whoWaits(
+  destination: string,
+  waiting: RelayStateParts['waiting'],
+  mostLanes: number,
+): Pick<UnavailableDestination, 'topics' | 'lanes' | 'otherLanes'> {
+  if (destination === wholePublisher) return { topics: topicsOf([...waiting.values()].flat()) }
+  const keys = waiting.get(destination) ?? []
+  const topics = topicsOf(keys)
+  if (keys.length <= mostLanes) return { topics, lanes: keys.map(({ lane }) => lane) }
+  const others = [...waiting]
+    .filter(([name]) => name !== destination)
+    .sort(([, a], [, b]) => a.length - b.length)
+    .flatMap(([, each]) => each.filter(({ topic }) => topics.includes(topic)))
+  return { topics, otherLanes: others.slice(0, mostLanes).map(({ lane }) => lane) }
+}
+
+function topicsOf(keys: readonly WaitingKey[]): string[] {
+  return [...new Set(keys.map(({ topic }) => topic))].slice(0, maxTopics)
 }
 
 /** A publisher that throws here must not cost the relay its lease. */
