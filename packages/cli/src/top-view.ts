@@ -1,11 +1,13 @@
-import type { Count, Counts, RelayFacts, BlockedKeys } from '@inorder/core'
-import type { Recent } from '@inorder/core/watch'
+import type { Count, RelayFacts, BlockedKeys } from '@inorder/core'
+import type { Verdict } from '@inorder/core/watch'
 import type { Context } from './command.ts'
 import { age, printable, short, time } from './output.ts'
+import { verdictLines } from './verdict-lines.ts'
 
 /** One sample of an outbox. */
 export interface View {
   readonly atMs: number
+  readonly verdict: Verdict
   readonly perSecond: { readonly enqueued: number; readonly published: number; readonly failed: number }
   /** Whether the rates are minimums, because more happened than is counted. */
   readonly atLeast: boolean
@@ -28,29 +30,17 @@ export interface View {
 }
 
 const windowMs = 10_000
-const shownLanes = 10
 
-export async function takeView({ client, schema, operator, reading }: Context): Promise<View> {
-  const counts = await operator.counts(reading)
-  const { recent: countRecent } = await import('@inorder/core/watch')
+export async function takeView({ client, schema, reading }: Context): Promise<View> {
+  const { overview, recent: countRecent } = await import('@inorder/core/watch')
+  const seen = await overview({ client, schema }, { ...reading, published: false })
+  const { atMs, verdict, counts, blocked: stopped, relays } = seen
   const recent = await countRecent({ client, schema }, { ...reading, windowMs })
-  const stopped = await operator.blockedKeys({ ...reading, limit: shownLanes })
-  const relays = (await operator.relays(reading)).filter(({ live }) => live)
-  return viewOf({ counts, recent, stopped, relays, atMs: Date.now() })
-}
-
-function viewOf(looked: {
-  readonly counts: Counts
-  readonly recent: Recent
-  readonly stopped: BlockedKeys
-  readonly relays: readonly RelayFacts[]
-  readonly atMs: number
-}): View {
-  const { counts, recent, stopped, relays, atMs } = looked
   const rate = ({ count }: Count): number => Math.round((count * 10_000) / recent.windowMs) / 10
   const { ready, retrying, blocked, scheduled, held, failed, oldestPendingAgeMs } = counts
   return {
     atMs,
+    verdict,
     perSecond: { enqueued: rate(recent.enqueued), published: rate(recent.published), failed: rate(recent.failed) },
     atLeast: recent.enqueued.more || recent.published.more || recent.failed.more,
     oldestPendingAgeMs,
@@ -73,6 +63,7 @@ const count = ({ count: n, more }: Count): string => `${n}${more ? '+' : ''}`
 /** A sample as one line, for a pipe. */
 export function viewLine(view: View): string {
   const { perSecond } = view
+  const { level, headline } = view.verdict
   const least = view.atLeast ? '+' : ''
   return [
     time(view.atMs),
@@ -85,7 +76,7 @@ export function viewLine(view: View): string {
     `blocked ${count(view.blocked)}`,
     `blocked keys ${view.lanes.length}${view.moreLanes ? '+' : ''}`,
     `relays ${view.relays.length}`,
-    ...(view.trouble === undefined ? [] : [`NOT CURRENT: ${view.trouble}`]),
+    view.trouble === undefined ? `${level}: ${headline}` : `NOT CURRENT: ${view.trouble}`,
   ].join('  ')
 }
 
@@ -96,6 +87,7 @@ export function viewScreen(view: View): readonly string[] {
   const lines = [
     `inorder  ${time(view.atMs)}${view.trouble === undefined ? '' : `  NOT CURRENT: ${view.trouble}`}`,
     '',
+    ...(view.trouble === undefined ? [...verdictLines(view.verdict, view.atMs), ''] : []),
     `per second   in ${perSecond.enqueued}${least}   out ${perSecond.published}${least}   failed ${perSecond.failed}${least}   (last ${windowMs / 1000} s)`,
     `pending      ready ${count(view.ready)}   retrying ${count(view.retrying)}   blocked ${count(view.blocked)}   oldest ${age(view.oldestPendingAgeMs)}`,
     `others       scheduled ${count(view.scheduled)}   held ${count(view.held)}   failed ${count(view.failed)}   paused ${view.holds}`,

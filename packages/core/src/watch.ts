@@ -14,7 +14,13 @@ import { type EventsInState, eventsInState as listInState, type InStateOptions }
 import { type Change, type FollowFilter, type FollowOptions, follow as followChanges } from './operate/follow.ts'
 import { databaseName as readDatabaseName, type Overview, overview as readOverview } from './operate/overview.ts'
 import { type ReadingOptions, readingTable } from './operate/reading.ts'
-import { history as countHistory, type HistoryOptions, recent as countRecent, type Recent, type RecentOptions } from './operate/recent.ts'
+import {
+  history as countHistory,
+  type HistoryOptions,
+  recent as countRecent,
+  type Recent,
+  type RecentOptions,
+} from './operate/recent.ts'
 import type { ReadingParts } from './operate/session.ts'
 import { namesOf } from './storage/names.ts'
 import type { History } from './storage/operate/count-history.ts'
@@ -22,8 +28,8 @@ import type { History } from './storage/operate/count-history.ts'
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
 export type { Verdict, VerdictCause, VerdictProblem } from './operate/verdict.ts'
-export type { CountedState } from './storage/operate/count-events.ts'
 export type { HistoryStep } from './storage/operate/count-history.ts'
+export type { ListedState } from './storage/operate/list-in-state.ts'
 
 /** The outbox that is watched. */
 export interface WatchedOutbox {

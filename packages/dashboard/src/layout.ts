@@ -1,6 +1,19 @@
-import { type Html, html } from './html.ts'
+import { createHash } from 'node:crypto'
+import { given, type Html, html } from './html.ts'
+import { script } from './script.ts'
+import { style } from './style.ts'
+import { time } from './words.ts'
 
-const pages = { now: 'Now', blocked: 'Blocked keys', failures: 'Failures', activity: 'Activity' } as const
+const pages = {
+  now: 'Now',
+  events: 'Events',
+  blocked: 'Blocked keys',
+  failures: 'Failures',
+  activity: 'Activity',
+} as const
+
+/** Browsers keep style and script for an hour, but not those of another version. */
+const version = createHash('sha256').update(style).update(script).digest('hex').slice(0, 8)
 
 export interface PageParts {
   readonly title: string
@@ -9,40 +22,60 @@ export interface PageParts {
   readonly page?: keyof typeof pages
   /** What the visitor searched for. */
   readonly query?: string
+  /** When its figures were read, by the clock of this process. A page without figures has none. */
+  readonly readAtMs?: number | undefined
+  /** Whether it refreshes itself. A page with an action never does: its button must not change under a hand. */
+  readonly isLive?: boolean
 }
 
+/** Which outbox a page shows. */
+export interface Place {
+  /** Undefined until the database has answered. */
+  readonly database: string | undefined
+  /** Undefined on a page about all outboxes. */
+  readonly schema: string | undefined
+  /** Whether the visitor can choose another outbox. */
+  readonly isOneOfMany: boolean
+}
+
+const nowhere: Place = { database: undefined, schema: undefined, isOneOfMany: false }
+
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
-export function layout({ title, body, page, query = '' }: PageParts): string {
+export function layout(
+  { title, body, page, query = '', readAtMs, isLive = false }: PageParts,
+  place = nowhere,
+): string {
+  const { database, schema } = place
+  const names = [database, schema].filter((name) => name !== undefined).join(' / ')
   return html`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-<title>${title} · Inorder</title>
-<link rel="stylesheet" href="style.css"><script src="script.js" defer></script>
+<title>${[title, names, 'Inorder'].filter((part) => part !== '').join(' · ')}</title>
+<link rel="icon" href="icon.svg"><link rel="stylesheet" href="style.css?${version}"><script src="script.js?${version}" defer></script>
 </head>
-<body>
+<body${isLive && html` data-live`}>
 <header>
-<nav aria-label="Pages">${Object.entries(pages).map(([name, text]) => html`<a href="${name}"${name === page && html` aria-current="page"`}>${text}</a>`)}</nav>
-<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic or words of an error" placeholder="Event id, key, topic or error"><button>Find</button></form>
+<div class="top"><div><a class="brand" href="now"><img src="icon.svg" alt="" width="24" height="24">Inorder</a>${placeName(place)}
+${schema !== undefined && html`<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic, type or words of an error" placeholder="Event id, key, topic, type or error"><button>Find</button></form>`}</div></div>
+<div class="tabs"><div><nav aria-label="Pages">${
+    schema === undefined
+      ? place.isOneOfMany && html`<a href="outboxes" aria-current="page">Outboxes</a>`
+      : Object.entries(pages).map(
+          ([name, text]) => html`<a href="${name}"${name === page && html` aria-current="page"`}>${text}</a>`,
+        )
+  }</nav>${readAtMs === undefined ? html`<span id="age"></span>` : html`<span id="age" data-ms="${Date.now() - readAtMs}">Figures of ${time(readAtMs)}</span>`}</div></div>
 </header>
+<p id="stale" role="alert" hidden></p>
 <main>${body}</main>
 </body>
 </html>
 `.text
 }
 
-export interface Column<T> {
-  readonly title: string
-  readonly of: (row: T) => Html | string | number | null
-  readonly isNumber?: boolean
-}
-
-/** A table, or the sentence that says that there is nothing to list. */
-export function table<T>(caption: string, rows: readonly T[], columns: readonly Column<T>[], empty: string): Html {
-  if (rows.length === 0) return html`<p>${empty}</p>`
-  const classOf = ({ isNumber }: Column<T>): Html | false => isNumber === true && html` class="number"`
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table>
-<thead><tr>${columns.map((column) => html`<th scope="col"${classOf(column)}>${column.title}</th>`)}</tr></thead>
-<tbody>${rows.map((row) => html`<tr>${columns.map((column) => html`<td${classOf(column)} data-title="${column.title}"><div>${column.of(row)}</div></td>`)}</tr>`)}</tbody>
-</table></div>`
+function placeName({ database, schema, isOneOfMany }: Place): Html | false {
+  const names = html`${database !== undefined && html`<span>database</span> ${given(database)} `}${schema !== undefined && html`<span>schema</span> ${given(schema)}`}`
+  if (isOneOfMany && schema !== undefined)
+    return html`<a class="place" href="../outboxes">${names} <span>▾ change</span></a>`
+  return names.text !== '' && html`<p class="place">${names}</p>`
 }

@@ -3,7 +3,7 @@ import { type Html, html, given } from './html.ts'
 
 /** Where a page is, relative to every other page. */
 export function address(
-  page: 'event' | 'key' | 'action' | 'activity',
+  page: 'event' | 'events' | 'key' | 'action' | 'activity',
   fields: Readonly<Record<string, string>>,
 ): string {
   return `${page}?${new URLSearchParams(fields).toString()}`
@@ -14,8 +14,8 @@ export function eventLink({ id }: Pick<EventFacts, 'id'>, text = `#${id}`): Html
 }
 
 export function keyLink(topic: string, key: string | null): Html {
-  if (key === null) return html`${given(topic)}, no key`
-  return html`<a href="${address('key', { topic, key })}">${given(key)}</a> <small>${given(topic)}</small>`
+  if (key === null) return html`<small>${given(topic)}, no key</small>`
+  return html`<a${key.length > 40 && html` class="long"`} href="${address('key', { topic, key })}">${given(key)}</a> <small>${given(topic)}</small>`
 }
 
 /** A link to the page that says what an action is going to do, and asks. */

@@ -1,111 +1,63 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Counts, Operator, RelayFacts, SqlConnector, BlockedKeys } from '@inorder/core'
-import { recent, type Recent } from '@inorder/core/watch'
+import { history, type Overview, overview, type WatchedOutbox } from '@inorder/core/watch'
+import { latestGap, type Reads, type Timeline, timelineOf, withRead } from './timeline.ts'
 
 /** How the outbox was at one moment. */
-export interface Look {
-  readonly atMs: number
-  readonly counts: Counts
-  readonly recent: Recent
-  readonly blocked: BlockedKeys
-  readonly relays: readonly RelayFacts[]
+export interface Look extends Overview {
+  /** That moment by the clock of this process. */
+  readonly readAtMs: number
+  readonly timeline: Timeline
 }
 
-/** A point of the charts. */
-export interface Sample {
-  readonly atMs: number
-  readonly perSecond: number
-  readonly oldestMs: number
-}
-
-export interface Looks {
-  /** The latest look, shared by all visitors. With `error` it is an old one, or there is none yet. */
-  latest(): Promise<{ readonly look: Look | undefined; readonly error: unknown }>
-  samples(): readonly Sample[]
-  close(): void
-}
-
-export interface LooksOptions {
-  readonly client: SqlConnector
-  readonly schema: string
-  readonly operator: Operator
+/** The latest look. With `error` it is an old one, or there is none yet. */
+export interface Latest {
+  readonly look: Look | undefined
+  readonly error: unknown
 }
 
 /** How long all visitors see the same figures, in ms. */
 const sharedMs = 2000
-const sampleMs = 10_000
 /** How long a visitor waits for new figures during an outage: a frozen server takes 6 s to time out. */
 const outageMs = 500
-const keptMs = 3_600_000
-const shownKeys = 10
 /** In each state. Their rows are anywhere in the table: at ten million events, 10,000 of them take 250 ms. */
 const countedEvents = 1000
 
-/** Looks at the outbox when someone visits, and for an hour after the last visit, so that the charts have no gaps. */
-export function createLooks({ client, schema, operator }: LooksOptions): Looks {
-  let last: Look | undefined
-  let error: unknown
+/** Looks at the outbox when someone visits, once for all visitors. Without a visitor it costs the database nothing. */
+export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
+  let latest: Latest = { look: undefined, error: undefined }
   let running: Promise<void> | undefined
   let triedAtMs = -Infinity
-  let visitedAtMs = 0
-  let timer: NodeJS.Timeout | undefined
-  let samples: Sample[] = []
+  let reads: Reads = []
+
+  /** True when the gap had no more events than one read takes. */
+  async function fillGap(nowMs: number): Promise<boolean> {
+    const gap = latestGap(reads, nowMs)
+    if (gap === undefined) return false
+    const read = await history(outbox, gap)
+    reads = withRead(reads, read, nowMs)
+    return read.fromMs === gap.fromMs
+  }
 
   async function look(): Promise<void> {
     triedAtMs = performance.now()
     try {
-      const counts = await operator.counts({ limit: countedEvents, published: false })
-      const recentCounts = await recent({ client, schema }, { windowMs: sampleMs })
-      const blocked = await operator.blockedKeys({ limit: shownKeys })
-      const relays = await operator.relays()
-      last = { atMs: Date.now(), counts, recent: recentCounts, blocked, relays }
-      error = undefined
-    } catch (cause) {
-      error = cause
+      const seen = await overview(outbox, { limit: countedEvents, published: false })
+      const readAtMs = Date.now()
+      // So the charts of a busy outbox grow into the past with each refresh.
+      if (await fillGap(seen.atMs)) await fillGap(seen.atMs)
+      const timeline = timelineOf(reads, seen.atMs, seen.counts.oldestPendingAgeMs)
+      latest = { look: { ...seen, readAtMs, timeline }, error: undefined }
+    } catch (error) {
+      latest = { look: latest.look, error }
     }
   }
 
-  function refresh(): Promise<void> {
-    if (performance.now() - triedAtMs < sharedMs) return running ?? Promise.resolve()
-    running ??= look().finally(() => {
-      running = undefined
-    })
-    return running
-  }
-
-  async function sample(): Promise<void> {
-    if (Date.now() - visitedAtMs > keptMs) {
-      clearInterval(timer)
-      timer = undefined
-      samples = []
-      return
-    }
-    await refresh()
-    if (last === undefined || error !== undefined) return
-    const { atMs, recent: counted, counts } = last
-    const point = {
-      atMs,
-      perSecond: (counted.published.count * 1000) / counted.windowMs,
-      oldestMs: counts.oldestPendingAgeMs ?? 0,
-    }
-    samples = [...samples.filter((each) => atMs - each.atMs < keptMs), point]
-  }
-
-  return {
-    async latest() {
-      visitedAtMs = Date.now()
-      if (timer === undefined) {
-        timer = setInterval(() => void sample(), sampleMs)
-        timer.unref()
-        void sample()
-      }
-      const refreshed = refresh()
-      await (error === undefined ? refreshed : Promise.race([refreshed, delay(outageMs)]))
-      return { look: last, error }
-    },
-    samples: () => samples,
-    close() {
-      clearInterval(timer)
-    },
+  return async () => {
+    if (performance.now() - triedAtMs >= sharedMs)
+      running ??= look().finally(() => {
+        running = undefined
+      })
+    await (latest.error === undefined ? running : Promise.race([running, delay(outageMs)]))
+    return latest
   }
 }

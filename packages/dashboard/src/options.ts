@@ -4,6 +4,7 @@ import {
   type EventFacts,
   flagOption,
   functionOption,
+  listOption,
   objectOption,
   required,
   type SqlConnector,
@@ -16,6 +17,8 @@ export interface DashboardOptions {
   readonly client: SqlConnector
   /** Schema that holds the tables. Default `outbox`. */
   readonly schema?: string
+  /** Instead of `schema`: names or patterns of many outboxes, as in `['tenant_*']`. The visitor chooses one. */
+  readonly schemas?: readonly string[]
   /**
    * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. Default:
    * only this machine may, through `localhost`.
@@ -36,6 +39,7 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
   checkOptions('createDashboard', options, {
     client: required(objectOption('connect', 'session', 'transaction')),
     schema: textOption({ maxBytes: 63 }),
+    schemas: listOption(textOption({ maxBytes: 255 })),
     authorize: functionOption(),
     actor: textOption({ maxBytes: 255 }),
     readOnly: flagOption(),

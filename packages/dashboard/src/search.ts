@@ -1,5 +1,6 @@
 import type { BlockedKey, EventFacts, Operator } from '@inorder/core'
 import { address } from './links.ts'
+import { isState } from './pages/events.ts'
 
 /** Where a search leads: to one page, or to a list. */
 export type Found = { readonly page: string } | Listed
@@ -10,13 +11,16 @@ export interface Listed {
   readonly similar: readonly BlockedKey[]
 }
 
-/** Leads to an event or a key when the text means only that, and lists what it may mean otherwise. */
+/** Leads to an event, a key or a state when the text means only that, and lists what it may mean otherwise. */
 export async function search(operator: Operator, query: string): Promise<Found> {
   if (/^#\d{1,18}$/.test(query)) return { page: address('event', { id: query.slice(1) }) }
   const events = await operator.find(query)
   const { keys } = await operator.blockedKeys({ limit: 100 })
   const similar = keys.filter(({ blockedBy }) => isSimilar(blockedBy.key, query))
   const [first] = events
+  const state = query.toLowerCase()
+  if (isState(state) && !events.some(({ key, topic }) => key === query || topic === query))
+    return { page: address('events', { state }) }
   if (first === undefined) return { events, similar }
   if (events.every(({ topic, key }) => topic === first.topic && key === query))
     return { page: address('key', { topic: first.topic, key: query }) }

@@ -1,17 +1,18 @@
-import { createOutbox, type Operator, type SqlClient } from '@inorder/core'
-import { act, createRecoveries, type Fields, preview } from './actions.ts'
-import { script, style } from './assets.ts'
-import { html, given } from './html.ts'
+import { OutboxError } from '@inorder/core'
+import { databaseName } from '@inorder/core/watch'
+import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
-import { layout, type PageParts } from './layout.ts'
-import { createLooks } from './look.ts'
+import { layout, type Place } from './layout.ts'
 import type { DashboardOptions } from './options.ts'
-import { actionForm, eventPage } from './pages/event.ts'
-import { keyPage } from './pages/key.ts'
-import { activityPage, blockedPage, failuresPage, resultsPage } from './pages/lists.ts'
-import { nowPage } from './pages/now.ts'
-import { file, message, redirect, send } from './responses.ts'
-import { search } from './search.ts'
+import { type Answer, createOutboxPages, notFound, type OutboxPages } from './outbox-pages.ts'
+import { createOutboxes } from './outboxes.ts'
+import { outboxesPage } from './pages/outboxes.ts'
+import { unreadPart } from './pages/verdict.ts'
+import { heading } from './parts.ts'
+import { file, redirect, send } from './responses.ts'
+import { script } from './script.ts'
+import { icon, style } from './style.ts'
+import { messageOf } from './words.ts'
 
 /** The pages and actions, for a visitor who was admitted. */
 export interface Site {
@@ -19,130 +20,73 @@ export interface Site {
   close(): Promise<void>
 }
 
-/** What a page is made for. */
-interface Visitor {
-  readonly operator: Operator
-  readonly fields: Fields
+const files: Readonly<Record<string, readonly [text: string, type: string]>> = {
+  'style.css': [style, 'text/css'],
+  'script.js': [script, 'text/javascript'],
+  'icon.svg': [icon, 'image/svg+xml'],
 }
 
-interface Redirect {
-  readonly to: string
-}
-
-/** Of an action: a person waits for it. */
-const statementTimeoutMs = 5000
-
-/** To find the cause of 10,000 usual errors takes the server 180 ms. */
-const groupedFailures = 2000
-
+/**
+ * The last part of a path names the page. With `schemas`, the part before it names the outbox: `~tenant_a/now`. So every
+ * relative link and form stays in its outbox, and two tabs can show two tenants.
+ */
 export function createSite(options: DashboardOptions): Site {
-  const { schema = 'outbox', readOnly = false, redact } = options
   const client = keepConnection(options.client)
-  // Operators need its connections alone, whatever its transactions are.
-  const outbox = createOutbox({ client: client as SqlClient<never>, schema })
-  const looks = createLooks({ client, schema, operator: outbox.operator({ actor: 'dashboard' }) })
-  const recoveries = createRecoveries()
+  const outboxes = options.schemas === undefined ? undefined : createOutboxes(client, options.schemas)
+  const visited = new Map<string, OutboxPages>()
+  let database: string | undefined
 
-  const pages: Readonly<Record<string, (visitor: Visitor) => Promise<PageParts | Redirect | undefined>>> = {
-    async now() {
-      const { look, error } = await looks.latest()
-      return { title: 'Now', page: 'now', body: nowPage(look, error, looks.samples()) }
-    },
-    async blocked({ operator }) {
-      return {
-        title: 'Blocked keys',
-        page: 'blocked',
-        body: blockedPage(await operator.blockedKeys({ limit: 100 }), Date.now(), readOnly),
-      }
-    },
-    async failures({ operator }) {
-      return {
-        title: 'Failures',
-        page: 'failures',
-        body: failuresPage(await operator.failures({ limit: groupedFailures }), recoveries, readOnly),
-      }
-    },
-    async activity({ operator, fields: { before } }) {
-      return {
-        title: 'Activity',
-        page: 'activity',
-        body: activityPage(await operator.audit(before === undefined ? {} : { before })),
-      }
-    },
-    async event({ operator, fields }) {
-      const { id = '' } = fields
-      const why = await operator.why({ id })
-      const isAsked = fields['content'] !== undefined && why.event !== undefined
-      const content = isAsked ? await operator.content({ id }) : undefined
-      return {
-        title: `Event ${id}`,
-        body: eventPage({
-          why,
-          readOnly,
-          content:
-            content !== undefined && why.event !== undefined ? (redact?.(content, why.event) ?? content) : undefined,
-        }),
-      }
-    },
-    async key({ operator, fields: { topic = '', key = '' } }) {
-      // The first finds open events however old they are, the second others among the latest of the outbox.
-      const open = await operator.events({ topic, key, status: ['pending', 'held'] }, { limit: 100 })
-      const latest = await operator.events({ topic, key }, { limit: 100 })
-      const { pauses } = await operator.blockedKeys({ limit: 1 })
-      const paused = pauses.some((pause) => pause.topic === topic)
-        ? 'topic'
-        : pauses.some((pause) => pause.laneTopic === topic && pause.laneKey === key)
-          ? 'key'
-          : undefined
-      return {
-        title: key,
-        query: key,
-        body: keyPage({ topic, key, open, latest, paused, readOnly }),
-      }
-    },
-    async search({ operator, fields: { q = '' } }) {
-      const query = q.trim()
-      if (query === '') return { to: 'now' }
-      const found = await search(operator, query)
-      return 'page' in found ? { to: found.page } : { title: query, query, body: resultsPage(query, found) }
-    },
-    async action({ operator, fields }) {
-      const asked = await preview(operator, fields)
-      if (asked === undefined) return undefined
-      const form = readOnly || asked.isVoid ? html`<p>${given(asked.text, 600)}</p>` : actionForm(asked, fields)
-      return { title: asked.button, body: html`<h1>${asked.button}</h1>${form}<p><a href="${asked.back}">Back</a></p>` }
-    },
+  function pagesOf(schema: string): OutboxPages {
+    const pages = visited.get(schema) ?? createOutboxPages({ ...options, client, schema })
+    visited.set(schema, pages)
+    return pages
   }
+  // A name that no schema can have is refused now.
+  if (outboxes === undefined) pagesOf(options.schema ?? 'outbox')
 
-  async function answer(request: Request, actor: string): Promise<Response> {
-    const { pathname, searchParams } = new URL(request.url)
-    const name = pathname.slice(pathname.lastIndexOf('/') + 1)
-    if (name === 'style.css') return file(style, 'text/css')
-    if (name === 'script.js') return file(script, 'text/javascript')
-    const page = name === '' ? pages['now'] : Object.hasOwn(pages, name) ? pages[name] : undefined
-    // Mounted without a slash at the end: its links lead out of the folder.
-    if (page === undefined)
-      return name.includes('.') ? message(404, 'This page does not exist.') : redirect(`${name}/now`)
-    const operator = outbox.operator({ actor, statementTimeoutMs })
-    if (request.method === 'POST') {
-      if (name !== 'action') return message(404, 'Forms go to the page `action`.')
-      const fields = Object.fromEntries(new URLSearchParams(await request.text()))
-      const asked = await preview(operator, fields)
-      if (asked === undefined) return message(400, 'This form was not sent by the dashboard.')
-      const done = await act(operator, fields, recoveries)
-      return send(200, layout({ title: done, body: html`<h1>${done}</h1><p><a href="${asked.back}">Continue</a></p>` }))
+  async function route(request: Request, name: string, schema: string | undefined, actor: string): Promise<Answer> {
+    database ??= await databaseName({ client }).catch((error: unknown) => {
+      if (name === 'now' && schema !== undefined) return undefined
+      throw error
+    })
+    if (schema === undefined) {
+      if (name === 'now' || name === 'outboxes')
+        return outboxesPage((await outboxes?.judged()) ?? [], new URL(request.url).searchParams.get('name') ?? '')
+      // The folder of an outbox without its slash, or the mount point without one.
+      return name.includes('.') && !name.startsWith('~') ? notFound : { to: `${name}/now` }
     }
-    const made = await page({ operator, fields: Object.fromEntries(searchParams) })
-    if (made === undefined) return message(404, 'This page does not exist.')
-    return 'to' in made ? redirect(made.to) : send(200, layout(made))
+    if (outboxes !== undefined && !(await outboxes.has(schema))) return { to: '../outboxes' }
+    return pagesOf(schema).answer(request, name, actor)
   }
 
   return {
-    answer,
+    async answer(request, actor) {
+      const [folder = '', last = ''] = new URL(request.url).pathname.split('/').slice(-2)
+      const served = Object.hasOwn(files, last) ? files[last] : undefined
+      if (served !== undefined) return file(...served)
+      const schema = outboxes === undefined ? (options.schema ?? 'outbox') : schemaOf(folder)
+      const answer = await route(request, last === '' ? 'now' : last, schema, actor).catch(errorPage)
+      if ('to' in answer) return redirect(answer.to)
+      const place: Place = { database, schema, isOneOfMany: outboxes !== undefined }
+      return send(answer.status ?? 200, layout(answer, place))
+    },
     async close() {
-      looks.close()
-      recoveries.close()
-      await outbox.close()
+      await outboxes?.close()
+      await Promise.all([...visited.values()].map((pages) => pages.close()))
     },
   }
+}
+
+function schemaOf(folder: string): string | undefined {
+  const [, name] = /^(?:~|%7E)(.+)$/i.exec(folder) ?? []
+  // Unlike `decodeURIComponent`, this never throws.
+  return name === undefined ? undefined : (new URLSearchParams(`name=${name.replaceAll('+', '%2B')}`).get('name') ?? '')
+}
+
+function errorPage(error: unknown): Answer {
+  // With a cause it is not the request that is wrong, but the connection.
+  const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
+  return isAsked
+    ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', messageOf(error))}` }
+    : { status: 503, title: 'Critical', body: unreadPart(error, 'Reload this page to try again.') }
 }

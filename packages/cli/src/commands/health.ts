@@ -1,32 +1,39 @@
 import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
+import { short } from '../output.ts'
 
 interface Own {
   readonly group?: string
+  readonly strict?: boolean
 }
 
 export function addHealthCommand(program: Command, runner: Runner): void {
   const health = program
     .command('health')
-    .description('for probes: exit 0 if the schema is usable and a relay is alive')
+    .description('for probes: exit 0 if the schema is usable, a relay is alive, and publishing has not stopped')
     .option('--group <name>', 'count only relays of this group')
+    .option('--strict', 'also exit 1 on other critical problems, such as a failed event')
   runner(health, probe)
 }
 
-async function probe(
-  { client, operator, schema, output, reading }: Context,
-  _: readonly string[],
-  own: object,
-): Promise<number> {
-  const { group } = own as Own
+/** A probe may restart the relays. That would never end for a failed event or one sick customer, and stop all the others. */
+async function probe({ client, schema, output, reading }: Context, _: readonly string[], own: object): Promise<number> {
+  const { group, strict = false } = own as Own
   const { readMigrationStatus } = await import('@inorder/core/doctor')
+  const { overview } = await import('@inorder/core/watch')
   const { state } = await readMigrationStatus({ client, schema, ...reading })
   const usable = state === 'current' || state === 'ahead'
-  const alive = usable ? (await operator.relays(reading)).filter((relay) => relay.live) : []
-  const relays = alive.filter((relay) => group === undefined || relay.group === group).length
-  const healthy = usable && relays > 0
-  output.object({ healthy, schema: state, relays })
-  output.line(`${healthy ? 'healthy' : 'not healthy'}: the schema is ${state}, relays alive: ${relays}`)
+  const seen = usable ? await overview({ client, schema }, { ...reading, limit: 1000, published: false }) : undefined
+  const { verdict } = seen ?? {}
+  const alive = (seen?.relays ?? []).filter((relay) => group === undefined || relay.group === group)
+  const stopped = verdict?.problems.flatMap(({ stoppedGroups }) => stoppedGroups) ?? []
+  const isCritical = verdict?.level === 'critical'
+  const healthy = alive.some((relay) => !stopped.includes(relay.group)) && !(strict && isCritical)
+  output.object({ healthy, schema: state, relays: alive.length, verdict })
+  const word = healthy ? (isCritical ? 'running, but an operator is needed' : 'healthy') : 'not healthy'
+  output.line(`${word}: the schema is ${state}, relays alive: ${alive.length}`)
+  for (const { severity, sentence, error } of verdict?.problems ?? [])
+    output.line(`${severity}: ${sentence}${error === null ? '' : ` ${short(error, 300)}`}`)
   return healthy ? exitCodes.fine : exitCodes.finding
 }

@@ -4,9 +4,10 @@ import type { Context, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { pauseText } from './pauses.ts'
 import { age, type Column, short } from '../output.ts'
+import { verdictLines } from '../verdict-lines.ts'
 
 export function addStatusCommands(program: Command, runner: Runner): void {
-  runner(program.command('status').description('show events by topic and state, relays, and what is paused'), status)
+  runner(program.command('status').description('show events by topic and state, what is wrong, and what to do'), status)
   runner(program.command('relays').description('list relays with their slots and last heartbeat'), relays)
 }
 
@@ -25,12 +26,12 @@ const columns: readonly Column<Row>[] = [
   { title: 'published', of: ({ published }) => `~${published.about}`, right: true },
 ]
 
-async function status({ operator, output, reading }: Context): Promise<number> {
-  const counts = await operator.counts(reading)
-  const alive = (await operator.relays(reading)).filter(({ live }) => live)
-  const { pauses } = await operator.blockedKeys({ ...reading, limit: 1 })
+async function status({ client, schema, output, reading }: Context): Promise<number> {
+  const { overview } = await import('@inorder/core/watch')
+  const { atMs, verdict, counts, relays: alive, blocked } = await overview({ client, schema }, reading)
+  const { pauses } = blocked
   const unavailable = alive.flatMap(({ state }) => state.unavailable ?? [])
-  output.object({ ...counts, relays: alive.length, holds: pauses.length, unavailable })
+  output.object({ ...counts, relays: alive.length, holds: pauses.length, unavailable, verdict })
   if (output.json) return exitCodes.fine
   output.rows(withTotal(counts), columns, 'There are no events.')
   output.line('')
@@ -38,10 +39,8 @@ async function status({ operator, output, reading }: Context): Promise<number> {
   output.line(`relays alive    ${alive.length}`)
   for (const each of pauses.slice(0, 10)) output.line(`paused          ${pauseText(each)}`)
   if (pauses.length > 10) output.line(`paused          and ${pauses.length - 10} more: inorder blocked`)
-  for (const { destination, forMs, cause } of unavailable)
-    output.line(`unavailable     ${destination} for ${age(forMs)}: ${short(cause, 100)}`)
-  if (alive.length === 0 && counts.pending.count > 0)
-    output.note('Events are pending and no relay is alive: start one.', 'alarm')
+  output.line('')
+  for (const line of verdictLines(verdict, atMs)) output.line(line)
   return exitCodes.fine
 }
 

@@ -87,7 +87,9 @@ function summarize(
     const sum = (state: CountedState): number =>
       mine.reduce((total, row) => total + (row.state === state ? row.count : 0), 0)
     const [ready, retrying, blocked] = [sum('ready'), sum('retrying'), sum('blocked')]
-    const ages = mine.flatMap(({ state, ageMs }) => (state === 'held' || state === 'failed' || ageMs === null ? [] : [ageMs]))
+    const ages = mine.flatMap(({ state, ageMs }) =>
+      state === 'held' || state === 'failed' || ageMs === null ? [] : [ageMs],
+    )
     const inLine = (count: number): Count => ({ count, more: more.inLine })
     return {
       ready: inLine(ready),

@@ -1,14 +1,19 @@
-import { choiceOption, numberOption, optionProblems, refuseProblems, required, textOption } from '../contract/option-table.ts'
-import type { CountedState } from '../storage/operate/count-events.ts'
+import {
+  choiceOption,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  required,
+  textOption,
+} from '../contract/option-table.ts'
 import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
-import { listInStateStatement, searchedInState } from '../storage/operate/list-in-state.ts'
+import { type ListedState, listInStateStatement, searchedInState } from '../storage/operate/list-in-state.ts'
 import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 /** Which events are listed. All given fields must match. */
 export interface InStateOptions extends ReadingOptions {
-  /** The state, as the counts name it. */
-  readonly state: CountedState
+  readonly state: ListedState
   readonly topic?: string
   readonly key?: string
   readonly type?: string
@@ -31,7 +36,7 @@ export interface EventsInState {
 
 const table = {
   ...readingTable,
-  state: required(choiceOption('ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed')),
+  state: required(choiceOption('pending', 'ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed')),
   topic: textOption({ maxBytes: 255 }),
   key: textOption({ maxBytes: 1024 }),
   type: textOption({ maxBytes: 255 }),

@@ -70,13 +70,15 @@ export function decideVerdict(facts: VerdictFacts): Verdict {
   const all = [...stops, isExplained ? undefined : slow(facts), ...others].filter((each) => each !== undefined)
   const problems = (['critical', 'warning'] as const)
     .flatMap((severity) => all.filter((each) => each.severity === severity))
-    .map(({ error = null, ...judged }): VerdictProblem => ({
-      sinceMs: null,
-      event: null,
-      stoppedGroups: [],
-      ...judged,
-      error: error === null ? null : innermostCause(error),
-    }))
+    .map(
+      ({ error = null, ...judged }): VerdictProblem => ({
+        sinceMs: null,
+        event: null,
+        stoppedGroups: [],
+        ...judged,
+        error: error === null ? null : innermostCause(error),
+      }),
+    )
   const [first] = problems
   return { ...(first === undefined ? evidence(facts) : { level: first.severity, headline: first.sentence }), problems }
 }
@@ -215,7 +217,8 @@ function slow({ nowMs, counted, blocked, relays, lastPublishedAtMs }: VerdictFac
     return {
       ...judged,
       sentence: `The relays are behind; ${waited}.`,
-      action: 'Wait if the backlog shrinks. If it grows, add a relay, or find out what makes the broker or a handler slow.',
+      action:
+        'Wait if the backlog shrinks. If it grows, add a relay, or find out what makes the broker or a handler slow.',
     }
   return {
     ...judged,
@@ -266,7 +269,11 @@ function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | u
   if (count === 0) return undefined
   const [first] = listed.toSorted((a, b) => a.readyAtMs - b.readyAtMs)
   const [uncounted] = blocked.uncounted
-  const forMs = Math.max(uncounted?.forMs ?? 0, nowMs - (first?.readyAtMs ?? nowMs), ...rows.map(({ ageMs }) => ageMs ?? 0))
+  const forMs = Math.max(
+    uncounted?.forMs ?? 0,
+    nowMs - (first?.readyAtMs ?? nowMs),
+    ...rows.map(({ ageMs }) => ageMs ?? 0),
+  )
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
   return {

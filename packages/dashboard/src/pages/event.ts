@@ -1,9 +1,9 @@
 import type { EventContent, Why } from '@inorder/core'
 import { type EventVerb, eventPreview, type Preview } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
-import { table } from '../layout.ts'
 import { actionLink, address, keyLink } from '../links.ts'
-import { readable, span, time } from '../words.ts'
+import { ago, badge, card, table, type Tone } from '../parts.ts'
+import { readable, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
 function otherActions({ event, state, line }: Why): Html | false {
@@ -25,36 +25,53 @@ function firstAction({ state }: Pick<Why, 'state'>): EventVerb | undefined {
   return state === 'retrying' || state === 'scheduled' ? 'now' : undefined
 }
 
+const tones: Readonly<Record<Why['state'], Tone>> = {
+  published: 'good',
+  ready: 'quiet',
+  scheduled: 'quiet',
+  discarded: 'quiet',
+  unknown: 'quiet',
+  retrying: 'warn',
+  blocked: 'warn',
+  paused: 'warn',
+  'between-owners': 'warn',
+  held: 'bad',
+  failed: 'bad',
+  unavailable: 'bad',
+  'no-relay': 'bad',
+}
+
 export interface EventPageParts {
   readonly why: Why
   readonly readOnly: boolean
   /** Only when someone asked for it. */
-  readonly content: EventContent | undefined
+  readonly content: EventContent | 'withheld' | undefined
 }
 
 export function eventPage({ why, readOnly, content }: EventPageParts): Html {
-  const { event, failures, sentence, action, nowMs } = why
-  if (event === undefined) return html`<h1>${sentence}</h1><p>${action}</p>`
+  const { event, failures, state, sentence, action, nowMs } = why
+  const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(state, tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
+<h1>${given(readable(sentence), 2400)}</h1><p>${given(action, 600)}</p></section>`
+  if (event === undefined) return answer
   const { id } = event
   const verb = firstAction(why)
-  return html`<p class="path">${keyLink(event.topic, event.key)}</p>
-<h1>${given(readable(sentence), 600)}</h1>
-<p class="next">${given(action, 600)}</p>
-${!readOnly && verb !== undefined && actionForm(eventPreview(verb, event, { ...why, matched: 1 }), { verb, id })}
-${!readOnly && html`<p class="actions">${otherActions(why)}</p>`}
-<h2>Attempts</h2>${table(
-    'Attempts',
+  const others = !readOnly && otherActions(why)
+  const attempts = table(
+    'Failed attempts',
     failures,
     [
-      { title: 'when', of: ({ atMs }) => html`${time(atMs)} <small>${span(nowMs - atMs)} ago</small>` },
+      { title: 'when', of: ({ atMs }) => ago(atMs, nowMs) },
       { title: 'attempt', of: ({ attempt }) => attempt, isNumber: true },
       { title: 'outcome', of: ({ outcome }) => outcome },
-      { title: 'error', of: ({ error }) => given(error, 600) },
+      { title: 'error', of: ({ error }) => html`<span class="error">${given(error, 2000)}</span>` },
     ],
     'No attempt failed.',
-  )}
-<h2>Event #${id}</h2>
-<dl>${[
+  )
+  return html`${answer}
+${!readOnly && verb !== undefined && actionForm(eventPreview(verb, event, { ...why, matched: 1 }), { verb, id })}
+${others !== false && html`<p>${others}</p>`}
+${card('Failed attempts', attempts)}
+<section class="card"><h2>Details</h2><dl>${[
     ['event id', event.eventId],
     ['topic', event.topic],
     ['key', event.key],
@@ -70,10 +87,13 @@ ${!readOnly && html`<p class="actions">${otherActions(why)}</p>`}
     ([name, value]) =>
       value !== null && value !== '' && html`<div><dt>${name}</dt><dd>${given(value ?? null)}</dd></div>`,
   )}</dl>
-${content === undefined ? html`<p><a href="${address('event', { id, content: 'yes' })}">Show headers and payload</a></p>` : contentPart(content)}`
+${content === undefined ? html`<p><a href="${address('event', { id, content: 'yes' })}">Show headers and payload</a></p>` : contentPart(content)}</section>`
 }
 
-function contentPart({ headers, payload, bytes }: EventContent): Html {
+function contentPart(content: EventContent | 'withheld'): Html {
+  if (content === 'withheld')
+    return html`<p>Headers and payload are not shown, because the option <code>redact</code> failed. The log of the process says why.</p>`
+  const { headers, payload, bytes } = content
   const text = payload === null ? null : new TextDecoder().decode(payload)
   const isCut = payload !== null && bytes !== null && payload.byteLength < bytes
   return html`<h2>Headers</h2><pre tabindex="0">${given(JSON.stringify(headers, undefined, 2), 20_000)}</pre>
@@ -94,7 +114,7 @@ export function actionForm(
   { text, button, reason, isDangerous }: Preview,
   fields: Readonly<Record<string, string>>,
 ): Html {
-  return html`<form method="post" action="action" class="act"><p>${given(text, 600)}</p>
+  return html`<form method="post" action="action" class="act card"><p>${given(text, 1000)}</p>
 ${Object.entries(fields).map(([name, value]) => html`<input type="hidden" name="${name}" value="${value}">`)}
-${reason !== 'none' && html`<label>${reason === 'optional' ? 'Reason (optional)' : 'Reason'} <input name="reason" maxlength="300"${reason === 'required' && html` required`} autocomplete="off"></label> `}<button${isDangerous === true && html` class="danger"`}>${button}</button></form>`
+<div class="line">${reason !== 'none' && html`<label>${reason === 'optional' ? 'Reason (optional)' : 'Reason'} <input name="reason" maxlength="300"${reason === 'required' && html` required`} autocomplete="off"></label> `}<button${isDangerous === true && html` class="danger"`}>${button}</button></div></form>`
 }

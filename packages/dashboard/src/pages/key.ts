@@ -1,8 +1,9 @@
 import type { EventFacts, Page } from '@inorder/core'
 import { type Html, html, given } from '../html.ts'
-import { table } from '../layout.ts'
 import { actionLink, address, eventLink } from '../links.ts'
+import { badge, cause, heading, table } from '../parts.ts'
 import { many, span, time } from '../words.ts'
+import { stateBadge } from './events.ts'
 
 export interface KeyPageParts {
   readonly topic: string
@@ -51,30 +52,35 @@ export function keyPage({
           ? `${failed.length === 0 ? 'All of its events were published' : `${failed.length} of its events failed, and the others were published`}.`
           : first.lastError === null
             ? `${many({ count: open.length, more }, 'event')} ${open.length === 1 ? 'waits' : 'wait'} to be published.`
-            : html`Blocked by ${eventLink(first)}${open.length > 1 && `, with ${many({ count: open.length - 1, more }, 'event')} behind it`}: ${given(first.lastError)}`
-  return html`<p class="path">${given(topic)}</p><h1>${given(key)}</h1>
-<p class="next">${state}</p>
+            : html`Blocked by ${eventLink(first)}${open.length > 1 && `, with ${many({ count: open.length - 1, more }, 'event')} behind it`}: ${cause(first.lastError, 300)}`
+  return html`${heading(given(key), html`A key of the topic <a href="${address('events', { topic })}">${given(topic)}</a>`)}
+<p>${state}</p>
 ${
   !readOnly &&
-  html`<p class="actions">${broken !== undefined && html`<a class="button" href="${address('event', { id: broken.id })}">Fix #${broken.id} …</a> `}${
+  html`<p class="line">${broken !== undefined && html`<a class="button" href="${address('event', { id: broken.id })}">Fix #${broken.id} …</a> `}${
     paused === undefined
       ? html`${actionLink('Pause this key …', { verb: 'pause', topic, key })} ${actionLink('Pause the topic …', { verb: 'pause', topic })}`
       : actionLink('Resume …', { verb: 'resume', topic, ...(paused === 'key' ? { key } : {}) })
   }</p>`
 }
-${table(
-  'Events of this key, the newest first',
-  events,
-  [
-    { title: 'event', of: (event) => eventLink(event) },
-    { title: 'type', of: ({ type }) => type },
-    { title: 'written', of: ({ createdAtMs }) => time(createdAtMs) },
-    { title: 'attempts', of: ({ attempts }) => attempts, isNumber: true },
-    { title: 'status', of: statusOf },
-    { title: '', of: ({ id }) => (late.has(id) ? html`<b class="bad">after a later event</b>` : '') },
-  ],
-  '',
-)}${events.length > 0 && (more || latest.nextBefore !== null) && html`<p>Older published events are not listed.</p>`}`
+${
+  events.length > 0 &&
+  html`<section class="card">${table(
+    'Events of this key, the newest first',
+    events,
+    [
+      { title: 'event', of: (event) => eventLink(event) },
+      { title: 'type', of: ({ type }) => type },
+      { title: 'written', of: ({ createdAtMs }) => html`<time>${time(createdAtMs)}</time>` },
+      { title: 'attempts', of: ({ attempts }) => attempts, isNumber: true },
+      {
+        title: 'state',
+        of: (event) => html`${statusOf(event)} ${late.has(event.id) && badge('after a later event', 'bad')}`,
+      },
+    ],
+    '',
+  )}${(more || latest.nextBefore !== null) && html`<p>Older published events are not listed.</p>`}</section>`
+}`
 }
 
 /** Each event once. */
@@ -83,8 +89,7 @@ function newestFirst(events: readonly EventFacts[]): readonly EventFacts[] {
   return [...byId].sort(([one], [other]) => (one < other ? 1 : -1)).map(([, event]) => event)
 }
 
-function statusOf({ status, publishedAtMs, createdAtMs, lastError }: EventFacts): Html | string {
-  if (status === 'published')
-    return html`published <small>after ${span((publishedAtMs ?? createdAtMs) - createdAtMs)}</small>`
-  return lastError === null ? status : html`${status}: ${given(lastError, 120)}`
+function statusOf(event: EventFacts): Html {
+  const { publishedAtMs, createdAtMs, lastError } = event
+  return html`${stateBadge(event)} ${publishedAtMs === null ? cause(lastError, 120) : html`<small>after ${span(publishedAtMs - createdAtMs)}</small>`}`
 }

@@ -1,70 +1,98 @@
-import type { AuditFacts, FailureGroups, Page, BlockedKeys } from '@inorder/core'
+import type { AuditFacts, BlockedKey, BlockedKeys, FailureGroups, Page } from '@inorder/core'
 import type { Recoveries } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
-import { table } from '../layout.ts'
 import { actionLink, address, eventLink, keyLink } from '../links.ts'
-import { span, time } from '../words.ts'
+import { ago, badge, card, cause, heading, table } from '../parts.ts'
 import type { Listed } from '../search.ts'
-import { blockedTable } from './now.ts'
+import { span, time } from '../words.ts'
+import { eventTable } from './events.ts'
+
+/** Keys with the event that blocks each. */
+export function blockedTable(keys: readonly BlockedKey[], nowMs: number): Html {
+  return table(
+    'Blocked keys',
+    keys,
+    [
+      { title: 'key', of: ({ blockedBy }) => keyLink(blockedBy.topic, blockedBy.key) },
+      { title: 'blocked by', of: ({ blockedBy }) => eventLink(blockedBy) },
+      { title: 'last error', of: ({ blockedBy }) => cause(blockedBy.lastError) },
+      {
+        title: 'next attempt',
+        of: ({ blockedBy: { status, availableAtMs } }) =>
+          status === 'held' ? badge('held', 'bad') : (availableAtMs ?? 0) <= nowMs ? 'now' : ago(availableAtMs, nowMs),
+      },
+      { title: 'behind it', of: ({ behind }) => (behind >= 1000 ? '1,000+' : behind), isNumber: true },
+      { title: 'for', of: ({ oldestReadyAtMs }) => span(nowMs - oldestReadyAtMs), isNumber: true },
+    ],
+    'No key is blocked by a retrying or held event.',
+  )
+}
 
 export function blockedPage({ keys, pauses, uncounted, more }: BlockedKeys, nowMs: number, readOnly: boolean): Html {
-  return html`<h1>Blocked keys</h1>${blockedTable(keys, nowMs)}${more && html`<p>There are more than these.</p>`}
+  return html`${heading('Blocked keys', 'Later events of these keys wait, so that their order is kept. All other keys continue.')}
+<section class="card">${blockedTable(keys, nowMs)}${more && html`<p>There are more. Filter the <a href="events?state=held">held</a> or <a href="events?state=retrying">retrying</a> events to find one.</p>`}</section>
 ${
   uncounted.length > 0 &&
-  html`<h2>Blocked without a counted attempt</h2>${table(
+  card(
     'Blocked without a counted attempt',
-    uncounted,
-    [
-      { title: 'event', of: (event) => eventLink(event) },
-      { title: 'topic', of: ({ topic }) => given(topic) },
-      { title: 'for', of: ({ forMs }) => span(forMs), isNumber: true },
-      { title: 'cause', of: ({ cause }) => given(cause, 200) },
-    ],
-    '',
-  )}`
+    table(
+      'Blocked without a counted attempt',
+      uncounted,
+      [
+        { title: 'event', of: (event) => eventLink(event) },
+        { title: 'topic', of: ({ topic }) => given(topic) },
+        { title: 'for', of: ({ forMs }) => span(forMs), isNumber: true },
+        { title: 'cause', of: (event) => cause(event.cause) },
+      ],
+      '',
+    ),
+  )
 }
 ${
   pauses.length > 0 &&
-  html`<h2>Paused by an operator</h2>${table(
+  card(
     'Paused by an operator',
-    pauses,
-    [
-      {
-        title: 'what',
-        of: ({ topic, laneTopic, laneKey }) =>
-          topic === null ? keyLink(laneTopic ?? '', laneKey) : html`the topic ${given(topic)}`,
-      },
-      { title: 'by', of: ({ heldBy }) => given(heldBy) },
-      { title: 'reason', of: ({ reason }) => given(reason) },
-      { title: 'for', of: ({ heldAtMs }) => span(nowMs - heldAtMs), isNumber: true },
-      {
-        title: '',
-        of: ({ topic, laneTopic, laneKey }) =>
-          readOnly
-            ? ''
-            : actionLink('Resume …', {
-                verb: 'resume',
-                ...(topic === null ? { topic: laneTopic ?? '', key: laneKey ?? '' } : { topic }),
-              }),
-      },
-    ],
-    '',
-  )}`
+    table(
+      'Paused by an operator',
+      pauses,
+      [
+        {
+          title: 'what',
+          of: ({ topic, laneTopic, laneKey }) =>
+            topic === null ? keyLink(laneTopic ?? '', laneKey) : html`the topic ${given(topic)}`,
+        },
+        { title: 'by', of: ({ heldBy }) => given(heldBy) },
+        { title: 'reason', of: ({ reason }) => given(reason) },
+        { title: 'for', of: ({ heldAtMs }) => span(nowMs - heldAtMs), isNumber: true },
+        {
+          title: '',
+          of: ({ topic, laneTopic, laneKey }) =>
+            readOnly
+              ? ''
+              : actionLink('Resume …', {
+                  verb: 'resume',
+                  ...(topic === null ? { topic: laneTopic ?? '', key: laneKey ?? '' } : { topic }),
+                }),
+        },
+      ],
+      '',
+    ),
+  )
 }`
 }
 
 export function failuresPage({ groups, more }: FailureGroups, recoveries: Recoveries, readOnly: boolean): Html {
-  return html`<h1>Failures by cause</h1>${table(
+  return html`${heading('Failures by cause', 'Consumers get these events only after you requeue them.')}<section class="card">${table(
     'Failures by cause',
     groups,
     [
       { title: 'events', of: ({ failed }) => failed, isNumber: true },
       {
         title: 'error',
-        of: ({ example, lastId }) => html`${given(example)} ${eventLink({ id: lastId }, 'Latest event')}`,
+        of: ({ example, lastId }) => html`${cause(example, 300)} ${eventLink({ id: lastId }, 'Latest event')}`,
       },
       { title: 'topics', of: ({ topics }) => given(topics.join(', ')) },
-      { title: 'last', of: ({ lastFailedAtMs }) => time(lastFailedAtMs) },
+      { title: 'last', of: ({ lastFailedAtMs }) => ago(lastFailedAtMs, Date.now()) },
       {
         title: '',
         of: ({ fingerprint }) =>
@@ -72,15 +100,15 @@ export function failuresPage({ groups, more }: FailureGroups, recoveries: Recove
       },
     ],
     'No event has failed.',
-  )}${more && html`<p>Only the latest 2,000 failures are counted here.</p>`}`
+  )}${more && html`<p>Only the latest 2,000 failures are counted here.</p>`}</section>`
 }
 
 export function activityPage({ rows, nextBefore }: Page<AuditFacts>): Html {
-  return html`<h1>What operators did</h1>${table(
+  return html`${heading('What operators did', 'Actions from the dashboard, the command line and programs, the latest first.')}<section class="card">${table(
     'What operators did',
     rows,
     [
-      { title: 'when', of: ({ atMs }) => time(atMs) },
+      { title: 'when', of: ({ atMs }) => html`<time>${time(atMs)}</time>` },
       { title: 'who', of: ({ actor }) => given(actor) },
       { title: 'action', of: ({ verb }) => actionNames[verb] ?? verb },
       { title: 'events', of: ({ affected }) => affected, isNumber: true },
@@ -88,7 +116,7 @@ export function activityPage({ rows, nextBefore }: Page<AuditFacts>): Html {
       { title: 'asked for', of: ({ filter }) => given(askedFor(filter), 200) },
     ],
     'No operator has changed anything.',
-  )}${nextBefore !== null && html`<p><a href="${address('activity', { before: nextBefore })}">Older</a></p>`}`
+  )}${nextBefore !== null && html`<p><a href="${address('activity', { before: nextBefore })}">Older</a></p>`}</section>`
 }
 
 /** As the audit has them, and as the buttons do. */
@@ -102,19 +130,8 @@ function askedFor(filter: unknown): string {
 }
 
 export function resultsPage(query: string, { events, similar }: Listed): Html {
-  return html`<h1>Search: ${given(query, 100)}</h1>${similar.length > 0 && html`<h2>Blocked keys like this</h2>${blockedTable(similar, Date.now())}${events.length > 0 && html`<h2>Events</h2>`}`}${
-    (events.length > 0 || similar.length === 0) &&
-    table(
-      'Events',
-      events,
-      [
-        { title: 'event', of: (event) => eventLink(event) },
-        { title: 'key', of: ({ topic, key }) => keyLink(topic, key) },
-        { title: 'status', of: ({ status }) => status },
-        { title: 'last error', of: ({ lastError }) => (lastError === null ? '' : given(lastError, 200)) },
-        { title: 'written', of: ({ createdAtMs }) => time(createdAtMs) },
-      ],
-      'No event has this id, key, topic or error, letter by letter. Published and failed events are found by their text while they are among the latest 2,000.',
-    )
-  }`
+  const none =
+    'No event has this id, key, topic, type or error, letter by letter. Published and failed events are found by their text while they are among the latest 2,000.'
+  return html`<h1>Search: ${given(query, 100)}</h1>${similar.length > 0 && card('Blocked keys like this', blockedTable(similar, Date.now()))}
+${(events.length > 0 || similar.length === 0) && card('Events', eventTable(events, none))}`
 }

@@ -1,118 +1,145 @@
-import type { BlockedKey } from '@inorder/core'
+import type { Count, RelayFacts, StateCounts } from '@inorder/core'
 import { chart } from '../chart.ts'
-import { type Html, html, given } from '../html.ts'
-import { table } from '../layout.ts'
-import { eventLink, keyLink } from '../links.ts'
-import type { Look, Sample } from '../look.ts'
-import { many, messageOf, span, time } from '../words.ts'
+import { given, type Html, html } from '../html.ts'
+import type { PageParts } from '../layout.ts'
+import { address } from '../links.ts'
+import type { Latest, Look } from '../look.ts'
+import { ago, badge, card, cause, table } from '../parts.ts'
+import { many, span, time } from '../words.ts'
+import { countedStates, states } from './events.ts'
+import { blockedTable } from './lists.ts'
+import { levels, unreadPart, verdictPart } from './verdict.ts'
 
-/** What is wrong, in one sentence, and whether anything is. Pure. */
-export function headline({ atMs, counts, blocked, relays }: Look): { readonly text: string; readonly isWell: boolean } {
-  const { pending, failed, held, oldestPendingAgeMs } = counts
-  const oldest = oldestPendingAgeMs === null ? '' : `; the oldest has waited ${span(oldestPendingAgeMs)}`
-  if (pending.count > 0 && !relays.some(({ live }) => live))
-    return {
-      text: `No relay is running, so ${many(pending, 'event')} ${pending.count === 1 ? 'waits' : 'wait'}${oldest}.`,
-      isWell: false,
-    }
-  const keys = blocked.keys.length + blocked.uncounted.length
-  if (keys > 0) {
-    const since = Math.min(
-      ...blocked.keys.map(({ oldestReadyAtMs }) => oldestReadyAtMs),
-      ...blocked.uncounted.map(({ forMs }) => atMs - forMs),
-    )
-    return {
-      text:
-        keys === 1 && !blocked.more
-          ? `One key has been blocked for ${span(atMs - since)}.`
-          : `${many({ count: keys, more: blocked.more }, 'key')} are blocked, the first for ${span(atMs - since)}.`,
-      isWell: false,
-    }
-  }
-  if (blocked.pauses.length > 0)
-    return {
-      text: `An operator paused ${blocked.pauses.length === 1 ? 'a topic or key' : `${blocked.pauses.length} topics or keys`}.`,
-      isWell: false,
-    }
-  const given = failed.count + held.count
-  if (given > 0)
-    return {
-      text: `${many({ count: given, more: failed.more || held.more }, 'event')} failed. No key is blocked${oldest}.`,
-      isWell: false,
-    }
-  return {
-    text: pending.count === 0 ? 'All events are published.' : `Events are being published${oldest}.`,
-    isWell: true,
-  }
-}
+const shownTopics = 30
 
-export function nowPage(look: Look | undefined, error: unknown, samples: readonly Sample[]): Html {
+export function nowPage({ look, error }: Latest): PageParts {
+  const page = { page: 'now', isLive: true, readAtMs: look?.readAtMs } as const
   if (look === undefined)
-    return html`<h1 class="bad">The database does not answer.</h1><p>${given(messageOf(error))}</p><p>This page shows the outbox as soon as it does.</p>`
-  const { text, isWell } = headline(look)
-  const { counts, relays, blocked } = look
-  const alive = relays.filter(({ live }) => live)
-  const states = [
-    ['ready', counts.ready],
-    ['retrying', counts.retrying],
-    ['blocked', counts.blocked],
-    ['scheduled', counts.scheduled],
-    ['held', counts.held],
-    ['failed', counts.failed],
-  ] as const
-  return html`${error !== undefined && html`<p class="notice">The database does not answer now: ${given(messageOf(error))} These figures are from ${time(look.atMs)}.</p>`}
-<h1 class="${isWell ? 'good' : 'bad'}">${text}</h1>
-${blocked.pauses.length > 0 && html`<p class="next"><a href="blocked">Paused by an operator</a>: ${given(blocked.pauses.map(({ topic, laneKey }) => topic ?? laneKey ?? '').join(', '))}</p>`}
-<dl class="counts">${states.map(([name, count]) => html`<div><dt>${name}</dt><dd>${count.count.toLocaleString('en')}${count.more && '+'}</dd></div>`)}</dl>
-<div class="charts">${chart(
-    'Published',
-    samples,
-    ({ perSecond }) => perSecond,
-    (value) => `${value.toFixed(1)} a second`,
-  )}${chart('Age of the oldest pending event', samples, ({ oldestMs }) => oldestMs, span)}</div>
-${blocked.keys.length > 0 && html`<h2>Blocked keys</h2>${blockedTable(blocked.keys, look.atMs)}`}
-<h2>Relays</h2>${table(
-    'Relays',
-    alive,
-    [
-      { title: 'relay', of: ({ relay }) => given(relay) },
-      { title: 'share of the keys', of: ({ slots }) => `${Math.round((slots / 256) * 100)} %`, isNumber: true },
-      { title: 'in flight', of: ({ state }) => state.eventsInFlight ?? 0, isNumber: true },
-      {
-        title: 'broker',
-        of: ({ state }) =>
-          (state.unavailable ?? []).length === 0
-            ? (state.publisher ?? 'starting')
-            : `unavailable: ${(state.unavailable ?? []).map(({ destination }) => destination).join(', ')}`,
-      },
-    ],
-    'No relay is running. Start one to publish events.',
-  )}`
+    return { ...page, title: 'Critical', body: unreadPart(error, 'This page shows the outbox as soon as it can.') }
+  const { verdict, atMs, blocked, relays } = look
+  const old = `The figures below are from ${time(look.readAtMs)}. The verdict then was: ${verdict.headline}`
+  const evidence =
+    relays.length === 0
+      ? 'Start a relay to publish events. If relayMany serves this outbox, it starts one when there is work.'
+      : `${many({ count: relays.length, more: false }, 'relay')} ${relays.length === 1 ? 'is' : 'are'} alive. No event is late, blocked or failed.`
+  return {
+    ...page,
+    title: levels[error === undefined ? verdict.level : 'critical'].name,
+    body: html`<div class="stack">${error === undefined ? verdictPart(verdict, atMs, evidence) : unreadPart(error, old)}</div>
+<div class="stack${error !== undefined && ' old'}">${tiles(look.counts)}${charts(look)}${card('Topics', topicTable(look))}
+<div class="stack">${blocked.keys.length > 0 && card(html`Blocked keys${blocked.more && html` <small><a href="blocked">Show more</a></small>`}`, blockedTable(blocked.keys, atMs))}</div>
+${card('Relays', relayTable(relays, atMs))}</div>`,
+  }
 }
 
-/** Keys with the event that blocks each. */
-export function blockedTable(keys: readonly BlockedKey[], nowMs: number): Html {
-  return table(
-    'Blocked keys',
-    keys,
+const figure = ({ count, more }: Count): string => `${count.toLocaleString('en')}${more ? '+' : ''}`
+
+function tiles(counts: StateCounts): Html {
+  return html`<nav class="tiles" aria-label="Events by state">${countedStates.map((state) => {
+    const { name, meaning, tone } = states[state]
+    const isMarked = counts[state].count > 0 && tone !== 'quiet'
+    return html`<a class="card${isMarked && ` ${tone}`}" href="${address('events', { state })}"><span>${name}</span> <b>${figure(counts[state])}</b> <small>${meaning}</small></a>`
+  })}</nav>`
+}
+
+const units = [
+  [' d', 86_400_000],
+  [' h', 3_600_000],
+  [' min', 60_000],
+  [' s', 1000],
+] as const
+
+function charts({ timeline, counts: { oldestPendingAgeMs } }: Look): Html {
+  const perSecond = [...timeline.perMinute.values()].reduce((total, each) => total + each, 0) / 60
+  return html`<div class="pair">${chart(timeline, {
+    title: 'Published',
+    summary: `${perSecond.toLocaleString('en', { maximumSignificantDigits: 3 })} a second`,
+    valueOf: (bar) => bar.perSecond,
+    unitOf: () => ['/s', 1],
+  })}${chart(timeline, {
+    title: 'Oldest pending event',
+    summary: oldestPendingAgeMs === null ? 'none now' : `${span(oldestPendingAgeMs)} now`,
+    valueOf: (bar) => bar.oldestMs,
+    unitOf: (most) => units.find(([, size]) => most >= 2 * size) ?? [' ms', 1],
+    toneOf: (ms) => (ms > 60_000 ? 'bad' : ms >= 3000 ? 'warn' : undefined),
+  })}</div>`
+}
+
+/** Topics that need an operator come first, then those with the oldest events. */
+function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Look): Html {
+  const paused = new Set(pauses.flatMap(({ topic }) => topic ?? []))
+  const counted = new Map(counts.topics.map((each) => [each.topic, each]))
+  const urgency = (topic: string): number => {
+    const { failed, held, oldestPendingAgeMs } = counted.get(topic) ?? {}
+    if (paused.has(topic) || (failed?.count ?? 0) + (held?.count ?? 0) > 0) return 2
+    return (oldestPendingAgeMs ?? 0) >= 3000 ? 1 : 0
+  }
+  const topics = [...new Set([...counted.keys(), ...perMinute.keys(), ...paused])]
+    .sort()
+    .sort((a, b) => urgency(b) - urgency(a))
+  const zero = html`<span class="dim zero">–</span>`
+  return html`${table(
+    'Topics',
+    topics.slice(0, shownTopics),
     [
-      { title: 'key', of: ({ blockedBy }) => keyLink(blockedBy.topic, blockedBy.key) },
-      { title: 'blocked by', of: ({ blockedBy }) => eventLink(blockedBy) },
-      { title: 'its last error', of: ({ blockedBy }) => given(blockedBy.lastError, 120) },
       {
-        title: 'next attempt',
-        of: ({ blockedBy }) =>
-          blockedBy.status === 'held'
-            ? 'none: it needs you'
-            : blockedBy.availableAtMs === null
-              ? ''
-              : blockedBy.availableAtMs <= nowMs
-                ? 'now'
-                : `in ${span(blockedBy.availableAtMs - nowMs)}`,
+        title: 'topic',
+        of: (topic) =>
+          html`<a class="long" href="${address('events', { topic })}">${given(topic)}</a> ${paused.has(topic) && badge('paused', 'warn')}`,
       },
-      { title: 'waiting behind it', of: ({ behind }) => behind, isNumber: true },
-      { title: 'for', of: ({ oldestReadyAtMs }) => span(nowMs - oldestReadyAtMs), isNumber: true },
+      ...countedStates.map((state) => ({
+        title: state,
+        isNumber: true,
+        of(topic: string) {
+          const count = counted.get(topic)?.[state]
+          if (count === undefined || count.count === 0) return zero
+          return html`<a class="${states[state].tone}" href="${address('events', { state, topic })}">${figure(count)}</a>`
+        },
+      })),
+      {
+        title: 'oldest pending',
+        isNumber: true,
+        of(topic) {
+          const ageMs = counted.get(topic)?.oldestPendingAgeMs ?? null
+          return ageMs === null ? zero : span(ageMs)
+        },
+      },
+      {
+        title: 'published a minute',
+        isNumber: true,
+        of: (topic) => Math.round(perMinute.get(topic) ?? 0).toLocaleString('en'),
+      },
     ],
-    'No key is blocked.',
+    'No topic has had an event in the last hour.',
+  )}${topics.length > shownTopics && html`<p>${topics.length - shownTopics} more topics are not listed. <code>inorder status</code> lists all.</p>`}`
+}
+
+function relayTable(relays: readonly RelayFacts[], atMs: number): Html {
+  return table(
+    'Relays',
+    relays,
+    [
+      { title: 'relay', of: ({ relay, version }) => html`${given(relay)} <small>${given(version)}</small>` },
+      {
+        title: 'group',
+        of: ({ group, topics }) =>
+          html`${given(group)} <small>${given(topics?.join(', ') ?? 'all topics', 80)}</small>`,
+      },
+      { title: 'broker', of: brokerOf },
+      { title: 'slots of 256', of: ({ slots }) => slots, isNumber: true },
+      { title: 'in flight', of: ({ state }) => state.eventsInFlight ?? 0, isNumber: true },
+      { title: 'heartbeat', of: ({ state }) => ago(Math.min(atMs, state.atMs ?? atMs), atMs), isNumber: true },
+    ],
+    'No relay is running.',
   )
+}
+
+function brokerOf({ state }: RelayFacts): Html {
+  const { publisher = 'starting', publisherCause = null, unavailable = [], limited = [], notices = [] } = state
+  if (publisher !== 'ready')
+    return html`${badge(publisher, publisherCause === null ? 'quiet' : 'bad')} ${cause(publisherCause)}`
+  return html`${unavailable.length === 0 && badge('connected', 'good')}
+${unavailable.map(({ destination, cause: error }) => html`<p>${badge('unavailable', 'bad')} ${destination !== '*' && given(destination, 80)} ${cause(error)}</p>`)}
+${limited.map(({ destination, perSecond }) => html`<p>${badge('limited', 'quiet')} ${given(destination, 80)}: ${perSecond} a second</p>`)}
+${notices.map(({ what, fix }) => html`<p>${badge('notice', 'warn')} ${given(what)}. ${given(fix)}</p>`)}`
 }

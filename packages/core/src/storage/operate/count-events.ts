@@ -97,7 +97,18 @@ export function readCounted(rows: readonly Row[]): CountedEvents {
     more: { inLine: inLine === 't', waiting: waiting === 't', failed: failed === 't' },
     oldestMs: msOf(oldest),
     rows: rows.flatMap(([, , , , topic, state, count, age, due, example]) =>
-      topic === null ? [] : [{ topic: topic as string, state: state as CountedState, count: Number(count), ageMs: msOf(age), dueMs: msOf(due), example: example as string }],
+      topic === null
+        ? []
+        : [
+            {
+              topic: topic as string,
+              state: state as CountedState,
+              count: Number(count),
+              ageMs: msOf(age),
+              dueMs: msOf(due),
+              example: example as string,
+            },
+          ],
     ),
   }
 }

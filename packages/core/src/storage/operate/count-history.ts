@@ -9,13 +9,14 @@ export interface History {
   /** Where the period begins: later than asked for, if it has more than 10,000 events. */
   readonly fromMs: number
   readonly toMs: number
-  /** Steps of 10 s in which events were published, the earliest first. */
+  /** One for each topic and each 10 s in which it had published events, the earliest first. */
   readonly steps: readonly HistoryStep[]
 }
 
 export interface HistoryStep {
   /** Its beginning, a multiple of 10,000. */
   readonly atMs: number
+  readonly topic: string
   readonly published: number
   /** The longest time for which one of its events was pending, in ms. */
   readonly longestWaitMs: number
@@ -24,22 +25,22 @@ export interface HistoryStep {
 }
 
 /**
- * Counts published events in steps of 10 s, from the end of a period backwards.
+ * Counts published events by topic in steps of 10 s, from the end of a period backwards.
  *
  * Parameters: $1 its beginning and $2 its end, in ms since 1970. Index: `published`, at most 10,000 entries. Locks: none.
  */
 export function countHistoryStatement(names: Names, fromMs: number, toMs: number): Statement {
   const ms = (time: string): string => `date_part('epoch', ${time}) * 1000`
   const text = `with published_events as materialized (
-  select published_at, greatest(ready_at, 'epoch') ready_at from ${names.table('events')} published
+  select topic, published_at, greatest(ready_at, 'epoch') ready_at from ${names.table('events')} published
   where status = 'published' and published_at >= (select to_timestamp($1::float8 / 1000)) and published_at < (select to_timestamp($2::float8 / 1000))
   order by published_at desc limit ${String(historyRows)}),
 steps as materialized (
-  select date_bin('10 s', published_at, 'epoch') began_at, count(*) events, max(published_at - least(ready_at, published_at)) longest_wait,
-    min(least(ready_at, published_at)) first_ready_at, min(published_at) first_published_at from published_events group by 1)
+  select date_bin('10 s', published_at, 'epoch') began_at, topic, count(*) events, max(published_at - least(ready_at, published_at)) longest_wait,
+    min(least(ready_at, published_at)) first_ready_at, min(published_at) first_published_at from published_events group by 1, 2)
 select jsonb_build_object('toMs', $2::float8,
   'fromMs', case when sum(events) >= ${String(historyRows)} then ${ms('min(first_published_at)')} else $1::float8 end,
-  'steps', coalesce(jsonb_agg(jsonb_build_object('atMs', ${ms('began_at')}, 'published', events, 'longestWaitMs', ${ms('longest_wait')},
+  'steps', coalesce(jsonb_agg(jsonb_build_object('atMs', ${ms('began_at')}, 'topic', topic, 'published', events, 'longestWaitMs', ${ms('longest_wait')},
     'firstReadyAtMs', ${ms('first_ready_at')}) order by began_at), '[]')) from steps`
   return { text, values: [fromMs, toMs] }
 }

@@ -13,7 +13,7 @@ export const sampledRows = 500
 const maxTopics = 100
 
 /**
- * Finds events by what a person knows of them: the id, the event id, the key, the topic, or words of the last error. The newest
+ * Finds events by what a person knows of them: the id, the event id, the key, the topic, the type, or words of the last error. The newest
  * first.
  *
  * Parameters: $1 the text, $2 the text as an id or null, $3 as an event id or null, $4 events at most. Indexes: primary key,
@@ -27,7 +27,7 @@ const maxTopics = 100
 export function findEventsStatement(names: Names): (text: string, limit: number) => Statement {
   const events = names.table('events')
   const some = (name: string, where: string, order: string, rows = scannedRows): string =>
-    `select * from (select id, topic, key, last_error from ${events} ${name} where ${where} order by ${order} limit ${String(rows)}) capped limit (select 2147483647)`
+    `select * from (select id, topic, key, type, last_error from ${events} ${name} where ${where} order by ${order} limit ${String(rows)}) capped limit (select 2147483647)`
   const lane = `hashtextextended(topics.topic || chr(31) || $1::text, 0)`
   const sql = `with scanned_events as materialized (
   (${some('newest', 'true', 'id desc')})
@@ -36,7 +36,7 @@ export function findEventsStatement(names: Names): (text: string, limit: number)
   union all (${some('unpublished', "status in ('pending', 'held')", 'lane, id', sampledRows)})),
 topics as materialized (select distinct topic from scanned_events limit ${String(maxTopics)}),
 found_events as materialized (
-  select id from scanned_events where key = $1::text or topic = $1::text or strpos(last_error, $1::text) > 0
+  select id from scanned_events where key = $1::text or topic = $1::text or type = $1::text or strpos(last_error, $1::text) > 0
   union all select $2::bigint
   union all select id from ${events} named where event_id = $3::uuid
   union all select of_key.id from topics cross join lateral (

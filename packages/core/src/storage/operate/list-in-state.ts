@@ -8,8 +8,11 @@ import { holdsSql } from './hold-lane.ts'
 /** Rows that are read. They are anywhere in the table, so each costs a page. */
 export const searchedInState = 2000
 
+/** A state as the counts name it. `pending` is ready, retrying and blocked together. */
+export type ListedState = CountedState | 'pending'
+
 export interface StateCriteria {
-  readonly state: CountedState
+  readonly state: ListedState
   readonly topic: string | null
   readonly key: string | null
   readonly type: string | null
@@ -19,10 +22,15 @@ export interface StateCriteria {
 const unpublished = "status in ('pending', 'held') order by lane, id"
 
 /** For each state: the scan of an index that has its events, which of the rows are in it, and the order of its list. */
-const ways: Readonly<Record<CountedState, { readonly scan: string; readonly is: string; readonly order: string }>> = {
+const ways: Readonly<Record<ListedState, { readonly scan: string; readonly is: string; readonly order: string }>> = {
+  pending: { scan: unpublished, is: "status = 'pending'", order: 'id' },
   ready: { scan: unpublished, is: 'not blocked', order: 'id' },
   blocked: { scan: unpublished, is: "blocked and status = 'pending' and available_at is null", order: 'id' },
-  retrying: { scan: "status = 'pending' and available_at is not null order by available_at, id", is: 'true', order: 'id' },
+  retrying: {
+    scan: "status = 'pending' and available_at is not null order by available_at, id",
+    is: 'true',
+    order: 'id',
+  },
   scheduled: {
     scan: 'available_at is not null order by available_at, id',
     is: "status = 'scheduled'",

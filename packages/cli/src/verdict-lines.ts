@@ -1,0 +1,25 @@
+import type { Verdict, VerdictProblem } from '@inorder/core/watch'
+import { age, short, time } from './output.ts'
+
+/** The verdict for a terminal: each problem with its beginning, its error and what to do. */
+export function verdictLines({ level, headline, problems }: Verdict, atMs: number): string[] {
+  if (problems.length === 0) return [labelled(level, headline)]
+  return problems.flatMap((problem) => {
+    const { severity, sentence, sinceMs, error, action } = problem
+    return [
+      labelled(severity, sentence),
+      ...(sinceMs === null ? [] : [labelled('  since', `${time(sinceMs)}, ${age(atMs - sinceMs)} ago`)]),
+      ...(error === null ? [] : [labelled('  error', short(error, 300))]),
+      labelled('  to do', action),
+      labelled('  see', `inorder ${commandFor(problem)}`),
+    ]
+  })
+}
+
+const labelled = (label: string, text: string): string => `${label.padEnd(9)} ${text}`
+
+function commandFor({ cause, event }: VerdictProblem): string {
+  if (cause === 'failed') return 'failed groups'
+  if (cause === 'paused') return 'blocked'
+  return event === null ? 'relays' : `why ${event}`
+}

@@ -1,0 +1,139 @@
+import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
+import { act, createRecoveries, type Fields, preview } from './actions.ts'
+import { given, html } from './html.ts'
+import type { PageParts } from './layout.ts'
+import { createLooks } from './look.ts'
+import type { DashboardOptions } from './options.ts'
+import { actionForm, eventPage } from './pages/event.ts'
+import { eventsPage } from './pages/events.ts'
+import { keyPage } from './pages/key.ts'
+import { activityPage, blockedPage, failuresPage, resultsPage } from './pages/lists.ts'
+import { nowPage } from './pages/now.ts'
+import { search } from './search.ts'
+import { messageOf } from './words.ts'
+
+/** A page, or where to go instead. */
+export type Answer = (PageParts & { readonly status?: number }) | { readonly to: string }
+
+/** The pages and actions of one outbox. */
+export interface OutboxPages {
+  answer(request: Request, name: string, actor: string): Promise<Answer>
+  close(): Promise<void>
+}
+
+const refused = (status: number, text: string): Answer => ({ status, title: text, body: html`<h1>${text}</h1>` })
+
+export const notFound: Answer = refused(404, 'This page does not exist.')
+
+/** Of an action: a person waits for it. */
+const statementTimeoutMs = 5000
+
+/** To find the cause of 10,000 usual errors takes the server 180 ms. */
+const groupedFailures = 2000
+
+export function createOutboxPages(options: DashboardOptions & { readonly schema: string }): OutboxPages {
+  const { client, schema, readOnly = false, redact } = options
+  // Operators need its connections alone, whatever its transactions are.
+  const outbox = createOutbox({ client: client as SqlClient<never>, schema })
+  const latest = createLooks({ client, schema })
+  const recoveries = createRecoveries()
+
+  const pages: Readonly<Record<string, (operator: Operator, fields: Fields) => Promise<Answer>>> = {
+    now: async () => nowPage(await latest()),
+    async events(operator, fields) {
+      const body = await eventsPage({ client, schema }, operator, fields)
+      return body === undefined ? notFound : { title: 'Events', page: 'events', body }
+    },
+    async blocked(operator) {
+      const body = blockedPage(await operator.blockedKeys({ limit: 100 }), Date.now(), readOnly)
+      return { title: 'Blocked keys', page: 'blocked', isLive: true, body }
+    },
+    async failures(operator) {
+      const body = failuresPage(await operator.failures({ limit: groupedFailures }), recoveries, readOnly)
+      return { title: 'Failures', page: 'failures', isLive: true, body }
+    },
+    async activity(operator, { before }) {
+      const body = activityPage(await operator.audit(before === undefined ? {} : { before }))
+      return { title: 'Activity', page: 'activity', body }
+    },
+    async event(operator, { id = '', content: asked }) {
+      const why = await operator.why({ id })
+      const stored = asked === undefined ? undefined : await operator.content({ id })
+      const content = stored === undefined || why.event === undefined ? undefined : redacted(redact, stored, why.event)
+      return { title: `Event ${id}`, body: eventPage({ why, readOnly, content }) }
+    },
+    async key(operator, { topic = '', key = '' }) {
+      // The first finds open events however old they are, the second others among the latest of the outbox.
+      const open = await operator.events({ topic, key, status: ['pending', 'held'] }, { limit: 100 })
+      const newest = await operator.events({ topic, key }, { limit: 100 })
+      const { pauses } = await operator.blockedKeys({ limit: 1 })
+      const paused = pauses.some((pause) => pause.topic === topic)
+        ? 'topic'
+        : pauses.some((pause) => pause.laneTopic === topic && pause.laneKey === key)
+          ? 'key'
+          : undefined
+      return { title: key, query: key, body: keyPage({ topic, key, open, latest: newest, paused, readOnly }) }
+    },
+    async search(operator, { q = '' }) {
+      const query = q.trim()
+      if (query === '') return { to: 'now' }
+      const found = await search(operator, query)
+      return 'page' in found ? { to: found.page } : { title: query, query, body: resultsPage(query, found) }
+    },
+    async action(operator, fields) {
+      const asked = await preview(operator, fields)
+      if (asked === undefined) return notFound
+      const form = readOnly || asked.isVoid ? html`<p>${given(asked.text, 1000)}</p>` : actionForm(asked, fields)
+      return { title: asked.button, body: html`<h1>${asked.button}</h1>${form}<p><a href="${asked.back}">Back</a></p>` }
+    },
+  }
+
+  async function perform(operator: Operator, request: Request): Promise<Answer> {
+    const fields = Object.fromEntries(new URLSearchParams(await request.text()))
+    const asked = await preview(operator, fields)
+    if (asked === undefined) return refused(400, 'This form was not sent by the dashboard.')
+    const done = await act(operator, fields, recoveries)
+    return { title: done, body: html`<h1>${done}</h1><p><a class="button" href="${asked.back}">Continue</a></p>` }
+  }
+
+  return {
+    async answer(request, name, actor) {
+      const page = Object.hasOwn(pages, name) ? pages[name] : undefined
+      // Mounted without a slash at the end: its links lead out of the folder.
+      if (page === undefined) return name.includes('.') ? notFound : { to: `${name}/now` }
+      const operator = outbox.operator({ actor, statementTimeoutMs })
+      if (request.method === 'POST')
+        return name === 'action' ? perform(operator, request) : refused(404, 'Forms go to the page `action`.')
+      const readAtMs = Date.now()
+      return { readAtMs, ...(await page(operator, Object.fromEntries(new URL(request.url).searchParams))) }
+    },
+    async close() {
+      recoveries.close()
+      await outbox.close()
+    },
+  }
+}
+
+/** A `redact` that fails shows nothing. Its error may quote the payload, so only the log of the process gets it. */
+function redacted(
+  redact: DashboardOptions['redact'],
+  content: EventContent,
+  event: EventFacts,
+): EventContent | 'withheld' {
+  if (redact === undefined) return content
+  try {
+    const shown: unknown = redact(content, event)
+    if (shown instanceof Promise) {
+      shown.catch(() => undefined)
+      throw new Error('it returned a promise')
+    }
+    const { payload, headers } = (shown ?? {}) as Partial<EventContent>
+    if (typeof headers === 'object' && (payload === null || payload instanceof Uint8Array)) return shown as EventContent
+    throw new Error('it must return { headers, payload, bytes }, with a payload of bytes or null')
+  } catch (error) {
+    console.warn(
+      `The Inorder dashboard does not show event #${event.id}, because \`redact\` failed: ${messageOf(error)}`,
+    )
+    return 'withheld'
+  }
+}

@@ -1,0 +1,108 @@
+import type { EventFacts, Operator } from '@inorder/core'
+import { eventsInState, type ListedState, type WatchedOutbox } from '@inorder/core/watch'
+import type { Fields } from '../actions.ts'
+import { given, type Html, html } from '../html.ts'
+import { address, eventLink, keyLink } from '../links.ts'
+import { ago, badge, cause, heading, table, type Tone } from '../parts.ts'
+import { many } from '../words.ts'
+
+type ShownState = ListedState | 'published' | 'all'
+
+export const states: Readonly<
+  Record<ShownState, { readonly name: string; readonly meaning: string; readonly tone: Tone }>
+> = {
+  all: { name: 'All', meaning: 'The newest first', tone: 'quiet' },
+  pending: { name: 'Pending', meaning: 'Ready, retrying or blocked', tone: 'quiet' },
+  ready: { name: 'Ready', meaning: 'Waiting for a relay', tone: 'quiet' },
+  retrying: { name: 'Retrying', meaning: 'Waiting for an attempt', tone: 'warn' },
+  blocked: { name: 'Blocked', meaning: 'Behind another, or paused', tone: 'warn' },
+  scheduled: { name: 'Scheduled', meaning: 'Waiting for their time', tone: 'quiet' },
+  held: { name: 'Held', meaning: 'Failed, blocking their key', tone: 'bad' },
+  failed: { name: 'Failed', meaning: 'Their key has continued', tone: 'bad' },
+  published: { name: 'Published', meaning: 'Acknowledged by the broker', tone: 'good' },
+}
+
+export const countedStates = ['ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed'] as const
+
+export const isState = (text: string): text is ShownState => Object.hasOwn(states, text)
+
+const filters = { topic: 'Topic', key: 'Key', type: 'Type', cause: 'Error contains' } as const
+const pageSize = 50
+
+interface Listed {
+  readonly rows: readonly EventFacts[]
+  /** The fields that lead to the next page. */
+  readonly next: Fields | undefined
+  readonly note: string
+}
+
+/** The events in one state. Undefined when there is no such state. */
+export async function eventsPage(outbox: WatchedOutbox, operator: Operator, fields: Fields): Promise<Html | undefined> {
+  const { state = 'all' } = fields
+  if (!isState(state)) return undefined
+  const filter = Object.fromEntries(
+    Object.entries(fields).filter(([name, text]) => Object.hasOwn(filters, name) && text !== ''),
+  )
+  const { rows, next, note } =
+    state === 'all' || state === 'published'
+      ? await newest(operator, state === 'all' ? filter : { ...filter, status: state }, fields['before'])
+      : await unpublished(outbox, state, filter, Number(fields['skip'] ?? 0))
+  const isFiltered = Object.keys(filter).length > 0
+  return html`${heading(`${states[state].name} events`, `${states[state].meaning}.`)}
+<nav class="pills" aria-label="States">${Object.entries(states).map(([each, { name }]) => html`<a href="${address('events', { ...filter, state: each })}"${each === state && html` aria-current="page"`}>${name}</a>`)}</nav>
+<section class="card"><form class="filters" action="events"><input type="hidden" name="state" value="${state}">
+${Object.entries(filters).map(([name, label]) => html`<label>${label}<input name="${name}" value="${filter[name]}" autocomplete="off"></label>`)}<button>Filter</button></form>
+${eventTable(rows, isFiltered ? 'No event matches, letter by letter.' : 'No events.', state)}
+<p>${note} ${next !== undefined && html`<a href="${address('events', { ...filter, state, ...next })}">Next page</a>`}</p></section>`
+}
+
+async function newest(operator: Operator, filter: Fields, before: string | undefined): Promise<Listed> {
+  const { rows, nextBefore } = await operator.events(filter, {
+    limit: pageSize,
+    ...(before === undefined ? {} : { before }),
+  })
+  if (nextBefore === null) return { rows, next: undefined, note: 'There are no older ones.' }
+  return { rows, next: { before: nextBefore }, note: rows.length < pageSize ? 'Each page searches 10,000 events.' : '' }
+}
+
+async function unpublished(outbox: WatchedOutbox, state: ListedState, filter: Fields, skip: number): Promise<Listed> {
+  const { rows, matched, more } = await eventsInState(outbox, { ...filter, state, skip, limit: pageSize })
+  const part = matched > rows.length && rows.length > 0 ? `${skip + 1} to ${skip + rows.length} of ` : ''
+  return {
+    rows,
+    next: skip + pageSize < matched ? { skip: String(skip + pageSize) } : undefined,
+    note: `${part}${many({ count: matched, more: false }, 'event')}${more ? ' among the 2,000 that were searched. There may be more.' : '.'}`,
+  }
+}
+
+/** The state of an event, as far as its own row tells it. */
+export function stateBadge({ status, availableAtMs }: EventFacts, listed: ShownState = 'all'): Html {
+  const state =
+    listed === 'ready' || listed === 'blocked'
+      ? listed
+      : status === 'pending' && availableAtMs !== null
+        ? 'retrying'
+        : status
+  return badge(state, states[state].tone)
+}
+
+export function eventTable(events: readonly EventFacts[], empty: string, listed?: ShownState): Html {
+  const nowMs = Date.now()
+  const has = (field: 'lastError' | 'availableAtMs'): boolean => events.some((event) => event[field] !== null)
+  return table(
+    'Events',
+    events,
+    [
+      { title: 'event', of: (event) => eventLink(event) },
+      { title: 'state', of: (event) => stateBadge(event, listed) },
+      { title: 'key', of: ({ topic, key }) => keyLink(topic, key) },
+      { title: 'type', of: ({ type }) => type !== null && given(type) },
+      ...(has('lastError') ? [{ title: 'last error', of: ({ lastError }: EventFacts) => cause(lastError) }] : []),
+      ...(has('availableAtMs')
+        ? [{ title: 'due', of: ({ availableAtMs }: EventFacts) => ago(availableAtMs, nowMs), isNumber: true }]
+        : []),
+      { title: 'written', of: ({ createdAtMs }) => ago(createdAtMs, nowMs), isNumber: true },
+    ],
+    empty,
+  )
+}
