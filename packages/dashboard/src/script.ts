@@ -57,6 +57,7 @@ if (isLive || age?.dataset.ms !== undefined) {
   setInterval(show, 1000)
 }
 if (isLive) {
+  setTimeout(refresh, 1000)
   setInterval(refresh, 5000)
   document.addEventListener('visibilitychange', refresh)
 }

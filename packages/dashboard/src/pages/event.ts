@@ -50,8 +50,9 @@ export interface EventPageParts {
 
 export function eventPage({ why, readOnly, content }: EventPageParts): Html {
   const { event, failures, state, sentence, action, nowMs } = why
+  const [, what = readable(sentence), error] = /^(.*? Last error(?: of #\d+)?:) (.*)$/s.exec(readable(sentence)) ?? []
   const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(state, tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
-<h1>${given(readable(sentence), 2400)}</h1><p>${given(action, 600)}</p></section>`
+<h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${given(error, 2000)}</span>`}</h1><p>${given(action, 600)}</p></section>`
   if (event === undefined) return answer
   const { id } = event
   const verb = firstAction(why)
@@ -63,7 +64,13 @@ export function eventPage({ why, readOnly, content }: EventPageParts): Html {
       { title: 'when', of: ({ atMs }) => ago(atMs, nowMs) },
       { title: 'attempt', of: ({ attempt }) => attempt, isNumber: true },
       { title: 'outcome', of: ({ outcome }) => outcome },
-      { title: 'error', of: ({ error }) => html`<span class="error">${given(error, 2000)}</span>` },
+      {
+        title: 'error',
+        of: (failure) =>
+          failures[failures.indexOf(failure) - 1]?.error === failure.error
+            ? html`<span class="dim">The same</span>`
+            : html`<span class="error">${given(failure.error, 2000)}</span>`,
+      },
     ],
     'No attempt failed.',
   )

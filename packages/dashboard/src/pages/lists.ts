@@ -89,8 +89,9 @@ export function failuresPage({ groups, more }: FailureGroups, recoveries: Recove
       { title: 'events', of: ({ failed }) => failed, isNumber: true },
       {
         title: 'error',
-        of: ({ example, lastId }) => html`${cause(example, 300)} ${eventLink({ id: lastId }, 'Latest event')}`,
+        of: ({ example }) => cause(example, 300),
       },
+      { title: 'latest event', of: ({ lastId }) => eventLink({ id: lastId }) },
       { title: 'topics', of: ({ topics }) => given(topics.join(', ')) },
       { title: 'last', of: ({ lastFailedAtMs }) => ago(lastFailedAtMs, Date.now()) },
       {

@@ -60,7 +60,7 @@ function charts({ timeline, counts: { oldestPendingAgeMs } }: Look): Html {
     title: 'Oldest pending event',
     summary: oldestPendingAgeMs === null ? 'none now' : `${span(oldestPendingAgeMs)} now`,
     valueOf: (bar) => bar.oldestMs,
-    unitOf: (most) => units.find(([, size]) => most >= 2 * size) ?? [' ms', 1],
+    unitOf: (most) => units.find(([, size]) => most >= (size === 1000 ? 0.8 : 2) * size) ?? [' ms', 1],
     toneOf: (ms) => (ms > 60_000 ? 'bad' : ms >= 3000 ? 'warn' : undefined),
   })}</div>`
 }
@@ -105,7 +105,7 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
         },
       },
       {
-        title: 'published a minute',
+        title: 'published/min',
         isNumber: true,
         of: (topic) => Math.round(perMinute.get(topic) ?? 0).toLocaleString('en'),
       },
