@@ -1,8 +1,19 @@
-/** The text of an error, in one line and without the credentials of a URL. */
+/** The text of an error, in one line without the credentials of a URL or the parameters that Drizzle appends. */
 export function messageOf(error: unknown): string {
   return textOf(error)
+    .replace(/\nparams: .*/s, '')
     .replaceAll(/\s*\n\s*/g, ' ')
     .replaceAll(/:\/\/\S*@/g, '://***@')
+}
+
+/** The same with the innermost cause, unless the message quotes it. */
+export function messageWithCause(error: unknown): string {
+  let innermost = error
+  // Causes may refer to each other.
+  for (let depth = 0; depth < 32 && innermost instanceof Error && innermost.cause instanceof Error; depth++)
+    innermost = innermost.cause
+  const [message, cause] = [messageOf(error), messageOf(innermost)]
+  return message.includes(cause) ? message : `${message} (${cause})`
 }
 
 /** Node wraps the errors of several addresses in one that has no text itself. */

@@ -81,6 +81,17 @@ describe('the output', () => {
     expect(objects(await cli('failed', 'list', '--topic', 'bills', '--json'))).toMatchObject([{ id: '3' }])
   })
 
+  test('of every list shows the innermost cause of a long error', async () => {
+    const { insert, cli } = await databaseFixture()
+    await insert(1, {
+      ...failed,
+      status: `'held'`,
+      last_error: `repeat('Error: wrapper < ', 20) || 'Error: disk full'`,
+    })
+    for (const command of [['events'], ['blocked'], ['failed', 'list'], ['failed', 'groups']])
+      expect((await cli(...command)).stdout).toContain('Error: disk full')
+  })
+
   test('of lanes --blocked omits keys without waiting events', async () => {
     const tried = { attempts: '3', available_at: `now() + interval '1 hour'` }
     await insert(2, tried)

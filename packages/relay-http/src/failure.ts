@@ -64,8 +64,11 @@ export function waitMs(retryAfter: string | undefined, nowMs: number): number | 
 
 /** What a missing answer means for its event. */
 export function failureOfSilence({ connected, cause }: Silence, destination: string): Failure {
-  if (!connected)
-    return { kind: 'unavailable', destination, cause: new Error(`Cannot connect to ${destination}`, { cause }) }
+  if (!connected) {
+    const untrusted = /CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code))
+    const what = `Cannot connect to ${destination}${untrusted ? '. The certificate is not trusted: give its authority in tls.ca' : ''}`
+    return { kind: 'unavailable', destination, cause: new Error(what, { cause }) }
+  }
   const timedOut = cause instanceof RequestTimeoutError ? { timedOut: true } : {}
   return { kind: 'unknown', destination, ...timedOut, cause: new Error(`No answer from ${destination}`, { cause }) }
 }

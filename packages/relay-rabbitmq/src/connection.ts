@@ -76,8 +76,9 @@ async function connectTo(
     return await withSignals(connect(withHeartbeat(url), socketOptions(url, settings)), signals, discard)
   } catch (error) {
     for (const signal of signals) signal.throwIfAborted()
-    const what =
-      'Check the option url (address, virtual host, user, password, amqp or amqps) and TLS in the option socket'
+    const what = /CERT|UNABLE_TO_VERIFY/.test(String((error as { code?: unknown }).code))
+      ? 'The certificate is not trusted: give its authority in socket.ca'
+      : 'Check the option url (address, virtual host, user, password, amqp or amqps) and TLS in the option socket'
     throw new Error(`${textOf(error)}. ${what}`, { cause: error })
   }
 }

@@ -152,7 +152,8 @@ function sessionOn(model: ChannelModel, login: Login): Session {
     return answer
   }
 
-  const hasExchange = (exchange: string): boolean => checks.get(exchange) === 'there'
+  /** The default exchange always exists, and the server logs a lookup of it as an error. */
+  const hasExchange = (exchange: string): boolean => exchange === '' || checks.get(exchange) === 'there'
 
   function isSuspect(message: Outgoing): boolean {
     return suspects.has(idOf(message.properties)) || denials.has(destinationOf(message))
@@ -207,8 +208,7 @@ function sessionOn(model: ChannelModel, login: Login): Session {
       const looking = lookAt((channel) => channel.checkExchange(exchange)).then(
         () => 'there' as const,
         (error: unknown) => {
-          // A user who may publish may not always look up: at the default exchange no user, and on 4.2.6 and 4.3.0 only
-          // with configure.
+          // A user who may publish may not always look up: on 4.2.6 and 4.3.0 only with configure.
           if ((error as { code?: number }).code === accessRefused) return 'there' as const
           throw error
         },

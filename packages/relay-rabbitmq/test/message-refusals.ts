@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { exampleEvent as event } from '@inorder/conformance'
 import { describe, expect, test } from 'vitest'
 import { addUser, type Bench, eventually, idsOf, publish, publishUntilAcknowledged, run } from './fixture.ts'
@@ -34,6 +36,15 @@ export function messageRefusals(
       expect(await publisher.check()).toEqual({ ok: true, findings: [] })
       await channel.deleteExchange('missing')
       expect(await publisher.check()).toMatchObject({ ok: false, findings: [{ severity: 'error' }] })
+    })
+
+    test('the default exchange is not looked up, which the server would log as an error', async () => {
+      await observer.createQueue('unlogged')
+      await publishUntilAcknowledged(await connected(), run(1, { topic: 'unlogged' }))
+      await server.ctl('eval', 'logger:error("end of the test").')
+      const log = (): string => readFileSync(join(server.folder, 'server.log'), 'utf8')
+      await expect.poll(log).toContain('end of the test')
+      expect(log()).not.toContain('operation not permitted on the default exchange')
     })
 
     test('a missing queue is an outage of its destination, and check names it', async () => {

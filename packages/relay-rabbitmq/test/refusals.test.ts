@@ -32,7 +32,7 @@ describe.skipIf(!available('rabbitmq'))('a setting that RabbitMQ refuses', async
       ['no such virtual host', { url: `${server.url}/shop` }, [`${server.port}/shop`, 'virtual host', 'option url']],
       ['TLS to a port without it', { url: tls.replace('amqps', 'amqp') }, ['amqp or amqps', 'option url']],
       ['no TLS to a port with it', { url: plainPort }, ['amqp or amqps', `amqps://localhost:${server.port}`]],
-      ['an untrusted certificate', { url: tls }, ['self-signed certificate', 'TLS in the option socket']],
+      ['an untrusted certificate', { url: tls }, ['self-signed certificate', 'authority in socket.ca']],
     ])('%s', async (_, options, words) => {
       const publisher = create(options)
       const said = await refusal(publisher.connect(AbortSignal.timeout(5000)))

@@ -116,6 +116,8 @@ function isLate(cause: unknown): boolean {
 
 /** A side with TLS and one without cannot understand each other, and neither gets a reason. */
 function hintAt(cause: unknown, tls: boolean): string {
+  if (/CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code)))
+    return '; the certificate is not trusted: give its authority in connection.tls.ca'
   if (tls && isLate(cause)) return '; a server without TLS never answers a client with it (connection.tls, rediss://)'
   if (!tls && /ECONNRESET|Connection is closed/.test(messageOf(cause)))
     return '; a server with TLS ends a connection without it (connection.tls, rediss://)'

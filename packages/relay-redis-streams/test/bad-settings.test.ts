@@ -63,7 +63,11 @@ describe('connect refuses', () => {
   test.each<[string, RedisStreamsOptions['connection'], RegExp]>([
     ['an unreachable address', { host, port: 1 }, new RegExp(`${at(1)}connect ECONNREFUSED`)],
     ['a host that does not exist', { host: 'redis..invalid' }, /Redis at redis\.\.invalid:6379.*ENOTFOUND/],
-    ['a certificate of an unknown authority', `rediss://${host}:${tlsPort}`, new RegExp(`${at(tlsPort)}self-signed`)],
+    [
+      'a certificate of an unknown authority',
+      `rediss://${host}:${tlsPort}`,
+      new RegExp(`${at(tlsPort)}self-signed.*connection.tls.ca`),
+    ],
     [
       'a server with TLS, by an option without it',
       { host, port: tlsPort },

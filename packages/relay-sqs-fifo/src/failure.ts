@@ -90,8 +90,13 @@ export function entryFailure(
   return { kind: isBlamed ? 'rejected' : 'transient', destination: queue, cause }
 }
 
-/** A host with several addresses fails with an error without a text; its parts have one. */
+/** Adds advice about a certificate. A host with several addresses fails without a text, but its parts have one. */
 function spokenOf(error: unknown): unknown {
+  const { code, message } = shapeOf(error)
+  if (/CERT|UNABLE_TO_VERIFY/.test(code)) {
+    const what = 'The certificate is not trusted: name the file of its authority in NODE_EXTRA_CA_CERTS'
+    return new Error(`${message}. ${what}`, { cause: error })
+  }
   if (!(error instanceof AggregateError) || error.message !== '') return error
   return new Error(error.errors.map((part: unknown) => shapeOf(part).message).join('; '), { cause: error })
 }

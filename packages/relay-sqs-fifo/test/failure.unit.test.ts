@@ -13,6 +13,11 @@ test('a host with several addresses is refused with the error of each', () => {
   expect(String(cause)).toBe('Error: connect ECONNREFUSED ::1:1; connect ECONNREFUSED 127.0.0.1:1')
 })
 
+test('an untrusted certificate is reported with the setting that trusts it', () => {
+  const error = Object.assign(new Error('self-signed certificate'), { code: 'DEPTH_ZERO_SELF_SIGNED_CERT' })
+  expect(String(failureOf(error, 'orders.fifo').cause)).toMatch(/self-signed certificate.*NODE_EXTRA_CA_CERTS/)
+})
+
 describe('an error of AWS', () => {
   /** The class of each error that the SDK has for SQS. */
   const known = Object.entries(sqs).flatMap(([name, value]) =>

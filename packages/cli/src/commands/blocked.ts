@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { age, short } from '../output.ts'
+import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 import { pauseText } from './pauses.ts'
 
@@ -31,6 +32,7 @@ async function listBlocked({ operator, output, reading }: Context, _: readonly s
   })
   const stopped = withWaiting ? withEventsBehind(found, limit) : found
   const now = Date.now()
+  const shortError = await loadShortError()
   output.rows(
     stopped.keys,
     [
@@ -47,7 +49,7 @@ async function listBlocked({ operator, output, reading }: Context, _: readonly s
       },
       { title: 'waiting', of: ({ behind }) => (behind >= 1000 ? '1000+' : behind), right: true },
       { title: 'oldest', of: ({ oldestReadyAtMs }) => age(now - oldestReadyAtMs), right: true },
-      { title: 'last error', of: ({ blockedBy }) => short(blockedBy.lastError, 50) },
+      { title: 'last error', of: ({ blockedBy }) => shortError(blockedBy.lastError, 50) },
     ],
     stopped.uncounted.length === 0 ? 'No blocked keys.' : '',
   )
@@ -69,5 +71,5 @@ function withEventsBehind({ keys: all, more, ...others }: BlockedKeys, limit: nu
 
 /** An event that is neither failed nor retrying, and still blocks its key. */
 export function uncountedText({ id, topic, tries, forMs, cause }: BlockedKeys['uncounted'][number]): string {
-  return `#${id} of ${topic} blocks its key: tried ${tries} times in ${age(forMs)}, no attempt counted: ${short(cause, 200)}`
+  return `#${id} of ${topic} blocks its key: tried ${tries} times in ${age(forMs)}, no attempt counted: ${short(cause, 300)}`
 }

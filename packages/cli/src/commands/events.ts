@@ -4,6 +4,7 @@ import type { Context, Own, Runner } from '../command.ts'
 import { addFilterOptions, filterOf, isEventId } from '../filter-options.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { age, short, time } from '../output.ts'
+import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
 export const eventArgument = 'its id, or its event id'
@@ -69,7 +70,7 @@ export async function why(context: Context, [given = '']: readonly string[], own
       ? await operator.why(isEventId(given) ? { eventId: given } : { id }, reading)
       : await whyKey(context, given, topic)
   output.object(answer)
-  if (!output.json) explain(answer, (text) => output.line(text))
+  if (!output.json) explain(answer, (text) => output.line(text), await loadShortError())
   return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
 }
 
@@ -86,7 +87,11 @@ async function whyKey({ operator, reading }: Context, key: string, topic: string
   )
 }
 
-function explain({ state, sentence, action, event, failures }: Why, line: (text: string) => void): void {
+function explain(
+  { state, sentence, action, event, failures }: Why,
+  line: (text: string) => void,
+  shortError: ShortError,
+): void {
   line(`${state}: ${sentence}`)
   line(`next: ${action}`)
   if (event !== undefined) {
@@ -96,7 +101,7 @@ function explain({ state, sentence, action, event, failures }: Why, line: (text:
     line(`${event.status}, ${event.attempts} attempts, ${event.requeues} requeues, written ${time(event.createdAtMs)}`)
   }
   for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))
-    line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${short(error, 120)}`)
+    line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${shortError(error, 120)}`)
 }
 
 async function events(context: Context, _: readonly string[], own: Record<string, unknown>): Promise<number> {
@@ -114,6 +119,7 @@ export async function listEvents(
   const filter = { ...filterOf(own), ...(status === undefined ? {} : { status }) }
   const page = await operator.events(filter, { ...reading, limit, ...(before === undefined ? {} : { before }) })
   const now = Date.now()
+  const shortError = await loadShortError()
   output.rows(
     page.rows,
     [
@@ -124,7 +130,7 @@ export async function listEvents(
       { title: 'status', of: (row) => row.status },
       { title: 'attempts', of: ({ attempts }) => attempts, right: true },
       { title: 'age', of: ({ createdAtMs }) => age(now - createdAtMs), right: true },
-      { title: 'last error', of: ({ lastError }) => short(lastError) },
+      { title: 'last error', of: ({ lastError }) => shortError(lastError) },
     ],
     page.nextBefore === null ? empty : 'None on this page.',
   )

@@ -3,6 +3,7 @@ import type { Context, Runner } from '../command.ts'
 import { addFilterOptions } from '../filter-options.ts'
 import { exitCodes } from '../io.ts'
 import { short, time } from '../output.ts'
+import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 import { uncountedText } from './blocked.ts'
 import { addDiscardOptions, addRequeueOptions, discard, recover, requeue } from './change-events.ts'
@@ -66,6 +67,7 @@ async function groups(
 ): Promise<number> {
   const { topic } = own as { topic?: string }
   const found = await operator.failures({ ...reading, ...(topic === undefined ? {} : { topic }) })
+  const shortError = await loadShortError()
   output.rows(
     found.groups,
     [
@@ -75,7 +77,7 @@ async function groups(
       { title: 'outcome', of: ({ outcome }) => outcome },
       { title: 'topics', of: ({ topics }) => short(topics.join(','), 30) },
       { title: 'last', of: ({ lastFailedAtMs }) => time(lastFailedAtMs) },
-      { title: 'error', of: ({ example }) => short(example, 80) },
+      { title: 'error', of: ({ example }) => shortError(example, 80) },
     ],
     'No failed events.',
   )

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
-import { short } from '../output.ts'
+import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseInterval, parseTime } from '../times.ts'
 
 const states = ['enqueued', 'ready', 'published', 'failed', 'held'] as const
@@ -28,6 +28,7 @@ async function tail({ client, schema, output, io, reading }: Context, _: readonl
   const wanted = own.state as readonly Change['what'][] | undefined
   const filter = { ...(topic === undefined ? {} : { topic }), ...(key === undefined ? {} : { key }) }
   const { follow } = await import('@inorder/core/watch')
+  const shortError = await loadShortError()
   const changes = follow({ client, schema }, filter, {
     ...reading,
     intervalMs: interval,
@@ -42,7 +43,7 @@ async function tail({ client, schema, output, io, reading }: Context, _: readonl
       if (io.signal.aborted) break
       if (wanted !== undefined && !wanted.includes(change.what)) continue
       output.object(change)
-      output.line(lineOf(change))
+      output.line(lineOf(change, shortError))
     }
   } catch (error) {
     if (!io.signal.aborted) throw error
@@ -51,9 +52,9 @@ async function tail({ client, schema, output, io, reading }: Context, _: readonl
   return exitCodes.fine
 }
 
-function lineOf({ what, atMs, event }: Change): string {
+function lineOf({ what, atMs, event }: Change, shortError: ShortError): string {
   const { id, topic, key, type, attempts, lastError } = event
   const words = [`#${id}`, `${topic}/${key ?? '(no key)'}`, ...(type === null ? [] : [type])]
-  const failure = what === 'failed' || what === 'held' ? `  attempt ${attempts}: ${short(lastError, 100)}` : ''
+  const failure = what === 'failed' || what === 'held' ? `  attempt ${attempts}: ${shortError(lastError, 100)}` : ''
   return `${new Date(atMs).toISOString()}  ${what.padEnd(9)}  ${words.join('  ')}${failure}`
 }

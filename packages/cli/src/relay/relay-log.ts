@@ -1,5 +1,5 @@
 import type { RelaySignal } from '@inorder/core'
-import { messageOf } from '../message-of.ts'
+import { messageWithCause } from '../message-of.ts'
 import { printable } from '../output.ts'
 import type { Stream } from '../io.ts'
 
@@ -49,37 +49,45 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
       const { event, held, cause } = signal
       const { id, eventId, topic, key, attempts } = event
       const ended = held ? 'and blocks its key' : 'and its key continues'
-      const message = `event ${id} (${topic}/${key ?? 'no key'}) failed after ${attempts} attempts ${ended}: ${messageOf(cause)}`
-      const fields = { signal: signal.kind, id, eventId, topic, key, attempts, held, cause: messageOf(cause) }
+      const message = `event ${id} (${topic}/${key ?? 'no key'}) failed after ${attempts} attempts ${ended}: ${messageWithCause(cause)}`
+      const fields = { signal: signal.kind, id, eventId, topic, key, attempts, held, cause: messageWithCause(cause) }
       return entry('error', message, fields)
     }
     case 'breaker': {
       const { destination, open, cause } = signal
       return open
-        ? entry('warn', `${destination} is unavailable: ${messageOf(cause)}. Its events wait, which costs no attempt`, {
-            signal: signal.kind,
-            destination,
-            open,
-            cause: messageOf(cause),
-          })
+        ? entry(
+            'warn',
+            `${destination} is unavailable: ${messageWithCause(cause)}. Its events wait, which costs no attempt`,
+            {
+              signal: signal.kind,
+              destination,
+              open,
+              cause: messageWithCause(cause),
+            },
+          )
         : entry('info', `${destination} is available again`, { signal: signal.kind, destination, open })
     }
     case 'database': {
       const { use, ok, cause } = signal
       return ok
         ? entry('info', `the database works again (${use})`, { signal: signal.kind, use, ok })
-        : entry('warn', `the database fails (${use}): ${messageOf(cause).replace(/\.$/, '')}. The relay retries`, {
-            signal: signal.kind,
-            use,
-            ok,
-            cause: messageOf(cause),
-          })
+        : entry(
+            'warn',
+            `the database fails (${use}): ${messageWithCause(cause).replace(/\.$/, '')}. The relay retries`,
+            {
+              signal: signal.kind,
+              use,
+              ok,
+              cause: messageWithCause(cause),
+            },
+          )
     }
     case 'fault':
-      return entry('error', `${signal.what}: ${messageOf(signal.cause)}`, {
+      return entry('error', `${signal.what}: ${messageWithCause(signal.cause)}`, {
         signal: signal.kind,
         what: signal.what,
-        cause: messageOf(signal.cause),
+        cause: messageWithCause(signal.cause),
       })
     case 'found':
     case 'idle':

@@ -1,7 +1,31 @@
 /** Separates an error from its cause in a stored text. The outermost comes first. */
 export const causeSeparator = ' < '
 
-/** The part of a stored error that says what went wrong at the bottom. */
+// The patterns of this file mean the same in JavaScript and in PostgreSQL, which groups failures by them.
+
+/**
+ * How the text of an error begins: a name such as `TypeError` or `QueueDoesNotExist`, perhaps a code, and a colon. pg
+ * calls its errors `error`. The separator in "amount < 0" is not followed by this.
+ */
+export const errorStart: string = String.raw`(?:error|[A-Z][A-Z0-9.]*[a-z][\w.]*)(?: \[[\w.:/-]+\])?: `
+
+/** Causes that do not say what failed. The error around them names the address, topic or exchange. */
+const vague = [
+  `${errorStart}$`,
+  '(?:Abort|Timeout)Error[ :]',
+  'Kafka(?:Error|JSProtocolError|JSNumberOfRetriesExceeded)[ :]',
+  String.raw`\w+ \[PLT_KFK_`,
+  // amqplib
+  'Error: (?:Operation failed|Channel closed by server): ',
+].join('|')
+
+/** Matches a separator before a cause that says what failed. */
+export const beforeCause: string = `${causeSeparator}(?=${errorStart})(?!${vague})`
+
+/**
+ * The end of a stored error, which says what went wrong at the bottom. A cause that does not say what failed, such as
+ * a timeout, keeps the error around it.
+ */
 export function innermostCause(text: string): string {
-  return text.split(causeSeparator).at(-1) ?? text
+  return text.split(new RegExp(beforeCause)).at(-1) ?? text
 }

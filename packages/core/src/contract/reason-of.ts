@@ -1,6 +1,34 @@
+/** Drizzle ends its message with the parameters of the statement, which may be a payload or personal data. */
+export const parametersStart = '\nparams: '
+
 /** The message of an error. Node wraps the errors of a host's addresses in one that has no message itself. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
-  if (error.message !== '' || !(error instanceof AggregateError)) return error.message
+  if (error.message !== '' || !(error instanceof AggregateError)) return error.message.split(parametersStart, 1).join()
   return error.errors.map((inner) => (inner instanceof Error ? inner.message : String(inner))).join('; ')
+}
+
+/** A getter may create a new cause each time it is read. */
+const mostCauses = 32
+
+/** An error and its causes, the outermost first, each once. */
+export function withCauses(error: unknown): unknown[] {
+  const chain = new Set<unknown>()
+  let current = error
+  while (current !== undefined && current !== null && !chain.has(current) && chain.size < mostCauses) {
+    chain.add(current)
+    current = causeOf(current)
+  }
+  return [...chain]
+}
+
+/** Sequelize calls the cause `original`, and TypeORM `driverError`. A foreign error may throw when it is read. */
+function causeOf(error: unknown): unknown {
+  try {
+    if (!(error instanceof Error)) return undefined
+    const { cause, original, driverError } = error as Error & { original?: unknown; driverError?: unknown }
+    return cause ?? [original, driverError].find((inner) => inner instanceof Error)
+  } catch {
+    return undefined
+  }
 }

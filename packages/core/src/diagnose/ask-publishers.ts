@@ -36,7 +36,11 @@ async function askPublisher(publisher: Publisher, timeoutMs: number): Promise<Ch
         severity: 'error',
         what: `Cannot reach the broker of ${name}: ${cause}.`,
         evidence: { publisher: name, cause },
-        fix: advice('Check the broker, its address and the credentials.'),
+        fix: advice(
+          /certificate/i.test(cause)
+            ? "Check the broker's certificate, and the TLS option of the publisher that the finding names."
+            : 'Check the broker, its address and the credentials.',
+        ),
       },
     ]
   } finally {

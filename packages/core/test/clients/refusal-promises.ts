@@ -67,6 +67,8 @@ export function refusalPromises(open: OpenLibrary): void {
       code: 'SCHEMA_MISSING',
       message: expect.stringContaining('outbox.migrate()') as string,
     })
+    // The statement's parameters contain the payload.
+    await expect(work).rejects.toThrow(/written: (schema|relation) "nowhere[.\w]*" does not exist\. There is no outbox/)
     await elsewhere.close()
   })
 }

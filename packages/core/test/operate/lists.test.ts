@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { innermostCause } from '../../src/index.ts'
 import { failed, insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
 
 const rejected = { kind: 'rejected', cause: new Error('the broker says no') } as const
@@ -50,6 +51,32 @@ describe('failures', () => {
     expect(new Set(groups.map(({ fingerprint }) => fingerprint)).size).toBe(3)
     expect((await fixture.operator.failures({ topic: 'bills' })).groups).toMatchObject([{ failed: 2, held: 2 }])
     expect(await fixture.operator.failures({ limit: 5 })).toMatchObject({ more: true })
+  })
+
+  it('are grouped by the innermost cause that says what failed, also in the texts of earlier versions', async () => {
+    const causes = [
+      'error [23505]: duplicate key value violates unique constraint "invoices_pkey"',
+      'Error: amount < 0',
+      'Error: amount < limit: 5',
+      'Error: amount < MIN: 5',
+      'QueueDoesNotExist: The specified queue does not exist.',
+      'Error: cannot bill < {"status":503}',
+      'Error: No answer from billing < TimeoutError: The operation was aborted due to timeout',
+      'Error: No answer from mail < TimeoutError: The operation was aborted due to timeout',
+      'Error: Cannot connect to billing < AggregateError [ECONNREFUSED]: ',
+      'Error: The topic orders does not exist < KafkaJSProtocolError: This server does not host this topic-partition',
+      'Error: Cannot publish to the exchange events < Error: Operation failed: ExchangeDeclare; 404 (NOT-FOUND)',
+    ]
+    const wrappers = ['', 'Error: Failed query: select\nparams: red < ', `Error: ${'a < b '.repeat(200)}< Error: c < `]
+    const texts = wrappers.flatMap((wrapper) => causes.map((cause) => wrapper + cause))
+    const cutBeforeTheCause = ['red', 'green', 'blue'].map((value) => `Error: Failed query: select\nparams: ${value}…`)
+    await using fixture = await outboxFixture()
+    for (const text of [...texts, ...cutBeforeTheCause])
+      await insertEvents(fixture.pool, 1, { ...failed, last_error: `'${text}'` })
+
+    expect(texts.map(innermostCause)).toEqual(wrappers.flatMap(() => causes))
+    const { groups } = await fixture.operator.failures()
+    expect(groups.map((group) => group.failed)).toEqual(Array<number>(causes.length + 1).fill(3))
   })
 })
 

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { innermostCause } from '../../src/contract/innermost-cause.ts'
 import { errorText } from '../../src/relay/publish/error-text.ts'
+
+/** Errors with these messages, each the cause of the one before. */
+function chain(...[message, ...inner]: readonly string[]): Error {
+  return new Error(message, inner.length === 0 ? {} : { cause: chain(...inner) })
+}
 
 describe('the text of an error', () => {
   it('can always be stored: no NUL, no half surrogate pair, at most 2,000 characters', () => {
@@ -21,9 +27,9 @@ describe('the text of an error', () => {
   it('is cut on a whole character', () => {
     for (const shift of ['', 'a']) {
       const text = errorText(shift + '\u{1f600}'.repeat(3000))
-      expect(text).toMatch(/^a?(\u{1f600})+…?$/u)
+      expect(text).toMatch(/^a?(\u{1f600})+…(\u{1f600})+$/u)
     }
-    expect(errorText('x'.repeat(2001))).toBe(`${'x'.repeat(1999)}…`)
+    expect(errorText('x'.repeat(2001))).toBe(`${'x'.repeat(1333)}…${'x'.repeat(666)}`)
     expect(errorText('x'.repeat(2000))).toBe('x'.repeat(2000))
   })
 
@@ -41,6 +47,47 @@ describe('the text of an error', () => {
     )
   })
 
+  it.each<[string, Error, string]>([
+    [
+      'wrappers that quote their causes',
+      chain('No connection to a: refused. Check the url', 'refused. Check the url', 'refused'),
+      'Error: No connection to a. Check the url < Error: refused',
+    ],
+    ['a wrapper that adds nothing', chain('refused', 'refused'), 'Error: refused'],
+    ['a wrapper that adds advice', chain('MOVED 1: use a cluster', 'MOVED 1'), 'Error: use a cluster < Error: MOVED 1'],
+    ['a cause that is only advice', chain('no such role. Create it.', 'Create it.'), 'Error: no such role. Create it.'],
+    ['a cause that begins a longer text', chain('stock: no milk', 'no'), 'Error: stock: no milk < Error: no'],
+    [
+      'a statement with its parameters',
+      chain('Failed query: select $1\nparams: jane@example.com', 'timeout'),
+      'Error: Failed query: select $1 < Error: timeout',
+    ],
+    [
+      'an error of Sequelize',
+      Object.assign(new Error('Validation error'), { original: new Error('duplicate key') }),
+      'Error: Validation error < Error: duplicate key',
+    ],
+  ])('has each cause once for %s', (_, error, text) => {
+    expect(errorText(error)).toBe(text)
+  })
+
+  it.each<[string, Error, string]>([
+    ['a long wrapper', chain('x'.repeat(50_000), 'disk full'), 'Error: disk full'],
+    ['many wrappers', chain(...Array.from('abcdefghij', (letter) => letter.repeat(400)), 'full'), 'Error: full'],
+    ['a cause that is not an error', new Error('x'.repeat(3000), { cause: { status: 503 } }), 'Cause: {"status":503}'],
+    ['a message that looks like two', chain('outer', 'amount < Limit: 5'), 'Error: amount <Limit: 5'],
+  ])('keeps the innermost cause of %s, however it is cut', (_, error, innermost) => {
+    for (const characters of [300, 2000]) {
+      const text = errorText(error, characters)
+      expect(text.length).toBeLessThanOrEqual(characters)
+      expect(innermostCause(text)).toBe(innermost)
+    }
+  })
+
+  it('keeps the end of a long message, where Knex and Prisma name the cause', () => {
+    expect(errorText(new Error(`insert ${'x'.repeat(50_000)} - disk full`), 300)).toMatch(/^Error: insert.*disk full$/)
+  })
+
   it('exists for an object without a JSON form', () => {
     for (const toJSON of [(): void => undefined, () => () => 'x', () => Symbol('x')])
       expect(errorText({ toJSON })).toBe('an error without a text')
@@ -49,7 +96,7 @@ describe('the text of an error', () => {
   it('ends when causes refer to each other', () => {
     const error = new Error('round')
     error.cause = error
-    expect(errorText(error)).toBe('Error: round < Error: round < Error: round < Error: round')
+    expect(errorText(error)).toBe('Error: round')
   })
 
   it.each<[string, unknown, string]>([

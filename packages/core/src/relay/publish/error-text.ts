@@ -1,50 +1,94 @@
-import { causeSeparator } from '../../contract/innermost-cause.ts'
-import { reasonOf } from '../../contract/reason-of.ts'
+import { causeSeparator, errorStart } from '../../contract/innermost-cause.ts'
+import { reasonOf, withCauses } from '../../contract/reason-of.ts'
 
 /** Longest stored text. PostgreSQL could store more, but longer texts rarely explain more. */
 const maxCharacters = 2000
 
-/** How much of each part is read: a broker may echo a whole payload, and the search for secrets takes time. */
+/** How much of each message is read: a broker may echo a whole payload, and the search for secrets takes time. */
 const maxRead = 4 * maxCharacters
 
-/** The text of a failure: always storable, without secrets, cut on a whole character. */
-export function errorText(cause: unknown): string {
-  const parts: string[] = []
-  let current = cause
-  for (let depth = 0; depth < 4 && current !== undefined && current !== null; depth++) {
-    parts.push(describe(current).slice(0, maxRead))
-    current = causeOf(current)
-  }
-  const text = redact(parts.join(causeSeparator) || 'unknown error')
+interface Part {
+  /** Name and code, with their colon; empty for a value that is not an error. */
+  readonly start: string
+  readonly message: string
+}
+
+/**
+ * The text of a failure: always storable, without secrets, with each cause once. The errors around the innermost cause
+ * are cut first.
+ */
+export function errorText(error: unknown, characters: number = maxCharacters): string {
+  const parts = withoutRepeats(withCauses(error).map(describe)).map(textOfPart)
+  const innermost = parts.pop() ?? ''
+  if (parts.length === 0) return cut(innermost || 'unknown error', characters)
+  const room = characters - causeSeparator.length
+  const outer = cut(parts.join(causeSeparator), Math.max(Math.floor(room / 3), room - lengthOf(innermost)))
+  return outer + causeSeparator + cut(innermost, room - lengthOf(outer))
+}
+
+/** Many errors quote their cause. The innermost message moves out of such quotes, so that it decides the group. */
+function withoutRepeats(chain: readonly Part[]): Part[] {
+  const [outermost, ...causes] = chain
+  const innermost = causes.pop()
+  if (outermost === undefined || innermost === undefined) return [...chain]
+  const outer = [outermost]
+  for (const cause of causes) if (!outer.some(({ message }) => message.includes(cause.message))) outer.push(cause)
+  // `advised` appends its advice to the error of the server, and makes that advice the cause.
+  if (outer.at(-1)?.message.endsWith(`. ${innermost.message}`) === true) return outer
+  return [
+    ...outer
+      .map(({ start, message }) => ({ start, message: withoutQuote(message, innermost.message) }))
+      .filter(({ message }) => message !== ''),
+    innermost,
+  ]
+}
+
+/** Removes a quote that begins the message or follows a colon, and that ends with a clause. */
+function withoutQuote(message: string, quote: string): string {
+  const whole = `: ${message}`
+  const at = whole.lastIndexOf(`: ${quote}`)
+  const after = whole.slice(at + 2 + quote.length)
+  if (at === -1 || !/^([.:;] |\.?$)/.test(after)) return message
+  return (whole.slice(0, at) + after).slice(2)
+}
+
+/** Readers find a cause by its start. So every cause gets one, and no message may look like two. */
+function textOfPart({ start, message }: Part, depth: number): string {
+  const text = redact(start + message)
     .toWellFormed()
     .replaceAll('\0', '\uFFFD')
-  const characters = Array.from(text.slice(0, maxCharacters * 2))
-  return characters.length <= maxCharacters
-    ? characters.join('')
-    : `${characters.slice(0, maxCharacters - 1).join('')}…`
+    .replace(new RegExp(`${causeSeparator}(?=${errorStart})`, 'g'), causeSeparator.trimEnd())
+  return depth === 0 || new RegExp(`^${errorStart}`).test(text) ? text : `Cause: ${text}`
 }
 
-/** A foreign error object may throw when it is read. */
-function causeOf(value: unknown): unknown {
-  try {
-    return value instanceof Error ? value.cause : undefined
-  } catch {
-    return undefined
-  }
+/** Cuts out of the middle, on whole characters: Knex and Prisma name the cause after the statement. */
+function cut(text: string, characters: number): string {
+  const all = Array.from(text)
+  if (all.length <= characters) return text
+  const end = Math.floor(characters / 3)
+  return `${all.slice(0, characters - end - 1).join('')}…${all.slice(-end).join('')}`
 }
 
-function describe(value: unknown): string {
+function lengthOf(text: string): number {
+  return Array.from(text).length
+}
+
+function describe(value: unknown): Part {
   try {
-    if (value instanceof Error) {
-      const code = 'code' in value && typeof value.code === 'string' ? ` [${value.code}]` : ''
-      return `${value.name}${code}: ${reasonOf(value)}`
+    const code = value instanceof Error && 'code' in value && typeof value.code === 'string' ? ` [${value.code}]` : ''
+    const text = textOf(value)
+    return {
+      start: value instanceof Error ? `${value.name}${code}: ` : '',
+      message: text.length <= maxRead ? text : `${text.slice(0, maxRead / 2)}…${text.slice(-maxRead / 2)}`,
     }
-    if (typeof value === 'function') return 'a function'
-    if (typeof value === 'object') return textOfObject(value)
-    return typeof value === 'symbol' ? value.toString() : `${value as string | number | bigint | boolean}`
   } catch {
-    return 'an error that cannot be shown'
+    return { start: '', message: 'an error that cannot be shown' }
   }
+}
+
+function textOf(value: unknown): string {
+  if (typeof value === 'function') return 'a function'
+  return typeof value === 'object' && !(value instanceof Error) ? textOfObject(value) : reasonOf(value)
 }
 
 /** `toJSON` may return nothing, so JSON.stringify can return undefined, whatever its type says. */

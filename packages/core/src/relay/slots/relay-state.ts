@@ -77,7 +77,7 @@ function finite(value: number): number | null {
 }
 
 function shortText(cause: unknown): string {
-  return clean(errorText(cause))
+  return errorText(cause, maxText)
 }
 
 /** Removes what a JSON column cannot store. Names of destinations may contain anything. */

@@ -1,3 +1,5 @@
+import { beforeCause, causeSeparator } from '../../contract/innermost-cause.ts'
+import { parametersStart } from '../../contract/reason-of.ts'
 import type { UncountedTries } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { millisSql, readFacts } from './event-facts.ts'
@@ -9,7 +11,7 @@ export const maxGrouped = 100_000
 
 /** Events that failed for what looks like the same cause. */
 export interface FailureGroup {
-  /** Identifies the group: a hash of the beginning of the error, without values that differ between events. */
+  /** Identifies the group: a hash of the error's innermost cause, without values that differ between events. */
   readonly fingerprint: string
   readonly outcome: string | null
   /** The latest error of the group, complete. */
@@ -36,8 +38,22 @@ export interface FailureGroups {
 const significant = 160
 const lookedAt = 500
 
+function literal(text: string): string {
+  return `E'${text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n')}'`
+}
+
+const lastPartSql = `split_part(e.last_error, ${literal(causeSeparator)}, -1)`
+
+/**
+ * `innermostCause` in SQL. The first two cases only save time: a search of every whole text took four times as long
+ * for long errors. Earlier versions stored the parameters of a statement, and cut the cause off after them.
+ */
+const causeSql = `split_part(case when strpos(e.last_error, ${literal(causeSeparator)}) = 0 then e.last_error
+  when ${literal(causeSeparator)} || left(${lastPartSql}, ${String(significant)}) ~ ${literal(`^${beforeCause}`)} then ${lastPartSql}
+  else split_part(regexp_replace(e.last_error, ${literal(beforeCause)}, chr(1), 'g'), chr(1), -1) end, ${literal(parametersStart)}, 1)`
+
 /** The part of an error that others with the same cause share: no ids, numbers, quoted values or addresses. */
-const patternSql = `left(regexp_replace(regexp_replace(left(coalesce(e.last_error, ''), ${String(lookedAt)}), '''[^'']*''|"[^"]*"', '?', 'g'), '[0-9a-fA-F]{8}-[0-9a-fA-F-]{27}|\\y0x[0-9a-fA-F]+|[0-9]+', '#', 'g'), ${String(significant)})`
+const patternSql = `left(regexp_replace(regexp_replace(left(coalesce(${causeSql}, ''), ${String(lookedAt)}), '''[^'']*''|"[^"]*"', '?', 'g'), '[0-9a-fA-F]{8}-[0-9a-fA-F-]{27}|\\y0x[0-9a-fA-F]+|[0-9]+', '#', 'g'), ${String(significant)})`
 
 /** The fingerprint of a failed event `e`. */
 function fingerprintSql(): string {
