@@ -18,7 +18,7 @@ groups:
   - name: inorder-alerts
     rules:
       - alert: OutboxPendingTooOld
-        expr: max by (outbox) (outbox_oldest_pending_age_seconds) > 60
+        expr: (max by (outbox) (outbox_oldest_unpaused_age_seconds) or max by (outbox) (outbox_oldest_pending_age_seconds)) > 60
         labels:
           severity: critical
         annotations:
@@ -28,7 +28,7 @@ groups:
       - alert: OutboxEventFailed
         expr: sum by (outbox) (max by (outbox, state) (outbox_events{state=~"failed|held"})) > 0
         labels:
-          severity: warning
+          severity: critical
         annotations:
           summary: "Failed or held events of {{ $labels.outbox }}: {{ $value }}."
           description: Consumers do not get them until an operator requeues them. The key of a failed event continues, a held event blocks its key. inorder failed groups lists them by error.
@@ -39,7 +39,7 @@ groups:
           severity: warning
         annotations:
           summary: A key of {{ $labels.outbox }} has been blocked for {{ $value | humanizeDuration }}.
-          description: Later events of that key wait behind one that is retrying or held. All other keys continue. inorder blocked names the key and the event.
+          description: Later events of that key wait behind one that is retrying or held, or an operator paused them. All other keys continue. inorder blocked names the key and the event.
           runbook_url: /how-to/alerts#outboxlaneblocked
       - alert: OutboxRelayNotFinding
         expr: max by (outbox) (outbox_events{state="ready"}) > 0 unless on (outbox) sum by (outbox) (rate(outbox_find_duration_seconds_count[2m])) > 0
@@ -90,13 +90,13 @@ groups:
         expr: sum by (outbox) (outbox_breaker_open) > 0
         for: 1m
         labels:
-          severity: warning
+          severity: critical
         annotations:
           summary: A destination of {{ $labels.outbox }} has been unavailable for a minute.
           description: The broker or a part of it is down, or refuses the relay. No attempt is counted, and everything is published in order when it is back. inorder status names the destination and its answer.
           runbook_url: /how-to/alerts#outboxbreakeropen
       - alert: OutboxMetricsMissing
-        expr: (group by (outbox) (present_over_time(outbox_events[1d])) or group by (outbox) (outbox_find_duration_seconds_count)) unless on (outbox) group by (outbox) (outbox_events) or on () absent(outbox_events)
+        expr: group by (outbox) (outbox_slots_owned or outbox_listed or present_over_time(outbox_events[1d]) unless on (outbox) present_over_time(outbox_listed[1d])) unless on (outbox) outbox_events or group by (job) (present_over_time(outbox_listed[1d])) unless on (job) outbox_listed or on () absent(outbox_events)
         for: 5m
         labels:
           severity: critical

@@ -50,18 +50,24 @@ function burns(factor: number, long: Window, short: Window): string {
 /** Takes the maximum, because two processes may sample for a moment when one takes over from the other. */
 const sampled = (selector: string): string => `max by (outbox) (${selector})`
 
+const lately = (series: string): string => `present_over_time(${series}[1d])`
+
+/** Outboxes that have a relay, are on the list of `relayMany`, or reported before and have not left such a list. */
+const expected = `group by (outbox) (outbox_slots_owned or outbox_listed or ${lately('outbox_events')} unless on (outbox) ${lately('outbox_listed')})`
+
 export const alerts: readonly Alert[] = [
   {
     name: 'OutboxPendingTooOld',
     severity: 'critical',
-    expr: `${sampled('outbox_oldest_pending_age_seconds')} > 60`,
+    // Older processes export only the age that includes paused events.
+    expr: `(${sampled('outbox_oldest_unpaused_age_seconds')} or ${sampled('outbox_oldest_pending_age_seconds')}) > 60`,
     summary: 'An event of {{ $labels.outbox }} has been pending for {{ $value | humanizeDuration }}.',
     description:
       'Events are usually published within two seconds. None is lost or out of order. inorder status shows the reason, inorder why explains a single event.',
   },
   {
     name: 'OutboxEventFailed',
-    severity: 'warning',
+    severity: 'critical',
     expr: 'sum by (outbox) (max by (outbox, state) (outbox_events{state=~"failed|held"})) > 0',
     summary: 'Failed or held events of {{ $labels.outbox }}: {{ $value }}.',
     description:
@@ -73,7 +79,7 @@ export const alerts: readonly Alert[] = [
     expr: `${sampled('outbox_oldest_blocked_lane_age_seconds')} > 300`,
     summary: 'A key of {{ $labels.outbox }} has been blocked for {{ $value | humanizeDuration }}.',
     description:
-      'Later events of that key wait behind one that is retrying or held. All other keys continue. inorder blocked names the key and the event.',
+      'Later events of that key wait behind one that is retrying or held, or an operator paused them. All other keys continue. inorder blocked names the key and the event.',
   },
   {
     name: 'OutboxRelayNotFinding',
@@ -124,7 +130,7 @@ export const alerts: readonly Alert[] = [
   },
   {
     name: 'OutboxBreakerOpen',
-    severity: 'warning',
+    severity: 'critical',
     expr: 'sum by (outbox) (outbox_breaker_open) > 0',
     for: '1m',
     summary: 'A destination of {{ $labels.outbox }} has been unavailable for a minute.',
@@ -134,8 +140,8 @@ export const alerts: readonly Alert[] = [
   {
     name: 'OutboxMetricsMissing',
     severity: 'critical',
-    // The first part finds outboxes that reported before. `absent` covers a Prometheus that has never seen one.
-    expr: '(group by (outbox) (present_over_time(outbox_events[1d])) or group by (outbox) (outbox_find_duration_seconds_count)) unless on (outbox) group by (outbox) (outbox_events) or on () absent(outbox_events)',
+    // A job that lists no outbox any more has lost its processes. `absent` covers a Prometheus that has never seen one.
+    expr: `${expected} unless on (outbox) outbox_events or group by (job) (${lately('outbox_listed')}) unless on (job) outbox_listed or on () absent(outbox_events)`,
     for: '5m',
     summary: 'No process reports the backlog of {{ or $labels.outbox "the outbox" }}.',
     description:

@@ -67,11 +67,17 @@ export const panelRows: readonly PanelRow[] = [
       {
         title: 'Oldest pending event',
         meaning:
-          'How long the oldest event has been pending. Up to two seconds is usual, more than a minute is an alert.',
+          'How long the oldest event has been pending, without paused ones. Up to two seconds is usual, more than a minute is an alert.',
         kind: 'number',
         unit: 's',
         alarmAt: 60,
-        queries: [sampled('outbox_oldest_pending_age_seconds')],
+        queries: [
+          {
+            ...sampled('outbox_oldest_unpaused_age_seconds'),
+            // Older processes export only the second.
+            expr: ['unpaused', 'pending'].map((age) => sampled(`outbox_oldest_${age}_age_seconds`).expr).join(' or '),
+          },
+        ],
       },
       {
         title: 'Pending events',

@@ -31,6 +31,7 @@ const healthy: Given = {
   outbox_retention_overdue_seconds: '0x500',
   outbox_oldest_transaction_age_seconds: '2x500',
   'outbox_breaker_open{relay="a"}': '0x500',
+  'outbox_slots_owned{relay="a"}': '256x500',
   outbox_find_duration_seconds_count: '0+600x500',
   'outbox_delivery_lag_seconds_bucket{topic="orders",le="2"}': '0+1000x500',
   outbox_delivery_lag_seconds_count: '0+1000x500',
@@ -62,6 +63,11 @@ export const alertCases: readonly AlertCase[] = [
     { outbox_oldest_pending_age_seconds: '0 1 61' },
     { at: '2m', summary: 'An event of shop has been pending for 1m 1s.' },
   ),
+  fires('OutboxPendingTooOld', 'an event that is not paused is old', { outbox_oldest_unpaused_age_seconds: '61x60' }),
+  silent('OutboxPendingTooOld', 'only paused events are old', {
+    outbox_oldest_pending_age_seconds: '900x60',
+    outbox_oldest_unpaused_age_seconds: '0x60',
+  }),
   silent('OutboxPendingTooOld', 'an event is pending for 60 s', { outbox_oldest_pending_age_seconds: '60x60' }),
   fires(
     'OutboxEventFailed',
@@ -190,6 +196,23 @@ export const alertCases: readonly AlertCase[] = [
   fires('OutboxMetricsMissing', 'all processes have stopped', stoppedAfter('20'), {
     summary: 'No process reports the backlog of shop.',
   }),
+  fires('OutboxMetricsMissing', 'a listed outbox cannot be read', {
+    ...stoppedAfter('0'),
+    outbox_listed: '1x60',
+  }),
+  silent('OutboxMetricsMissing', 'an outbox has left the list', {
+    ...stoppedAfter('20'),
+    outbox_find_duration_seconds_count: '600x60',
+    outbox_listed: '1x20 stale',
+    'outbox_listed{outbox="other"}': '1x60',
+    'outbox_events{outbox="other",state="ready"}': '0x60',
+  }),
+  fires(
+    'OutboxMetricsMissing',
+    'all processes with a list have stopped, and another service reports',
+    { ...stoppedAfter('20'), outbox_listed: '1x20 stale', 'outbox_events{outbox="other",state="ready"}': '0x60' },
+    { firing: [{ alertname: 'OutboxMetricsMissing', severity: 'critical' }] },
+  ),
   fires(
     'OutboxMetricsMissing',
     'no outbox has ever reported',
@@ -243,6 +266,10 @@ export function ruleCase(tried: AlertCase): RuleCase {
 
 function ofShop(name: string, values: string): InputSeries {
   const [bare = '', labels = ''] = name.replace('}', '').split('{')
-  const all = ['outbox="shop"', 'instance="a:9464"', ...(labels === '' ? [] : [labels])]
+  const all = [
+    ...(labels.includes('outbox=') ? [] : ['outbox="shop"']),
+    'instance="a:9464"',
+    ...(labels === '' ? [] : [labels]),
+  ]
   return { series: `${bare}{${all.join(',')}}`, values }
 }

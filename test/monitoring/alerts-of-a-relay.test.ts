@@ -1,7 +1,10 @@
+import { createOutbox, fromPg } from '@inorder/core'
+import { type ManyRelays, relayMany } from '@inorder/core/many'
 import { available } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
 import { alerts } from '../../monitoring/alerts.ts'
 import { telemetryFixture } from '../../packages/telemetry/test/telemetry-fixture.ts'
+import { valueOf } from '../../packages/telemetry/test/value-of.ts'
 import { type FiringAlert, tryRules } from './promtool.ts'
 import { inputSeries } from './promtool-series.ts'
 import { relayFaults, type Seen, withoutFault } from './relay-faults.ts'
@@ -28,6 +31,40 @@ describe.skipIf(!available('promtool'))('from the metrics of a real relay', () =
   test('no alert fires without a fault', async () => {
     await using fixture = await telemetryFixture({ outbox: 'shop', sampleMs: 300 })
     expect(await tryOn('no fault', await withoutFault(fixture), [])).toBe('')
+  })
+
+  test('with many outboxes the alerts name the tenant, also an idle one, and none fires for being idle', async () => {
+    await using fixture = await telemetryFixture({ outboxes: () => relays.outboxes(), sampleMs: 100 })
+    const client = fromPg(fixture.pool)
+    for (const schema of ['good', 'bad']) {
+      await createOutbox({ client, schema }).migrate()
+      await fixture.pool.query(`insert into ${schema}.events (topic, payload) values ('${schema}', '1')`)
+    }
+    fixture.broker.reject({ topic: 'bad' }, { as: 'permanent' })
+    await using relays: ManyRelays = relayMany({
+      outboxes: ['good', 'bad', 'absent'].map((schema) => ({ client, schema, name: `${schema} tenant` })),
+      publisher: fixture.publisher(),
+      idleMs: 50,
+      onOutbox: () => undefined,
+      onSignal: () => undefined,
+    })
+    await relays.start()
+    const now = async (series: string, outbox: string): Promise<number | undefined> =>
+      valueOf(await fixture.metrics(), series, { outbox })
+    await expect.poll(() => now('messaging_client_sent_messages_total', 'good tenant')).toBe(1)
+    await expect.poll(() => now('outbox_publish_attempts_total', 'bad tenant')).toBe(1)
+    await expect.poll(() => Object.keys(relays.health().relays)).toEqual([])
+    for (const outbox of ['good tenant', 'bad tenant']) {
+      await expect.poll(() => now('outbox_oldest_pending_age_seconds', outbox)).toBe(0)
+      await expect.poll(() => now('outbox_relays_alive', outbox)).toBe(0)
+    }
+    const text = await fixture.metrics()
+    const firing = [
+      { alertname: 'OutboxEventFailed', severity: 'critical', outbox: 'bad tenant' },
+      { alertname: 'OutboxMetricsMissing', severity: 'critical', outbox: 'absent tenant' },
+    ] as const
+    expect(await tryOn('many outboxes', { scrapes: [text, text] }, firing)).toBe('')
+    expect(fixture.spans.getFinishedSpans().map(({ attributes }) => attributes['outbox'])).toContain('bad tenant')
   })
 
   test.each(relayFaults)('only $alertname fires when $when', async ({ alertname, bringAbout }) => {

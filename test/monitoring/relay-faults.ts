@@ -78,10 +78,9 @@ export async function withoutFault(fixture: TelemetryFixture): Promise<Seen> {
 export const relayFaults: readonly RelayFault[] = [
   {
     alertname: 'OutboxPendingTooOld',
-    when: 'an operator has paused the topic',
+    when: 'no relay serves the topic',
     async bringAbout(fixture) {
-      await fixture.outbox.operator({ actor: 'the test' }).pause({ topic: 'orders' }, { reason: 'a repair' })
-      await startRelay(fixture)
+      await fixture.outbox.relay({ publisher: fixture.publisher(), topics: ['bills'] }).start()
       await enqueue(fixture, 1, 61)
       const first = await scrape(fixture, 'outbox_oldest_pending_age_seconds', (value) => value > minute)
       return { scrapes: [first, await later(fixture, first)] }
@@ -119,6 +118,18 @@ export const relayFaults: readonly RelayFault[] = [
       await scrape(fixture, 'outbox_blocked_lanes', (value) => value === 1)
       await fixture.pool.query(`update outbox.failures set at = at - interval '6 min'`)
       const first = await scrape(fixture, 'outbox_oldest_blocked_lane_age_seconds', (value) => value > 5 * minute)
+      return { scrapes: [first, await later(fixture, first)] }
+    },
+  },
+  {
+    alertname: 'OutboxLaneBlocked',
+    when: 'an operator has paused the topic',
+    async bringAbout(fixture) {
+      await fixture.outbox.operator({ actor: 'the test' }).pause({ topic: 'orders' }, { reason: 'a repair' })
+      await fixture.pool.query(`update outbox.holds set held_at = held_at - interval '6 min'`)
+      await enqueue(fixture, 1, 5 * minute)
+      await startRelay(fixture)
+      const first = await scrape(fixture, 'outbox_oldest_pending_age_seconds', (value) => value > minute)
       return { scrapes: [first, await later(fixture, first)] }
     },
   },
@@ -206,7 +217,7 @@ export const relayFaults: readonly RelayFault[] = [
   },
   {
     alertname: 'OutboxBreakerOpen',
-    when: 'the broker is down',
+    when: 'the broker is down since before the relay started',
     async bringAbout(fixture) {
       fixture.broker.unavailable()
       await startRelay(fixture)

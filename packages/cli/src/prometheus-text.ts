@@ -21,8 +21,11 @@ export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8'
 /** The conventions have no unit in this name, and Prometheus needs one. */
 const operationDuration = 'messaging.client.operation.duration'
 
+/** Of one metric. The SDK's 2,000 would drop the label `outbox` from the 286th outbox on, which has seven states. */
+const mostSeries = 100_000
+
 export function createPrometheusText(): PrometheusText {
-  const reader = new PrometheusReader()
+  const reader = new PrometheusReader({ cardinalitySelector: () => mostSeries })
   const meterProvider = new SdkMeterProvider({
     readers: [reader],
     views: [{ instrumentName: operationDuration, name: `${operationDuration}.seconds` }],

@@ -35,6 +35,9 @@ test('relay run --schemas publishes for each schema that matches, and reports on
     outboxes: 3,
     unavailable: { absent: expect.stringMatching(/no outbox/) as string },
   })
+  const series = async (): Promise<string[]> => (await (await fetch(`${address}/metrics`)).text()).split('\n')
+  await expect.poll(series).toContain('outbox_events{outbox="tenant_b",state="failed"} 0')
+  expect(await series()).toContain('outbox_listed{outbox="absent"} 1')
   program.process.kill('SIGTERM')
   expect((await program.end).how).toBe(0)
   await pool.end()

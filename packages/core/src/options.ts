@@ -102,9 +102,10 @@ export interface RelayOptions {
    */
   readonly maxInFlightPerDestination?: number
   /**
-   * Events a second to each destination, over all relays of the group; or `{ billing: 10 }`, for the destinations that it
-   * names. Default: no limit. Must be above 0. Each relay sends as much of it as it has of the keys, so that a group with
-   * few keys may stay below it. Repeated attempts count. Give all relays of a group the same value.
+   * Events a second, over all relays of the group. `{ billing: 10 }` limits a topic over all its destinations, or a
+   * destination. A number alone holds for each destination, so for each shard. Default: no limit. Must be above 0. Each
+   * relay sends as much of it as it has of the keys, so that a group with few keys may stay below it. Repeated attempts
+   * count. The outboxes of one `relayMany` share it. Give all relays of a group the same value.
    */
   readonly maxPerSecond?: number | Readonly<Record<string, number>>
   /**

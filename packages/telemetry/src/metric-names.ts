@@ -13,6 +13,8 @@ export interface MetricName {
 type Metric =
   | 'events'
   | 'oldestPending'
+  | 'oldestUnpaused'
+  | 'listed'
   | 'blockedLanes'
   | 'oldestBlocked'
   | 'retentionOverdue'
@@ -34,6 +36,12 @@ type Metric =
 export const metricNames: Readonly<Record<Metric, MetricName>> = {
   events: gauge('outbox.events', '{event}', ['state'], 'Unpublished events, by state.'),
   oldestPending: gauge('outbox.oldest.pending.age.seconds', 's', [], 'How long the oldest event has been pending.'),
+  oldestUnpaused: gauge(
+    'outbox.oldest.unpaused.age.seconds',
+    's',
+    [],
+    'How long the oldest event that is not paused has been pending.',
+  ),
   blockedLanes: gauge('outbox.blocked.lanes', '{lane}', [], 'Keys blocked by a retrying or held event.'),
   oldestBlocked: gauge(
     'outbox.oldest.blocked.lane.age.seconds',
@@ -54,6 +62,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'Age of the oldest transaction that keeps vacuum from removing dead rows.',
   ),
   relaysAlive: gauge('outbox.relays.alive', '{relay}', [], 'Relays with a current lease.'),
+  listed: gauge('outbox.listed', '{outbox}', [], 'Is 1 for each outbox of `relayMany`, also for an idle one.'),
   slotsOwned: gauge('outbox.slots.owned', '{slot}', ['relay'], 'Slots that a relay of this process owns.'),
   breakerOpen: gauge(
     'outbox.breaker.open',

@@ -7,6 +7,7 @@ import {
   type SqlConnector,
   textOption,
 } from '@inorder/core'
+import type { ListedOutbox } from '@inorder/core/many'
 import { diag, metrics, type MeterProvider, trace, type TracerProvider } from '@opentelemetry/api'
 
 /** Options of telemetry. */
@@ -21,6 +22,11 @@ export interface TelemetryOptions {
   /** The label `outbox` of every metric. Default: the schema. */
   readonly outbox?: string
   /**
+   * Observes the outboxes of `relayMany` instead of one: `() => relays.outboxes()`. The label `outbox` is the name of each.
+   * Every process reads their backlog, that of an idle outbox six times less often. Not with `client`, `schema` or `outbox`.
+   */
+  readonly outboxes?: () => readonly Required<ListedOutbox>[]
+  /**
    * Time between two readings of the backlog, in ms. Default 10,000, minimum 100. One process reads it, however many
    * run relays and however often metrics are collected. A sample is exported for two and a half times as long.
    */
@@ -29,7 +35,7 @@ export interface TelemetryOptions {
    * Called when the backlog could not be read, with the first of several errors in a row. Its gauges are absent until
    * it can. Default: the error goes to the logger of `diag.setLogger`, which is none unless you set it.
    */
-  readonly onSampleError?: (error: unknown) => void
+  readonly onSampleError?: (error: unknown, outbox: string) => void
   /** Default: the global one, which must be registered before. */
   readonly meterProvider?: MeterProvider
   /** Default: the global one. */
@@ -40,17 +46,23 @@ const telemetryTable: OptionTable = {
   client: objectOption('connect'),
   schema: textOption({ maxBytes: 63 }),
   outbox: textOption({ maxBytes: 255 }),
+  outboxes: functionOption(),
   sampleMs: numberOption({ min: 100, max: 3_600_000 }),
   onSampleError: functionOption(),
   meterProvider: objectOption('getMeter'),
   tracerProvider: objectOption('getTracer'),
 }
 
-export type TelemetrySettings = Required<Omit<TelemetryOptions, 'client'>> & Pick<TelemetryOptions, 'client'>
+const ofOneOutbox = { check: () => 'is for one outbox, and must be left out with outboxes' }
+const manyTable: OptionTable = { ...telemetryTable, client: ofOneOutbox, schema: ofOneOutbox, outbox: ofOneOutbox }
+
+export type TelemetrySettings = Required<Omit<TelemetryOptions, 'client' | 'outboxes'>> &
+  Pick<TelemetryOptions, 'client' | 'outboxes'>
 
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readTelemetryOptions(given: TelemetryOptions): TelemetrySettings {
   checkOptions('createTelemetry', given, telemetryTable)
+  if (given.outboxes !== undefined) checkOptions('createTelemetry', given, manyTable)
   const { schema = 'outbox' } = given
   return {
     ...given,
@@ -59,7 +71,8 @@ export function readTelemetryOptions(given: TelemetryOptions): TelemetrySettings
     sampleMs: given.sampleMs ?? 10_000,
     onSampleError:
       given.onSampleError ??
-      ((error) => diag.error(`Cannot read the backlog of the outbox ${schema}; the next sample tries again`, error)),
+      ((error, outbox) =>
+        diag.error(`Cannot read the backlog of the outbox ${outbox}; the next sample tries again`, error)),
     meterProvider: given.meterProvider ?? metrics.getMeterProvider(),
     tracerProvider: given.tracerProvider ?? trace.getTracerProvider(),
   }

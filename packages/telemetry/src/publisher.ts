@@ -28,7 +28,8 @@ export interface WrapOptions {
 export interface Observers {
   readonly tracer: Tracer
   readonly meter: Meter
-  readonly outbox: string
+  /** The label `outbox` for an event. */
+  readonly outboxOf: (event: Pick<OutboxEvent, 'outbox'>) => string
 }
 
 /** The histogram boundaries that the messaging conventions recommend. */
@@ -38,15 +39,25 @@ const durationBoundaries = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.7
 export function observePublisher(
   inner: Publisher,
   { system = systemOf(inner.name) }: WrapOptions,
-  { tracer, meter, outbox }: Observers,
+  { tracer, meter, outboxOf }: Observers,
 ): Publisher {
   const duration = histogramOf(meter, metricNames.operationDuration, durationBoundaries)
   const sent = counterOf(meter, metricNames.sentMessages)
-  const operation = { outbox, 'messaging.system': system, 'messaging.operation.name': 'send' }
+  const operationOf = ([first]: readonly OutboxEvent[]): Attributes => ({
+    outbox: outboxOf(first ?? {}),
+    'messaging.system': system,
+    'messaging.operation.name': 'send',
+  })
 
-  function record(span: Span, events: number, { acknowledged, failure }: RunResult, seconds: number): void {
+  function record(
+    span: Span,
+    run: readonly OutboxEvent[],
+    { acknowledged, failure }: RunResult,
+    seconds: number,
+  ): void {
+    const operation = operationOf(run)
     const error: Attributes = failure === undefined ? {} : { 'error.type': failure.kind }
-    const attempted = attemptedOf(events, acknowledged, failure)
+    const attempted = attemptedOf(run.length, acknowledged, failure)
     duration.record(seconds, { ...operation, 'messaging.operation.type': 'send', ...error })
     if (acknowledged > 0) sent.add(acknowledged, operation)
     if (attempted.failed > 0) sent.add(attempted.failed, { ...operation, ...error })
@@ -63,7 +74,7 @@ export function observePublisher(
       // It serves many transactions and does not belong to the span that was active when the relay started.
       root: true,
       links: linksOf(run),
-      attributes: { ...operation, ...sendAttributes(run, destination) },
+      attributes: { ...operationOf(run), ...sendAttributes(run, destination) },
     })
   }
 
@@ -73,7 +84,7 @@ export function observePublisher(
     const end = (result: RunResult): void => {
       const seconds = (performance.now() - began) / 1000
       guarded(() => {
-        if (span !== undefined) record(span, run.length, result, seconds)
+        if (span !== undefined) record(span, run, result, seconds)
       })
       guarded(() => span?.end())
     }

@@ -1,19 +1,25 @@
 import type { RelayMessage } from '@inorder/core'
+import type { Attributes } from '@opentelemetry/api'
 
 /** A relay of this process, as its signals describe it. */
 export interface KnownRelay {
+  readonly outbox: string
   readonly name: string
+  /** Its labels. Under `relayMany` not its name, which is new at each start: the SDK remembers every series. */
+  readonly labels: Attributes
   readonly slots: number
   readonly openBreakers: number
 }
 
-/** The relays of one outbox in this process, tracked by their signals. */
+/** The observed relays of this process, tracked by their signals. */
 export interface Relays {
-  follow(message: RelayMessage): void
+  follow(message: RelayMessage, outbox: string): void
   running(): readonly KnownRelay[]
 }
 
 interface Followed {
+  readonly outbox: string
+  readonly isListed: boolean
   name: string
   slots: number
   readonly open: Set<string>
@@ -23,12 +29,12 @@ export function createRelays(): Relays {
   // By the relay itself, because its name changes when its lease expires, and its breakers stay unchanged.
   const relays = new Map<RelayMessage['source'], Followed>()
   return {
-    follow({ source, relay, signal }) {
+    follow({ source, relay, signal, outbox: listed }, outbox) {
       if (signal.kind === 'stopped') {
         relays.delete(source)
         return
       }
-      const known = relays.get(source) ?? { name: '', slots: 0, open: new Set() }
+      const known = relays.get(source) ?? { outbox, isListed: listed !== undefined, name: '', slots: 0, open: new Set() }
       relays.set(source, known)
       known.name = relay
       if (signal.kind === 'slots') known.slots = signal.owned
@@ -39,7 +45,12 @@ export function createRelays(): Relays {
     running() {
       // A relay whose start failed sends no more signals.
       for (const source of relays.keys()) if (source.health().state === 'stopped') relays.delete(source)
-      return [...relays.values()].map(({ name, slots, open }) => ({ name, slots, openBreakers: open.size }))
+      return [...relays.values()].map(({ outbox, isListed, name, slots, open }) => ({
+        outbox,
+        name,
+        slots,
+        labels: isListed ? { outbox } : { outbox, relay: name }, openBreakers: open.size,
+      }))
     },
   }
 }

@@ -2,72 +2,104 @@ import type { SqlConnector } from '@inorder/core'
 import { type Backlog, readBacklog } from '@inorder/core/watch'
 import { guarded } from './guarded.ts'
 
-export interface SamplerParts {
+/** An outbox whose backlog is to be read. */
+export interface SampledOutbox {
+  readonly name: string
   readonly client: SqlConnector
   readonly schema: string
+  /** Its relays in this process, if only the process with the oldest relay reads. */
+  readonly relays?: readonly string[]
+}
+
+export interface SamplerParts {
+  readonly outboxes: () => readonly SampledOutbox[]
+  /** Whether a relay of this process runs for the outbox. */
+  readonly isActive: (outbox: string) => boolean
   readonly sampleMs: number
-  /** Names of the running relays of this process. */
-  readonly relays: () => readonly string[]
   /** Called with the first error of several in a row. */
-  readonly onError: (error: unknown) => void
+  readonly onError: (error: unknown, outbox: string) => void
 }
 
 /**
- * Reads the backlog every `sampleMs`, while this process is the one that samples.
- *
- * idle: no relay runs here, nothing is read. `wake` after a start makes it
- * waiting: until `sampleMs` after the last reading began; then, if a relay still runs,
- * reading: it checks whether it is this process's turn, and reads. Another process's turn, and an error, leave no
- * sample; then waiting again.
+ * Reads the backlog of its outboxes in rounds, one outbox at a time. A round begins every `sampleMs`. Another process's
+ * turn, and an error, leave no sample.
  */
 export interface Sampler {
-  wake(): void
-  /** The latest sample, unless it is too old. */
-  sample(): Backlog | undefined
+  /** The next round reads this outbox, also if it is idle by then. Rounds end when there is no outbox. */
+  wake(outbox: string): void
+  /** The latest sample of each outbox, unless it is too old. */
+  samples(): ReadonlyMap<string, Backlog>
   /** Resolves when no reading is running. */
   stop(): Promise<void>
 }
 
-/** For how many times `sampleMs` a sample is exported: longer than a reading may take, short enough not to mislead. */
+interface Reading {
+  readonly backlog: Backlog | undefined
+  readonly hasFailed: boolean
+  readonly round: number
+  readonly shownUntil: number
+}
+
+/** For how many of its intervals a sample is exported: longer than a reading may take, short enough not to mislead. */
 const shownFor = 2.5
+
+/** The backlog of an idle outbox changes only when an operator discards events, or a writer schedules some. */
+const roundsWhenIdle = 6
 
 /** A statement that takes longer times out: they take milliseconds, unless vacuum is held back. */
 const statementTimeoutMs = 2000
 
-export function createSampler({ client, schema, sampleMs, relays, onError }: SamplerParts): Sampler {
-  let latest: { readonly backlog: Backlog; readonly at: number } | undefined
+export function createSampler({ outboxes, isActive, sampleMs, onError }: SamplerParts): Sampler {
+  const readings = new Map<string, Reading>()
+  const changed = new Set<string>()
   let timer: NodeJS.Timeout | undefined
-  let reading: Promise<void> | undefined
+  let running: Promise<void> | undefined
+  let round = 0
   let beganAt = -Infinity
-  let failing = false
+  let roundMs = 0
   let stopped = false
 
-  async function read(): Promise<void> {
-    const names = relays()
-    beganAt = performance.now()
+  const hasFailed = ({ name }: SampledOutbox): boolean => readings.get(name)?.hasFailed === true
+  const lastRound = ({ name }: SampledOutbox): number => readings.get(name)?.round ?? -roundsWhenIdle
+  const isDue = (outbox: SampledOutbox): boolean =>
+    isActive(outbox.name) || changed.has(outbox.name) || round >= lastRound(outbox) + roundsWhenIdle
+
+  async function read(outbox: SampledOutbox): Promise<void> {
+    const { name, client, schema, relays } = outbox
+    changed.delete(name)
     try {
-      const backlog = await readBacklog({ client, schema, relays: names, statementTimeoutMs })
-      latest = backlog === undefined ? undefined : { backlog, at: performance.now() }
-      failing = false
+      const backlog = await readBacklog({ client, schema, statementTimeoutMs, ...(relays && { relays }) })
+      const intervalMs = relays === undefined ? roundsWhenIdle * Math.max(sampleMs, roundMs) : sampleMs
+      readings.set(name, { backlog, hasFailed: false, round, shownUntil: performance.now() + shownFor * intervalMs })
     } catch (error) {
-      latest = undefined
-      if (!failing) guarded(() => onError(error))
-      failing = true
+      if (!hasFailed(outbox)) guarded(() => onError(error, name))
+      readings.set(name, { backlog: undefined, hasFailed: true, round, shownUntil: 0 })
     }
   }
 
+  async function readRound(): Promise<void> {
+    const listed = guarded(outboxes) ?? []
+    const names = new Set(listed.map(({ name }) => name))
+    for (const name of readings.keys()) if (!names.has(name)) readings.delete(name)
+    if (listed.length === 0) return
+    round += 1
+    beganAt = performance.now()
+    // Each locked outbox takes a whole timeout. So those that failed come last, and take turns in the time that is left.
+    const failed = listed.filter(hasFailed).sort((a, b) => lastRound(a) - lastRound(b))
+    for (const outbox of listed.filter((each) => isDue(each) && !hasFailed(each))) if (!stopped) await read(outbox)
+    for (const [place, outbox] of failed.entries())
+      if (!stopped && (place === 0 || performance.now() < beganAt + sampleMs)) await read(outbox)
+    roundMs = performance.now() - beganAt
+  }
+
   function plan(): void {
-    if (stopped || timer !== undefined || reading !== undefined) return
+    if (stopped || timer !== undefined || running !== undefined) return
     timer = setTimeout(
       () => {
         timer = undefined
-        if (relays().length === 0) {
-          latest = undefined
-          return
-        }
-        reading = read().finally(() => {
-          reading = undefined
-          plan()
+        running = readRound().finally(() => {
+          running = undefined
+          if (readings.size > 0) plan()
         })
       },
       Math.max(0, beganAt + sampleMs - performance.now()),
@@ -77,16 +109,25 @@ export function createSampler({ client, schema, sampleMs, relays, onError }: Sam
   }
 
   return {
-    wake: plan,
-    sample() {
-      const young = latest !== undefined && performance.now() - latest.at < shownFor * sampleMs
-      return young && relays().length > 0 ? latest?.backlog : undefined
+    wake(outbox) {
+      changed.add(outbox)
+      plan()
+    },
+    samples() {
+      const samples = new Map<string, Backlog>()
+      for (const { name } of outboxes()) {
+        const { backlog, shownUntil = 0 } = readings.get(name) ?? {}
+        // An outbox whose relay cannot start wakes nothing.
+        if (!readings.has(name)) plan()
+        if (backlog !== undefined && performance.now() < shownUntil) samples.set(name, backlog)
+      }
+      return samples
     },
     async stop() {
       stopped = true
       clearTimeout(timer)
-      latest = undefined
-      await reading
+      await running
+      readings.clear()
     },
   }
 }

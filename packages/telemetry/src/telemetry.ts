@@ -1,12 +1,19 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { type Inbox, type Publisher, relayChannel, type RelayMessage, samplerChannel } from '@inorder/core'
-import { showBacklog, showRelays } from './backlog-gauges.ts'
+import {
+  type Inbox,
+  type OutboxEvent,
+  type Publisher,
+  relayChannel,
+  type RelayMessage,
+  samplerChannel,
+} from '@inorder/core'
+import { showBacklog, showListed, showRelays } from './backlog-gauges.ts'
 import { counterOf } from './instruments.ts'
 import { metricNames } from './metric-names.ts'
 import { readTelemetryOptions, type TelemetryOptions } from './options.ts'
 import { checkWrapOptions, observePublisher, type WrapOptions } from './publisher.ts'
 import { createRelays } from './relays.ts'
-import { createSampler } from './sampler.ts'
+import { createSampler, type SampledOutbox } from './sampler.ts'
 import { guarded } from './guarded.ts'
 import { createSignalMetrics } from './signal-metrics.ts'
 import { version } from './version.ts'
@@ -15,7 +22,7 @@ const scope = '@inorder/telemetry'
 /** The version of the semantic conventions that spans and messaging metrics follow. */
 const schemaUrl = 'https://opentelemetry.io/schemas/1.44.0'
 
-/** Observes one outbox in this process: every relay of its schema, from its creation until it is closed. */
+/** Observes the relays of one outbox in this process, or those of `relayMany`, from its creation until it is closed. */
 export interface Telemetry extends AsyncDisposable {
   /**
    * A publisher with a span for each publish call, linked to the spans that enqueued its events, and with the metrics
@@ -35,7 +42,7 @@ export interface Telemetry extends AsyncDisposable {
 
 /**
  * Create it once for each outbox of a process, after the OpenTelemetry SDK and before the relays. Two outboxes of one
- * process are distinguished by their schemas.
+ * process are distinguished by their schemas. For `relayMany`, create it once with `outboxes`.
  *
  * @example
  * const telemetry = createTelemetry({ client: fromPg(pool), outbox: 'orders' })
@@ -45,28 +52,47 @@ export interface Telemetry extends AsyncDisposable {
  * @throws OutboxError OPTIONS_INVALID with every problem in one error.
  */
 export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
-  const { client, schema, outbox, sampleMs, onSampleError, meterProvider, tracerProvider } =
+  const { client, schema, outbox, outboxes, sampleMs, onSampleError, meterProvider, tracerProvider } =
     readTelemetryOptions(options)
   const meter = meterProvider.getMeter(scope, version, { schemaUrl })
   const tracer = tracerProvider.getTracer(scope, version, { schemaUrl })
   const relays = createRelays()
-  const count = createSignalMetrics(meter, outbox)
+  const counters = new Map<string, ReturnType<typeof createSignalMetrics>>()
   const duplicates = counterOf(meter, metricNames.inboxDuplicates)
-  const names = (): readonly string[] => relays.running().map(({ name }) => name)
-  const sampler =
-    client === undefined
-      ? undefined
-      : createSampler({ client, schema, sampleMs, relays: names, onError: onSampleError })
-  const ends = [showRelays(meter, outbox, relays)]
-  if (sampler !== undefined) ends.push(showBacklog(meter, outbox, () => sampler.sample()))
+  /** One outbox is sampled only while it has a relay here. */
+  function single(): SampledOutbox[] {
+    const names = relays.running().map(({ name }) => name)
+    return client === undefined || names.length === 0 ? [] : [{ name: outbox, client, schema, relays: names }]
+  }
+  const sampler = createSampler({
+    outboxes: outboxes ?? single,
+    isActive: (name) => relays.running().some((relay) => relay.outbox === name),
+    sampleMs,
+    onError: onSampleError,
+  })
+  const ends = [showRelays(meter, relays), showBacklog(meter, () => sampler.samples())]
+  if (outboxes !== undefined) ends.push(showListed(meter, outboxes))
+
+  /** Undefined for a relay that is not observed. */
+  function labelOf(message: RelayMessage): string | undefined {
+    if (outboxes !== undefined) return message.outbox
+    return message.schema === schema ? outbox : undefined
+  }
+
+  /** Under `relayMany`, one publisher serves all outboxes. */
+  const outboxOf = ({ outbox: name = schema }: Pick<OutboxEvent, 'outbox'>): string => (name === schema ? outbox : name)
 
   function observe(message: unknown): void {
     const told = message as RelayMessage
-    if (told.schema !== schema) return
+    const label = labelOf(told)
+    if (label === undefined) return
     // An error of a subscriber would end the process.
     guarded(() => {
-      relays.follow(told)
-      if (told.signal.kind === 'started') sampler?.wake()
+      const { kind } = told.signal
+      relays.follow(told, label)
+      if (kind === 'started' || kind === 'stopped') sampler.wake(label)
+      const count = counters.get(label) ?? createSignalMetrics(meter, label)
+      counters.set(label, count)
       count(told.signal, Date.now())
     })
   }
@@ -74,19 +100,19 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
     // Nothing is published there: the subscription itself is the message.
   }
   subscribe(relayChannel.name, observe)
-  if (sampler !== undefined) subscribe(samplerChannel(schema).name, samples)
+  if (client !== undefined) subscribe(samplerChannel(schema).name, samples)
 
   async function close(): Promise<void> {
     unsubscribe(relayChannel.name, observe)
     unsubscribe(samplerChannel(schema).name, samples)
     for (const end of ends.splice(0)) end()
-    await sampler?.stop()
+    await sampler.stop()
   }
 
   return {
     publisher(inner, given = {}) {
       checkWrapOptions(given)
-      return observePublisher(inner, given, { tracer, meter, outbox })
+      return observePublisher(inner, given, { tracer, meter, outboxOf })
     },
     inbox: (inner) => ({
       ...inner,

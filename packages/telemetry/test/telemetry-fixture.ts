@@ -48,7 +48,12 @@ export async function telemetryFixture(options: TelemetryOptions = {}): Promise<
   const reader = new Reader()
   const meterProvider = new MeterProvider({ readers: [reader] })
   const serializer = new PrometheusSerializer(undefined, false, undefined, true, true)
-  const telemetry = createTelemetry({ client, meterProvider, tracerProvider, ...options })
+  const telemetry = createTelemetry({
+    ...(options.outboxes ? {} : { client }),
+    meterProvider,
+    tracerProvider,
+    ...options,
+  })
   const outbox = createOutbox({ client, traceContext })
   const broker = memoryBroker()
   return {

@@ -1,5 +1,7 @@
 import type { Publisher, SqlConnector } from '@inorder/core'
+import type { ManyRelays } from '@inorder/core/many'
 import { createTelemetry } from '@inorder/telemetry'
+import { messageOf } from '../message-of.ts'
 import { createPrometheusText, prometheusContentType } from '../prometheus-text.ts'
 import type { Answer } from './http-routes.ts'
 
@@ -7,12 +9,14 @@ import type { Answer } from './http-routes.ts'
 export interface Metrics extends AsyncDisposable {
   /** The publisher, with the metrics of its calls. */
   publisher(inner: Publisher): Publisher
+  /** Reports the outboxes of these relays, if the metrics were created without a client. */
+  observe(relays: ManyRelays): void
   answer(): Promise<Answer>
 }
 
 /**
- * Without a client there are no metrics of the backlog. `onSampleError` is called with the reason when it could not be
- * read.
+ * With a client it observes one outbox, and without one those of `relayMany`. `onSampleError` is called with the reason
+ * when a backlog could not be read.
  */
 export function createMetrics(
   client: SqlConnector | undefined,
@@ -20,14 +24,19 @@ export function createMetrics(
   onSampleError: (error: unknown) => void,
 ): Metrics {
   const prometheus = createPrometheusText()
+  let many: ManyRelays | undefined
   const telemetry = createTelemetry({
-    ...(client === undefined ? {} : { client }),
-    schema,
+    ...(client === undefined ? { outboxes: () => many?.outboxes() ?? [] } : { client, schema }),
     meterProvider: prometheus.meterProvider,
-    onSampleError,
+    onSampleError(error, outbox) {
+      onSampleError(client === undefined ? new Error(`${outbox}: ${messageOf(error)}`) : error)
+    },
   })
   return {
     publisher: (inner) => telemetry.publisher(inner),
+    observe(relays) {
+      many = relays
+    },
     answer: async () => ({ status: 200, contentType: prometheusContentType, body: await prometheus.text() }),
     async [Symbol.asyncDispose]() {
       await telemetry.close()

@@ -77,6 +77,8 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
             cause: messageOf(cause),
           })
     }
+    case 'notice':
+      return entry('warn', `${signal.what} ${signal.fix}`, { signal: signal.kind, what: signal.what, fix: signal.fix })
     case 'fault':
       return entry('error', `${signal.what}: ${messageOf(signal.cause)}`, {
         signal: signal.kind,

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { firstAbort, type RelayOptions, type RelaySignal } from '@inorder/core'
-import type { ManyRelays, OutboxChange } from '@inorder/core/many'
+import type { ManyRelays, OutboxChange, RelayManyOptions } from '@inorder/core/many'
 import type { Context } from '../command.ts'
 import { explainError } from '../explain-error.ts'
 import { exitCodes } from '../io.ts'
@@ -25,6 +25,7 @@ export async function runMany(context: Context, orders: ManyOrders, log: RelayLo
   const { client, io } = context
   const { schemas, relay, graceMs } = orders
   const { findOutboxes, relayMany } = await import('@inorder/core/many')
+  const onSignal: RelayManyOptions['onSignal'] = relay.onSignal
   const unsettled = new Set<string>()
   const stuck = new AbortController()
   const relays = relayMany({
@@ -41,9 +42,10 @@ export async function runMany(context: Context, orders: ManyOrders, log: RelayLo
         else unsettled.add(outbox)
       }
       if (signal.kind === 'fault' && !relays.health().live) stuck.abort('the publisher hangs and cannot be closed')
-      relay.onSignal?.(signal)
+      onSignal?.(signal, outbox)
     },
   })
+  orders.metrics?.observe(relays)
   await using server = await serve(context, relays, orders)
   if (server !== undefined) log.write(entry('info', `answers at ${server.url}`, { url: server.url }))
   await relays.start()

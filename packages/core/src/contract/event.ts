@@ -2,12 +2,17 @@
 export type Ordering = 'key' | 'total' | 'none'
 
 /**
- * One event as a publisher receives it. All fields have the enqueued values, except `attempt`.
+ * One event as a publisher receives it. All fields have the enqueued values, except `outbox` and `attempt`.
  *
  * `eventId` is the identity that consumers deduplicate by; it never changes. `id` orders events inside a lane and is
  * otherwise informational: after a database failover ids can be issued again.
  */
 export interface OutboxEvent {
+  /**
+   * The outbox that it comes from: its schema, or its `name` in `relayMany`. A relay always sets it. No adapter sends it
+   * to the broker.
+   */
+  readonly outbox?: string
   /** Row id as decimal text, because it does not fit a JavaScript number. */
   readonly id: string
   readonly eventId: string

@@ -19,11 +19,17 @@ export interface RelayState {
   readonly publisherForMs?: number | null
   /** Unavailable destinations that events wait for, the longest first. */
   readonly unavailable: readonly UnavailableDestination[]
-  /** Destinations at their rate limit: `maxPerSecond`. */
-  readonly limited: readonly { readonly destination: string; readonly perSecond: number }[]
+  /** Limits of `maxPerSecond` that are reached. */
+  readonly limited: readonly {
+    /** The name of the limit: a destination or a topic. */
+    readonly destination: string
+    readonly perSecond: number
+    /** Topics whose events wait for the destination of this name, at most 20. Absent from older relays. */
+    readonly topics?: readonly string[]
+  }[]
   /** Events that it retries without counting an attempt, the longest first, at most 20. */
   readonly uncounted: readonly UncountedTries[]
-  /** Notices of its publisher about the broker. */
+  /** Notices about its options, and of its publisher about the broker. */
   readonly notices: readonly Finding[]
   readonly lanesInFlight: number
   readonly eventsInFlight: number

@@ -65,6 +65,8 @@ export type RelaySignal =
       readonly ok: boolean
       readonly cause: unknown
     }
+  /** An option seems to be wrong, and the relay continues. */
+  | { readonly kind: 'notice'; readonly what: string; readonly fix: string }
   /** The publisher broke its contract, or had to be replaced. */
   | { readonly kind: 'fault'; readonly what: string; readonly cause: unknown }
 

@@ -1,11 +1,13 @@
 import { OutboxError } from '../contract/errors.ts'
 import { createPublisherLink } from '../relay/publish/publisher-link.ts'
 import { errorText } from '../relay/publish/error-text.ts'
+import { createRateBudget } from '../relay/publish/rate-budget.ts'
 import { pause, within } from '../connection/pace.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
 import { leftToStop } from '../relay/relay.ts'
 import { namesOf } from '../storage/names.ts'
 import {
+  type ListedOutbox,
   type NamedOutbox,
   type OutboxChange,
   readList,
@@ -28,6 +30,8 @@ export interface ManyRelays extends AsyncDisposable {
   /** Stops all relays as `relay.stop` does. It can't be started again. */
   stop(options?: { readonly graceMs?: number }): Promise<void>
   health(): ManyHealth
+  /** The outboxes of the list as it was last read, for `createTelemetry`. None before the start and after the stop. */
+  outboxes(): readonly Required<ListedOutbox>[]
 }
 
 /** The health of `relayMany`. Outboxes that can't be served do not make it dead. */
@@ -64,6 +68,7 @@ interface Served {
 export function relayMany(options: RelayManyOptions): ManyRelays {
   const settings = readManyOptions(options)
   const relaySettings = settings.relayOf('')
+  const budget = createRateBudget(relaySettings.maxPerSecond, relaySettings.topics)
   const databases = new Map<object, ServedDatabase>()
   const served = new Map<string, Served>()
   const stopped = new AbortController()
@@ -104,6 +109,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       names,
       client: database.clientOf(names),
       settings: settings.relayOf(name),
+      budget,
       onFault(fault) {
         report({ outbox: name, ok: fault === undefined, cause: fault?.cause })
       },
@@ -197,6 +203,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
         ),
       }
     },
+    outboxes: () => (state === 'running' ? [...served.values()].map(({ listed }) => listed) : []),
     [Symbol.asyncDispose]: () => relays.stop(),
   }
   return relays

@@ -1,6 +1,7 @@
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
+import type { RateBudget } from '../relay/publish/rate-budget.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
 import { createRelay } from '../relay/relay.ts'
 import type { Names } from '../storage/names.ts'
@@ -29,12 +30,14 @@ export interface ServedOutboxOptions {
   readonly names: Names
   readonly client: SqlConnector
   readonly settings: RelaySettings
+  readonly budget: RateBudget
   /** Called when the outbox can no longer be served, and when it can be again. */
   readonly onFault: (fault: { readonly cause: unknown } | undefined) => void
 }
 
-export function createServedOutbox({ name, names, client, settings, onFault }: ServedOutboxOptions): ServedOutbox {
-  const relay = createRelay({ client, names, settings, onRunning: () => undefined, observe })
+export function createServedOutbox(options: ServedOutboxOptions): ServedOutbox {
+  const { name, names, client, settings, budget, onFault } = options
+  const relay = createRelay({ client, names, settings, onRunning: () => undefined, observe, listed: { name, budget } })
   let phase: OutboxActivity['phase'] = 'asleep'
   let hasWork = true
   let activeAt = 0

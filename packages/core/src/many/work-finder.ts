@@ -28,8 +28,11 @@ const mostTogether = 100
 /** How often everything is looked at again: rows changed by hand, published events to delete, and refused outboxes. */
 const thoroughMs = 60_000
 
-/** A relay deletes published events from time to time. It is not started for the first of them, but for a tenth. */
-const purgeSlack = 1.1
+/**
+ * A relay is not started for the first expired event, but a tenth of the retention later. At most half an hour later,
+ * because the alert OutboxRetentionStalled fires after one.
+ */
+const purgeSlackMs = (retainMs: number): number => Math.min(retainMs / 10, 1_800_000)
 
 /** Statements that the server keeps on this connection before it is replaced. */
 const mostPrepared = 50
@@ -50,7 +53,7 @@ export function createWorkFinder(
   /** The oldest expired event of each outbox, and when its relay was first asked to delete it. */
   const expired = new WeakMap<Names, { readonly oldest: string; readonly at: number }>()
   const briefly = rememberStatements()
-  const thoroughly = purges ? rememberStatements(retainPublishedMs * purgeSlack) : briefly
+  const thoroughly = purges ? rememberStatements(retainPublishedMs + purgeSlackMs(retainPublishedMs)) : briefly
   let canListen = listen
   let thoroughAt = 0
   let isThorough = false
@@ -78,13 +81,13 @@ export function createWorkFinder(
 
   /**
    * An event that outlasts two purges is kept by a longer wish, or belongs to another group. Then the relay may stop. It
-   * starts again after a tenth of the retention, for the expired events behind that one.
+   * starts again after the same slack, for the expired events behind that one.
    */
   function needsPurge(names: Names, oldest: string | undefined): boolean {
     if (oldest === undefined) return false
     const now = performance.now()
     const purgingMs = 2 * purgeIntervalMs(retainPublishedMs) + timeoutMs
-    const restingMs = Math.max(thoroughMs, retainPublishedMs * (purgeSlack - 1))
+    const restingMs = Math.max(thoroughMs, purgeSlackMs(retainPublishedMs))
     const last = expired.get(names)
     if (last?.oldest === oldest && now < last.at + purgingMs + restingMs) return now < last.at + purgingMs
     expired.set(names, { oldest, at: now })

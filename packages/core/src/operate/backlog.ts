@@ -28,6 +28,8 @@ export interface Backlog {
   readonly events: Readonly<Partial<Record<BacklogState, number>>>
   /** Age of the oldest pending event, since it became pending; 0 without one. */
   readonly oldestPendingAgeSeconds: number | undefined
+  /** The same without paused events. Next to thousands of those, it is the oldest of a sample. */
+  readonly oldestUnpausedAgeSeconds: number | undefined
   /** Lanes blocked by a retrying or held event, or paused by an operator. */
   readonly blockedLanes: number
   /** How long the longest blocked lane has been blocked; 0 without one. */
@@ -90,6 +92,7 @@ export function toBacklog(
   return {
     events: { ...(facts === undefined ? {} : countEvents(vitals, facts)), retrying: whole(retried), held: whole(held) },
     oldestPendingAgeSeconds: facts === undefined ? undefined : (facts.oldestPendingSeconds ?? 0),
+    oldestUnpausedAgeSeconds: facts === undefined ? undefined : (facts.oldestUnpausedSeconds ?? 0),
     blockedLanes: lanesOf(retried) + lanesOf(held) + heldLanes,
     oldestBlockedLaneAgeSeconds: oldestStopSeconds ?? 0,
     retentionOverdueSeconds: facts?.overdueSeconds,

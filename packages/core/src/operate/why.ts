@@ -1,4 +1,5 @@
 import { crashesUntilIsolated } from '../contract/lane.ts'
+import type { UnavailableDestination } from '../contract/relay-state.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/operate/event-facts.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import { erasedError } from '../storage/erased.ts'
@@ -249,21 +250,38 @@ function unserved(event: EventFacts, line: LineFacts | undefined): Answer | unde
   }
 }
 
-/** What the owner last reported about the destination of this topic. */
-function unavailable({ topic }: EventFacts, line: LineFacts | undefined, nowMs: number): Answer | undefined {
+/** What the owner last reported about the destination of this event. */
+function unavailable(event: EventFacts, line: LineFacts | undefined, nowMs: number): Answer | undefined {
   const { publisher = 'ready', publisherCause, unavailable: down = [], atMs = nowMs } = line?.owner?.state ?? {}
-  const answer = (what: string): Answer => ({
+  const answer = (what: string, fix = 'Bring the broker back'): Answer => ({
     state: 'unavailable',
     sentence: `${what}. This costs no attempts.`,
-    action: 'Bring the broker back. The relay then publishes everything automatically, in order.',
+    action: `${fix}. The relay then publishes everything automatically, in order.`,
   })
   // Without a cause it is connecting for the first time.
   if (publisher !== 'ready' && typeof publisherCause === 'string')
     return answer(`The relay ${line?.owner?.relay ?? ''} has no connection to the broker: ${publisherCause}`)
-  const mine = down.find(({ destination }) => destination === '*' || destination === topic)
+  const mine =
+    down.find(({ lanes }) => lanes?.includes(event.lane)) ?? down.find((each) => seemsToWait(event, line, each, atMs))
   if (mine === undefined) return undefined
-  const what = mine.destination === '*' ? 'The broker' : `The destination ${mine.destination}`
-  return answer(`${what} has been unavailable since ${time(atMs - mine.forMs)}: ${mine.cause}`)
+  const since = `has been unavailable since ${time(atMs - mine.forMs)}: ${mine.cause}`
+  if (mine.destination === '*') return answer(`The broker ${since}`)
+  return answer(`The destination ${mine.destination} ${since}`, 'Create the destination, or bring it back')
+}
+
+/** For a destination that does not list the key of this event. */
+function seemsToWait(
+  { topic, lane, readyAtMs, availableAtMs }: EventFacts,
+  line: LineFacts | undefined,
+  { destination, topics, otherLanes }: UnavailableDestination,
+  reportedAtMs: number,
+): boolean {
+  if (destination === '*') return true
+  // An older relay reports only the name.
+  if (topics === undefined) return destination === topic
+  if (otherLanes === undefined || otherLanes.includes(lane) || !topics.includes(topic)) return false
+  // Too many keys wait to list them. This is one of them, unless it is newer than the report or waits for a retry.
+  return readyAtMs < reportedAtMs && availableAtMs === null && (line?.stop ?? null) === null
 }
 
 /** Events that the owner retries without counting attempts, treated like counted ones: their row does not show it. */
@@ -279,8 +297,10 @@ function uncounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
 function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined): Answer {
   const { attempts, readyAtMs } = event
   const { owner = null, before = 0 } = line ?? {}
-  const others = owner?.state.unavailable?.map(({ destination }) => destination) ?? []
-  const limited = owner?.state.limited ?? []
+  const others = owner?.state.unavailable?.map(({ destination, cause }) => `${destination} (${cause})`) ?? []
+  const limited = (owner?.state.limited ?? []).filter(
+    ({ destination, topics }) => destination === event.topic || (topics?.includes(event.topic) ?? true),
+  )
   const [first] = owner?.state.uncounted ?? []
   const crashes = owner?.crashes ?? 0
   const parts = [

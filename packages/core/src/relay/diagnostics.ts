@@ -5,6 +5,8 @@ import type { RelaySignal } from '../contract/signals.ts'
 export interface RelayMessage {
   /** Schema of the relay's outbox. */
   readonly schema: string
+  /** The name of the outbox in `relayMany`. Absent for other relays. */
+  readonly outbox?: string
   /**
    * The name under which the relay is registered. It changes when the lease expires, and is empty before the first
    * registration.

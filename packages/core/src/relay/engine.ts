@@ -3,6 +3,7 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
+import type { EventRow } from '../storage/relay/event-row.ts'
 import type { WakeUp } from '../storage/wake.ts'
 import { type Breakers, createBreakers, wholePublisher } from './publish/breaker.ts'
 import { samplerChannel } from './diagnostics.ts'
@@ -13,7 +14,8 @@ import { createKeys } from './keys/keys.ts'
 import type { WaitingKeys } from './keys/places.ts'
 import { waitingFor } from './keys/waiting-for.ts'
 import type { Limits } from './limits.ts'
-import { lineOf } from './publish/publish-run.ts'
+import { lineName } from './publish/line-name.ts'
+import { destinationOfRow } from './publish/publish-run.ts'
 import { requireSchema } from './sessions/require-schema.ts'
 import { createOutcomes } from './outcomes.ts'
 import { createOwnership, type Ownership } from './slots/ownership.ts'
@@ -21,6 +23,7 @@ import { createDeadlines, type Deadlines } from './publish/deadlines.ts'
 import { createPayloadLoader } from './publish/payload-loader.ts'
 import { createPublisherLink, type PublisherLink } from './publish/publisher-link.ts'
 import { createPurger, type Purger } from './outcomes/purger.ts'
+import type { RateBudget } from './publish/rate-budget.ts'
 import { createRateLimits } from './publish/rate-limits.ts'
 import { createTimeouts } from './publish/timeouts.ts'
 import { createReader, type Reader } from './reader.ts'
@@ -58,7 +61,10 @@ export interface Engine {
 export interface EngineOptions {
   readonly client: SqlConnector
   readonly names: Names
+  /** The name that its publisher sees. */
+  readonly outbox: string
   readonly settings: RelaySettings
+  readonly budget: RateBudget
   readonly limits: Limits
   readonly emit: (signal: RelaySignal) => void
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
@@ -89,7 +95,7 @@ const enoughToStore = 200
  * 7. Keys that do not fit into memory are forgotten, and found again in the table (`keys/forgotten.ts`).
  */
 export function createEngine(options: EngineOptions): Engine {
-  const { client, names, settings, limits, emit, wake, closing, stopped } = options
+  const { client, names, outbox, settings, budget, limits, emit, wake, closing, stopped } = options
   const { publisher, group, topics, leaseMs } = settings
   const sessions = createSessions(client, names, settings, {
     wakeUp: options.onWakeUp,
@@ -99,18 +105,17 @@ export function createEngine(options: EngineOptions): Engine {
   })
   const sampler = samplerChannel(names.schema)
   const slots = createSlotTable(settings)
+  const lineTo = (destination: string, topic: string): string =>
+    lineName(destination, budget.limitedTopic(topic, destination))
+  const lineOf = (row: EventRow): string => lineTo(destinationOfRow(row, outbox, publisher), row.topic)
   const keys = createKeys({
     limits,
     epochOf: (slot) => slots.epoch(slot),
-    destinationOf: (row) => lineOf(row, publisher),
+    destinationOf: lineOf,
     onDue: wake,
     onUnstored: () => settler.hurry(),
   })
-  const rates = createRateLimits({
-    limit: settings.maxPerSecond,
-    slots: () => slots.size,
-    now: () => performance.now(),
-  })
+  const rates = createRateLimits({ budget, slots: () => slots.size, now: () => performance.now() })
   const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
   const inFlight = createInFlight({ ...settings, batchSize, slowMs: limits.slowMs }, () => performance.now(), rates)
   const isolation = createIsolation(slots)
@@ -131,9 +136,13 @@ export function createEngine(options: EngineOptions): Engine {
     const waiting = waitingFor(breakers.open().length + rates.reached().length > 0 ? keys.values() : [])
     for (const destination of breakers.closeUnused(waiting, now))
       emit({ kind: 'breaker', destination, open: false, cause: undefined, unused: true })
+    for (const { what, fix } of budget.newNotices()) emit({ kind: 'notice', what, fix })
     const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
     const samples = sampler.hasSubscribers
-    return relayState({ settings, samples, publisher, link, breakers, rates, waiting, inFlight, uncounted }, now)
+    return relayState(
+      { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted },
+      now,
+    )
   }
   const ownership = createOwnership({
     session: sessions.ownership,
@@ -201,6 +210,7 @@ export function createEngine(options: EngineOptions): Engine {
       exhausted: settings.onExhausted === 'block' ? 'held' : 'failed',
     },
     random: settings.random,
+    lineTo,
     emit,
     onFailed: options.onFailed,
     onStarted() {
@@ -221,10 +231,12 @@ export function createEngine(options: EngineOptions): Engine {
     inFlight,
     breakers,
     rates,
+    lineOf,
     outcomes,
     isolated,
     confirm: (key, rows): Promise<boolean> => reader.confirm(key, rows),
     context: {
+      outbox,
       publisher,
       limits: { ...settings, batchSize },
       deadlines,

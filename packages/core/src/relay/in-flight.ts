@@ -49,8 +49,8 @@ export interface InFlight {
   /** Whether most events at the publisher are in slow calls. */
   isSlow(): boolean
   bytesOf(destination: string): number
-  /** How many more events may go to a destination. */
-  roomFor(destination: string): number
+  /** How many more events may go to a destination, of a topic that may have its own limit. */
+  roomFor(destination: string, topic?: string): number
   /** The first events of a queue for which there is room: none, or at least one and at most a fair part of the room. */
   fitting(key: Pick<Key, 'queue'>, destination: string): readonly EventRow[]
   add(run: Run): void
@@ -151,13 +151,13 @@ export function createInFlight(
     )
   }
 
-  function roomFor(destination: string): number {
+  function roomFor(destination: string, topic?: string): number {
     if (waitsForDatabase()) return 0
     const own = (perDestination.get(destination) ?? nothing).events
     const share = own === sent.events ? maxInFlight - own : halfLeft(maxInFlight, sent.events, own)
     const room = share <= 0 && mayBegin(destination, 0) ? 1 : share
     const most = Math.min(maxInFlightPerDestination, laggingShare(destination, maxInFlight))
-    return Math.min(room, most - own, rates?.room(destination) ?? Infinity)
+    return Math.min(room, most - own, rates?.room(destination, topic) ?? Infinity)
   }
 
   function countSent({ key, destination }: Run, rows: readonly EventRow[], sign: 1 | -1): void {
@@ -209,7 +209,7 @@ export function createInFlight(
     bytesOf,
     roomFor,
     fitting({ queue }, destination) {
-      const room = roomFor(destination)
+      const room = roomFor(destination, queue[0]?.topic)
       const most = Math.min(room, mostOfAKey)
       const own = bytesOf(destination)
       const share = Math.min(
@@ -236,7 +236,7 @@ export function createInFlight(
       if (rows.length === 1 && (rows[0]?.size ?? 0) > large) apart ??= rows[0]
       count(key, rows.length)
       countSent(run, rows, 1)
-      rates?.take(destination, rows.length)
+      rates?.take(destination, rows.length, rows[0]?.topic)
     },
     answered(run, rows) {
       countSent(run, rows, -1)

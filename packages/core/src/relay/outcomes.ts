@@ -30,6 +30,7 @@ export interface OutcomesOptions {
   readonly settler: Settler
   readonly policy: FailurePolicy
   readonly random: () => number
+  readonly lineTo: (destination: string, topic: string) => string
   readonly emit: (signal: RelaySignal) => void
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
   /** Keys may have started, so there may be room in memory again. */
@@ -168,7 +169,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       run.hasEnded = true
       keys.tried(key, decision.unknown)
       // Events in memory need not wait until the outcomes are stored.
-      keys.answered(key, stopOf(run, outcome, decision, performance.now()))
+      keys.answered(key, stopOf(run, outcome, decision, options.lineTo))
       leaveFlight(run, rows.slice(stored))
       if (outcome.failure !== undefined) options.onFailure()
       if (decision.entries.length === 0) finish(run)
@@ -178,14 +179,20 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
 }
 
 /** How a key waits behind the first event that was not acknowledged. */
-function stopOf(run: Run, outcome: Outcome, { entries, pauseMs }: Decision, now: number): Stop | undefined {
+function stopOf(
+  run: Run,
+  outcome: Outcome,
+  { entries, pauseMs }: Decision,
+  lineTo: OutcomesOptions['lineTo'],
+): Stop | undefined {
   const first = run.rows[outcome.acknowledged]
   if (first === undefined) return undefined
+  const now = performance.now()
   const { destination = run.destination } = outcome
   const failure = entries.at(-1)?.failure
   if (pauseMs !== undefined)
     return { is: 'delayed', by: first.id, eventId: first.eventId, until: now + pauseMs, destination }
-  if (outcome.failure?.kind === 'unavailable') return { is: 'waiting', destination }
+  if (outcome.failure?.kind === 'unavailable') return { is: 'waiting', destination: lineTo(destination, first.topic) }
   if (failure === undefined || failure.end === 'failed') return { is: 'to-read' }
   return { is: 'blocked', by: first.id, until: failure.end === 'held' ? Infinity : now + failure.retryInMs }
 }

@@ -9,6 +9,7 @@ import type { WakeUp } from '../storage/wake.ts'
 import { createEngine, type Engine } from './engine.ts'
 import { type Limits, usualLimits } from './limits.ts'
 import { errorText } from './publish/error-text.ts'
+import { createRateBudget, type RateBudget } from './publish/rate-budget.ts'
 import { createPace, late, pause, retryPauseMs, within } from '../connection/pace.ts'
 import { countsOf, type RelayCounts } from './outcomes/relay-counts.ts'
 import { createPollRhythm } from './poll-rhythm.ts'
@@ -56,6 +57,8 @@ export interface RelayParts {
   /** Receives every signal before `onSignal` does. It must not throw. */
   readonly observe?: (signal: RelaySignal) => void
   readonly limits?: Limits
+  /** In `relayMany`: the name of its outbox, and the rate limit that it shares with the others. */
+  readonly listed?: { readonly name: string; readonly budget: RateBudget }
 }
 
 /** After the grace period, how long each of these may still take, in ms: to store outcomes, close the publisher, release the slots. */
@@ -67,7 +70,9 @@ const lastPollMs = 250
 export const leftToStop = (graceEndsAt: number): number => Math.max(graceEndsAt - performance.now(), overtimeMs)
 
 export function createRelay(parts: RelayParts): Relay {
-  const { client, names, settings, limits = usualLimits, sender, observe } = parts
+  const { client, names, settings, limits = usualLimits, sender, observe, listed } = parts
+  const budget = listed?.budget ?? createRateBudget(settings.maxPerSecond, settings.topics)
+  const origin = { schema: names.schema, ...(listed === undefined ? {} : { outbox: listed.name }) }
   const onRunning = (running: boolean): void => parts.onRunning(running, announce)
   const pace = createPace()
   const rhythm = createPollRhythm(settings.pollMinMs, settings.pollMaxMs)
@@ -104,17 +109,18 @@ export function createRelay(parts: RelayParts): Relay {
     observe?.(signal)
     if (settings.onSignal === undefined && !relayChannel.hasSubscribers) warnOnce(signal)
     callUser(() => settings.onSignal?.(signal), lastFault)
-    if (relayChannel.hasSubscribers)
-      relayChannel.publish({ schema: names.schema, relay: name(), source: relay, signal })
+    if (relayChannel.hasSubscribers) relayChannel.publish({ ...origin, relay: name(), source: relay, signal })
   }
 
   /** Without an observer a relay that cannot work would be silent. */
   function warnOnce(signal: RelaySignal): void {
+    if (signal.kind === 'notice') process.emitWarning(`${signal.what} ${signal.fix}`, 'InorderWarning')
     if (signal.kind === 'failed' || !('cause' in signal) || signal.cause === undefined || warned.has(signal.kind))
       return
     warned.add(signal.kind)
     const { kind, cause } = signal
-    process.emitWarning(`A relay without onSignal has a fault (${kind}): ${errorText(cause)}`, 'InorderWarning')
+    const where = listed === undefined ? '' : ` in the outbox ${listed.name}`
+    process.emitWarning(`A relay without onSignal has a fault (${kind})${where}: ${errorText(cause)}`, 'InorderWarning')
   }
 
   function onFailed(signal: Extract<RelaySignal, { kind: 'failed' }>): void {
@@ -220,7 +226,9 @@ export function createRelay(parts: RelayParts): Relay {
     const current = createEngine({
       client,
       names,
+      outbox: listed?.name ?? names.schema,
       settings,
+      budget,
       limits,
       emit,
       onFailed,

@@ -1,4 +1,5 @@
 import type { RelaySignal } from '../contract/signals.ts'
+import type { EventRow } from '../storage/relay/event-row.ts'
 import type { Breakers } from './publish/breaker.ts'
 import type { InFlight, Run } from './in-flight.ts'
 import type { IsolatedRuns } from './slots/isolated-runs.ts'
@@ -7,7 +8,7 @@ import type { Key } from './keys/key.ts'
 import type { Keys } from './keys/keys.ts'
 import type { Outcome } from './publish/outcome.ts'
 import type { Outcomes } from './outcomes.ts'
-import { lineOf, publishRows, type RunContext } from './publish/publish-run.ts'
+import { publishRows, type RunContext } from './publish/publish-run.ts'
 import type { RateLimits } from './publish/rate-limits.ts'
 import type { SlotTable } from './slots/slot-table.ts'
 
@@ -17,6 +18,8 @@ export interface RunsOptions {
   readonly inFlight: InFlight
   readonly breakers: Breakers
   readonly rates: Pick<RateLimits, 'has'>
+  /** The name of the line in which an event waits. */
+  readonly lineOf: (row: EventRow) => string
   readonly outcomes: Outcomes
   readonly isolated: IsolatedRuns
   readonly confirm: KeyReader['confirm']
@@ -92,7 +95,7 @@ export function createRuns(options: RunsOptions): Runs {
       const isIsolated = slots.isolated(slot)
       const fitting = inFlight.fitting(key, destination)
       const end = fitting.findIndex(
-        (row, index) => index > 0 && (isIsolated || oneByOne || lineOf(row, context.publisher) !== destination),
+        (row, index) => index > 0 && (isIsolated || oneByOne || options.lineOf(row) !== key.line),
       )
       const rows = end < 0 ? fitting : fitting.slice(0, end)
       const run: Run = { key, epoch, destination, rows, isIsolated, written: 0, unsaved: 0, hasEnded: false }

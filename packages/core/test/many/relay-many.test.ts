@@ -3,6 +3,7 @@ import { fromPg } from '../../src/clients/from-pg.ts'
 import type { ListedOutbox } from '../../src/many/many-options.ts'
 import { createOutbox } from '../../src/outbox.ts'
 import { manyFixture } from '../support/many-fixture.ts'
+import { testPublisher } from '../support/test-publisher.ts'
 
 const idle = { idleMs: 50 }
 
@@ -21,6 +22,25 @@ describe('many outboxes with one process', () => {
     expect(fixture.delivered.toSorted()).toEqual(['early', 'late a', 'late b', 'late c', 'late d', 'late e'])
     expect(relays.health()).toMatchObject({ state: 'running', live: true, outboxes: 5, unavailable: [] })
     expect(fixture.changes).toEqual([])
+  })
+
+  it('share a rate limit, and tell the publisher where each event comes from', async () => {
+    await using fixture = await manyFixture()
+    await fixture.create('a', 'b')
+    for (const schema of ['a', 'b']) await fixture.insert(schema, schema)
+    const sent: unknown[] = []
+    const publisher = testPublisher(
+      (run) => {
+        sent.push(...run.map(({ outbox }) => outbox))
+        return { acknowledged: run.length }
+      },
+      { destination: ({ outbox }) => `to ${String(outbox)}` },
+    )
+    const outboxes = fixture.listed('a', 'b').map((each) => ({ ...each, name: `tenant ${String(each.schema)}` }))
+    const relays = await fixture.serve({ outboxes, publisher, maxPerSecond: { orders: 0.01 } })
+    const waiting = (): number[] => Object.values(relays.health().relays).map((relay) => relay.waitingKeys.destination)
+    await fixture.when(() => sent.length > 1 || (sent.length === 1 && waiting().includes(1)))
+    expect(sent).toEqual([expect.stringMatching(/^tenant [ab]$/)])
   })
 
   it('follow the list', async () => {
@@ -106,6 +126,25 @@ describe('an idle outbox', () => {
     await fixture.when(() => fixture.delivered.includes('new'))
     await expect.poll(() => Object.keys(relays.health().relays)).toEqual([])
     expect((await fixture.pool.query('select from a.events')).rowCount).toBe(2)
+  })
+
+  it('gets a relay for expired events before the alert about them fires', async () => {
+    await using fixture = await manyFixture()
+    await fixture.create('a', 'b')
+    for (const [schema, age] of Object.entries({ a: '7 days 40 min', b: '7 days 1 min' }))
+      await fixture.pool.query(
+        `insert into ${schema}.events (topic, payload, status, published_at) values ('orders', 'old', 'published', now() - interval '${age}')`,
+      )
+    let polls = 0
+    const relays = await fixture.serve({
+      outboxes: fixture.listed('a', 'b'),
+      ...idle,
+      onSignal({ kind }, outbox) {
+        if (kind === 'found' && outbox === 'a') polls += 1
+      },
+    })
+    await expect.poll(() => polls).toBeGreaterThan(15)
+    await expect.poll(() => Object.keys(relays.health().relays)).toEqual(['a'])
   })
 
   it('keeps its relay until published events past their retention are deleted', async () => {

@@ -14,6 +14,7 @@ describe('the backlog', () => {
     expect(await readBacklog({ client: fromPg(fixture.pool) })).toEqual({
       events: none,
       oldestPendingAgeSeconds: 0,
+      oldestUnpausedAgeSeconds: 0,
       blockedLanes: 0,
       oldestBlockedLaneAgeSeconds: 0,
       retentionOverdueSeconds: 0,
@@ -51,6 +52,16 @@ describe('the backlog', () => {
     expect(backlog?.blockedLanes).toBe(3)
     expect(backlog?.oldestPendingAgeSeconds).toBeCloseTo(180, -1)
     expect(backlog?.oldestBlockedLaneAgeSeconds).toBeCloseTo(600, -1)
+  })
+
+  it.each([{ topic: 'bills' }, { topic: 'bills', key: 'k' }])('has an age without the paused %o', async (paused) => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 1, { topic: `'bills'`, ready_at: `now() - interval '1 hour'` })
+    await insertEvents(fixture.pool, 1, { ready_at: `now() - interval '3 minutes'` })
+    await fixture.operator.pause(paused, { reason: 'the test' })
+    const backlog = await readBacklog({ client: fromPg(fixture.pool) })
+    expect(backlog?.oldestPendingAgeSeconds).toBeCloseTo(3600, -2)
+    expect(backlog?.oldestUnpausedAgeSeconds).toBeCloseTo(180, -2)
   })
 
   it('is estimated above the counting limit, with the share of blocked events', async () => {

@@ -16,6 +16,7 @@ const few: BacklogFacts & { overdueSeconds: number } = {
   later: { rows: 3, scheduled: 2, estimate: 999 },
   ended: { rows: 2, failed: 1, estimate: 999 },
   oldestPendingSeconds: 5,
+  oldestUnpausedSeconds: 5,
   overdueSeconds: 40,
 }
 

@@ -152,6 +152,31 @@ describe('why', () => {
     expect((await fixture.operator.relays())[0]?.state).toMatchObject({ publisher: 'ready', maxAttempts: 10 })
   })
 
+  it.each([
+    ['a few keys', 3],
+    ['more keys than a heartbeat lists', 450],
+  ])('reports an unavailable shard for %s, and not for the same topic on another shard', async (_, keys) => {
+    const slow = gate()
+    await using fixture = await outboxFixture(
+      async ({ key }) => {
+        if (key === 'slow') await slow.opened
+        if (key === 'slow' || key === 'refused') return { ...rejected, retryAfterMs: 60_000 }
+        return { kind: 'unavailable', destination: 'shard', cause: new Error('out of memory') }
+      },
+      { publisher: { destination: ({ key }) => (key === 'slow' || key === 'refused' ? 'orders' : 'shard') } },
+    )
+    await fixture.enqueue({ key: 'slow', payload: '1' }, { key: 'refused', payload: '2' })
+    const waiting = await insertEvents(fixture.pool, keys, { key: 'n' })
+    await using relay = fixture.relay({ leaseMs: 1500, publishTimeoutMs: 60_000 })
+    await relay.start()
+    await expect
+      .poll(async () => (await answerOf(fixture, waiting.at(-1)))[1])
+      .toMatch(/^The destination shard has been unavailable since .*: Error: out of memory/)
+    const states = await Promise.all(['1', '2', waiting[0]].map(async (id) => (await answerOf(fixture, id))[0]))
+    slow.open()
+    expect(states).toEqual(['ready', 'retrying', 'unavailable'])
+  })
+
   it('reports an event as ready when nothing blocks it', async () => {
     await using fixture = await outboxFixture()
     await using _ = await fixture.polling()

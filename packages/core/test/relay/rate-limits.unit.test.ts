@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createRateLimits, type RateLimit, type RateLimits } from '../../src/relay/publish/rate-limits.ts'
+import { createRateBudget, type RateLimit } from '../../src/relay/publish/rate-budget.ts'
+import { createRateLimits, type RateLimits } from '../../src/relay/publish/rate-limits.ts'
 
 let time = 0
 const limits = (limit: RateLimit | undefined, slots = 256): RateLimits =>
-  createRateLimits({ limit, slots: () => slots, now: () => time })
+  createRateLimits({ budget: createRateBudget(limit), slots: () => slots, now: () => time })
 
 describe('a rate limit', () => {
   it('is never exceeded, whenever and for however many events a relay asks', () => {
@@ -50,6 +51,30 @@ describe('a rate limit', () => {
     expect(sent).toBeGreaterThan(990)
   })
 
+  it.each([5, 1000])('of %i a second is shared in equal parts by relays that wake in a fixed order', (perSecond) => {
+    time = 0
+    const budget = createRateBudget({ bills: perSecond })
+    const relays = [0, 1, 2, 3].map(() => ({
+      sent: 0,
+      rates: createRateLimits({ budget, slots: () => 256, now: () => time }),
+    }))
+    for (; time < 20_000; time += 1)
+      for (const relay of relays)
+        for (let room; (room = relay.rates.room('shard', 'bills')) > 0; relay.sent += room)
+          relay.rates.take('shard', room, 'bills')
+    const sent = relays.map((relay) => relay.sent)
+    expect(sent.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(perSecond * 20.1 + 1)
+    expect(Math.min(...sent)).toBeGreaterThan(perSecond * 4.7)
+  })
+
+  it('holds for a topic and for its destination, and counts an event once if they have one name', () => {
+    time = 0
+    const rates = limits({ bills: 100, 'bills:0': 20 })
+    rates.take('bills:0', 2, 'bills')
+    rates.take('bills', 3, 'bills')
+    expect([rates.room('bills:0', 'bills'), rates.room('bills:1', 'bills')]).toEqual([0, 5])
+  })
+
   it('applies to the destinations that it names, each alone', () => {
     time = 5000
     const rates = limits({ bills: 10 })
@@ -64,9 +89,9 @@ describe('a rate limit', () => {
 
 it('a destination at its limit wakes the relay once, if no event waits for it any more', () => {
   let now = 10_000
-  const rates = createRateLimits({ limit: 1, slots: () => 256, now: () => now })
+  const rates = createRateLimits({ budget: createRateBudget(1), slots: () => 256, now: () => now })
   rates.take('mails', 1)
   expect(rates.room('mails')).toBe(0)
   now += 2000
-  expect([rates.nextAt(), rates.nextAt()]).toEqual([now, Infinity])
+  expect([rates.nextAt(), rates.nextAt()]).toEqual([11_000, Infinity])
 })

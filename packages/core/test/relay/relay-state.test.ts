@@ -9,6 +9,7 @@ const parts = (destination: string, cause: unknown): Parameters<typeof relayStat
   link: { state: 'ready', cause: undefined, downSince: undefined },
   breakers: { open: () => [{ destination, sinceMs: 1000, cause }] },
   rates: { reached: () => [{ destination: 'bills', perSecond: 10 }] },
+  budget: { notices: () => [] },
   waiting: new Map(),
   inFlight: { keys: 2, events: 3 },
   uncounted: [],

@@ -17,8 +17,8 @@ export interface Key {
   readonly checkedAt: number
   /** `slow` from when it had to drop its events until it has caught up. Polls never wait for slow keys. */
   readonly budget: 'usual' | 'slow'
-  /** Where its first event went when the key last stood in a line, and the topic of that event. */
-  readonly destination: string | undefined
+  /** The line that it was last in, and the topic of its first event then. */
+  readonly line: string | undefined
   readonly topic: string
   /** The uncounted attempts of its first event. */
   readonly unknown: UnknownTries | undefined
@@ -27,7 +27,7 @@ export interface Key {
 /** How close a key is to the publisher. */
 export type Turn =
   | { readonly is: 'idle' | 'publishing' }
-  /** In the line of a destination, with or without its events. A called key keeps its turn while it is read. */
+  /** In a line (`line-name.ts`), with or without its events. A called key keeps its turn while it is read. */
   | { readonly is: 'waiting' | 'called'; readonly destination: string }
 
 /** Where the events behind the queue of a key come from. */

@@ -82,6 +82,7 @@ export interface Keys {
 export interface KeysOptions {
   readonly limits: Limits
   readonly epochOf: (slot: number) => string | undefined
+  /** The name of the line in which an event waits. */
   readonly destinationOf: (row: EventRow) => string
   /** A key is to be read, now or earlier than any other. */
   readonly onDue: () => void
@@ -128,7 +129,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       epoch: undefined,
       checkedAt,
       budget: 'usual',
-      destination: undefined,
+      line: undefined,
       topic: '',
       unknown: undefined,
     }
@@ -147,7 +148,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
   function become(key: Key, turn: Turn, source: Source): void {
     own(key).turn = turn
     own(key).source = source
-    if ('destination' in turn) own(key).destination = turn.destination
+    if ('destination' in turn) own(key).line = turn.destination
     if (source.is !== 'polled' && turn.is !== 'publishing' && key.inFlight > 0 && key.queue.length === 0) onUnstored?.()
     if (source.is === 'polled' && !hasEvents(key)) remove(key)
     else places.put(key)

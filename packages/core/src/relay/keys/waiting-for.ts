@@ -1,3 +1,4 @@
+import { readLineName } from '../publish/line-name.ts'
 import type { Key } from './key.ts'
 
 export type WaitingKey = Pick<Key, 'lane' | 'topic'>
@@ -9,8 +10,8 @@ export type WaitingKey = Pick<Key, 'lane' | 'topic'>
 export function waitingFor(keys: Iterable<Key>): Map<string, WaitingKey[]> {
   const waiting = new Map<string, WaitingKey[]>()
   for (const key of keys) {
-    const { destination, source } = key
-    if (destination === undefined || source.is === 'blocked') continue
+    if (key.line === undefined || key.source.is === 'blocked') continue
+    const { destination } = readLineName(key.line)
     const others = waiting.get(destination)
     if (others === undefined) waiting.set(destination, [key])
     else others.push(key)

@@ -1,22 +1,20 @@
 import { slotCount } from '../../contract/lane.ts'
+import type { RateBudget } from './rate-budget.ts'
 
-/** Events a second: for each destination, or only for those that it names. */
-export type RateLimit = number | Readonly<Record<string, number>>
-
-/** How many events may go to each destination now. Owns no timer. */
+/** How many events one relay may send now, by the limits of their destination and their topic. Owns no timer. */
 export interface RateLimits {
   has(destination: string): boolean
   /** How many events may be sent now; Infinity without a limit. */
-  room(destination: string): number
-  take(destination: string, events: number): void
-  /** Destinations at their limit, with the events a second of the whole group. */
+  room(destination: string, topic?: string): number
+  take(destination: string, events: number, topic?: string): void
+  /** Destinations and topics at their limit, with the events a second of the whole group. */
   reached(): readonly { readonly destination: string; readonly perSecond: number }[]
-  /** When to try a destination again that was at its limit; Infinity if there is none. */
+  /** When to try again what was at its limit; Infinity if there is nothing. */
   nextAt(): number
 }
 
 export interface RateLimitsOptions {
-  readonly limit: RateLimit | undefined
+  readonly budget: RateBudget
   /** Slots of this relay, and so its part of the limit. */
   readonly slots: () => number
   readonly now: () => number
@@ -28,52 +26,96 @@ export interface RateLimitsOptions {
  */
 const burst = 0.1
 
+/** An unused turn expires, or all outboxes would send theirs together after an outage. */
+const turnMs = 1000
+
+/** Events that a relay has paid for in advance, and may send at `at`. */
+interface Turn {
+  readonly at: number
+  readonly intervalMs: number
+  events: number
+}
+
 /**
  * A relay sends its part of the limit: as many 256ths as it has slots. So a group never exceeds the limit together, without a
  * word between its relays.
  *
- * For each destination it keeps the time at which all earlier events were paid for, at one interval each.
+ * A relay without room books the next turn. So relays that share a budget take turns, and each wakes only for its own.
  */
-export function createRateLimits({ limit, slots, now }: RateLimitsOptions): RateLimits {
-  const paidAt = new Map<string, number>()
-  const full = new Set<string>()
+export function createRateLimits({ budget, slots, now }: RateLimitsOptions): RateLimits {
+  const { paidAt } = budget
+  const turns = new Map<string, Turn>()
+  /** The names without room, and when they have some. */
+  const full = new Map<string, number>()
 
-  const perSecond = (destination: string): number | undefined =>
-    typeof limit === 'object' ? (Object.hasOwn(limit, destination) ? limit[destination] : undefined) : limit
-
-  function stateOf(destination: string, ofGroup: number): { intervalMs: number; paid: number; most: number } {
+  function stateOf(name: string, ofGroup: number): { intervalMs: number; paid: number; most: number } {
     const own = (ofGroup * slots()) / slotCount
     const intervalMs = 1000 / own
     const most = Math.max(1, Math.floor(own * burst))
-    return { intervalMs, most, paid: Math.max(paidAt.get(destination) ?? 0, now() - most * intervalMs) }
+    return { intervalMs, most, paid: Math.max(paidAt.get(name) ?? -Infinity, now() - most * intervalMs) }
   }
 
+  /** A turn counts only while another relay has paid behind it. Otherwise this relay gets its payment back. */
+  function turnOf(name: string): Turn | undefined {
+    const turn = turns.get(name)
+    if (turn === undefined) return undefined
+    if (paidAt.get(name) === turn.at) paidAt.set(name, turn.at - turn.events * turn.intervalMs)
+    else if (turn.events > 0 && now() <= turn.at + turnMs) return turn
+    turns.delete(name)
+    return undefined
+  }
+
+  function roomOf(name: string): number {
+    const ofGroup = budget.perSecond(name)
+    if (ofGroup === undefined) return Infinity
+    if (slots() === 0) return 0
+    const turn = turnOf(name)
+    if (turn !== undefined && now() < turn.at) return 0
+    full.delete(name)
+    if (turn !== undefined) return turn.events
+    const { intervalMs, paid, most } = stateOf(name, ofGroup)
+    // Rounding must not make a paid interval a little too short.
+    const room = Math.floor((now() - paid) / intervalMs + 1e-6)
+    if (room > 0) return room
+    const events = Math.ceil(most / 2)
+    const at = paid + events * intervalMs
+    turns.set(name, { at, intervalMs, events })
+    paidAt.set(name, at)
+    full.set(name, at)
+    return 0
+  }
+
+  function takeOf(name: string, events: number): void {
+    const ofGroup = budget.perSecond(name)
+    if (ofGroup === undefined) return
+    const turn = turnOf(name)
+    const booked = Math.min(events, turn?.events ?? 0)
+    if (turn !== undefined) turn.events -= booked
+    if (booked === events) return
+    const { intervalMs, paid } = stateOf(name, ofGroup)
+    paidAt.set(name, paid + (events - booked) * intervalMs)
+  }
+
+  const ownLimit = (destination: string, topic?: string): string | undefined =>
+    topic === undefined ? undefined : budget.limitedTopic(topic, destination)
+
   return {
-    has: (destination) => perSecond(destination) !== undefined,
-    room(destination) {
-      const ofGroup = perSecond(destination)
-      if (ofGroup === undefined) return Infinity
-      const { intervalMs, paid } = stateOf(destination, ofGroup)
-      // Rounding must not make a paid interval a little too short.
-      const room = Math.floor((now() - paid) / intervalMs + 1e-6)
-      if (room > 0) full.delete(destination)
-      else full.add(destination)
-      return room
+    has: (destination) => budget.perSecond(destination) !== undefined,
+    room(destination, topic) {
+      const limited = ownLimit(destination, topic)
+      return Math.min(roomOf(destination), limited === undefined ? Infinity : roomOf(limited))
     },
-    take(destination, events) {
-      const ofGroup = perSecond(destination)
-      if (ofGroup === undefined) return
-      const { intervalMs, paid } = stateOf(destination, ofGroup)
-      paidAt.set(destination, paid + events * intervalMs)
+    take(destination, events, topic) {
+      const limited = ownLimit(destination, topic)
+      takeOf(destination, events)
+      if (limited !== undefined) takeOf(limited, events)
     },
-    reached: () => [...full].map((destination) => ({ destination, perSecond: perSecond(destination) ?? 0 })),
+    reached: () => [...full.keys()].map((name) => ({ destination: name, perSecond: budget.perSecond(name) ?? 0 })),
     nextAt() {
       let next = Infinity
-      for (const destination of full) {
-        const { intervalMs, paid, most } = stateOf(destination, perSecond(destination) ?? 0)
-        const at = paid + Math.ceil(most / 2) * intervalMs
+      for (const [name, at] of full) {
         // If its events were paused or discarded, no key asks for room again.
-        if (at <= now()) full.delete(destination)
+        if (at <= now()) full.delete(name)
         next = Math.min(next, at)
       }
       return next

@@ -3,8 +3,9 @@ import type { SignalEvent } from '../../contract/signals.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 
 /** The event of a row as its publisher sees it. */
-export function toEvent(row: EventRow, payload: Uint8Array | null = row.payload): OutboxEvent {
+export function toEvent(row: EventRow, outbox: string, payload: Uint8Array | null = row.payload): OutboxEvent {
   return {
+    outbox,
     id: row.id,
     eventId: row.eventId,
     topic: row.topic,

@@ -2,6 +2,7 @@ import type { Finding, Publisher } from '../../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../../contract/relay-state.ts'
 import type { WaitingKey } from '../keys/waiting-for.ts'
 import { type Breakers, wholePublisher } from '../publish/breaker.ts'
+import type { RateBudget } from '../publish/rate-budget.ts'
 import type { RateLimits } from '../publish/rate-limits.ts'
 import type { UnknownTries } from '../outcomes/decide-outcome.ts'
 import { errorText } from '../publish/error-text.ts'
@@ -13,6 +14,7 @@ export interface RelayStateParts {
   readonly link: { readonly state: string; readonly cause: unknown; readonly downSince: number | undefined }
   readonly breakers: Pick<Breakers, 'open'>
   readonly rates: Pick<RateLimits, 'reached'>
+  readonly budget: Pick<RateBudget, 'notices'>
   /** By destination. */
   readonly waiting: ReadonlyMap<string, readonly WaitingKey[]>
   readonly inFlight: { readonly keys: number; readonly events: number }
@@ -30,7 +32,7 @@ const maxLanes = 400
 
 /** The state of a relay that a heartbeat stores. Reads, and changes nothing. */
 export function relayState(
-  { settings, samples, publisher, link, breakers, rates, waiting, inFlight, uncounted }: RelayStateParts,
+  { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted }: RelayStateParts,
   now: number,
 ): RelayState {
   const open = breakers.open().toSorted((a, b) => a.sinceMs - b.sinceMs)
@@ -52,7 +54,11 @@ export function relayState(
     limited: rates
       .reached()
       .slice(0, maxDestinations)
-      .map(({ destination, perSecond }) => ({ destination: clean(destination), perSecond })),
+      .map(({ destination, perSecond }) => ({
+        destination: clean(destination),
+        perSecond,
+        topics: topicsOf(waiting.get(destination) ?? []),
+      })),
     uncounted: uncounted
       .toSorted((a, b) => a.sinceMs - b.sinceMs)
       .slice(0, maxUncounted)
@@ -64,7 +70,7 @@ export function relayState(
         forMs: Math.round(now - sinceMs),
         cause: shortText(cause),
       })),
-    notices: noticesOf(publisher),
+    notices: [...noticesOf(budget), ...noticesOf(publisher)],
     lanesInFlight: inFlight.keys,
     eventsInFlight: inFlight.events,
   }

@@ -42,6 +42,8 @@ export interface BacklogFacts {
   /** Failed and held events, at most `lookedAtForBacklog`. */
   readonly ended: Sampled & { readonly failed: number }
   readonly oldestPendingSeconds: number | null
+  /** The same without events that an operator has paused, and those behind them. */
+  readonly oldestUnpausedSeconds: number | null
 }
 
 /**
@@ -114,7 +116,7 @@ export function backlogStatement(names: Names): Statement {
   const events = names.table('events')
   const text = `with pauses as materialized (${holdsSql(names)}),
 unpublished_events as materialized (
-  select e.status, e.available_at, e.ready_at, ${isBlockedSql('e')} blocked
+  select e.id, e.lane, e.topic, e.status, e.available_at, e.ready_at, ${isBlockedSql('e')} blocked
   from (select * from (
     select lane, id, topic, status, available_at, ready_at from ${events} unpublished
     where status in ('pending', 'held') order by lane, id limit ${limit}) capped limit (select 2147483647)) e),
@@ -125,10 +127,12 @@ ended_events as materialized (
   select * from (
     select status from ${events} ended where status in ('failed', 'held') order by failed_at limit ${limit}) capped limit (select 2147483647)),
 pending_since as materialized (
-  select ready_at from unpublished_events where status = 'pending'
+  select ready_at, coalesce(bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
+    or lane = any((select lanes from pauses)::bigint[]), false) paused from (
+  select id, lane, topic, ready_at from unpublished_events where status = 'pending'
   union all
-  select * from (select ready_at from (
-    select ready_at from ${events} oldest where (status = 'pending') is true order by xid, id limit 1000) capped limit (select 1000)) earliest)
+  select * from (select * from (
+    select id, lane, topic, ready_at from ${events} oldest where (status = 'pending') is true order by xid, id limit 1000) capped limit (select 1000)) earliest) seen)
 select jsonb_build_object(
   'line', (select jsonb_build_object('rows', count(*), 'estimate', ${estimateSql(names, 'lane')},
     'stopped', count(*) filter (where blocked and status = 'pending' and available_at is null),
@@ -137,7 +141,8 @@ select jsonb_build_object(
     'scheduled', count(*) filter (where status = 'scheduled')) from waiting_events),
   'ended', (select jsonb_build_object('rows', count(*), 'estimate', ${estimateSql(names, 'failed')},
     'failed', count(*) filter (where status = 'failed')) from ended_events),
-  'oldestPendingSeconds', (select ${secondsSince('min(ready_at)')} from pending_since having min(ready_at) is not null))`
+  'oldestPendingSeconds', (select ${secondsSince('min(ready_at)')} from pending_since having min(ready_at) is not null),
+  'oldestUnpausedSeconds', (select ${secondsSince('min(ready_at)')} from pending_since where not paused having min(ready_at) is not null))`
   return { text, values: [] }
 }
 
