@@ -85,6 +85,8 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
             },
           )
     }
+    case 'notice':
+      return entry('warn', `${signal.what} ${signal.fix}`, { signal: signal.kind, what: signal.what, fix: signal.fix })
     case 'fault':
       return entry('error', `${signal.what}: ${messageWithCause(signal.cause)}`, {
         signal: signal.kind,
