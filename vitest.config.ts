@@ -17,7 +17,7 @@ const heavy = [
   'packages/core/test/{operate/plans,many/locked-outboxes,clients/readme-snippets}.test.ts',
   'packages/core/test/clients/from-{prisma,knex,typeorm,mikro-orm,kysely,drizzle,sequelize}.test.ts',
   'packages/cli/test/{relay-run,cold-start,prompts}.test.ts',
-  'packages/dashboard/test/{browser,outage}.test.ts',
+  'packages/dashboard/test/{browser,outage,nginx}.test.ts',
 ]
 
 /** Files that take minutes, or that search deeply what others sample. */

@@ -94,7 +94,7 @@ function isGiven(value: string | undefined): value is string {
 }
 
 /** A container may run with a user id without a name. */
-function userName(): string {
+export function userName(): string {
   try {
     return userInfo().username
   } catch {

@@ -1,48 +1,46 @@
-/** What decides whether a request is answered. */
-export interface Visit {
-  readonly method: string
-  readonly host: string | null
-  readonly origin: string | null
-  /** `Sec-Fetch-Site`: every current browser sends it, and no page can change it. */
-  readonly fetchSite: string | null
-  /** A proxy says that it passed the request on. */
-  readonly isForwarded: boolean
-  /** Undefined where the framework does not tell it. */
-  readonly remoteAddress: string | undefined
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
+
+/** Refuses a request, or passes it to `answer` with the name under which the visitor's actions are recorded. */
+export type Guard = (
+  request: Request,
+  answer: (request: Request, actor: string) => Promise<Response>,
+) => Promise<Response>
+
+/** The hidden field with which a form proves that it comes from a page of the dashboard. */
+export const tokenField = 'form-token'
+
+export function isReading({ method }: Pick<Request, 'method'>): boolean {
+  return method === 'GET' || method === 'HEAD'
 }
 
-export interface AccessRules {
-  /** The option `authorize` decides who may enter. */
-  readonly hasAuthorize: boolean
-  readonly readOnly: boolean
+/** Why a form is taken for that of another site; undefined when it is the dashboard's own. Pure. */
+export function formRefusal({ headers, url }: Request, form: string, token: string): string | undefined {
+  const refused = 'Another site sent this request. Actions are accepted only from the dashboard itself.'
+  // No page can change this header, but browsers send it only over TLS and to localhost.
+  const fetchSite = headers.get('sec-fetch-site')
+  if (fetchSite !== null) return fetchSite === 'same-origin' ? undefined : refused
+  const origin = headers.get('origin') ?? ''
+  const from = /^https?:/.test(origin) && URL.canParse(origin) ? new URL(origin).host : undefined
+  const host = headers.get('host') ?? new URL(url).host
+  const forwardedHost = firstOf(headers, 'x-forwarded-host')
+  if (from !== undefined && (from === host || from === forwardedHost)) return undefined
+  // A proxy may hide the host that the browser asked for.
+  if (isSame(new URLSearchParams(form).get(tokenField) ?? '', token)) return undefined
+  return `${refused} It came from ${from ?? 'no origin'}, and asks for ${forwardedHost ?? host}. If both are the dashboard, reload the page with the form, or let the proxy send the browser's host and port in X-Forwarded-Host.`
 }
 
-/** Why a request is refused, with the setting to change; undefined when it may be answered. Pure. */
-export function refusal(visit: Visit, { hasAuthorize, readOnly }: AccessRules): string | undefined {
-  if (!hasAuthorize) {
-    const closed = 'Without the option `authorize`, the dashboard answers only this machine'
-    if (visit.isForwarded) return `${closed}, and this request came through a proxy.`
-    if (!isLoopbackAddress(visit.remoteAddress))
-      return `${closed}, and this request came from ${visit.remoteAddress ?? 'an unknown address'}.`
-    if (!isLoopbackHost(visit.host))
-      return `${closed} under localhost, and this request asks for ${visit.host ?? 'no host'}.`
-  }
-  if (visit.method === 'GET' || visit.method === 'HEAD') return undefined
-  if (!isSameOrigin(visit))
-    return 'Another site sent this request. Actions are accepted only from the dashboard itself.'
-  return readOnly ? 'This dashboard is read-only: see its option `readOnly`.' : undefined
+/** Each proxy adds its value to a header. The first is that of the browser. */
+export function firstOf(headers: Headers, name: string): string | undefined {
+  return headers.get(name)?.split(',')[0]?.trim().toLowerCase()
 }
 
-function isSameOrigin({ fetchSite, origin, host }: Visit): boolean {
-  if (fetchSite !== null) return fetchSite === 'same-origin'
-  return origin !== null && host !== null && URL.canParse(origin) && new URL(origin).host === host
+/** A value that only the owner of the secret can compute, and that does not reveal it. */
+export function signature(secret: string, purpose: string): string {
+  return createHmac('sha256', secret).update(purpose).digest('base64url').slice(0, 22)
 }
 
-function isLoopbackAddress(address: string | undefined): boolean {
-  return address !== undefined && /^(::ffff:)?127\.|^::1$/.test(address)
-}
-
-/** The owner of any other name can point it at this machine, and then reads what the dashboard answers. */
-function isLoopbackHost(host: string | null): boolean {
-  return host !== null && /^(localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i.test(host)
+/** Takes the same time wherever the texts differ. */
+export function isSame(given: string, expected: string): boolean {
+  const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
+  return timingSafeEqual(digest(given), digest(expected))
 }

@@ -1,54 +1,62 @@
+import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { gzipSync } from 'node:zlib'
 import { OutboxError } from '@inorder/core'
-import { refusal } from './access.ts'
+import { formRefusal, isReading, signature } from './access.ts'
+import { authorizeGuard } from './authorize-guard.ts'
 import { toRequest, writeResponse } from './node-http.ts'
 import { type DashboardOptions, readDashboardOptions } from './options.ts'
+import { withProxySupport } from './proxy-support.ts'
+import { refusalPage } from './refusal-page.ts'
 import { message } from './responses.ts'
+import { secretGuard } from './secret-guard.ts'
 import { createSite } from './site.ts'
 import { messageOf } from './words.ts'
 
 export interface Dashboard extends AsyncDisposable {
-  /** For frameworks with Fetch API handlers. They don't tell who asks, so it needs `authorize`. */
+  /** For frameworks with Fetch API handlers. */
   readonly fetch: (request: Request) => Promise<Response>
-  /** For `node:http`, Express and what is built on them. */
-  readonly node: (request: IncomingMessage, response: ServerResponse) => Promise<void>
+  /** For `node:http`, `node:http2`, Express and what is built on them. */
+  readonly node: (
+    request: IncomingMessage | Http2ServerRequest,
+    response: ServerResponse | Http2ServerResponse,
+  ) => Promise<void>
   /** Stops what runs in the background. The pool stays open. */
   readonly close: () => Promise<void>
 }
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function createDashboard(options: DashboardOptions): Dashboard {
-  const { authorize, actor: owner = 'dashboard', readOnly = false, basePath } = readDashboardOptions(options)
+  const { authorize, actor = 'dashboard', readOnly = false, basePath } = readDashboardOptions(options)
   const site = createSite(options)
-
-  async function answer(request: Request, remoteAddress: string | undefined): Promise<Response> {
-    const { pathname } = new URL(request.url)
-    if (basePath !== undefined && !`${pathname}/`.startsWith(`${basePath.replace(/\/$/, '')}/`))
-      return message(404, 'This page does not exist.')
-    const why = refusal(
-      {
-        method: request.method,
-        host: request.headers.get('host'),
-        origin: request.headers.get('origin'),
-        fetchSite: request.headers.get('sec-fetch-site'),
-        isForwarded: ['forwarded', 'x-forwarded-for', 'x-forwarded-host', 'via'].some((header) =>
-          request.headers.has(header),
-        ),
-        remoteAddress,
-      },
-      { hasAuthorize: authorize !== undefined, readOnly },
+  const folder = `${basePath?.replace(/\/$/, '') ?? ''}/`
+  // With `authorize` it only signs forms.
+  const secret = options.secret ?? randomBytes(16).toString('hex')
+  const guard = authorize === undefined ? secretGuard(secret, actor) : authorizeGuard(authorize)
+  // Not a process warning: `--no-warnings` would hide the only way in.
+  if (authorize === undefined && options.secret === undefined)
+    console.warn(
+      `The Inorder dashboard has no option \`authorize\`. To enter, end its address with ${folder}?secret=${secret}`,
     )
-    if (why !== undefined) return message(403, why)
-    const actor = authorize === undefined ? owner : await authorize(request)
-    if (actor === undefined || actor === '')
-      return message(403, 'You may not enter: the option `authorize` refused this request.')
-    return site.answer(request, actor)
+
+  async function answerAdmitted(request: Request, visitor: string): Promise<Response> {
+    const token = signature(secret, `form of ${visitor}`)
+    if (!isReading(request)) {
+      if (readOnly) return refusalPage(403, 'This dashboard is read-only: see its option `readOnly`.')
+      const why = formRefusal(request, await request.clone().text(), token)
+      if (why !== undefined) return refusalPage(403, why)
+    }
+    return withProxySupport(request, await site.answer(request, visitor), token)
   }
 
-  async function respond(request: Request, remoteAddress?: string): Promise<Response> {
+  async function respond(request: Request): Promise<Response> {
     try {
-      return await answer(request, remoteAddress)
+      if (`${new URL(request.url).pathname}/`.startsWith(folder)) return await guard(request, answerAdmitted)
+      return refusalPage(
+        404,
+        'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.',
+      )
     } catch (error) {
       // With a cause it is not the request that is wrong, but the connection.
       const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
@@ -57,17 +65,17 @@ export function createDashboard(options: DashboardOptions): Dashboard {
   }
 
   return {
-    fetch: (request) => respond(request),
+    fetch: respond,
     async node(request, response) {
       try {
         const asked = await toRequest(request)
-        const answered = await respond(asked, request.socket.remoteAddress)
+        const answered = await respond(asked)
         // Not in `fetch`: Next.js compresses what is compressed already.
         await writeResponse(response, await compressed(asked, answered))
       } catch (error) {
         // Never into the application around it.
-        if (!response.headersSent) response.writeHead(400)
-        response.end(messageOf(error))
+        if (response.headersSent) response.end()
+        else await writeResponse(response, refusalPage(400, messageOf(error)))
       }
     },
     close: () => site.close(),

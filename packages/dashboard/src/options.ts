@@ -17,30 +17,51 @@ export interface DashboardOptions {
   /** Schema that holds the tables. Default `outbox`. */
   readonly schema?: string
   /**
-   * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. Default:
-   * only this machine may, through `localhost`.
+   * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. An
+   * error, another result or no result within 10 s refuses too, with a process warning. Default: visitors need `secret`.
    */
   readonly authorize?: (request: Request) => string | undefined | Promise<string | undefined>
+  /**
+   * Without `authorize`, admits visitors who add `?secret=` and this text to the address. Default: a new one at each start,
+   * printed to stderr. Minimum: 16 characters. Give all replicas the same one. A given secret is never printed.
+   */
+  readonly secret?: string
   /** Name under which actions are recorded without `authorize`. Default `dashboard`. */
   readonly actor?: string
   /** Refuses every action. Default false. */
   readonly readOnly?: boolean
   /** Changes what is shown of an event's headers and payload, which are shown only when someone asks. Default: all of it. */
   readonly redact?: (content: EventContent, event: EventFacts) => EventContent
-  /** Path at which the dashboard is mounted. Other paths get a 404. Default: any. */
+  /** Path at which requests reach this process, after a proxy has removed its prefix. Other paths get a 404. Default: any. */
   readonly basePath?: string
 }
 
+/** Nothing limits how often a visitor may guess. */
+const shortestSecret = 16
+
 /** @throws OutboxError OPTIONS_INVALID */
 export function readDashboardOptions(options: DashboardOptions): DashboardOptions {
-  checkOptions('createDashboard', options, {
+  checkOptions('createDashboard', withMaskedSecret(options), {
     client: required(objectOption('connect', 'session', 'transaction')),
     schema: textOption({ maxBytes: 63 }),
     authorize: functionOption(),
+    secret: { check: (secret) => secretProblem(secret, options) },
     actor: textOption({ maxBytes: 255 }),
     readOnly: flagOption(),
     redact: functionOption(),
     basePath: textOption({ maxBytes: 1024 }),
   })
   return options
+}
+
+/** The error for an invalid option shows its value. */
+function withMaskedSecret(options: DashboardOptions | undefined): object {
+  const secret: unknown = options?.secret
+  return typeof secret === 'string' ? { ...options, secret: '*'.repeat(secret.trim().length) } : (options as object)
+}
+
+function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {
+  if (authorize !== undefined) return 'must be left out when `authorize` decides who may enter'
+  if (typeof secret === 'string' && secret.length >= shortestSecret) return undefined
+  return `must be a text of at least ${shortestSecret} characters, as from \`openssl rand -hex 16\``
 }

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { html, given } from './html.ts'
 import { layout } from './layout.ts'
 
@@ -24,5 +25,14 @@ export function file(text: string, type: string): Response {
 
 /** The browser resolves it against the page that it asked for. */
 export function redirect(to: string): Response {
-  return new Response(null, { status: 303, headers: { ...headers, location: to } })
+  // A name from the request, such as `https:example`, must not become another site.
+  const location = URL.canParse(to) ? `./${to}` : to
+  return new Response(null, { status: 303, headers: { ...headers, location } })
+}
+
+/** Lets the browser use this one inline script or style. */
+export function allowInline(response: Response, kind: 'script' | 'style', text: string): void {
+  const hash = createHash('sha256').update(text).digest('base64')
+  const policy = response.headers.get('content-security-policy') ?? ''
+  response.headers.set('content-security-policy', `${policy}; ${kind}-src 'self' 'sha256-${hash}'`)
 }

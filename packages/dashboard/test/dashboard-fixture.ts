@@ -26,7 +26,8 @@ export async function dashboardFixture(
   const client = fromPg(pool)
   const outbox = createOutbox({ client })
   await outbox.migrate()
-  const dashboard = createDashboard({ client, ...options })
+  const admitsAll = 'secret' in options ? {} : { authorize: () => 'dashboard' }
+  const dashboard = createDashboard({ client, ...admitsAll, ...options })
   const server = createServer((request, response) => void dashboard.node(request, response))
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -78,16 +78,6 @@ describe('a page', () => {
     const response = await fixture.dashboard.fetch(new Request(fixture.url, { headers }))
     expect(response.headers.get('content-encoding')).toBeNull()
   })
-
-  it('that is asked for under a foreign name is refused', async () => {
-    const { request } = await import('node:http')
-    const status = await new Promise((resolve) => {
-      request(fixture.url, { headers: { host: 'attacker.example' } }, (response) =>
-        resolve(response.resume().statusCode),
-      ).end()
-    })
-    expect(status).toBe(403)
-  })
 })
 
 it('an action that another site sends changes nothing', async () => {

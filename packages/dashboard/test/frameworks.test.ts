@@ -1,11 +1,13 @@
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
+import { connect, createServer as createHttp2Server } from 'node:http2'
 import type { AddressInfo } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { getRequestListener } from '@hono/node-server'
 import express from 'express'
 import fastify from 'fastify'
 import { Hono } from 'hono'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Dashboard } from '../src/index.ts'
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 import { dashboardPlugin } from './in-fastify.ts'
@@ -43,8 +45,9 @@ describe.each(Object.entries(frameworks))('in %s', (_, listenerOf) => {
   let fixture: DashboardFixture
   let url: string
   const server = createServer()
+  const secret = 'a-secret-of-this-test'
   beforeAll(async () => {
-    fixture = await dashboardFixture({ authorize: () => 'jane', basePath: '/outbox' })
+    fixture = await dashboardFixture({ secret, basePath: '/outbox' })
     server.on('request', await listenerOf(fixture.dashboard))
     server.listen(0, '127.0.0.1')
     await once(server, 'listening')
@@ -59,11 +62,52 @@ describe.each(Object.entries(frameworks))('in %s', (_, listenerOf) => {
   it('the dashboard shows its pages and takes its forms', async () => {
     const { outbox, pool } = fixture
     await outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic: 't', key: 'k', payload: 1 }))
-    expect((await fetch(url.slice(0, -1))).url).toBe(`${url}now`)
-    for (const path of ['', 'blocked', 'style.css', 'event?id=1']) expect((await fetch(url + path)).status).toBe(200)
+    expect((await fetch(`${url}event?id=1`)).status).toBe(403)
+    const entered = await fetch(`${url.slice(0, -1)}?secret=${secret}`)
+    expect([entered.status, entered.url]).toEqual([200, `${url}now?secret=${secret}`])
+    const headers = { cookie: entered.headers.getSetCookie()[0]?.split(';')[0] ?? '', origin: new URL(url).origin }
+    for (const path of ['', 'blocked', 'style.css', 'event?id=1'])
+      expect((await fetch(url + path, { headers })).status).toBe(200)
     const body = new URLSearchParams({ verb: 'discard', id: '1', reason: 'a test' })
-    const answer = await fetch(`${url}action`, { method: 'POST', body, headers: { 'sec-fetch-site': 'same-origin' } })
+    const answer = await fetch(`${url}action`, { method: 'POST', body, headers })
     expect(await answer.text()).toContain('Event #1 was deleted.')
-    expect(await (await fetch(`${url}activity`)).text()).toContain('a test')
+    expect(await (await fetch(`${url}activity`, { headers })).text()).toContain('a test')
   })
+})
+
+it('in node:http2 the dashboard takes a form, and keeps the cookies of the application', async () => {
+  const secret = 'a-secret-of-this-test'
+  await using fixture = await dashboardFixture({ secret })
+  const server = createHttp2Server((request, response) => {
+    response.setHeader('set-cookie', 'session=1')
+    void fixture.dashboard.node(request, response)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const session = connect(origin)
+  onTestFinished(() => {
+    session.destroy()
+    server.close()
+  })
+  const stream = session.request({ ':method': 'POST', ':path': `/action?secret=${secret}`, origin })
+  const answered = once(stream.end('verb=pause&topic=orders'), 'response')
+  expect(await text(stream)).toContain('Paused.')
+  expect(await answered).toHaveProperty(
+    [0, 'set-cookie'],
+    ['session=1', expect.stringMatching(/^inorder-[^;]+;(?!.*Secure)/)],
+  )
+})
+
+it('a program without authorize and secret prints the link, and admits no other visitor of this machine', async () => {
+  const printed = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => {
+    printed.mockRestore()
+  })
+  await using fixture = await dashboardFixture({ secret: undefined as never, basePath: '/outbox' })
+  expect(printed).toHaveBeenCalledOnce()
+  const link = String(printed.mock.lastCall?.[0]).split(' ').at(-1) ?? ''
+  expect(link).toMatch(/^\/outbox\/\?secret=\w{32}$/)
+  expect((await fixture.get(link)).status).toBe(200)
+  expect((await fixture.get('/outbox/')).status).toBe(403)
+  expect(await fixture.get('/now')).toMatchObject({ status: 404, text: expect.stringContaining('basePath') as string })
 })

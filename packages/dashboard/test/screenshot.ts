@@ -32,7 +32,7 @@ for (let number = 0; number < 40; number++) {
 }
 await broker.until(({ count }) => count === 36, { signal: AbortSignal.timeout(30_000) })
 
-const dashboard = createDashboard({ client })
+const dashboard = createDashboard({ client, authorize: () => 'dashboard' })
 const pages = createServer((request, response) => void dashboard.node(request, response))
 pages.listen(0, '127.0.0.1')
 await once(pages, 'listening')

@@ -7,6 +7,7 @@ export type ServerName =
   | 'postgres-14'
   | 'redis'
   | 'pgbouncer'
+  | 'nginx'
   | 'chromium'
   | 'promtool'
   | 'kafka'
@@ -43,6 +44,10 @@ const SOURCES: Record<ServerName, Source> = {
   pgbouncer: {
     programs: ['pgbouncer'],
     howToGet: 'apt-get install pgbouncer',
+  },
+  nginx: {
+    programs: ['nginx', 'openssl'],
+    howToGet: 'apt-get install nginx openssl',
   },
   kafka: fromMaven,
   elasticmq: fromMaven,

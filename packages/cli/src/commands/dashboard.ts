@@ -1,13 +1,19 @@
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import type { SqlConnector } from '@inorder/core'
+import { type AddressInfo, isIPv6 } from 'node:net'
+import type { OutboxError, SqlConnector } from '@inorder/core'
+import type { Dashboard, DashboardOptions } from '@inorder/dashboard'
 import { type Command, InvalidArgumentError } from 'commander'
 import type { Context, Runner } from '../command.ts'
-import { CliError, exitCodes } from '../io.ts'
+import { userName } from '../connection.ts'
+import { environmentValue } from '../environment.ts'
+import { CliError, exitCodes, type Io } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 
 const defaultPort = 7080
+const secretVariable = 'INORDER_DASHBOARD_SECRET'
+const hostVariable = 'INORDER_DASHBOARD_HOST'
 
 export function addDashboardCommand(program: Command, runner: Runner): void {
   runner(
@@ -15,18 +21,30 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
       .command('dashboard')
       .description('open a page that shows what is blocked, why, and how to fix it')
       .option('--port <number>', 'port on this machine; 0 is any free one', parsePort, defaultPort)
+      .option(
+        '--host <address>',
+        `listen there, as in 0.0.0.0, and not on 127.0.0.1; needs ${secretVariable}`,
+        parseHost,
+      )
       .option('--read-only', 'show everything, and refuse every action'),
     run,
   )
 }
 
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
-  const { port, readOnly = false } = own as { port: number; readOnly?: boolean }
+  const { port, host, readOnly = false } = own as { port: number; host?: string; readOnly?: boolean }
   const { io, output } = context
   const { client, schema, options } = context
-  await using server = await serveDashboard({ client, schema, readOnly, actor: options.actor }, port)
+  await using server = await serveDashboard({ client, schema, readOnly, actor: options.actor }, port, {
+    env: io.env,
+    host,
+  })
   output.object({ url: server.url })
-  output.line(`The dashboard is at ${server.url}. Stop it with Ctrl-C.`)
+  // No full stop after the link: terminals take it for a part of the secret.
+  output.line(`The dashboard is at ${server.url}`)
+  const asks =
+    environmentValue(io.env, secretVariable) === undefined ? '' : `It asks for the secret in ${secretVariable}. `
+  output.line(`${asks}Stop it with Ctrl-C.`)
   if (!io.signal.aborted) await once(io.signal, 'abort')
   return exitCodes.fine
 }
@@ -35,34 +53,69 @@ export interface ServedOutbox {
   readonly client: SqlConnector
   readonly schema: string
   readonly readOnly?: boolean
+  /** Default: the user of this machine. */
   readonly actor: string | undefined
 }
 
-/** Serves the dashboard to this machine alone. */
+/** Serves the dashboard to visitors with the secret. `url` has the secret, unless it comes from the environment. */
 export async function serveDashboard(
-  { actor, ...outbox }: ServedOutbox,
+  { actor = userName(), ...outbox }: ServedOutbox,
   port: number,
+  { env, host = environmentValue(env, hostVariable) }: Pick<Io, 'env'> & { readonly host?: string | undefined } = {
+    env: {},
+  },
 ): Promise<AsyncDisposable & { readonly url: string }> {
-  const { createDashboard } = await import('@inorder/dashboard')
-  const dashboard = createDashboard({ ...outbox, ...(actor === undefined ? {} : { actor }) })
+  const given = environmentValue(env, secretVariable)
+  if (host !== undefined && given === undefined)
+    throw new CliError(
+      `A dashboard on ${host} needs a secret. Set ${secretVariable}, for example to the output of \`openssl rand -hex 16\`.`,
+      exitCodes.usage,
+    )
+  const secret = given ?? randomBytes(16).toString('hex')
+  const dashboard = await openDashboard({ ...outbox, actor, secret })
   const server = createServer((request, response) => void dashboard.node(request, response))
-  server.listen(port, '127.0.0.1')
+  server.listen(port, host ?? '127.0.0.1')
   await once(server, 'listening').catch(async (error: unknown) => {
     await dashboard.close()
-    const why = (error as { code?: string }).code === 'EADDRINUSE' ? 'another program uses it' : messageOf(error)
+    const why =
+      (error as { code?: string }).code === 'EADDRINUSE'
+        ? 'another program uses it. Choose another port'
+        : `${messageOf(error)}. Choose an address of this machine, and a port that this user may open`
     throw new CliError(
-      `The dashboard cannot listen on port ${port}: ${why}. Choose another one with --port.`,
+      `The dashboard cannot listen on port ${port} of ${host ?? 'localhost'}: ${why}.`,
       exitCodes.finding,
     )
   })
+  const query = given === undefined ? `?secret=${secret}` : ''
   return {
-    url: `http://localhost:${(server.address() as AddressInfo).port}/`,
+    url: `http://${nameInLink(host)}:${(server.address() as AddressInfo).port}/${query}`,
     async [Symbol.asyncDispose]() {
       server.close()
       server.closeAllConnections()
       await dashboard.close()
     },
   }
+}
+
+async function openDashboard(options: DashboardOptions): Promise<Dashboard> {
+  const { createDashboard } = await import('@inorder/dashboard')
+  try {
+    return createDashboard(options)
+  } catch (error) {
+    const problem = (error as Partial<OutboxError>).problems?.find(({ path }) => path === 'secret')
+    throw problem === undefined ? error : new CliError(`${secretVariable} ${problem.message}.`, exitCodes.usage)
+  }
+}
+
+/** Browsers do not open the addresses that mean "all". */
+function nameInLink(host: string | undefined): string {
+  if (host === undefined || host === '0.0.0.0' || host === '::') return 'localhost'
+  return isIPv6(host) ? `[${host}]` : host
+}
+
+function parseHost(text: string): string {
+  if (isIPv6(text) || /^[\w.-]+$/.test(text)) return text
+  throw new InvalidArgumentError('It must be an address or a name of this machine without a port, as in 0.0.0.0.')
 }
 
 export function parsePort(text: string): number {

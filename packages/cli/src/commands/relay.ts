@@ -67,7 +67,7 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   await using page =
     dashboard === undefined
       ? undefined
-      : await serveDashboard({ client: context.client, schema: context.schema, actor: options.actor }, dashboard)
+      : await serveDashboard({ client: context.client, schema: context.schema, actor: options.actor }, dashboard, io)
   if (page !== undefined) log.write(entry('info', `the dashboard is at ${page.url}`, { url: page.url }))
   await relay.start()
   const reason = await endOf(io.signal, relay, watch)
