@@ -17,21 +17,23 @@ export interface Change {
   readonly goOnWith?: () => readonly string[]
   /** What the audit keeps as the reason. */
   readonly reason: unknown
-  /** The requested topic. One without any event is probably mistyped. */
-  readonly topic?: string | undefined
+  /** The filter of `run`. A topic without any event is probably mistyped. */
+  readonly filter: { readonly topic?: string }
 }
 
 /** Shows what a change would do, asks for consent, runs it batch by batch, and shows the result. Resolves with the exit code. */
 export async function change(
   context: Context,
-  { verb, run, consequence, keepsOrder, goOnWith, reason, topic }: Change,
+  { verb, run, consequence, keepsOrder, goOnWith, reason, filter }: Change,
 ): Promise<number> {
   const { output, options, io } = context
+  const { topic } = filter
+  const why = typeof reason === 'string' ? { reason } : {}
   const progress = createProgress(io, output.json)
   const onProgress = (step: VerbProgress): void => {
     showStep(progress, verb, step)
   }
-  const preview = await run({ dryRun: true, signal: io.signal, onProgress }).finally(() => progress.end())
+  const preview = await run({ ...why, dryRun: true, signal: io.signal, onProgress }).finally(() => progress.end())
   if (!preview.finished) {
     output.note('Interrupted. Nothing was changed.')
     return exitCodes.interrupted
@@ -39,13 +41,13 @@ export async function change(
   const later = laterWarning(preview)
   if (keepsOrder === true && later !== undefined)
     throw new CliError(`${later} Nothing was changed, because of --keep-order.`, exitCodes.finding)
-  const warning = [later, consequence?.(preview)].filter((text) => text !== undefined)
+  const warning = [...warningsOf(preview), consequence?.(preview)].filter((text) => text !== undefined)
   if (options.dryRun || preview.matched === 0) {
     output.object(preview)
     output.line(
       preview.matched === 0
-        ? `${verb}: no matching events${unmatched(preview)}.`
-        : `${verb} would change ${events(preview.matched)}${unmatched(preview)}.`,
+        ? `${verb}: no matching events${unmatched(preview, filter)}.`
+        : `${verb} would change ${events(preview.matched)}${unmatched(preview, filter)}.`,
     )
     if (preview.matched === 0 && topic !== undefined) await refuseUnknownTopic(context, topic)
     for (const text of warning) output.line(text)
@@ -59,11 +61,10 @@ export async function change(
       'More events match now than you agreed to. Nothing was changed: run it again.',
       exitCodes.finding,
     )
-  const why = typeof reason === 'string' ? { reason } : {}
   const report = await run({ ...why, signal: io.signal, onProgress }).finally(() => progress.end())
   output.object(report)
   output.line(
-    `${verb}: ${events(report.changed)} changed${skipped(report)}${unmatched(report)}. Audit: ${report.action}`,
+    `${verb}: ${events(report.changed)} changed${skipped(report)}${unmatched(report, filter)}. Audit: ${report.action}`,
   )
   if (!report.finished) return interrupted(context, goOnWith?.())
   return report.skipped + report.unmatched > 0 ? exitCodes.finding : exitCodes.fine
@@ -90,11 +91,19 @@ export function interrupted({ output, words }: Context, more: readonly string[] 
   return exitCodes.interrupted
 }
 
-function unmatched({ unmatched: count, leftOut = 0 }: VerbReport): string {
-  const late = leftOut === 0 ? '' : `; ${events(leftOut)} left out, because later events of their keys are published`
-  return count === 0
-    ? late
-    : `${late}; ${events(count)} ${count === 1 ? 'is' : 'are'} in a state that it does not apply to`
+function unmatched({ unmatched: count, leftOut = 0, notFound = [] }: VerbReport, filter: object): string {
+  const others = count - notFound.length
+  const isNarrowed = Object.keys(filter).some((field) => !['ids', 'eventIds', 'status'].includes(field))
+  const ids = `${notFound.slice(0, 10).join(', ')}${notFound.length > 10 ? ', …' : ''}`
+  const parts = [
+    [leftOut, 'left out, because later events of their keys are published'],
+    [notFound.length, `${notFound.length === 1 ? 'does' : 'do'} not exist: ${ids}`],
+    [
+      others,
+      `${others === 1 ? 'is' : 'are'} ${isNarrowed ? 'outside the filter, or ' : ''}in a state that it does not apply to`,
+    ],
+  ] as const
+  return parts.map(([number, text]) => (number > 0 ? `; ${events(number)} ${text}` : '')).join('')
 }
 
 /** Asks on a terminal; a script needs --yes. */
@@ -111,8 +120,13 @@ export async function agree({ options, io }: Context, question: string): Promise
   if (!answer) throw new CliError('Nothing was changed.', exitCodes.finding)
 }
 
+/** What publishing these events again does to their order, and to consumers that had them before. */
+export function warningsOf(preview: Pick<VerbReport, 'laterPublished' | 'duplicateRisk'>): string[] {
+  return [laterWarning(preview), preview.duplicateRisk?.sentence].filter((text) => text !== undefined)
+}
+
 /** How publishing these events now breaks the order of their keys, or undefined when it does not. */
-export function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>): string | undefined {
+function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>): string | undefined {
   if (laterPublished === undefined || laterPublished.events === 0) return undefined
   const { events: later, keys, atLeast, examples } = laterPublished
   const [first] = examples

@@ -4,10 +4,11 @@ import { connect, type Connection } from './connection.ts'
 import type { Io } from './io.ts'
 import { createOutput, type Output } from './output.ts'
 
-/** Options before the name of the command. */
+/** The flags of the program. `shared-flags.ts` says which of them a command accepts. */
 export interface GlobalOptions {
   readonly url?: string
   readonly schema?: string
+  readonly dotenv?: string
   readonly actor?: string
   readonly json: boolean
   readonly color: boolean

@@ -1,4 +1,5 @@
 import type { Command, Option } from 'commander'
+import { obeyedFlagsOf } from './check-flags.ts'
 
 export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
@@ -20,9 +21,8 @@ interface OptionNode {
 
 /** The declared commands, so the script is always up to date. */
 export function treeOf(program: Command): CommandNode {
-  const global = optionsOf(program)
   const walk = (command: Command, path: string): CommandNode => {
-    const own = path === '' ? global : [...optionsOf(command), ...global.filter(({ flag }) => flag !== '--version')]
+    const own = optionsOf([...command.options, ...obeyedFlagsOf(command)])
     return {
       path,
       commands: command.commands.map((each) => ({ name: each.name(), about: each.description() })),
@@ -33,8 +33,8 @@ export function treeOf(program: Command): CommandNode {
   return walk(program, '')
 }
 
-function optionsOf(command: Command): OptionNode[] {
-  return command.options.flatMap(({ long, description, required, optional }: Option) =>
+function optionsOf(options: readonly Option[]): OptionNode[] {
+  return options.flatMap(({ long, description, required, optional }) =>
     long === undefined ? [] : [{ flag: long, about: description, takesValue: required || optional }],
   )
 }

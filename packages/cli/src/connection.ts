@@ -4,11 +4,14 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { Operator, Outbox, PgClient, PgPool, SqlConnector } from '@inorder/core'
 import type { InorderConfig } from './config.ts'
+import { environmentValue } from './environment.ts'
 import { CliError, exitCodes, type Io } from './io.ts'
 
 export interface ConnectionOptions {
   readonly url?: string
   readonly schema?: string
+  /** The file that variables were read from. */
+  readonly dotenv?: string
   /** Name for the audit log. Default: the user of this machine. */
   readonly actor?: string
   /** How long one statement may take, in ms. Default: that of core. */
@@ -41,13 +44,13 @@ export async function connect(
   const config = isGiven(options.url) && isGiven(options.schema) ? {} : await readConfig()
   const addresses = {
     '--url': options.url,
-    INORDER_DATABASE_URL: env.INORDER_DATABASE_URL,
-    DATABASE_URL: env.DATABASE_URL,
+    INORDER_DATABASE_URL: environmentValue(env, 'INORDER_DATABASE_URL'),
+    DATABASE_URL: environmentValue(env, 'DATABASE_URL'),
     'url of the configuration': config.url,
   }
   const [source, url] = Object.entries(addresses).find(([, address]) => isGiven(address)) ?? []
-  if (source === undefined || url === undefined) throw new CliError(noDatabase(cwd), exitCodes.usage)
-  const schema = [options.schema, env.INORDER_SCHEMA, config.schema, 'outbox'].find(isGiven) ?? 'outbox'
+  if (source === undefined || url === undefined) throw new CliError(noDatabase(cwd, options), exitCodes.usage)
+  const schema = options.schema ?? environmentValue(env, 'INORDER_SCHEMA') ?? config.schema ?? 'outbox'
   const [{ default: driver }, { createOutbox, fromPg, urlProblem }] = await Promise.all([
     import('pg'),
     import('@inorder/core'),
@@ -82,9 +85,10 @@ export async function connect(
   }
 }
 
-function noDatabase(cwd: string): string {
+function noDatabase(cwd: string, { dotenv }: ConnectionOptions): string {
+  if (dotenv !== undefined) return `No database is named. Add a line DATABASE_URL=postgres://… to ${dotenv}.`
   const hint = existsSync(join(cwd, '.env'))
-    ? ' The .env file of this folder is not read: load it first, as in `set -a; . ./.env; set +a`.'
+    ? ' The .env file of this folder is not read unless you give --dotenv .env.'
     : ''
   return `No database is named. Give --url, set INORDER_DATABASE_URL or DATABASE_URL, or export url from inorder.config.ts.${hint}`
 }

@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander'
+import { idFilterOf } from './ids.ts'
 import { CliError, exitCodes } from './io.ts'
 import { parseTime } from './times.ts'
 
@@ -38,39 +39,22 @@ export function addFilterOptions(command: Command, names: readonly FilterOption[
       const [, value, about] = texts[name as keyof typeof texts]
       command.option(`${flag} ${value}`, about)
       // Its name in earlier versions.
-      if (name === 'error') command.addOption(new Option('--cause <text>').hideHelp())
+      if (name === 'error') command.addOption(new Option('--cause <text>').conflicts('error').hideHelp())
     }
   }
   return command
 }
 
-/** The filter from a command's options, and from the ids given without an option. */
+/** The filter from a command's options, and from the ids given without an option. An event must match all of them. */
 export function filterOf(own: Readonly<Record<string, unknown>>, named: readonly string[] = []): GivenFilter {
-  const entries = Object.entries({ error: own.cause, ...own, ...idsOf(own, named) }).flatMap(
-    ([name, value]): [string, unknown][] => {
-      if (value === undefined) return []
-      if (name in texts) return [[texts[name as keyof typeof texts][0], value]]
-      return name in dates ? [[name, value]] : []
-    },
-  )
-  return Object.fromEntries(entries)
-}
-
-/** Whether an argument is an event id, and not a row id or a key. */
-export function isEventId(text: string): boolean {
-  return /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text)
-}
-
-function idsOf(own: Readonly<Record<string, unknown>>, named: readonly string[]): object {
-  const rows = named.filter((each) => /^#?\d+$/.test(each)).map((each) => each.replace('#', ''))
-  if (named.length === 0) return {}
-  if (rows.length > 0 && rows.length < named.length)
-    throw new CliError('Name events by their ids or by their event ids, not by both.', exitCodes.usage)
-  const unknown = rows.length > 0 ? undefined : named.find((each) => !isEventId(each))
-  if (unknown !== undefined)
-    throw new CliError(`${unknown} is not an event id. To name a key: --key ${unknown}`, exitCodes.usage)
-  const [option, ids] = rows.length > 0 ? (['id', rows] as const) : (['eventId', named] as const)
-  return { [option]: [...((own[option] as readonly string[] | undefined) ?? []), ...ids] }
+  const { id = [], eventId = [], ...others } = own as { id?: string[]; eventId?: string[] }
+  const entries = Object.entries({ error: own.cause, ...others }).flatMap(([name, value]): [string, unknown][] => {
+    if (value === undefined) return []
+    if (name in texts) return [[texts[name as keyof typeof texts][0], value]]
+    return name in dates ? [[name, value]] : []
+  })
+  const ids = [...id, ...eventId, ...named]
+  return { ...Object.fromEntries(entries), ...(ids.length === 0 ? {} : idFilterOf(ids)) }
 }
 
 /** Commander would report a missing option before an unknown one, which is usually the same one mistyped. */

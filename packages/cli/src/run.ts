@@ -1,4 +1,5 @@
-import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { Command, CommanderError, InvalidArgumentError } from 'commander'
+import { checkFlags, obeyedFlagsOf } from './check-flags.ts'
 import { createLocalRunner, createRunner } from './command.ts'
 import { addBackoffCommand } from './commands/backoff.ts'
 import { addBlockedCommand } from './commands/blocked.ts'
@@ -20,36 +21,50 @@ import { addStatusCommands } from './commands/status.ts'
 import { addTailCommand } from './commands/tail.ts'
 import { addTopCommand } from './commands/top.ts'
 import { addVerifyCommand } from './commands/verify.ts'
+import { loadDotenv } from './dotenv.ts'
+import { cleaned } from './environment.ts'
 import { explainError } from './explain-error.ts'
-import { exitCodes, type Io } from './io.ts'
+import { CliError, exitCodes, type Io } from './io.ts'
 import { printable } from './output.ts'
+import { parseTimeout } from './times.ts'
 import { version } from './version.ts'
 
 /** Runs one command line and resolves with its exit code. Never rejects. */
 export async function run(args: readonly string[], io: Io): Promise<number> {
   let code: number = exitCodes.fine
-  const program = createProgram(io, args, (ended) => (code = ended))
   try {
-    await program.parseAsync([...args], { from: 'user' })
+    const words = args.map(withoutFileMarks)
+    await createProgram(io, words, (ended) => (code = ended)).parseAsync(words, { from: 'user' })
     return code
   } catch (error) {
     return report(error, io)
   }
 }
 
-function createProgram(io: Io, words: readonly string[], ended: (code: number) => void): Command {
+export function createProgram(io: Io, words: readonly string[], ended: (code: number) => void): Command {
   const program = new Command('inorder')
     .description('Inspect a transactional outbox, explain why events wait, and fix them.')
     .version(version)
-    .option('--url <url>', 'database; default: INORDER_DATABASE_URL, DATABASE_URL, or url of inorder.config.ts')
-    .option('--schema <name>', 'schema of the outbox; default: INORDER_SCHEMA, that of inorder.config.ts, or outbox')
-    .option('--actor <name>', 'your name in the audit; default: your user name')
+    .option(
+      '--url <url>',
+      'database; default: INORDER_DATABASE_URL, DATABASE_URL, or url of inorder.config.ts',
+      parseName,
+    )
+    .option(
+      '--schema <name>',
+      'schema of the outbox; default: INORDER_SCHEMA, that of inorder.config.ts, or outbox',
+      parseName,
+    )
+    // Not --env-file: Node takes that flag for itself, also after the name of a script.
+    .option('--dotenv <file>', 'read variables from a file such as .env')
+    .option('--actor <name>', 'your name in the audit; default: your user name', parseName)
     .option('--json', 'one JSON object per line, for scripts', false)
     .option('--yes', 'change without asking', false)
     .option('--dry-run', 'show what would change, and change nothing', false)
-    .addOption(new Option('--statement-timeout <ms>', 'how long one statement may take').argParser(milliseconds))
+    .option('--statement-timeout <ms>', 'how long one statement may take', parseTimeout)
     .option('--no-color', 'no colours')
     .exitOverride()
+    .configureHelp({ showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) })
     .showHelpAfterError('(inorder --help lists the commands)')
   const runner = createRunner(io, words, ended)
@@ -74,14 +89,32 @@ function createProgram(io: Io, words: readonly string[], ended: (code: number) =
   addBackoffCommand(program, local)
   addDemoCommand(program, local)
   addCompletionCommand(program, local)
-  return program
+  checkFlags(program, words, io)
+  return program.hook('preAction', async () => {
+    const { dotenv } = program.opts<{ dotenv?: string }>()
+    if (dotenv !== undefined) await loadDotenv(dotenv, io)
+  })
 }
 
-function milliseconds(text: string): number {
-  const ms = Number(text)
-  if (!(Number.isInteger(ms) && ms >= 1 && ms <= 3_600_000))
-    throw new InvalidArgumentError('It must be a whole number of milliseconds from 1 to 3600000.')
-  return ms
+/**
+ * A word from a file may begin with its byte order mark, or end with the carriage return of CRLF. A key may really have
+ * them, and then the key without them belongs to other events.
+ */
+function withoutFileMarks(word: string, index: number, words: readonly string[]): string {
+  const bare = word.replaceAll(/^\uFEFF|\r+$/g, '')
+  if (bare !== word && (words[index - 1] === '--key' || word.startsWith('--key=')))
+    throw new CliError(
+      `The key ${bare.replace('--key=', '')} has a carriage return (CRLF) or a byte order mark. Remove it, or name the events by their ids or by --lane.`,
+      exitCodes.usage,
+    )
+  return bare
+}
+
+/** An empty value is usually a variable that is not set, and the default would be another outbox. */
+function parseName(text: string): string {
+  const name = cleaned(text)
+  if (name === '') throw new InvalidArgumentError('It must not be empty. For the default, leave out the flag.')
+  return name
 }
 
 function report(error: unknown, io: Io): number {

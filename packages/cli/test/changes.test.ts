@@ -38,6 +38,52 @@ describe('a command that changes events', () => {
     },
   )
 
+  test.each([
+    [['1\r', '12\r', '\r']],
+    [['\uFEFF1\r\n12\r\n\r\n']],
+    [['\uFFFD\uFFFD1\r', '12\r']],
+    [[' "1",', "'#12'", '012', '']],
+    [['--id', '#1', '--id', '12\r']],
+  ])('takes ids as files and editors have them: %j', async (ids) => {
+    await insert(12, failed)
+    expect(await cli('requeue', ...ids, '--yes')).toMatchObject({ code: 0 })
+    const { rows } = await fixture.pool.query(`select id from outbox.events where status = 'pending' order by id`)
+    expect(rows).toEqual([{ id: '1' }, { id: '12' }])
+  })
+
+  test('names the ids that do not exist, apart from events that it does not apply to', async () => {
+    await insert(2, failed)
+    await insert(1)
+    expect((await cli('requeue', '1', '2', '--key', 'k1', '--dry-run')).stdout).toContain(
+      '1 event is outside the filter',
+    )
+    const { code, stdout } = await cli('requeue', '1', '2', '3', '999', '--yes')
+    expect([code, stdout.split('. Audit')[0]]).toEqual([
+      1,
+      'requeue: 2 events changed; 1 event does not exist: 999; 1 event is in a state that it does not apply to',
+    ])
+  })
+
+  test('warns before it publishes events again that an inbox may have forgotten', async () => {
+    const old = { created_at: `now() - interval '8 days'` }
+    const later = { available_at: `now() + interval '1 day'` }
+    await insert(1, { ...old, ...failed })
+    await insert(1, { ...old, key: `'b'`, status: `'published'`, published_at: `now() - interval '1 minute'` })
+    await insert(1, { ...old, ...later, key: `'c'`, attempts: '3' })
+    await insert(1, { ...old, ...later, key: `'d'`, status: `'scheduled'` })
+    const [group] = objects(await cli('failed', 'groups', '--json'))
+    const resending = [
+      'requeue 1',
+      `requeue --group ${String(group?.fingerprint)}`,
+      'replay 2',
+      'reschedule 3 --at now',
+    ]
+    const warning = 'was written 8 days ago. A consumer that received it then handles it twice'
+    for (const line of resending) expect((await cli(...line.split(' '), '--dry-run')).stdout, line).toContain(warning)
+    expect((await cli('reschedule', '4', '--at', 'now', '--dry-run')).stdout).not.toContain('Duplicates')
+    expect((await cli('requeue', '1')).stderr).toContain(warning)
+  })
+
   test('warns before a requeue that breaks the order', async () => {
     await insert(1, { ...failed, key: `'k'` })
     await insert(3, { key: `'k'`, status: `'published'`, published_at: 'now()' })
@@ -67,9 +113,10 @@ describe('a command that changes events', () => {
     const relay = outbox.relay({ publisher: memoryPublisher(memoryBroker()), pollMaxMs: 50 })
     await relay.start()
     const [group] = objects(await cli('failed', 'groups', '--json'))
-    const ended = await cli('failed', 'recover', String(group?.fingerprint), '--yes')
+    const ended = await cli('requeue', '--group', String(group?.fingerprint), '--reason', 'fixed', '--yes')
     await relay.stop()
     await outbox.close()
+    expect(objects(await cli('audit', '--json')).map(({ reason }) => reason)).toEqual(['fixed', 'fixed', 'fixed'])
     expect(ended, ended.stderr).toMatchObject({
       code: 0,
       stdout: 'done: 12 events requeued, 12 published, 0 failed again.\n',

@@ -59,6 +59,25 @@ describe('the output', () => {
     expect(await cli('why', 'order-7', '--topic', 'bills')).toMatchObject({ code: 1, stdout: '' })
   })
 
+  test.each(['3f2b8c1e-7a44-4d0b-9c55-0e6f1a2b3c4d', '4711', '12345678901234567890', '1#'])(
+    'of why finds the key %s, which looks like an id',
+    async (key) => {
+      await insert(1, { key: `'other'` })
+      await insert(1, { key: `'${key}'` })
+      expect((await cli('why', key)).stdout).toContain('#2  ')
+    },
+  )
+
+  test('of why describes the event with an id, and names the key that looks the same', async () => {
+    await insert(2, { key: `(3 - n)::text` })
+    expect(await cli('why', '1')).toMatchObject({
+      stdout: expect.stringContaining('#1  ') as string,
+      stderr: '1 is also a key: inorder why 1 --topic orders\n',
+    })
+    expect((await cli('why', '1', '--topic', 'orders')).stdout).toContain('#2  ')
+    expect((await cli('why', '#1', '--topic', 'orders')).stdout).toContain('#1  ')
+  })
+
   test('of why shows how a requeue or a discard would affect the order', async () => {
     await insert(1, { ...failed, key: `'k'` })
     await insert(2, { key: `'k'`, status: `'published'`, published_at: 'now()' })
@@ -155,7 +174,25 @@ describe('a failing command', () => {
     [['hold', '--topic', 'orders'], 2, '--reason <text> is required'],
     [['events', '--status', 'publised'], 2, "argument 'publised' is invalid"],
     [['requeue', '1', '00000000-0000-0000-0000-000000000001'], 2, 'by their ids or by their event ids'],
-    [['--url', 'mysql://localhost/x', 'status'], 2, 'must begin with postgres://'],
+    [['--url', 'postgres://localhost/x', 'status'], 2, '--url is given twice with different values'],
+    [['--schema', '', 'status'], 2, 'It must not be empty'],
+    [['--actor', '--dry-run', 'discard', '--all', '--yes'], 2, '--actor has no value'],
+    [['discard', '--created-before', '2026-02-30'], 2, 'The day 2026-02-30 does not exist'],
+    [['reschedule', '1', '--at', '2026-04-31T10:00:00+02:00'], 2, 'The day 2026-04-31 does not exist'],
+    [['tail', '--since', '2026-02-29'], 2, 'The day 2026-02-29 does not exist'],
+    [['purge', '--max-rows', '5.000'], 2, 'It must be a whole number'],
+    [['purge', '--retain-days', '0x10'], 2, 'It must be a number of days'],
+    [['events', '--outcome', 'rejcted'], 2, "must be one of 'rejected'"],
+    [['events', '--error', 'a', '--cause', 'b'], 2, 'cannot be used with'],
+    [['backoff', '--min', '1', '--base', '2'], 2, 'cannot be used with'],
+    [['requeue', '--all', '--keep-order', '--only-in-order'], 2, 'cannot be used with'],
+    [['requeue', '--all', '1'], 2, 'Give --all or ids'],
+    [['requeue', '--group', 'abc', '1'], 2, 'Only --topic narrows a group'],
+    [['--schema', 'a', 'relay', 'run', '--schemas', 'b'], 2, '--schema or --schemas, not both'],
+    [['requeue', '1,234'], 2, 'Separate ids with spaces'],
+    [['discard', '\r', '--topic', 'orders', '--yes'], 2, 'The list of ids is empty'],
+    [['discard', '\uFFFD\uFFFD1', '', '', '--yes'], 2, 'The list of ids is UTF-16'],
+    [['erase', '--key', 'jane\r', '--yes'], 2, 'The key jane has a carriage return'],
     [['hold', '--key', 'k', '--reason', 'r', '--yes'], 2, 'Give --topic, --topic with --key, or --lane.'],
     [['--schema', 'elsewhere', 'status'], 1, 'There is no outbox in schema "elsewhere"'],
     [['--statement-timeout', 'soon', 'status'], 2, 'whole number of milliseconds'],
@@ -184,6 +221,10 @@ describe('a failing command', () => {
       stdout: expect.stringContaining('create table') as string,
     })
     expect(await inorder(['--url', url.replace(/\/[^/]*$/, '/missing'), 'status'])).toMatchObject({ code: 2 })
+    expect(await inorder(['--url', 'mysql://localhost/x', 'status'])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('must begin with postgres://') as string,
+    })
     expect(await inorder(['status'])).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('No database is named') as string,
@@ -195,7 +236,7 @@ describe('a failing command', () => {
 })
 
 describe('a configuration', () => {
-  function folderWith(name: string, text: string): string {
+  function folderWith(name: string, text: string | Buffer): string {
     const folder = mkdtempSync(join(tmpdir(), 'inorder-cli-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     writeFileSync(join(folder, name), text)
@@ -231,6 +272,31 @@ describe('a configuration', () => {
   test('without a database gets an error that names the .env file next to it', async () => {
     const { code, stderr } = await inorder(['status'], { cwd: folderWith('.env', 'DATABASE_URL=x') })
     expect([code, stderr]).toEqual([2, expect.stringContaining('.env file of this folder is not read')])
+  })
+
+  test.each<[string, (address: string) => string | Buffer]>([
+    ['an unquoted &', (address) => `DATABASE_URL=${address}\nINORDER_SCHEMA=shop`],
+    ['CRLF, quotes and a BOM', (address) => `\uFEFFDATABASE_URL="${address}"\r\nINORDER_SCHEMA='shop'\r\n\r\n`],
+    ['UTF-16', (address) => Buffer.from(`\uFEFFDATABASE_URL=${address}\r\nINORDER_SCHEMA=shop\r\n`, 'utf16le')],
+    [
+      'comments and spaces',
+      (address) => `# ours\nA= # none\nB="a\nb"\n \nexport DATABASE_URL = ${address} \nINORDER_SCHEMA=shop # ours\n`,
+    ],
+  ])('in a .env file with %s is read by --dotenv, and replaces that of the shell', async (_, file) => {
+    const cwd = folderWith('.env', file(`${url}?application_name=a&sslmode=disable`))
+    const env = { INORDER_DATABASE_URL: 'of the shell', INORDER_SCHEMA: 'other' }
+    expect((await inorder(['status', '--dotenv', '.env'], { cwd, env })).stderr).toContain('schema "shop"')
+  })
+
+  test.each(['A=1\nB: 2', 'A=1\nB="2'])('in a .env file is refused with its wrong line: %j', async (text) => {
+    const ended = await inorder(['status', '--dotenv', '.env'], { cwd: folderWith('.env', text) })
+    expect([ended.code, ended.stderr]).toEqual([2, expect.stringContaining('Line 2 of .env')])
+  })
+
+  test.each(['%\r', '"%"', " '%' \r"])('in variables and flags is read without what encloses it: %j', async (form) => {
+    const [DATABASE_URL, INORDER_SCHEMA] = [form.replace('%', url), form.replace('%', 'outbox')]
+    expect(await inorder(['status'], { env: { DATABASE_URL, INORDER_SCHEMA } })).toMatchObject({ code: 0 })
+    expect(await inorder(['status', '--url', DATABASE_URL, '--schema', INORDER_SCHEMA])).toMatchObject({ code: 0 })
   })
 
   test('whose publisher function returns nothing is a wrong option', async () => {

@@ -4,6 +4,7 @@ import type { LocalContext, LocalRunner, Own } from '../command.ts'
 import { configFile, readConfig } from '../config.ts'
 import { exitCodes } from '../io.ts'
 import { age } from '../output.ts'
+import { numberOf } from '../times.ts'
 
 export function addBackoffCommand(program: Command, runner: LocalRunner): void {
   runner(
@@ -14,15 +15,15 @@ export function addBackoffCommand(program: Command, runner: LocalRunner): void {
       .option('--max <ms>', 'backoffMaxMs', parseNumber)
       .option('--attempts <count>', 'maxAttempts: a number, or Infinity', parseNumber)
       // Their names in earlier versions.
-      .addOption(new Option('--base <ms>').argParser(parseNumber).hideHelp())
-      .addOption(new Option('--cap <ms>').argParser(parseNumber).hideHelp()),
+      .addOption(new Option('--base <ms>').argParser(parseNumber).conflicts('min').hideHelp())
+      .addOption(new Option('--cap <ms>').argParser(parseNumber).conflicts('max').hideHelp()),
     backoff,
   )
 }
 
 /** The relay's own options check the range. */
 function parseNumber(text: string): number {
-  const given = text.trim() === '' ? Number.NaN : Number(text)
+  const given = text === 'Infinity' ? Infinity : numberOf(text)
   if (Number.isNaN(given)) throw new InvalidArgumentError('It must be a number.')
   return given
 }

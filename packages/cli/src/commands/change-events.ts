@@ -1,6 +1,6 @@
 import type { DiscardFilter, EraseFilter, ReplayFilter, RequeueFilter, VerbReport } from '@inorder/core'
 import { type Command, Option } from 'commander'
-import { agree, change, events, interrupted, laterWarning } from '../change.ts'
+import { agree, change, events, interrupted, warningsOf } from '../change.ts'
 import type { Context, Own, Runner } from '../command.ts'
 import { addFilterOptions, type FilterOption, filterOf, requireOption } from '../filter-options.ts'
 import { CliError, exitCodes } from '../io.ts'
@@ -72,19 +72,27 @@ function withEvents(command: Command): Command {
 export function addRequeueOptions(command: Command): Command {
   return addFilterOptions(
     withEvents(command)
-      .option('--all', 'every failed and held event')
+      .option('--all', 'every event that the other options match; alone: every failed and held one')
       .option('--group <group>', 'a group of `inorder failed groups`: one event first, more while they are published')
       .option('--canary <events>', 'with --group: how many go first; default: 1', parseCount)
       .option('--growth <factor>', 'with --group: how many times as many go with each step; default: 10', parseCount)
       .option('--keep-order', 'change nothing if later events of the same keys are published already')
       .addOption(new Option('--refuse-stale').hideHelp())
-      .option('--only-in-order', 'leave out keys of which later events are published already'),
+      .addOption(
+        new Option('--only-in-order', 'leave out keys of which later events are published already').conflicts([
+          'keepOrder',
+          'refuseStale',
+        ]),
+      ),
     failing,
   )
 }
 
 export function addDiscardOptions(command: Command): Command {
-  return addFilterOptions(withEvents(command).option('--all', 'every failed and held event'), failing)
+  return addFilterOptions(
+    withEvents(command).option('--all', 'every event that the other options match; alone: every failed and held one'),
+    failing,
+  )
 }
 
 /**
@@ -96,6 +104,8 @@ function failedFilter(named: readonly string[], own: Own): RequeueFilter & Disca
   const filter = filterOf(own, named)
   if (all !== true && own.status === undefined && Object.keys(filter).length === 0)
     throw new CliError('Name the events: their ids, --topic, --key, another filter, or --all.', exitCodes.usage)
+  if (all === true && ('ids' in filter || 'eventIds' in filter))
+    throw new CliError('Give --all or ids, not both.', exitCodes.usage)
   return { ...filter, status }
 }
 
@@ -105,6 +115,11 @@ export async function requeue(context: Context, named: readonly string[], own: O
     if (keepsOrder || own.onlyInOrder === true)
       throw new CliError(
         'A group is requeued whatever its order is. Leave out --group, and name the events by --error and --topic.',
+        exitCodes.usage,
+      )
+    if (Object.keys(filterOf(own, named)).some((field) => field !== 'topic'))
+      throw new CliError(
+        'Only --topic narrows a group. For ids or other filters leave out --group, and name the error by --error.',
         exitCodes.usage,
       )
     return recover(context, own)
@@ -117,7 +132,7 @@ export async function requeue(context: Context, named: readonly string[], own: O
     run: (options) => context.operator.requeue(filter, { ...options, onlyInOrder: own.onlyInOrder === true }),
     keepsOrder,
     reason: own.reason,
-    topic: filter.topic,
+    filter,
   })
 }
 
@@ -128,7 +143,7 @@ export async function discard(context: Context, named: readonly string[], own: O
     run: (options) => context.operator.discard(filter, options),
     consequence: lost,
     reason: own.reason,
-    topic: filter.topic,
+    filter,
   })
 }
 
@@ -151,7 +166,7 @@ async function erase(context: Context, named: readonly string[], own: Own): Prom
         ? undefined
         : 'Erased content cannot be restored. Events that are not published yet are published without it.',
     reason: own.reason,
-    topic: filter.topic,
+    filter,
   })
 }
 
@@ -169,7 +184,7 @@ async function replay(context: Context, named: readonly string[], own: Own): Pro
     // Without it the next command would start from the beginning.
     goOnWith: () => (publishedTo === undefined ? [] : ['--published-to', publishedTo.toISOString()]),
     reason: own.reason,
-    topic: filter.topic,
+    filter,
   })
 }
 
@@ -181,7 +196,7 @@ async function reschedule(context: Context, named: readonly string[], own: Own):
     verb: 'reschedule',
     run: (options) => context.operator.reschedule(filter, { ...options, at }),
     reason: own.reason,
-    topic: filter.topic,
+    filter,
   })
 }
 
@@ -195,16 +210,19 @@ export async function recover(context: Context, own: Own): Promise<number> {
     group,
     canary = 1,
     growth = 10,
+    reason,
   } = own as {
     topic?: string
     group: string
     canary?: number
     growth?: number
+    reason?: string
   }
   const ofTopic = topic === undefined ? {} : { topic }
   const target = { fingerprint: group, ...ofTopic }
-  const preview = await operator.recover(target, { ...reading, dryRun: true, signal: io.signal })
-  const later = laterWarning(preview)
+  const given = { ...reading, canary, growth, signal: io.signal, ...(reason === undefined ? {} : { reason }) }
+  const preview = await operator.recover(target, { ...given, dryRun: true })
+  const warnings = warningsOf(preview)
   if (options.dryRun || preview.matched === 0) {
     output.object(preview)
     output.line(
@@ -212,21 +230,18 @@ export async function recover(context: Context, own: Own): Promise<number> {
         ? `Nothing to requeue: no failed event is in the group ${group}.`
         : `Would requeue ${events(preview.matched)}, ${events(canary)} first.`,
     )
-    if (later !== undefined) output.line(later)
+    for (const text of warnings) output.line(text)
     return preview.matched === 0 ? exitCodes.finding : exitCodes.fine
   }
   const { groups: known } = await operator.failures({ ...reading, ...ofTopic })
   const example = known.find((each) => each.fingerprint === group)?.example
   output.note(`${events(preview.matched)}: ${example ?? 'a group that is not among the latest failures'}`)
-  if (later !== undefined) output.note(later)
+  for (const text of warnings) output.note(text)
   await agree(context, `Requeue the group ${group}, ${events(canary)} first?`)
   const progress = createProgress(io, output.json)
   const report = await operator
     .recover(target, {
-      ...reading,
-      canary,
-      growth,
-      signal: io.signal,
+      ...given,
       onProgress(step) {
         const text = `step ${step.step}: ${step.requeued} requeued, ${step.published} published`
         progress.show(text, step, step.published / preview.matched)

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander'
 import type { LocalContext, LocalRunner, Own } from '../command.ts'
 import { CliError, exitCodes } from '../io.ts'
+import { numberOf } from '../times.ts'
 
 export function addDemoCommand(program: Command, runner: LocalRunner): void {
   runner(
@@ -13,7 +14,7 @@ export function addDemoCommand(program: Command, runner: LocalRunner): void {
 }
 
 function parseSeconds(text: string): number {
-  const seconds = text.trim() === '' ? Number.NaN : Number(text)
+  const seconds = numberOf(text)
   if (!(seconds >= 2 && seconds <= 3600)) throw new InvalidArgumentError('It must be a number from 2 to 3600.')
   return seconds
 }

@@ -1,7 +1,8 @@
 import type { Why } from '@inorder/core'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
-import { addFilterOptions, filterOf, isEventId } from '../filter-options.ts'
+import { addFilterOptions, filterOf } from '../filter-options.ts'
+import { parseRowId, referenceOf } from '../ids.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { age, short, time } from '../output.ts'
 import { parseCount } from '../times.ts'
@@ -14,7 +15,7 @@ export function addEventCommands(program: Command, runner: Runner): void {
       .command('why')
       .description('explain why an event is not published, or when it was, and what to do')
       .argument('<event>', `${eventArgument}, or a key`)
-      .option('--topic <topic>', 'topic of the key'),
+      .option('--topic <topic>', 'topic of the key or event'),
     why,
   )
   runner(
@@ -24,7 +25,7 @@ export function addEventCommands(program: Command, runner: Runner): void {
         .description('list events, the newest first')
         .addOption(new Option('--status <status...>').choices(['scheduled', 'pending', 'held', 'published', 'failed']))
         .option('--limit <rows>', 'rows', parseCount, 50)
-        .option('--before <id>', 'rows older than this one'),
+        .option('--before <id>', 'rows older than this one', parseRowId),
       [
         'topic',
         'key',
@@ -47,7 +48,7 @@ export function addEventCommands(program: Command, runner: Runner): void {
       .command('event')
       .description('show the headers of an event')
       .argument('<event>', eventArgument)
-      .option('--payload', 'show its payload instead, byte for byte'),
+      .option('--payload', 'show its payload instead, byte for byte, also with --json'),
     content,
   )
   runner(
@@ -55,35 +56,51 @@ export function addEventCommands(program: Command, runner: Runner): void {
       .command('audit')
       .description('list operator actions, the latest first')
       .option('--limit <rows>', 'rows', parseCount, 50)
-      .option('--before <id>', 'rows older than this one'),
+      .option('--before <id>', 'rows older than this one', parseRowId),
     audit,
   )
 }
 
 export async function why(context: Context, [given = '']: readonly string[], own: Own): Promise<number> {
-  const { operator, output, reading } = context
-  const { topic } = own as { topic?: string }
-  const id = given.replace('#', '')
-  const answer =
-    topic === undefined && (/^\d+$/.test(id) || isEventId(given))
-      ? await operator.why(isEventId(given) ? { eventId: given } : { id }, reading)
-      : await whyKey(context, given, topic)
+  const { output } = context
+  const answer = await answerFor(context, given, (own as { topic?: string }).topic)
   output.object(answer)
   if (!output.json) explain(answer, (text) => output.line(text))
   return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
 }
 
-/** The same of the first pending or held event of a key, in the topic that has one. */
-async function whyKey({ operator, reading }: Context, key: string, topic: string | undefined): Promise<Why> {
-  const topics = topic === undefined ? (await operator.find(key, reading)).map((each) => each.topic) : [topic]
-  for (const each of new Set(topics)) {
-    const answer = await operator.why({ topic: each, key }, reading)
-    if (answer.event !== undefined) return answer
+/** Keys are often numbers or UUIDs, so an argument may be both. The id goes first, unless a topic is given. */
+async function answerFor(context: Context, given: string, topic: string | undefined): Promise<Why> {
+  const { operator, output, reading } = context
+  const reference = referenceOf(given)
+  const byId = reference === undefined ? undefined : await operator.why(reference, reading)
+  const found = topic === undefined ? await operator.find(given, reading) : []
+  const ofKey = found.find(({ key }) => key === given)
+  if (topic === undefined && byId !== undefined && (byId.state !== 'unknown' || ofKey === undefined)) {
+    if (ofKey !== undefined && ofKey.id !== byId.event?.id)
+      output.note(`${given} is also a key: inorder why ${given} --topic ${ofKey.topic}`)
+    return byId
   }
+  const byKey = await whyKey(context, given, topic === undefined ? found.map((event) => event.topic) : [topic])
+  if (byKey !== undefined) return byKey
+  if (byId?.event !== undefined && byId.event.topic === topic) return byId
   throw new CliError(
-    `"${key}" is not an event id, and no event with this key is pending or held. List the others: inorder events --key ${key}`,
+    `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or held. List the others: inorder events --key ${given}`,
     exitCodes.finding,
   )
+}
+
+/** Explains the first pending or held event of a key, in the first topic that has one. */
+async function whyKey(
+  { operator, reading }: Context,
+  key: string,
+  topics: readonly string[],
+): Promise<Why | undefined> {
+  for (const topic of new Set(topics)) {
+    const answer = await operator.why({ topic, key }, reading)
+    if (answer.event !== undefined) return answer
+  }
+  return undefined
 }
 
 function explain({ state, sentence, action, event, failures }: Why, line: (text: string) => void): void {
@@ -140,7 +157,9 @@ async function content(
   [given = '']: readonly string[],
   own: Own,
 ): Promise<number> {
-  const reference = isEventId(given) ? { eventId: given } : { id: given.replace('#', '') }
+  const reference = referenceOf(given)
+  if (reference === undefined)
+    throw new CliError(`${given} is not an event id. To list a key: inorder events --key ${given}`, exitCodes.usage)
   const found = await operator.content(reference, { ...reading, maxBytes: own.payload === true ? maxBytes : 0 })
   if (found === undefined) throw new CliError(`The event ${given} does not exist.`, exitCodes.finding)
   if (own.payload === true) io.stdout.write(found.payload ?? '')

@@ -1,6 +1,7 @@
 import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { addFilterOptions } from '../filter-options.ts'
+import { parseRowId } from '../ids.ts'
 import { exitCodes } from '../io.ts'
 import { short, time } from '../output.ts'
 import { parseCount } from '../times.ts'
@@ -23,7 +24,7 @@ export function addFailedCommands(program: Command, runner: Runner): void {
         .command('list')
         .description('list failed events, the newest first')
         .option('--limit <rows>', 'rows', parseCount, 50)
-        .option('--before <id>', 'rows older than this one'),
+        .option('--before <id>', 'rows older than this one', parseRowId),
       [
         'topic',
         'key',

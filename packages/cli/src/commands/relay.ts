@@ -42,7 +42,7 @@ async function run(context: Context, _: readonly string[], own: object): Promise
       exitCodes.usage,
     )
   const config = await context.config()
-  const given = await relayOptions(config)
+  const given = { ...(await relayOptions(config)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)
   const watch = watchRelay()
   await using metrics = await metricsOf(config, schemas === undefined ? context : { schema: context.schema }, log)

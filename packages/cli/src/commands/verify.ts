@@ -34,6 +34,11 @@ async function verify(context: Context, _: readonly string[], own: Own): Promise
   const { operator, output, io } = context
   const { topic, publishedFrom, limit } = own as { topic?: string[]; publishedFrom?: Date; limit: number }
   const reader = await readerOf(context)
+  if (reader.empties && context.options.dryRun)
+    throw new CliError(
+      `${reader.name} can only read by removing messages, so verify has no dry run. Nothing was read.`,
+      exitCodes.usage,
+    )
   if (reader.empties) await agree(context, `${reader.name} can only read by removing messages. Read and remove them?`)
   const progress = createProgress(io, output.json)
   try {

@@ -4,6 +4,8 @@ import { OutboxError, type Problem } from './errors.ts'
 export interface OptionRule {
   readonly check: (value: unknown) => string | undefined
   readonly required?: boolean
+  /** A value as source text, which the error shows when the option or the whole object is missing. */
+  readonly example?: string
   /** What the option was called in earlier versions. This name is still accepted. */
   readonly oldName?: string
 }
@@ -109,7 +111,7 @@ export function underCurrentNames<Options extends object>(given: Options, table:
 /** Lists all problems of `given`: unknown names, missing ones and bad values. */
 export function optionProblems(given: object, table: OptionTable): Problem[] {
   if (typeof given !== 'object' || (given as unknown) === null)
-    return [{ path: 'options', message: `must be an object, got ${show(given)}` }]
+    return [{ path: 'options', message: `must be an object${exampleOf(table)}, got ${show(given)}` }]
   const problems: Problem[] = []
   const renamed = new Map(Object.entries(table).map(([name, { oldName }]) => [oldName, name]))
   for (const [name, value] of Object.entries(given)) {
@@ -126,9 +128,14 @@ export function optionProblems(given: object, table: OptionTable): Problem[] {
   }
   for (const [name, rule] of Object.entries(table)) {
     if (rule.required === true && (given as Record<string, unknown>)[name] === undefined)
-      problems.push({ path: name, message: 'is required' })
+      problems.push({ path: name, message: `is required${exampleOf({ [name]: rule })}` })
   }
   return problems
+}
+
+function exampleOf(table: OptionTable): string {
+  const [name, rule] = Object.entries(table).find(([, { example }]) => example !== undefined) ?? []
+  return rule?.example === undefined ? '' : `, as in { ${name ?? ''}: ${rule.example} }`
 }
 
 function contradiction(given: object, oldName: string, name: string): Problem[] {

@@ -11,9 +11,10 @@ import {
   type Released,
   releasingEvents,
 } from '../storage/operate/count-released.ts'
+import { oldestTriedStatement, readOldestTried } from '../storage/operate/oldest-tried.ts'
 import type { Names } from '../storage/names.ts'
 
-// The effect of an operator action on the order of other events, which is reported before it runs. Ids are ascending.
+// The effect of an operator action on other events and on consumers, which is reported before it runs. Ids are ascending.
 
 /** Later events that were already published when these events are published now. */
 export async function countLater(session: SqlSession, names: Names, ids: readonly string[]): Promise<LaterPublished> {
@@ -21,6 +22,32 @@ export async function countLater(session: SqlSession, names: Names, ids: readonl
   if (first === undefined) return { events: 0, keys: 0, atLeast: false, examples: [] }
   const statement = countLaterPublishedStatement(names)(first, ids.slice(0, laterRows))
   return readLaterPublished((await session.run(statement)).rows)
+}
+
+/** Consumers may have received these events before, and an inbox drops a duplicate only while it remembers the id. */
+export interface DuplicateRisk {
+  /** Time since the oldest of the events was written, in ms. */
+  readonly oldestAgeMs: number
+  /** The warning, for people. */
+  readonly sentence: string
+}
+
+/** The outbox cannot know the retention of an inbox. A shorter one than this would not cover a relay's retries. */
+const hourMs = 3_600_000
+
+/** What publishing these events now does to the order of their keys, and to consumers that had them before. */
+export async function resendingOf(
+  session: SqlSession,
+  names: Names,
+  ids: readonly string[],
+): Promise<{ readonly laterPublished: LaterPublished; readonly duplicateRisk?: DuplicateRisk }> {
+  const laterPublished = await countLater(session, names, ids)
+  const oldestAgeMs = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
+  if (oldestAgeMs < hourMs) return { laterPublished }
+  const hours = Math.round(oldestAgeMs / hourMs)
+  const age = hours < 48 ? `${String(hours)} h` : `${String(Math.round(hours / 24))} days`
+  const sentence = `Duplicates: the oldest of these events was written ${age} ago. A consumer that received it then handles it twice, unless its inbox remembers event ids for that long.`
+  return { laterPublished, duplicateRisk: { oldestAgeMs, sentence } }
 }
 
 /** Events that are unblocked when these are deleted. */

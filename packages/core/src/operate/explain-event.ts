@@ -14,7 +14,7 @@ import {
   readFacts,
 } from '../storage/operate/event-facts.ts'
 import { type EventContent, eventContentStatement, readEventContent } from '../storage/operate/event-content.ts'
-import { eventReferenceTable } from './filter.ts'
+import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
 import { countLater, countReleased } from './consequence.ts'
 import { type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
@@ -27,8 +27,7 @@ export type ContentReference = Exclude<EventReference, { readonly key: string }>
 export async function why(parts: OperatorParts, reference: EventReference, options: ReadingOptions): Promise<Why> {
   refuseProblems('why', [...referenceProblems(reference), ...optionProblems(options, readingTable)])
   const { names } = parts
-  const named: EventReference =
-    'id' in reference && (reference.id as string | undefined) !== undefined ? { id: reference.id } : reference
+  const named = withoutUndefined(reference)
   return withReading(parts, options, async (session) => {
     const all = async <T>(statement: Parameters<typeof session.run>[0]): Promise<T[]> =>
       readFacts<T>((await session.run(statement)).rows)
@@ -55,11 +54,9 @@ export async function why(parts: OperatorParts, reference: EventReference, optio
 }
 
 function referenceProblems(reference: EventReference): OutboxError['problems'] {
-  const problems = optionProblems(reference, eventReferenceTable)
+  const problems = problemsOf('event', reference, eventReferenceTable)
   if (problems.length > 0) return problems
-  const given = Object.entries<unknown>({ ...reference }).flatMap(([name, value]) =>
-    value === undefined ? [] : [name],
-  )
+  const given = Object.keys(withoutUndefined(reference))
   return ['id', 'eventId', 'key,topic'].includes(given.toSorted().join())
     ? []
     : [{ path: 'event', message: 'must have an id, an eventId, or a topic with a key' }]
@@ -83,6 +80,8 @@ export async function content(
   ])
   const { maxBytes = 65_536 } = options
   return withReading(parts, options, async (session) =>
-    readEventContent((await session.run(eventContentStatement(parts.names, reference, maxBytes))).rows),
+    readEventContent(
+      (await session.run(eventContentStatement(parts.names, withoutUndefined(reference), maxBytes))).rows,
+    ),
   )
 }

@@ -89,7 +89,7 @@ interface AnyFilter extends CommonFilter, FailedFilter, Omit<ReplayFilter, keyof
 
 export interface ReadFilter {
   readonly criteria: EventCriteria
-  /** Events that were named by id. */
+  /** Events that were named by id, each once. */
   readonly given: { readonly column: 'id' | 'event_id'; readonly values: readonly string[] } | undefined
   /** The text for the audit log. */
   readonly text: string
@@ -114,7 +114,7 @@ const laneRule: OptionRule = {
 
 /** Names a topic, a key or a lane. */
 export const laneTable: Readonly<Record<'topic' | 'key' | 'lane', OptionRule>> = {
-  topic: textOption({ maxBytes: 255 }),
+  topic: { ...textOption({ maxBytes: 255 }), example: "'orders'" },
   key: keyRule(),
   lane: laneRule,
 }
@@ -126,7 +126,7 @@ export const rowIdRule: OptionRule = {
 
 /** Names one event. */
 export const eventReferenceTable: OptionTable = {
-  id: rowIdRule,
+  id: { ...rowIdRule, example: "'12'" },
   eventId: { check: (value) => (typeof value === 'string' && isUuid(value) ? undefined : 'must be a UUID as text') },
   topic: laneTable.topic,
   key: laneTable.key,
@@ -146,7 +146,10 @@ const listTable: OptionTable = {
   createdBefore: dateRule,
 }
 const commonTable: OptionTable = { ids: idRule, eventIds: eventIdRule, ...listTable }
-const failureTable: OptionTable = { cause: textOption({ maxBytes: 1024 }), outcome: textOption({ maxBytes: 255 }) }
+const failureTable: OptionTable = {
+  cause: textOption({ maxBytes: 1024 }),
+  outcome: choiceOption('rejected', 'permanent', 'unknown'),
+}
 const failedTable: OptionTable = { ...failureTable, failedAfter: dateRule, failedBefore: dateRule }
 
 /** The filters that an operator action accepts. */
@@ -182,12 +185,22 @@ const ranges = [
   ['publishedFrom', 'publishedTo'],
 ] as const satisfies readonly (readonly [keyof AnyFilter, keyof AnyFilter])[]
 
-/** All problems of a filter. */
-function filterProblems(filter: EventFilter, { table }: FilterRules): Problem[] {
-  const problems = optionProblems(filter, table).map(({ path, message }) => ({
-    path: path === 'options' ? 'filter' : `filter.${path}`,
+/** The problems of an argument that is not `options`, under its name. */
+export function problemsOf(name: string, given: object, table: OptionTable): Problem[] {
+  return optionProblems(given, table).map(({ path, message }) => ({
+    path: path === 'options' ? name : `${name}.${path}`,
     message,
   }))
+}
+
+/** Statements choose by the fields that exist, so `{ id: undefined, eventId }` would drop the event id. */
+export function withoutUndefined<T extends object>(given: T): T {
+  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as T
+}
+
+/** All problems of a filter. */
+function filterProblems(filter: EventFilter, { table }: FilterRules): Problem[] {
+  const problems = problemsOf('filter', filter, table)
   if (problems.length > 0) return problems
   const given: AnyFilter = filter
   if (given.ids !== undefined && given.eventIds !== undefined)
@@ -243,8 +256,10 @@ export function readFilter(
 }
 
 function namedIn({ ids, eventIds }: CommonFilter): ReadFilter['given'] {
-  if (ids !== undefined) return { column: 'id', values: ids }
-  return eventIds === undefined ? undefined : { column: 'event_id', values: eventIds }
+  if (ids !== undefined) return { column: 'id', values: [...new Set(ids.map((id) => String(BigInt(id))))] }
+  return eventIds === undefined
+    ? undefined
+    : { column: 'event_id', values: [...new Set(eventIds.map((id) => id.toLowerCase()))] }
 }
 
 function isoOf(date: Date | undefined): string | null {

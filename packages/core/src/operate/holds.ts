@@ -10,7 +10,7 @@ import {
   releaseHoldStatement,
 } from '../storage/operate/hold-lane.ts'
 import type { AuditEntry } from '../storage/operate/record-audit.ts'
-import { laneTable } from './filter.ts'
+import { laneTable, problemsOf, withoutUndefined } from './filter.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { stampLanes } from './stamp.ts'
 
@@ -31,14 +31,15 @@ export interface PauseReport {
   readonly changed: boolean
 }
 
-const reasonRule = required(textOption({ maxBytes: 1024 }))
+const reasonRule = { ...required(textOption({ maxBytes: 1024 })), example: "'a wrong price'" }
 
-export async function pause(parts: OperatorParts, target: PauseTarget, options: PauseOptions): Promise<PauseReport> {
+export async function pause(parts: OperatorParts, given: PauseTarget, options: PauseOptions): Promise<PauseReport> {
   refuseProblems('pause', [
-    ...targetProblems(target),
+    ...targetProblems(given),
     ...optionProblems(options, { reason: reasonRule, dryRun: flagOption() }),
   ])
   const { dryRun = false, reason } = options
+  const target = withoutUndefined(given)
   const audit = auditOf(parts, 'hold', target)
   return withSession(parts, async (session) => {
     if ('key' in target && target.key !== undefined) {
@@ -55,9 +56,10 @@ export async function pause(parts: OperatorParts, target: PauseTarget, options: 
   })
 }
 
-export async function resume(parts: OperatorParts, target: PauseTarget, options: ResumeOptions): Promise<PauseReport> {
-  refuseProblems('resume', [...targetProblems(target), ...optionProblems(options, { dryRun: flagOption() })])
+export async function resume(parts: OperatorParts, given: PauseTarget, options: ResumeOptions): Promise<PauseReport> {
+  refuseProblems('resume', [...targetProblems(given), ...optionProblems(options, { dryRun: flagOption() })])
   const { dryRun = false } = options
+  const target = withoutUndefined(given)
   const audit = auditOf(parts, 'release', target)
   return withSession(parts, async (session) => {
     const statement = dryRun ? heldStatement(parts.names)(target) : releaseHoldStatement(parts.names)(target, audit)
@@ -78,7 +80,7 @@ function keyProblem(ordering: string): Problem {
 }
 
 function targetProblems(target: PauseTarget): Problem[] {
-  const problems = optionProblems(target, laneTable).map(({ path, message }) => ({ path: `target.${path}`, message }))
+  const problems = problemsOf('target', target, laneTable)
   if (problems.length > 0) return problems
   const { topic, key, lane } = target as { readonly topic?: string; readonly key?: string; readonly lane?: string }
   if ((lane === undefined) === (topic === undefined) || (lane !== undefined && key !== undefined))

@@ -147,7 +147,7 @@ export function createOperator(
   options: OperatorOptions,
 ): Operator {
   checkOptions('operator', options, {
-    actor: required(textOption({ maxBytes: 255 })),
+    actor: { ...required(textOption({ maxBytes: 255 })), example: "'your name'" },
     statementTimeoutMs: numberOption({ min: 1, max: 3_600_000 }),
   })
   const { actor, statementTimeoutMs = defaultTimeoutMs } = options

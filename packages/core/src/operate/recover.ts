@@ -21,9 +21,11 @@ import {
   type Progress,
   progressStatement,
 } from '../storage/operate/failure-groups.ts'
-import { countLater } from './consequence.ts'
+import { type DuplicateRisk, resendingOf } from './consequence.ts'
+import { problemsOf } from './filter.ts'
 import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
+import { reasonRule } from './verb-options.ts'
 import { requeue } from './verbs.ts'
 
 /** Which failed events are requeued together. */
@@ -36,6 +38,8 @@ export interface RecoverTarget {
 export interface RecoverOptions extends ReadingOptions {
   /** Whether to report the number of events and the effect on their order, and write nothing. Default false. */
   readonly dryRun?: boolean
+  /** Why, for the audit of each step: at most 1,024 bytes. Default: none. */
+  readonly reason?: string
   /** Events in the first step. Default 1, minimum 1, at most 1,000. */
   readonly canary?: number
   /** Factor by which each further step grows. Default 10, minimum 1, at most 1,000. */
@@ -72,6 +76,8 @@ export interface RecoverReport extends RecoverProgress {
   readonly matched: number
   /** In a dry run: events of these keys that are behind them and already published. */
   readonly laterPublished?: LaterPublished
+  /** In a dry run: present when events of the group are older than an hour. */
+  readonly duplicateRisk?: DuplicateRisk
   /** Causes of events that failed again, as fingerprints. */
   readonly causes: readonly string[]
   /** UUIDs of the requeues in the audit log. */
@@ -81,6 +87,7 @@ export interface RecoverReport extends RecoverProgress {
 const table: OptionTable = {
   ...readingTable,
   dryRun: flagOption(),
+  reason: reasonRule,
   canary: numberOption({ min: 1, max: 1000 }),
   growth: numberOption({ min: 1, max: 1000 }),
   maxStep: numberOption({ min: 1, max: 10_000 }),
@@ -89,7 +96,7 @@ const table: OptionTable = {
   signal: objectOption('aborted', 'addEventListener'),
 }
 const targetTable: OptionTable = {
-  fingerprint: required(textOption({ maxBytes: 64 })),
+  fingerprint: { ...required(textOption({ maxBytes: 64 })), example: 'group.fingerprint' },
   topic: textOption({ maxBytes: 255 }),
 }
 
@@ -105,8 +112,9 @@ export async function recover(
   target: RecoverTarget,
   options: RecoverOptions,
 ): Promise<RecoverReport> {
-  refuseProblems('recover', [...optionProblems(target, targetTable), ...optionProblems(options, table)])
-  const { canary = 1, growth = 10, maxStep = 1000, onProgress } = options
+  refuseProblems('recover', [...problemsOf('target', target, targetTable), ...optionProblems(options, table)])
+  const { canary = 1, growth = 10, maxStep = 1000, reason, onProgress } = options
+  const why = reason === undefined ? {} : { reason }
   const signal = options.signal ?? new AbortController().signal
   const begunMs = await read(parts, options, clockStatement, (rows) => readClock(rows).getTime())
   const members = await membersOf(parts, target, options, begunMs)
@@ -121,8 +129,8 @@ export async function recover(
     actions,
   })
   if (options.dryRun === true && matched > 0) {
-    const laterPublished = await withReading(parts, options, (session) => countLater(session, parts.names, members))
-    return { ...report('dry run'), laterPublished }
+    const resending = await withReading(parts, options, (session) => resendingOf(session, parts.names, members))
+    return { ...report('dry run'), ...resending }
   }
   // One that failed again since belongs to the operator who requeued it.
   const failedBefore = new Date(begunMs + 1)
@@ -131,7 +139,7 @@ export async function recover(
     if (isAborted(signal)) return report('aborted')
     const ids = members.slice(from, from + size)
     from += size
-    const { action, changed, skipped, finished } = await requeue(parts, { ids, failedBefore }, { signal })
+    const { action, changed, skipped, finished } = await requeue(parts, { ids, failedBefore }, { ...why, signal })
     actions.push(action)
     done.step += 1
     done.requeued += changed

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import { pause } from '../connection/pace.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
+import { absentEventsStatement, readAbsentEvents } from '../storage/operate/absent-events.ts'
 import { laterRows } from '../storage/operate/count-later-published.ts'
 import { readTaken, type Taken, type TakeParameters } from '../storage/operate/take-events.ts'
 import { collectIds } from './collect.ts'
-import { countLater, countReleased } from './consequence.ts'
+import { countReleased, resendingOf } from './consequence.ts'
 import type { ReadFilter } from './filter.ts'
 import { leaveOutOvertaken } from './leave-out-overtaken.ts'
 import { type OperatorParts, withSession } from './session.ts'
@@ -85,6 +86,7 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
     const ids = verb.onlyInOrder === true ? await leaveOutOvertaken(session, names, found, signal) : found
     const leftOut = found.length - ids.length
     const consequence = signal.aborted ? {} : await consequenceOf(session, parts, verb, ids)
+    const absent = await absentOf(session, parts, verb, found.length)
     const report = (done: Pick<VerbReport, 'finished' | 'changed' | 'skipped' | 'unmatched'>): VerbReport => ({
       action,
       dryRun,
@@ -92,8 +94,9 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
       ...(verb.onlyInOrder === true ? { leftOut } : {}),
       ...done,
       ...consequence,
+      ...absent,
     })
-    const named = verb.filter.given === undefined ? ids.length : new Set(verb.filter.given.values).size - leftOut
+    const named = verb.filter.given === undefined ? ids.length : verb.filter.given.values.length - leftOut
     if (dryRun || signal.aborted) {
       const would = dryRun ? ids.length : 0
       return report({ finished: !signal.aborted, changed: would, skipped: 0, unmatched: named - ids.length })
@@ -113,15 +116,26 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
   })
 }
 
+async function absentOf(
+  session: SqlSession,
+  { names }: OperatorParts,
+  { filter: { given } }: Verb,
+  found: number,
+): Promise<Pick<VerbReport, 'notFound'>> {
+  if (given === undefined || given.values.length === found) return {}
+  const notFound = readAbsentEvents((await session.run(absentEventsStatement(names, given.column, given.values))).rows)
+  return notFound.length === 0 ? {} : { notFound }
+}
+
 async function consequenceOf(
   session: SqlSession,
   { names }: OperatorParts,
   { effect }: Verb,
   ids: BigInt64Array,
-): Promise<Pick<VerbReport, 'laterPublished' | 'released'>> {
+): Promise<Pick<VerbReport, 'laterPublished' | 'duplicateRisk' | 'released'>> {
   if (effect === 'delays' || effect === 'empties') return {}
   const first = Array.from(ids.subarray(0, laterRows), String)
   return effect === 'deletes'
     ? { released: await countReleased(session, names, first) }
-    : { laterPublished: await countLater(session, names, first) }
+    : resendingOf(session, names, first)
 }

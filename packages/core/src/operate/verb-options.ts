@@ -4,12 +4,14 @@ import {
   functionOption,
   numberOption,
   objectOption,
+  type OptionRule,
   type OptionTable,
   optionProblems,
   textOption,
 } from '../contract/option-table.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import type { Released } from '../storage/operate/count-released.ts'
+import type { DuplicateRisk } from './consequence.ts'
 
 /** Options of every operator action that changes events. */
 export interface VerbOptions {
@@ -62,20 +64,26 @@ export interface VerbReport {
   readonly skipped: number
   /** Events of keys that `onlyInOrder` left out. They are not part of `matched`. */
   readonly leftOut?: number
-  /** Events that were named by id, or matched at first, and are in a state that the action does not change. */
+  /** Events that were named by id, or matched at first, and do not exist, do not match, or are in another state. */
   readonly unmatched: number
+  /** The given ids or event ids that no event has. They are part of `unmatched`. Absent when there are none. */
+  readonly notFound?: readonly string[]
   /**
    * Events of these keys that are already published, although they are behind events that are published now. Absent
    * when the action makes no event pending.
    */
   readonly laterPublished?: LaterPublished
+  /** Present when the action publishes events again that are older than an hour. */
+  readonly duplicateRisk?: DuplicateRisk
   /** Events that a discard unblocks. */
   readonly released?: Released
 }
 
+export const reasonRule: OptionRule = textOption({ maxBytes: 1024 })
+
 const verbTable: OptionTable = {
   dryRun: flagOption(),
-  reason: textOption({ maxBytes: 1024 }),
+  reason: reasonRule,
   batchSize: numberOption({ min: 1, max: 10_000 }),
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),

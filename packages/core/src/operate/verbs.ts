@@ -33,8 +33,8 @@ export interface ReplayReport extends VerbReport {
 }
 
 export function requeue(parts: OperatorParts, filter: RequeueFilter, options: RequeueOptions): Promise<VerbReport> {
-  const { onlyInOrder = false } = options
   const read = readFilter('requeue', filter, requeueRules, verbProblems(options, { onlyInOrder: flagOption() }))
+  const { onlyInOrder = false } = options
   return runVerb(
     parts,
     { name: 'requeue', filter: read, effect: 'makes pending', statement: requeueStatement(parts.names), onlyInOrder },
@@ -91,6 +91,7 @@ const atRule: OptionRule = {
   check: (value) =>
     value === 'now' || dateRule.check(value) === undefined ? undefined : `${dateRule.check(value) ?? ''}, or 'now'`,
   required: true,
+  example: "'now'",
 }
 
 export function reschedule(

@@ -8,6 +8,7 @@ import {
   type OptionTable,
   optionProblems,
   refuseProblems,
+  required,
   textOption,
 } from '../contract/option-table.ts'
 import {
@@ -19,6 +20,7 @@ import {
   readOrigins,
   readProofStart,
 } from '../storage/operate/list-published.ts'
+import { dateRule } from './filter.ts'
 import { createOrderProof, type KeyProof, type OrderProof, type ProofTotals } from './order-proof.ts'
 import { type OperatorParts, type OperatorSession, withSession } from './session.ts'
 
@@ -53,12 +55,14 @@ export interface VerifyReport extends ProofTotals {
 }
 
 const table: OptionTable = {
-  publishedFrom: objectOption('toISOString'),
+  publishedFrom: dateRule,
   topics: listOption(textOption({ maxBytes: 255 })),
   maxProblems: numberOption({ min: 0, max: 10_000 }),
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
+
+const readerRule = required(objectOption('read'))
 
 const progressEvery = 10_000
 /** Ids in one statement. */
@@ -72,7 +76,7 @@ export async function verify(
   reader: DestinationReader,
   options: VerifyOptions,
 ): Promise<VerifyReport> {
-  refuseProblems('verify', optionProblems(options, table))
+  refuseProblems('verify', [...optionProblems({ reader }, { reader: readerRule }), ...optionProblems(options, table)])
   return withSession(
     parts,
     async (session) => {

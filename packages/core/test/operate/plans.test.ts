@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Statement } from '../../src/contract/sql-client.ts'
+import { absentEventsStatement } from '../../src/storage/operate/absent-events.ts'
+import { oldestTriedStatement } from '../../src/storage/operate/oldest-tried.ts'
 import { collectGivenStatement, type CollectPath, collectStatement } from '../../src/storage/operate/collect-events.ts'
 import { countEventsStatement } from '../../src/storage/operate/count-events.ts'
 import { countLaterPublishedStatement, laterRows } from '../../src/storage/operate/count-later-published.ts'
@@ -129,6 +131,14 @@ const cases: Readonly<Record<string, Case>> = {
   },
   'lanes of events': {
     statement: ({ failed }) => lanesOfEventsStatement(names)(failed),
+    expected: { indexes: { events: 'events_pkey' }, buffers: pages({ scans: batch, rows: batch }) },
+  },
+  'oldest tried': {
+    statement: ({ failed }) => oldestTriedStatement(names, failed),
+    expected: { indexes: { events: 'events_pkey' }, buffers: pages({ scans: batch, rows: batch }) },
+  },
+  'absent events': {
+    statement: ({ failed }) => absentEventsStatement(names, 'id', failed),
     expected: { indexes: { events: 'events_pkey' }, buffers: pages({ scans: batch, rows: batch }) },
   },
   erase: {

@@ -72,6 +72,37 @@ describe('operator actions', () => {
     )
   })
 
+  it('show an example of an argument that is missing', async () => {
+    await using fixture = await outboxFixture()
+    const { outbox, operator } = fixture
+    const none = undefined as never
+    const calls: readonly (readonly [() => unknown, string])[] = [
+      [() => outbox.operator(none), "options must be an object, as in { actor: 'your name' }"],
+      [() => outbox.operator({} as never), "actor is required, as in { actor: 'your name' }"],
+      [() => operator.pause({ topic: 'orders' }, none), 'options must be an object, as in { reason: '],
+      [() => operator.resume(none), "target must be an object, as in { topic: 'orders' }"],
+      [() => operator.reschedule({ topic: 'orders' }, none), "options must be an object, as in { at: 'now' }"],
+      [() => operator.requeue(none), "filter must be an object, as in { topic: 'orders' }"],
+      [() => operator.requeue({ topic: 'orders' }, null as never), 'options must be an object'],
+      [() => operator.recover(none), 'target must be an object, as in { fingerprint: '],
+      [() => operator.why(none), "event must be an object, as in { id: '12' }"],
+      [() => operator.verify(none), 'reader is required'],
+    ]
+    for (const [call, message] of calls) await expect(Promise.resolve().then(call)).rejects.toThrow(message)
+  })
+
+  it('ignore a field that is undefined, and obey the one next to it', async () => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 1, failed)
+    const { operator } = fixture
+    const { event } = await operator.why({ id: '1' })
+    const reference = { id: undefined, key: undefined, eventId: event?.eventId } as never
+    expect(await operator.why(reference)).toMatchObject({ state: 'failed' })
+    expect(await operator.content(reference)).toBeDefined()
+    await operator.pause({ lane: undefined, topic: 'orders' } as never, { reason: 'a test' })
+    expect(await operator.resume({ topic: 'orders' })).toMatchObject({ changed: true })
+  })
+
   it('are refused with all mistakes of the filter and the options in one error', async () => {
     await using fixture = await outboxFixture()
     const options = { batchSize: Number.NaN, dryrun: true, signal: 5, onProgress: 'yes' }

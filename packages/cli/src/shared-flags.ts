@@ -1,0 +1,70 @@
+/**
+ * What a command does with the flags of the program, which may stand before or after its name. It refuses a flag that
+ * is in none of these lists.
+ */
+export interface SharedFlags {
+  readonly obeys: readonly string[]
+  /** Flags that ask for what the command does anyway, as `--dry-run` does of a list. Scripts give them to every command. */
+  readonly tolerates: readonly string[]
+  /** Tolerated flags of which a user may expect more, each with a warning. */
+  readonly warns?: Readonly<Record<string, string>>
+  /** Flags that are refused next to an option of the command, which would replace them. */
+  readonly conflicts?: Readonly<Record<string, string>>
+  /** What to do instead of a refused flag. */
+  readonly advises?: Readonly<Record<string, string>>
+}
+
+const showing = ['--json', '--no-color']
+const database = ['--url', '--schema', '--dotenv', '--statement-timeout']
+const consent = ['--yes', '--dry-run']
+
+const reads: SharedFlags = { obeys: [...showing, ...database], tolerates: [...consent, '--actor'] }
+const changes: SharedFlags = { obeys: [...showing, ...database, ...consent, '--actor'], tolerates: [] }
+const unaudited: SharedFlags = { obeys: [...showing, ...database, ...consent], tolerates: ['--actor'] }
+
+/** By the names of a command, as in `failed list`. A command without an entry accepts none of the flags. */
+export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
+  ...each(reads, 'status', 'relays', 'doctor', 'health', 'why', 'events', 'event', 'audit', 'blocked', 'tail', 'top'),
+  ...each(reads, 'failed groups', 'failed list', 'failed show', 'migrate status', 'ordering show'),
+  ...each(changes, 'requeue', 'discard', 'erase', 'replay', 'reschedule', 'pause', 'resume', 'purge'),
+  ...each(changes, 'failed requeue', 'failed discard', 'failed recover', 'ordering set'),
+  ...each(unaudited, 'migrate up', 'verify'),
+  'relay run': {
+    obeys: [...showing, ...database, '--dry-run', '--actor'],
+    tolerates: ['--yes'],
+    conflicts: { '--schema': 'schemas' },
+  },
+  dashboard: {
+    obeys: [...showing, '--url', '--schema', '--dotenv', '--actor'],
+    tolerates: ['--yes', '--statement-timeout'],
+    warns: { '--statement-timeout': 'The pages have their own time limits.' },
+    advises: { '--dry-run': 'For pages that change nothing, give --read-only.' },
+  },
+  'migrate sql': {
+    obeys: [...showing, '--schema', '--dotenv'],
+    tolerates: ['--url', '--statement-timeout', '--actor', ...consent],
+  },
+  init: {
+    obeys: [...showing, '--dry-run'],
+    tolerates: ['--url', '--statement-timeout', '--actor', '--yes'],
+    warns: { '--url': 'Set DATABASE_URL for the next commands.' },
+    advises: { '--schema': 'Set INORDER_SCHEMA, or add schema to the file that init writes.' },
+  },
+  demo: {
+    obeys: [...showing, '--url'],
+    tolerates: ['--statement-timeout', '--actor', '--yes'],
+    advises: {
+      '--dry-run': 'The demo creates two schemas in the database of --url, and drops them at its end.',
+      '--schema': 'The demo creates its own schemas, inorder_demo and inorder_demo_shop.',
+    },
+  },
+  backoff: {
+    obeys: [...showing, '--dotenv'],
+    tolerates: ['--url', '--schema', '--statement-timeout', '--actor', ...consent],
+  },
+  completion: { obeys: [], tolerates: [...showing, ...database, ...consent, '--actor'] },
+}
+
+function each(flags: SharedFlags, ...commands: readonly string[]): Record<string, SharedFlags> {
+  return Object.fromEntries(commands.map((command) => [command, flags]))
+}
