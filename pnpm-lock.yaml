@@ -891,9 +891,18 @@ importers:
       '@inorder/harness':
         specifier: workspace:*
         version: link:../../test/harness
+      '@inorder/relay-kafka':
+        specifier: workspace:*
+        version: link:../relay-kafka
+      '@inorder/relay-rabbitmq':
+        specifier: workspace:*
+        version: link:../relay-rabbitmq
       '@inorder/relay-redis-streams':
         specifier: workspace:*
         version: link:../relay-redis-streams
+      '@inorder/relay-sqs-fifo':
+        specifier: workspace:*
+        version: link:../relay-sqs-fifo
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1

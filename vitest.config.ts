@@ -24,6 +24,7 @@ const heavy = [
 const nightly = [
   'test/chaos/presets.test.ts',
   'test/release/rehearsal.test.ts',
+  'test/release/dockerfile.test.ts',
   'test/release/install-with-pnpm.test.ts',
   'test/release/installed-core.test.ts',
   'packages/nestjs/test/new-project.test.ts',

@@ -1,8 +1,8 @@
 import type { Command } from 'commander'
-import { type InorderConfig, readConfig } from './config.ts'
 import { connect, type Connection } from './connection.ts'
 import type { Io } from './io.ts'
 import { createOutput, type Output } from './output.ts'
+import { type Configuration, readConfiguration } from './relay/environment-config.ts'
 
 /** Options before the name of the command. */
 export interface GlobalOptions {
@@ -29,8 +29,8 @@ export interface LocalContext {
 export interface Context extends Connection, LocalContext {
   /** Options for every reading command. */
   readonly reading: { readonly statementTimeoutMs?: number }
-  /** The configuration of the folder, read once and on demand. */
-  readonly config: () => Promise<InorderConfig>
+  /** The configuration of the folder and the variables, read once and on demand. */
+  readonly config: () => Promise<Configuration>
 }
 
 /** Options of the command itself, by their commander names. */
@@ -57,8 +57,8 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
     command.action(async () => {
       const local = localContext(io, words, command)
       const { options } = local
-      let read: Promise<InorderConfig> | undefined
-      const config = (): Promise<InorderConfig> => (read ??= readConfig(io.cwd))
+      let read: Promise<Configuration> | undefined
+      const config = (): Promise<Configuration> => (read ??= readConfiguration(io))
       await using connection = await connect(
         database === 'needs no database' ? { ...options, url: nowhere } : options,
         io,

@@ -1,7 +1,7 @@
 import type { RetryRules, RetryWait } from '@inorder/core'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { LocalContext, LocalRunner, Own } from '../command.ts'
-import { configFile, readConfig } from '../config.ts'
+import { readConfiguration } from '../relay/environment-config.ts'
 import { exitCodes } from '../io.ts'
 import { age } from '../output.ts'
 
@@ -29,7 +29,7 @@ function parseNumber(text: string): number {
 
 async function backoff({ io, output }: LocalContext, _: readonly string[], own: Own): Promise<number> {
   const { base, cap, min = base, max = cap, attempts } = own as Readonly<Record<string, number | undefined>>
-  const config = configFile(io.cwd) === undefined ? {} : await readConfig(io.cwd)
+  const config = await readConfiguration(io)
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- a configuration may have the old names
   const { backoffBaseMs, backoffCapMs, ...relay }: RetryRules = config.relay ?? {}
   const { retrySchedule } = await import('@inorder/core')

@@ -1,11 +1,10 @@
-import type { Publisher } from '@inorder/core'
 import type { CheckFinding, InboxUse, RoleUse, Severity } from '@inorder/core/doctor'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
-import { type InorderConfig, make } from '../config.ts'
 import { exitCodes } from '../io.ts'
 import type { Output } from '../output.ts'
 import { dayMs, parseDays } from '../days.ts'
+import { configuredRelay } from '../relay/configured-relay.ts'
 
 interface Own {
   readonly all?: true
@@ -23,7 +22,7 @@ export function addDoctorCommand(program: Command, runner: Runner): void {
     .command('doctor')
     .description('find faults and print their fixes; changes nothing')
     .option('--all', 'also show passed checks')
-    .option('--no-broker', 'skip the broker of the configuration file')
+    .option('--no-broker', 'skip the broker of the configuration')
   for (const use of ['writer', 'relay', 'consumer', 'operator'] as const)
     doctor.addOption(several(`--${use}-role <role>`, `check the rights of this database role as a ${use}`))
   doctor
@@ -61,13 +60,15 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
   )
   const doctor = await import('@inorder/core/doctor')
   // With --no-broker the doctor also works where the configuration cannot be read.
-  const { relay } = await context.config().catch((): InorderConfig => ({}))
+  const { relay, unused } = await context.config().catch(() => ({ relay: undefined, unused: [] }))
+  const checked = given.broker ? await configuredRelay(context) : undefined
+  for (const sentence of unused) output.note(sentence)
   const { severity, findings } = await doctor.diagnose({
     client,
     schema,
     roles,
     inboxes: given.inbox,
-    publishers: given.broker ? await publishersOf(await context.config()) : [],
+    publishers: checked === undefined ? [] : [checked.publisher],
     ...(given.retainDays === undefined ? {} : { retainPublishedMs: given.retainDays * dayMs }),
     ...(relay === undefined ? {} : { relay }),
     ...reading,
@@ -76,11 +77,6 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
   print(output, shown)
   output.line(summary(findings))
   return severity === 'error' ? exitCodes.finding : exitCodes.fine
-}
-
-/** The publisher of the configured relay, or none. */
-async function publishersOf({ relay }: InorderConfig): Promise<Publisher[]> {
-  return relay === undefined ? [] : [await make('relay.publisher', relay.publisher)]
 }
 
 /** The worst first. */

@@ -2,9 +2,10 @@ import type { Publisher, Relay, RelayOptions, RelaySignal } from '@inorder/core'
 import type { Telemetry } from '@inorder/telemetry'
 import { type Command, InvalidArgumentError } from 'commander'
 import type { Context, Runner } from '../command.ts'
-import { type InorderConfig, make } from '../config.ts'
+import type { InorderConfig } from '../config.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
+import { configuredRelay } from '../relay/configured-relay.ts'
 import type { HttpServer } from '../relay/http-routes.ts'
 import type { Metrics } from '../relay/metrics.ts'
 import { liveness, longestFindMs, readiness } from '../relay/probes.ts'
@@ -20,7 +21,9 @@ export function addRelayCommands(program: Command, runner: Runner): void {
   runner(
     relay
       .command('run')
-      .description('run the relay of inorder.config.ts until SIGTERM or SIGINT; a second signal ends it immediately')
+      .description(
+        'run the relay of inorder.config.ts or INORDER_BROKER_URL until SIGTERM or SIGINT; a second signal ends it immediately',
+      )
       .option('--grace <ms>', 'how long publishes in flight may take when it stops', parseGrace, defaultGraceMs)
       .option('--dashboard <port>', 'also serve the dashboard to this machine', parsePort)
       .option('--schemas <names>', "relay many outboxes: names or patterns, as in 'tenant_*,shop'", parseSchemas),
@@ -35,15 +38,18 @@ export function addRelayCommands(program: Command, runner: Runner): void {
  */
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
   const { io, outbox, options } = context
-  const { grace, dashboard, schemas } = own as { grace: number; dashboard?: number; schemas?: string[] }
+  const { grace, dashboard, ...flags } = own as { grace: number; dashboard?: number; schemas?: string[] }
+  const schemas = flags.schemas ?? (options.schema === undefined ? (await context.config()).schemas : undefined)
   if (schemas !== undefined && dashboard !== undefined)
     throw new CliError(
       'The dashboard shows one outbox. Leave out --dashboard, and run `inorder --schema NAME dashboard`.',
       exitCodes.usage,
     )
   const config = await context.config()
-  const given = await relayOptions(config)
+  const given = await relayOptions(context)
   const log = createRelayLog(io.stderr, options.json)
+  for (const sentence of config.unused) log.write(entry('warn', sentence))
+  if (options.dryRun) return await (await loadDryRun()).dryRun(context, { relay: given, schemas, dashboard })
   const watch = watchRelay()
   await using metrics = await metricsOf(config, schemas === undefined ? context : { schema: context.schema }, log)
   await using traces = metrics === undefined ? await tracesOf(context) : undefined
@@ -80,19 +86,14 @@ async function run(context: Context, _: readonly string[], own: object): Promise
 
 /** Not in `run`: in a function with `await using`, tsc does not change the `.ts` of an import to `.js`. */
 const loadRunMany = () => import('../relay/run-many.ts')
+const loadDryRun = () => import('../relay/dry-run.ts')
 
-async function relayOptions({ relay }: InorderConfig): Promise<RelayOptions> {
-  if (relay === undefined)
-    throw new CliError(
-      'No relay is configured. Export relay: { publisher } from inorder.config.ts in this folder; `inorder init` writes one.',
-      exitCodes.usage,
-    )
-  try {
-    return { ...relay, publisher: await make('relay.publisher', relay.publisher) }
-  } catch (error) {
-    if (error instanceof CliError) throw error
-    throw new CliError(`Cannot create the publisher of the configuration: ${messageOf(error)}`, exitCodes.usage)
-  }
+async function relayOptions(context: Context): Promise<RelayOptions> {
+  const relay = await configuredRelay(context)
+  if (relay !== undefined) return relay
+  const missing =
+    'No relay is configured. Export relay: { publisher } from inorder.config.ts in this folder, which `inorder init` writes, or set INORDER_BROKER_URL.'
+  throw new CliError([missing, ...(await context.config()).unused].join(' '), exitCodes.usage)
 }
 
 /** Starts the routes before the relay: a port in use is reported before anything is registered. */

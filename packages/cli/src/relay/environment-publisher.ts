@@ -1,0 +1,64 @@
+import { readFile } from 'node:fs/promises'
+import type { OutboxError, Publisher } from '@inorder/core'
+import { adapterOf } from '../config-template.ts'
+import { CliError, exitCodes } from '../io.ts'
+import { messageOf } from '../message-of.ts'
+import { type Access, accessNames, brokerOptions, type BrokerOptions } from './broker-options.ts'
+import { aboutVariables, optionsOf, variableOf, type Variables } from './variables.ts'
+
+type CreatePublisher = (options: object) => Publisher
+
+/** The publisher of the `INORDER_BROKER_*` variables. Opens no connection. @throws CliError that names the variable. */
+export async function publisherOf(variables: Variables): Promise<Publisher> {
+  const broker = await brokerOf(variables)
+  const create = await loadAdapter(broker)
+  try {
+    return create(broker.options)
+  } catch (error) {
+    const { problems = [] } = error as Partial<OutboxError>
+    if (problems.length === 0) throw error
+    throw new CliError(`For ${broker.broker}: ${aboutVariables('BROKER', problems).join(' ')}`, exitCodes.usage)
+  }
+}
+
+export async function brokerOf(variables: Variables): Promise<BrokerOptions> {
+  const access: Access = {}
+  for (const name of accessNames) {
+    const value = await valueOrFile(variableOf('BROKER', name), variables)
+    if (value !== undefined) access[name] = value
+  }
+  const options = Object.entries(optionsOf('BROKER', variables)).filter(
+    ([option]) => !accessNames.some((name) => option === name || option === `${name}File`),
+  )
+  return brokerOptions(access, Object.fromEntries(options))
+}
+
+/** Docker and Kubernetes mount secrets as files. */
+async function valueOrFile(name: string, variables: Variables): Promise<string | undefined> {
+  const path = variables[`${name}_FILE`]
+  if (path === undefined) return variables[name]
+  if (name in variables) throw new CliError(`${name} and ${name}_FILE are both set. Remove one.`, exitCodes.usage)
+  // The path is not shown, because a user may have put the secret there.
+  const text = await readFile(path, 'utf8').catch((error: unknown) => {
+    const { code = '' } = error as { code?: string }
+    throw new CliError(`Cannot read the file of ${name}_FILE: ${code}. Check its path and rights.`, exitCodes.usage)
+  })
+  const value = text.replaceAll(/^\uFEFF|[\r\n]+$/g, '')
+  if (value === '') throw new CliError(`The file of ${name}_FILE is empty.`, exitCodes.usage)
+  return value
+}
+
+/** The adapters are not dependencies: a user of one broker does not install the clients of the others. */
+async function loadAdapter({ broker }: BrokerOptions): Promise<CreatePublisher> {
+  const { packages, publisherName } = adapterOf(broker)
+  try {
+    return ((await import(packages[0])) as Record<typeof publisherName, CreatePublisher>)[publisherName]
+  } catch (error) {
+    const { code } = error as { code?: string }
+    const problem = code === 'ERR_MODULE_NOT_FOUND' ? 'is not installed' : `cannot be loaded (${messageOf(error)})`
+    throw new CliError(
+      `The adapter for ${broker} ${problem}. Install ${packages.join(' and ')} next to @inorder/cli (README.md#install in the Inorder repository), or build the image with --build-arg BROKER=${broker}.`,
+      exitCodes.usage,
+    )
+  }
+}

@@ -1,0 +1,162 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs'
+import type { DestinationReader } from '@inorder/core'
+import {
+  available,
+  freePort,
+  type OwnServer,
+  type ServerName,
+  startElasticMq,
+  startKafka,
+  startRabbitMq,
+  startRedis,
+  until,
+} from '@inorder/harness'
+import { kafkaReader } from '@inorder/relay-kafka'
+import { rabbitMqReader } from '@inorder/relay-rabbitmq'
+import { redisStreamsReader } from '@inorder/relay-redis-streams'
+import { sqsFifoReader } from '@inorder/relay-sqs-fifo'
+import { connect } from 'amqplib'
+import kafkajs from 'kafkajs'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { databaseFixture } from '../../../packages/cli/test/database.ts'
+import { startInorder } from '../../../packages/cli/test/program.ts'
+import { readAll } from './read-all.ts'
+
+interface Broker {
+  readonly server: OwnServer
+  readonly variables: Readonly<Record<string, string>>
+  readonly reader: DestinationReader
+}
+
+const password = 'hunter2@/%:x'
+
+async function kafka(): Promise<Broker> {
+  const server = await startKafka({ users: { shop: password } })
+  const config = { brokers: [server.broker] }
+  const admin = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING }).admin()
+  await admin.connect()
+  await admin.createTopics({ topics: [{ topic: 'shop.orders', numPartitions: 2 }], waitForLeaders: false })
+  await until(() => admin.fetchTopicOffsets('shop.orders'), { timeoutMs: 20_000, everyMs: 50 })
+  await admin.disconnect()
+  const variables = {
+    INORDER_BROKER_URL: `kafkas://${String(server.secured?.saslTls)}`,
+    INORDER_BROKER_USER: 'shop',
+    INORDER_BROKER_PASSWORD: password,
+    INORDER_BROKER_SASL: 'SCRAM-SHA-256',
+    INORDER_BROKER_CA: String(server.secured?.certificate()),
+    INORDER_BROKER_TOPIC: 'shop.{topic}',
+  }
+  return { server, variables, reader: kafkaReader({ config, topics: ['shop.orders'] }) }
+}
+
+async function sqs(): Promise<Broker> {
+  const server = await startElasticMq()
+  const credentials = { accessKeyId: 'x', secretAccessKey: password }
+  const config = { endpoint: server.endpoint, region: 'us-east-1', credentials }
+  const client = new SQSClient(config)
+  const queue = { QueueName: 'orders.fifo', Attributes: { FifoQueue: 'true' } }
+  const { QueueUrl: url = '' } = await client.send(new CreateQueueCommand(queue))
+  client.destroy()
+  const variables = {
+    INORDER_BROKER_URL: server.endpoint + new URL(url).pathname.replace('orders', '{topic}'),
+    INORDER_BROKER_QUEUES: 'orders.fifo',
+    AWS_REGION: config.region,
+    AWS_ACCESS_KEY_ID: credentials.accessKeyId,
+    AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
+    AWS_EC2_METADATA_DISABLED: 'true',
+  }
+  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'] }) }
+}
+
+async function rabbitMq(folder: string): Promise<Broker> {
+  const server = await startRabbitMq({ tls: true, settings: { default_user: 'shop', default_pass: password } })
+  const login = `shop:${encodeURIComponent(password)}`
+  const url = server.url.replace('guest:guest', login)
+  const model = await connect(url)
+  const channel = await model.createChannel()
+  await channel.assertExchange('events', 'direct')
+  const queues = ['orders.0', 'orders.1']
+  for (const queue of queues) {
+    await channel.assertQueue(queue)
+    await channel.bindQueue(queue, 'events', queue)
+  }
+  await model.close()
+  writeFileSync(join(folder, 'ca.pem'), String(server.tls?.ca))
+  const variables = {
+    INORDER_BROKER_URL: `amqps://${login}@localhost:${await freePort()},localhost:${String(server.tls?.port)}`,
+    INORDER_BROKER_CA_FILE: join(folder, 'ca.pem'),
+    INORDER_BROKER_EXCHANGE: 'events',
+    INORDER_BROKER_SHARDS: '2',
+  }
+  return { server, variables, reader: rabbitMqReader({ url, queues }) }
+}
+
+/** It demands a certificate of the client. */
+async function redis(folder: string): Promise<Broker> {
+  const [cert, key, secret] = [join(folder, 'cert.pem'), join(folder, 'key.pem'), join(folder, 'password')]
+  await promisify(execFile)('openssl', [
+    ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '1'],
+    ...['-subj', '/CN=localhost', '-addext', 'subjectAltName=IP:127.0.0.1', '-out', cert, '-keyout', key],
+  ])
+  writeFileSync(secret, `${password}\r\n`)
+  const port = String(await freePort())
+  const server = await startRedis({
+    user: ['shop', 'on', `>${password}`, '~*', '+@all'],
+    config: { 'tls-port': port, 'tls-cert-file': cert, 'tls-key-file': key, 'tls-ca-cert-file': cert },
+  })
+  const variables = {
+    INORDER_BROKER_URL: `"rediss://shop@127.0.0.1:${port}/3"\r`,
+    INORDER_BROKER_PASSWORD_FILE: secret,
+    INORDER_BROKER_CA_FILE: cert,
+    INORDER_BROKER_CERT_FILE: cert,
+    INORDER_BROKER_KEY_FILE: key,
+    INORDER_BROKER_STREAM: 'shop:{topic}',
+  }
+  return { server, variables, reader: redisStreamsReader({ connection: `${server.url}/3`, streams: ['shop:orders'] }) }
+}
+
+describe.each<[ServerName, (folder: string) => Promise<Broker>]>([
+  ['kafka', kafka],
+  ['elasticmq', sqs],
+  ['rabbitmq', rabbitMq],
+  ['redis', redis],
+])('a relay of variables alone, with %s,', (name, start) => {
+  test.skipIf(!available(name, { own: true }))('publishes its topics in order, and shows no password', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const { server, variables, reader } = await start(folder)
+    onTestFinished(() => server.stop())
+    const { url, pool } = await databaseFixture()
+    onTestFinished(() => pool.end())
+    await pool.query(`select outbox.enqueue('orders', 'order-7', to_jsonb(n)) from generate_series(1, 3) n;
+      select outbox.enqueue('mails', 'jane', '0')`)
+    const env = { ...variables, DATABASE_URL: url, INORDER_RELAY_TOPICS: 'orders', INORDER_HTTP_PORT: '0' }
+
+    const relay = startInorder(['relay', 'run'], folder, onTestFinished, env)
+    const doctor = await startInorder(['doctor', '--json'], folder, onTestFinished, env).end
+    expect(doctor.stdout).toContain('"id":"publisher"')
+    expect(doctor.stdout).not.toContain('Cannot reach')
+    const pending = async (): Promise<unknown[]> =>
+      (await pool.query<object>(`select topic from outbox.events where status <> 'published'`)).rows
+    await expect.poll(pending).toEqual([{ topic: 'mails' }])
+    expect((await readAll(reader)).map(({ event }) => Buffer.from(event.payload ?? []).toString())).toEqual([
+      '1',
+      '2',
+      '3',
+    ])
+    expect((await fetch(`http://127.0.0.1${await relay.shows(/(?<=0\.0\.0\.0):\d+/)}/readyz`)).status).toBe(200)
+
+    await server.kill()
+    await pool.query(`select outbox.enqueue('orders', 'order-7', '4')`)
+    await relay.shows(/is unavailable/)
+    relay.process.kill('SIGTERM')
+    const ended = await relay.end
+    expect(ended.how).toBe(0)
+    expect(JSON.stringify([ended, doctor])).not.toContain('hunter2')
+  })
+})
