@@ -148,7 +148,7 @@ test('inorder health returns an exit code for probes', async () => {
   })
   await aliveRelay()
   expect(await cli('health')).toMatchObject({ code: 0, stdout: 'healthy: the schema is current, relays alive: 1\n' })
-  expect(objects(await cli('health', '--json'))).toEqual([{ healthy: true, schema: 'current', relays: 1 }])
+  expect(objects(await cli('health', '--json'))).toMatchObject([{ healthy: true, schema: 'current', relays: 1 }])
   expect(await cli('health', '--group', 'others')).toMatchObject({ code: 1 })
   expect(await cli('--schema', 'elsewhere', 'health')).toMatchObject({
     code: 1,

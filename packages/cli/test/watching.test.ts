@@ -77,8 +77,8 @@ describe('top', () => {
     await some()
     const { code, stdout, stderr } = await fixture.cli('top', '--once')
     expect([code, stderr]).toEqual([0, ''])
-    expect(stdout.split('\n').slice(1)).toEqual([
-      '',
+    expect(stdout).toMatch(/^warning {3}Event #3 of w is retrying, and blocks its key\.\n.*\n {2}error {3}no\n/m)
+    expect(stdout.slice(stdout.indexOf('per second')).split('\n')).toEqual([
       'per second   in 0.4   out 0   failed 0   (last 10 s)',
       expect.stringMatching(/^pending {6}ready 2 {3}retrying 1 {3}blocked 1 {3}oldest \d\.\d s$/),
       'others       scheduled 0   held 0   failed 0   paused 0',
@@ -102,7 +102,7 @@ describe('top', () => {
     expect(code).toBe(0)
     expect(stdout.trimEnd().split('\n')).toHaveLength(3)
     expect(stdout).toMatch(
-      /^20\S+Z {2}in 0\.4\/s {2}out 0\/s {2}failed 0\/s {2}oldest \S+ s {2}ready 2 {2}retrying 1 {2}blocked 1 {2}blocked keys 1 {2}relays 0\n/,
+      /^20\S+Z {2}in 0\.4\/s {2}out 0\/s {2}failed 0\/s {2}oldest \S+ s {2}ready 2 {2}retrying 1 {2}blocked 1 {2}blocked keys 1 {2}relays 0 {2}(warning|critical): /,
     )
   })
 

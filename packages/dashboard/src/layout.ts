@@ -56,7 +56,7 @@ export function layout(
 </head>
 <body${isLive && html` data-live`}>
 <header>
-<div class="top"><div><a class="brand" href="now"><img src="icon.svg" alt="" width="24" height="24">Inorder</a>${placeName(place)}
+<div class="top"><div><a class="brand" href="now">Inorder</a>${placeName(place)}
 ${schema !== undefined && html`<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic, type or words of an error" placeholder="Event id, key, topic, type or error"><button>Find</button></form>`}</div></div>
 <div class="tabs"><div><nav aria-label="Pages">${
     schema === undefined

@@ -47,7 +47,10 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
   checkOptions('createDashboard', withMaskedSecret(options), {
     client: required(objectOption('connect', 'session', 'transaction')),
     schema: textOption({ maxBytes: 63 }),
-    schemas: listOption(textOption({ maxBytes: 255 })),
+    schemas:
+      (options as DashboardOptions | undefined)?.schema === undefined
+        ? listOption(textOption({ maxBytes: 255 }))
+        : { check: () => 'must be left out when `schema` names one outbox' },
     authorize: functionOption(),
     secret: { check: (secret) => secretProblem(secret, options) },
     actor: textOption({ maxBytes: 255 }),

@@ -21,6 +21,11 @@ export interface OutboxPages {
   close(): Promise<void>
 }
 
+const names = ['now', 'events', 'blocked', 'failures', 'activity', 'event', 'key', 'search', 'action'] as const
+type PageName = (typeof names)[number]
+
+export const isPage = (name: string): name is PageName => names.includes(name as PageName)
+
 const refused = (status: number, text: string): Answer => ({ status, title: text, body: html`<h1>${text}</h1>` })
 
 export const notFound: Answer = refused(404, 'This page does not exist.')
@@ -38,7 +43,7 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
   const latest = createLooks({ client, schema })
   const recoveries = createRecoveries()
 
-  const pages: Readonly<Record<string, (operator: Operator, fields: Fields) => Promise<Answer>>> = {
+  const pages: Readonly<Record<PageName, (operator: Operator, fields: Fields) => Promise<Answer>>> = {
     now: async () => nowPage(await latest()),
     async events(operator, fields) {
       const body = await eventsPage({ client, schema }, operator, fields)
@@ -98,14 +103,13 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
 
   return {
     async answer(request, name, actor) {
-      const page = Object.hasOwn(pages, name) ? pages[name] : undefined
       // Mounted without a slash at the end: its links lead out of the folder.
-      if (page === undefined) return name.includes('.') ? notFound : { to: `${name}/now` }
+      if (!isPage(name)) return name.includes('.') ? notFound : { to: `${name}/now` }
       const operator = outbox.operator({ actor, statementTimeoutMs })
       if (request.method === 'POST')
         return name === 'action' ? perform(operator, request) : refused(404, 'Forms go to the page `action`.')
       const readAtMs = Date.now()
-      return { readAtMs, ...(await page(operator, Object.fromEntries(new URL(request.url).searchParams))) }
+      return { readAtMs, ...(await pages[name](operator, Object.fromEntries(new URL(request.url).searchParams))) }
     },
     async close() {
       recoveries.close()

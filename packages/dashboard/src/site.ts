@@ -4,7 +4,7 @@ import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
 import { layout, type Place } from './layout.ts'
 import type { DashboardOptions } from './options.ts'
-import { type Answer, createOutboxPages, notFound, type OutboxPages } from './outbox-pages.ts'
+import { type Answer, createOutboxPages, isPage, notFound, type OutboxPages } from './outbox-pages.ts'
 import { createOutboxes } from './outboxes.ts'
 import { outboxesPage } from './pages/outboxes.ts'
 import { unreadPart } from './pages/verdict.ts'
@@ -52,6 +52,7 @@ export function createSite(options: DashboardOptions): Site {
     if (schema === undefined) {
       if (name === 'now' || name === 'outboxes')
         return outboxesPage((await outboxes?.judged()) ?? [], new URL(request.url).searchParams.get('name') ?? '')
+      if (isPage(name)) return { to: 'outboxes' }
       // The folder of an outbox without its slash, or the mount point without one.
       return name.includes('.') && !name.startsWith('~') ? notFound : { to: `${name}/now` }
     }

@@ -2,13 +2,14 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { available, programOnPath } from '@inorder/harness'
 import type { AxeResults } from 'axe-core'
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
+import { type Browser, type BrowserContextOptions, chromium, type Page, type Route } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const pages = [
   'now',
+  'events?state=pending',
   'blocked',
   'failures',
   'activity',
@@ -81,6 +82,49 @@ describe.skipIf(!available('chromium'))('the dashboard in a browser', () => {
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     await expect.poll(() => page.getByRole('heading', { level: 1 }).textContent()).toContain('Event #1 is queued.')
+    await page.context().close()
+  })
+
+  it('updates its headline and its tables, and keeps the focus', async () => {
+    await blockOrder7()
+    const page = await open()
+    const table = page.getByRole('region', { name: 'Topics' })
+    await table.focus()
+    await fixture.pool.query(
+      "update outbox.events set status = 'failed', topic = 'bills', failed_at = now(), last_error = 'no paper'",
+    )
+    await expect.poll(() => page.getByRole('heading', { level: 1 }).textContent()).toContain('2 events failed')
+    expect(await table.textContent()).toContain('bills')
+    expect(await page.evaluate("document.activeElement.getAttribute('aria-label')")).toBe('Topics')
+    await page.context().close()
+  })
+
+  it.each<[string, (route: Route) => unknown, string]>([
+    ['is down', (route) => route.abort(), 'The dashboard does not answer'],
+    ['hangs', () => undefined, 'This page is out of date'],
+    [
+      'is replaced by an error of a proxy',
+      (route) => route.fulfill({ status: 502, body: '<h1>Bad Gateway</h1>' }),
+      '502: Bad Gateway',
+    ],
+    ['is replaced by a login page', (route) => route.fulfill({ body: '<main><h1>Sign in</h1></main>' }), 'Sign in'],
+  ])('warns and loses its colour while its server %s', async (_, answer, warning) => {
+    await blockOrder7()
+    const page = await (await browser.newContext()).newPage()
+    await page.clock.install()
+    await page.goto(fixture.url)
+    const colour = (): Promise<string> => page.evaluate("getComputedStyle(document.querySelector('h1')).color")
+    const [alert, before] = [page.locator('[role=alert]'), await colour()]
+    expect(await alert.isVisible()).toBe(false)
+    const later = async <T>(read: () => Promise<T>): Promise<T> => page.clock.runFor(5000).then(read)
+
+    await page.route(fixture.url, answer)
+    await expect.poll(() => later(() => alert.textContent())).toContain(warning)
+    expect([await alert.isVisible(), await page.title()]).toEqual([true, expect.stringMatching(/^Out of date/)])
+    expect(await colour()).not.toBe(before)
+
+    await page.unroute(fixture.url)
+    await expect.poll(async () => later(() => alert.isVisible())).toBe(false)
     await page.context().close()
   })
 

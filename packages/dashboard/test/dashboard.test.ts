@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 
@@ -21,7 +22,7 @@ describe('a person who looks for order 7', () => {
   it('sees on the first page that its key is blocked, and by what', async () => {
     const { status, text } = await fixture.get('')
     expect(status).toBe(200)
-    expect(text).toContain('No relay is running')
+    expect(text).toContain('Event #1 of 7 failed, and is held')
     expect(text).toContain('the address is missing')
     expect(text).toContain('event?id=1')
   })
@@ -48,6 +49,9 @@ describe('a person who looks for order 7', () => {
 describe('a page', () => {
   it.each([
     '',
+    'events',
+    'events?state=pending',
+    `events?state=failed&key=${encodeURIComponent(markup)}`,
     'blocked',
     'failures',
     'activity',
@@ -67,10 +71,10 @@ describe('a page', () => {
     for (const path of ['', 'style.css', 'script.js']) {
       const response = await fetch(new URL(path, fixture.url), { headers: { 'accept-encoding': 'gzip' } })
       expect(response.headers.get('content-encoding')).toBe('gzip')
-      // Node decodes the body. Compressed it is smaller, so this bound is safe.
-      bytes += (await response.arrayBuffer()).byteLength
+      // Node decodes the body.
+      bytes += gzipSync(await response.arrayBuffer()).byteLength
     }
-    expect(bytes).toBeLessThan(20_000)
+    expect(bytes).toBeLessThan(10_000)
   })
 
   it('is not compressed for a framework with Fetch API handlers, which may compress it again', async () => {

@@ -96,9 +96,7 @@ describe.skipIf(!available('nginx') || !available('chromium'))('behind nginx', (
       // Another port of the same host, to which the browser sends the cookies too.
       await page.goto(`http://ops.test:${foreign.port}/form?${url}/action`)
       expect(await press('Win')).toBe(403)
-      expect((await pool.query('select actor, verb from outbox.audit')).rows).toEqual([
-        { actor: 'jane', verb: 'hold' },
-      ])
+      expect((await pool.query('select actor, verb from outbox.audit')).rows).toEqual([{ actor: 'jane', verb: 'hold' }])
     },
   )
 

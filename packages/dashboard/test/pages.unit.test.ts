@@ -1,10 +1,10 @@
-import type { Count, Counts, EventFacts } from '@inorder/core'
+import type { EventFacts } from '@inorder/core'
+import type { History } from '@inorder/core/watch'
 import { describe, expect, it } from 'vitest'
 import { given, html } from '../src/html.ts'
-import type { Look } from '../src/look.ts'
 import { lateEvents } from '../src/pages/key.ts'
-import { headline } from '../src/pages/now.ts'
 import { isSimilar } from '../src/search.ts'
+import { latestGap, timelineOf } from '../src/timeline.ts'
 
 describe('text of an event', () => {
   it.each([
@@ -22,38 +22,49 @@ describe('text of an event', () => {
   })
 })
 
-const none: Count = { count: 0, more: false }
-const counts = {
-  ready: none,
-  retrying: none,
-  blocked: none,
-  pending: none,
-  scheduled: none,
-  held: none,
-  failed: none,
-  published: { about: 0 },
-  oldestPendingAgeMs: null,
-  topics: [],
-} as unknown as Counts
-const look: Look = {
-  atMs: 1_000_000,
-  counts,
-  recent: { windowMs: 1000, enqueued: none, published: none, failed: none },
-  blocked: { keys: [], pauses: [], uncounted: [], more: false } as unknown as Look['blocked'],
-  relays: [{ live: true } as Look['relays'][number]],
-}
-const pending = { ...counts, pending: { count: 3, more: false }, oldestPendingAgeMs: 200 }
-const lane = { blockedBy: {}, behind: 1, oldestReadyAtMs: 1_000_000 - 14 * 60_000 } as Look['blocked']['keys'][number]
+describe('the charts', () => {
+  const hour = 3_600_000
+  const nowMs = 10 * hour + 1000
+  const read = (fromMs: number, toMs: number, steps: History['steps'] = []): History => ({ fromMs, toMs, steps })
+  const step = (atMs: number, published: number, waitMs = 50): History['steps'][number] => ({
+    atMs,
+    topic: 'orders',
+    published,
+    longestWaitMs: waitMs,
+    firstReadyAtMs: atMs - waitMs,
+  })
 
-describe('the headline', () => {
-  it.each<[string, Partial<Look>]>([
-    ['All events are published.', {}],
-    ['Events are being published; the oldest has waited 0.2 s.', { counts: pending }],
-    ['No relay is running, so 3 events wait; the oldest has waited 0.2 s.', { counts: pending, relays: [] }],
-    ['One key has been blocked for 14 minutes.', { blocked: { ...look.blocked, keys: [lane] } }],
-    ['2 events failed. No key is blocked.', { counts: { ...counts, failed: { count: 2, more: false } } }],
-  ])('%s', (text, changes) => {
-    expect(headline({ ...look, ...changes }).text).toBe(text)
+  it.each<[string, History[], ReturnType<typeof latestGap>]>([
+    ['the last hour at first', [], { fromMs: nowMs - hour, toMs: 10 * hour }],
+    ['what is new', [read(0, 10 * hour - 5000)], { fromMs: 10 * hour - 5000, toMs: 10 * hour }],
+    [
+      'what a long read left out',
+      [read(9.9 * hour, 10 * hour), read(0, 9.5 * hour)],
+      { fromMs: 9.5 * hour, toMs: 9.9 * hour },
+    ],
+    ['nothing twice', [read(9.9 * hour, 10 * hour), read(0, 9.9 * hour)], undefined],
+  ])('read %s', (_, reads, gap) => {
+    expect(latestGap(reads, nowMs)).toEqual(gap)
+  })
+
+  it('take a rate from the time that was read, and have none for other times', () => {
+    const { bars, perMinute } = timelineOf(
+      [read(10 * hour - 2000, 10 * hour, [step(10 * hour - 10_000, 10_000)])],
+      nowMs,
+      null,
+    )
+    expect(bars.slice(-2).map(({ perSecond }) => perSecond)).toEqual([undefined, 5000])
+    expect(perMinute.get('orders')).toBe(300_000)
+  })
+
+  it('show an outage that has ended as a rising age', () => {
+    const { bars } = timelineOf([read(0, 10 * hour, [step(10 * hour - 20_000, 5, 30_000)])], nowMs, null)
+    expect(bars.slice(-6).map(({ oldestMs }) => oldestMs)).toEqual([0, 10_000, 20_000, 30_000, 30_000, 0])
+  })
+
+  it('begin before the oldest pending event', () => {
+    const { minutes, bars } = timelineOf([read(0, 10 * hour)], nowMs, 600_000)
+    expect([minutes, bars[0]?.oldestMs, bars.at(-1)?.oldestMs]).toEqual([20, 0, 600_000])
   })
 })
 

@@ -12,11 +12,14 @@ import {
   groupMembersStatement,
   progressStatement,
 } from '../../src/storage/operate/failure-groups.ts'
+import { countHistoryStatement } from '../../src/storage/operate/count-history.ts'
 import { countRecentStatement, recentRows } from '../../src/storage/operate/count-recent.ts'
 import { findEventsStatement, sampledRows, scannedRows } from '../../src/storage/operate/find-events.ts'
 import { listAuditStatement } from '../../src/storage/operate/list-audit.ts'
 import { listArrivedStatement, listEndedStatement } from '../../src/storage/operate/list-changes.ts'
 import { listEventsStatement } from '../../src/storage/operate/list-events.ts'
+import { type ListedState, listInStateStatement, searchedInState } from '../../src/storage/operate/list-in-state.ts'
+import { milestonesStatement } from '../../src/storage/operate/milestones.ts'
 import { namesOf } from '../../src/storage/names.ts'
 import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/storage/operate/backlog.ts'
 import { stoppedLanesStatement } from '../../src/storage/operate/stopped-lanes.ts'
@@ -40,6 +43,19 @@ interface ReadingCase {
 
 const one = (of: readonly string[], otherwise: string): string => of[0] ?? otherwise
 const noUuid = '00000000-0000-0000-0000-000000000000'
+
+function inState(state: ListedState, index: string, key: string | null = null): Record<string, ReadingCase> {
+  const criteria = { state, topic: 'orders', key, type: null, cause: null }
+  return {
+    [`${state} events`]: {
+      statement: () => listInStateStatement(names, criteria, 0, listed),
+      expected: {
+        indexes: { scanned: index, e: 'events_pkey' },
+        buffers: pages({ scans: 1 + listed, rows: searchedInState + listed }),
+      },
+    },
+  }
+}
 
 /** Reading statements, and what they may read with 20,000 events in each state. */
 export function readingCases(all: EventCriteria): Readonly<Record<string, ReadingCase>> {
@@ -149,6 +165,20 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
         buffers: pages({ scans: 3, rows: 3 * recentRows }),
       },
     },
+    'the last published and the first failed event': {
+      statement: () => milestonesStatement(names),
+      expected: { indexes: { published: 'published', ended: 'failed' }, buffers: pages({ scans: 2, rows: 2 }) },
+    },
+    'published events over time': {
+      statement: () => countHistoryStatement(names, 0, 4_000_000_000_000),
+      expected: { indexes: { published: 'published' }, buffers: pages({ scans: 1, rows: looked }) },
+    },
+    ...inState('ready', 'lane'),
+    ...inState('blocked', 'lane', 'line-7'),
+    ...inState('retrying', 'retried'),
+    ...inState('scheduled', 'waiting'),
+    ...inState('held', 'held'),
+    ...inState('failed', 'failed'),
     'a page of the audit': {
       statement: () => listAuditStatement(names)(null, listed),
       expected: { indexes: {}, buffers: pages({ scans: 1, rows: listed }) },
