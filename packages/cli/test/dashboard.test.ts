@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events'
 import { userInfo } from 'node:os'
 import { createOutbox, fromPg } from '@inorder/core'
 import { freshDatabase } from '@inorder/harness'
@@ -26,19 +27,22 @@ afterAll(() => pool.end())
 /** Runs a command until it prints the address of its dashboard. */
 async function serve(args: string[], env: Variables = {}): Promise<{ url: string; stop: () => Promise<Ended> }> {
   const interrupt = new AbortController()
-  let url = ''
+  const printed = new EventEmitter()
   const ended = inorder(['--url', database, ...args], {
     env,
     interrupt,
-    cwd: folderWithConfig(config),
-    onText: (text) => (url ||= /http:[^\s"]+/.exec(text)?.[0] ?? ''),
+    cwd: folderWithConfig(args.includes('relay') ? config : undefined),
+    onText: (text) => text.match(/http:[^\s"]+/g)?.forEach((url) => printed.emit('url', url)),
   })
   const stop = (): Promise<Ended> => {
     interrupt.abort(new Error('Ctrl-C'))
     return ended
   }
-  onTestFinished(async () => void (await stop()))
-  await expect.poll(() => url).not.toBe('')
+  onTestFinished(async () => {
+    await stop()
+  })
+  const endedEarly = ended.then(({ stderr }) => Promise.reject(new Error(`It printed no address: ${stderr}`)))
+  const [url] = (await Promise.race([once(printed, 'url'), endedEarly])) as [string]
   return { url, stop }
 }
 

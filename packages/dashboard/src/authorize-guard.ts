@@ -13,15 +13,15 @@ interface Decision {
 }
 
 /** Shorter than the 60 s after which nginx answers in our place. */
-const deadlineMs = 10_000
+const defaultDeadlineMs = 10_000
 /** An open page asks every few seconds, and must not fill the log. */
 const repeatWarningMs = 60_000
 
 /** Admits the visitors for whom `authorize` returns a name. Its faults go to the log, never to the visitor. */
-export function authorizeGuard(authorize: Authorize): Guard {
+export function authorizeGuard(authorize: Authorize, deadlineMs = defaultDeadlineMs): Guard {
   let warned = { fault: '', atMs: 0 }
   return async (request, answer) => {
-    const { actor, fault } = await decide(authorize, request)
+    const { actor, fault } = await decide(authorize, request, deadlineMs)
     if (actor !== undefined) return answer(request, actor)
     if (fault !== undefined && (fault !== warned.fault || Date.now() - warned.atMs >= repeatWarningMs)) {
       warned = { fault, atMs: Date.now() }
@@ -34,10 +34,10 @@ export function authorizeGuard(authorize: Authorize): Guard {
   }
 }
 
-async function decide(authorize: Authorize, request: Request): Promise<Decision> {
+async function decide(authorize: Authorize, request: Request, deadlineMs: number): Promise<Decision> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<Decision>((resolve) => {
-    timer = setTimeout(resolve, deadlineMs, { fault: `did not answer within ${deadlineMs / 1000} s` }).unref()
+    timer = setTimeout(resolve, deadlineMs, { fault: `did not answer within ${deadlineMs / 1000} s` })
   })
   try {
     return await Promise.race([Promise.resolve(authorize(request)).then(decisionOf), late])

@@ -23,7 +23,6 @@ async function cookieOf(guard: Guard, path: string): Promise<string> {
 
 afterEach(() => {
   vi.restoreAllMocks()
-  vi.useRealTimers()
 })
 
 describe('a dashboard with a secret', () => {
@@ -97,7 +96,7 @@ describe('an authorize', () => {
   it.each<[string, () => unknown, string]>([
     ['throws', fail, 'threw "no route to\\nldap"'],
     ['rejects', () => Promise.resolve().then(fail), 'threw "no route to\\nldap"'],
-    ['hangs', () => new Promise(() => undefined), 'did not answer within 10 s'],
+    ['hangs', () => new Promise(() => undefined), 'did not answer within 0.05 s'],
     ['returns null', () => null, 'returned null'],
     ['returns false', () => false, 'returned false'],
     ['returns true', () => true, 'returned true'],
@@ -106,12 +105,9 @@ describe('an authorize', () => {
     ['returns a long name', () => 'é'.repeat(128), 'at most 255 bytes'],
     ['returns a name with NUL', () => 'ja\0ne', 'without NUL'],
   ])('that %s shows nothing, and warns the operator once', async (_, authorize, fault) => {
-    vi.useFakeTimers()
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-    const guard = authorizeGuard(authorize as () => string)
-    const visits = Promise.all([visit(guard, '/'), visit(guard, '/')])
-    await vi.advanceTimersByTimeAsync(10_000)
-    const [response] = await visits
+    const guard = authorizeGuard(authorize as () => string, 50)
+    const [response] = await Promise.all([visit(guard, '/'), visit(guard, '/')])
     const refused = await visit(
       authorizeGuard(() => undefined),
       '/',

@@ -5,19 +5,16 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 
 const secret = 'a-secret-of-this-test'
-const recipe = /```nginx\n([^`]+)```/.exec(
-  readFileSync(new URL('../../../docs/how-to/share-the-dashboard.md', import.meta.url), 'utf8'),
-)?.[1]
 
 /** Each has the dashboard below /outbox. */
 const proxies = {
-  recipe: recipe ?? 'The docs have no recipe;',
+  recipe: readFileSync(new URL('../../../docs/samples/how-to/dashboard-nginx.conf', import.meta.url), 'utf8'),
   kept: 'location /outbox { proxy_pass http://127.0.0.1:7080; }',
   stripped: 'location /outbox { proxy_pass http://127.0.0.1:7080/; }',
   portless: 'location /outbox/ { proxy_pass http://127.0.0.1:7080; proxy_set_header Host $host; }',
 }
-const guards = ['secret', 'authorize'] as const
-type GuardName = (typeof guards)[number]
+
+type GuardName = 'secret' | 'authorize'
 
 /** Pages of another site: a chat with the link, and a form that is aimed at the dashboard. */
 const foreignPages = `location = /chat { default_type text/html; return 200 '<a href="$args">Open</a>'; }
@@ -81,6 +78,7 @@ describe.skipIf(!available('nginx') || !available('chromium'))('behind nginx', (
       )
       await page.getByRole('link').click()
       await page.waitForURL(/\/outbox\/(now)?\??$/)
+      expect(await page.content()).toContain('style.css')
       await page.goto(new URL('event?id=1&content=1', page.url()).href)
       expect(await page.content()).toContain('PRIVATE')
 
@@ -96,9 +94,7 @@ describe.skipIf(!available('nginx') || !available('chromium'))('behind nginx', (
       // Another port of the same host, to which the browser sends the cookies too.
       await page.goto(`http://ops.test:${foreign.port}/form?${url}/action`)
       expect(await press('Win')).toBe(403)
-      expect((await pool.query('select actor, verb from outbox.audit')).rows).toEqual([
-        { actor: 'jane', verb: 'hold' },
-      ])
+      expect((await pool.query('select actor, verb from outbox.audit')).rows).toEqual([{ actor: 'jane', verb: 'hold' }])
     },
   )
 
