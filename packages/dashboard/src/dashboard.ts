@@ -2,14 +2,12 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { gzipSync } from 'node:zlib'
-import { OutboxError } from '@inorder/core'
 import { formRefusal, isReading, signature } from './access.ts'
 import { authorizeGuard } from './authorize-guard.ts'
 import { toRequest, writeResponse } from './node-http.ts'
 import { type DashboardOptions, readDashboardOptions } from './options.ts'
 import { withProxySupport } from './proxy-support.ts'
 import { refusalPage } from './refusal-page.ts'
-import { message } from './responses.ts'
 import { secretGuard } from './secret-guard.ts'
 import { createSite } from './site.ts'
 import { messageOf } from './words.ts'
@@ -51,17 +49,10 @@ export function createDashboard(options: DashboardOptions): Dashboard {
   }
 
   async function respond(request: Request): Promise<Response> {
-    try {
-      if (`${new URL(request.url).pathname}/`.startsWith(folder)) return await guard(request, answerAdmitted)
-      return refusalPage(
-        404,
-        'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.',
-      )
-    } catch (error) {
-      // With a cause it is not the request that is wrong, but the connection.
-      const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
-      return message(isAsked ? 400 : 503, messageOf(error))
-    }
+    if (!`${new URL(request.url).pathname}/`.startsWith(folder))
+      return refusalPage(404, 'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.')
+    // The site has its own pages for errors. What arrives here is a request that broke off.
+    return guard(request, answerAdmitted).catch((error: unknown) => refusalPage(400, messageOf(error)))
   }
 
   return {

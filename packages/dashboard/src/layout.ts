@@ -38,12 +38,10 @@ export interface Place {
   readonly isOneOfMany: boolean
 }
 
-const nowhere: Place = { database: undefined, schema: undefined, isOneOfMany: false }
-
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
 export function layout(
   { title, body, page, query = '', readAtMs, isLive = false }: PageParts,
-  place = nowhere,
+  place: Place,
 ): string {
   const { database, schema } = place
   const names = [database, schema].filter((name) => name !== undefined).join(' / ')

@@ -1,16 +1,10 @@
 import { createHash } from 'node:crypto'
-import { html, given } from './html.ts'
-import { layout } from './layout.ts'
 
 const headers = {
   'content-security-policy': "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'same-origin',
   'cache-control': 'no-store',
-}
-
-export function message(status: number, text: string): Response {
-  return send(status, layout({ title: text, body: html`<h1>${given(text, 1000)}</h1>` }))
 }
 
 export function send(status: number, body: string, type = 'text/html'): Response {
