@@ -27,7 +27,7 @@ export function numberOf(text: string): number {
 }
 
 /** The same for whole numbers, in which `5.000` may be meant as five thousand. */
-export function wholeNumberOf(text: string): number {
+function wholeNumberOf(text: string): number {
   const given = /\.\d{3}\s*$/.test(text) ? Number.NaN : numberOf(text)
   return Number.isSafeInteger(given) ? given : Number.NaN
 }

@@ -197,7 +197,7 @@ describe.each(commands)('inorder %s', (path, command) => {
         [...flag, ...line],
         [...line, ...flag],
       ])
-        expect(String(await parsed(path, words)).includes('does not take'), words.join(' ')).toBe(
+        expect(JSON.stringify(await parsed(path, words)).includes('does not take'), words.join(' ')).toBe(
           !accepted.includes(option),
         )
     }

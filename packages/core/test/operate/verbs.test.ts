@@ -99,7 +99,7 @@ describe('operator actions', () => {
     const reference = { id: undefined, key: undefined, eventId: event?.eventId } as never
     expect(await operator.why(reference)).toMatchObject({ state: 'failed' })
     expect(await operator.content(reference)).toBeDefined()
-    await operator.pause({ lane: undefined, topic: 'orders' } as never, { reason: 'a test' })
+    await operator.pause({ lane: undefined, topic: 'orders' }, { reason: 'a test' })
     expect(await operator.resume({ topic: 'orders' })).toMatchObject({ changed: true })
   })
 
