@@ -75,6 +75,12 @@ async function pagesOf(url: string): Promise<Page[]> {
     throw new Error('The dashboard does not find a blocked key and a failed event.')
   return Object.entries({
     now: 'now',
+    'all events': 'events',
+    'ready events': 'events?state=ready',
+    'blocked events of a topic': 'events?state=blocked&topic=orders',
+    'retrying events': 'events?state=retrying',
+    'failed events with an error': 'events?state=failed&cause=reason+3',
+    'published events of a key': 'events?state=published&key=done-7',
     'blocked keys': 'blocked',
     failures: 'failures',
     activity: 'activity',

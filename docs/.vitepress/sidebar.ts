@@ -16,7 +16,7 @@ interface Entry {
 const sections: readonly (readonly [title: string, folder: string, first: readonly string[]])[] = [
   ['Tutorial', 'tutorial', ['first-event']],
   ['How-to', 'how-to', ['choose-a-broker', 'production-checklist']],
-  ['Reference', 'reference', ['options', 'errors', 'why', 'glossary']],
+  ['Reference', 'reference', ['options', 'errors', 'verdict', 'why', 'glossary']],
   ['Explanation', 'explanation', ['guarantees', 'ordering']],
   ['Decisions', 'explanation/decisions', []],
 ]

@@ -22,6 +22,7 @@ async function inorder(args: readonly string[]): Promise<number> {
 
 const given = process.argv.slice(2)
 if (given.includes('--help') || given.includes('-h')) process.exitCode = await inorder(['demo', '--help'])
+else if (given.some((word) => /^--url($|=)/.test(word))) process.exitCode = await inorder(['demo', ...given])
 else {
   await using server = await startPostgres()
   process.exitCode = await inorder(['--url', await server.createDatabase('demo'), 'demo', ...given])

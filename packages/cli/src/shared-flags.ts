@@ -37,6 +37,7 @@ export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
   dashboard: {
     obeys: [...showing, '--url', '--schema', '--dotenv', '--actor'],
     tolerates: ['--yes', '--statement-timeout'],
+    conflicts: { '--schema': 'schemas' },
     warns: { '--statement-timeout': 'The pages have their own time limits.' },
     advises: { '--dry-run': 'For pages that change nothing, give --read-only.' },
   },

@@ -63,6 +63,11 @@ describe.each([
     expect(rows).toEqual([{ actor: userInfo().username }])
   })
 
+  it('lets the visitor choose among the outboxes of --schemas', async () => {
+    const { url } = await serve([...args, '--schemas', 'out*'])
+    expect(await (await fetch(url)).text()).toContain('href="~outbox/now"')
+  })
+
   it('takes its host and secret from the environment as Windows saves them, and never prints the secret', async () => {
     const env = { INORDER_DASHBOARD_HOST: '127.0.0.1\r', INORDER_DASHBOARD_SECRET: `"${secret}"\r` }
     const { url, stop } = await serve(args, env)

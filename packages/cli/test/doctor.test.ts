@@ -147,7 +147,10 @@ test('inorder health returns an exit code for probes', async () => {
     stdout: 'not healthy: the schema is current, relays alive: 0\n',
   })
   await aliveRelay()
-  expect(await cli('health')).toMatchObject({ code: 0, stdout: 'healthy: the schema is current, relays alive: 1\n' })
+  expect(await cli('health')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^healthy: the schema is current, relays alive: 1\n/) as string,
+  })
   expect(objects(await cli('health', '--json'))).toMatchObject([{ healthy: true, schema: 'current', relays: 1 }])
   expect(await cli('health', '--group', 'others')).toMatchObject({ code: 1 })
   expect(await cli('--schema', 'elsewhere', 'health')).toMatchObject({

@@ -3,7 +3,6 @@ import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { expect, test } from 'vitest'
 import { folderWithConfig, startInorder } from './program.ts'
-import { inorder } from './terminal.ts'
 
 const config = `
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
@@ -46,19 +45,4 @@ test('relay run --schemas publishes for each schema that matches, and reports on
 test('relay run --schemas exits with 2 when the database to search does not exist', async () => {
   const args = ['--url', `${await freshDatabase()}_missing`, 'relay', 'run', '--schemas', 'tenant_*']
   expect(await startInorder(args, folderWithConfig(config)).end).toMatchObject({ how: 2 })
-})
-
-test('relay run refuses --schemas with --dashboard', async () => {
-  const { code, stderr } = await inorder([
-    '--url',
-    'postgres://localhost',
-    'relay',
-    'run',
-    '--schemas',
-    'a',
-    '--dashboard',
-    '0',
-  ])
-  expect(code).toBe(2)
-  expect(stderr).toContain('The dashboard shows one outbox.')
 })

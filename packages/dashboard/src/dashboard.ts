@@ -50,7 +50,10 @@ export function createDashboard(options: DashboardOptions): Dashboard {
 
   async function respond(request: Request): Promise<Response> {
     if (!`${new URL(request.url).pathname}/`.startsWith(folder))
-      return refusalPage(404, 'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.')
+      return refusalPage(
+        404,
+        'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.',
+      )
     // The site has its own pages for errors. What arrives here is a request that broke off.
     return guard(request, answerAdmitted).catch((error: unknown) => refusalPage(400, messageOf(error)))
   }

@@ -39,10 +39,7 @@ export interface Place {
 }
 
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
-export function layout(
-  { title, body, page, query = '', readAtMs, isLive = false }: PageParts,
-  place: Place,
-): string {
+export function layout({ title, body, page, query = '', readAtMs, isLive = false }: PageParts, place: Place): string {
   const { database, schema } = place
   const names = [database, schema].filter((name) => name !== undefined).join(' / ')
   return html`<!doctype html>

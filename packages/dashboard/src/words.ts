@@ -33,13 +33,13 @@ export function nameOf({ id, type, key }: Pick<EventFacts, 'id' | 'type' | 'key'
 
 /** What a dry run or `why` says about an action. */
 export type Effect = { readonly matched: number } & {
-  readonly [Part in 'laterPublished' | 'released']?: VerbReport[Part] | undefined
+  readonly [Part in 'laterPublished' | 'released' | 'duplicateRisk']?: VerbReport[Part] | undefined
 }
 
 /** What an action is going to do, before it does it. */
 export function consequence(
   verb: string,
-  { matched, laterPublished: later, released }: Effect,
+  { matched, laterPublished: later, released, duplicateRisk }: Effect,
   events: string = many(exactly(matched), 'event'),
 ): string {
   if (verb === 'discard') {
@@ -55,7 +55,7 @@ export function consequence(
       : matched === 1
         ? 'Later events of its key are already published: consumers will see this one late.'
         : `${many(exactly(later.keys, later.atLeast), 'key')} already ${later.keys === 1 ? 'has' : 'have'} later events published: their consumers will see these late.`
-  return `Publish ${events}${verb === 'replay' ? ' again' : ''}. ${order}`
+  return `Publish ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}`
 }
 
 export function messageOf(error: unknown): string {

@@ -16,7 +16,7 @@ beforeAll(async () => {
       ('bills', 'e', 'sent', 'failed', 3, null, now(), 'no paper', null);
     insert into outbox.events (topic, key, status, failed_at, last_error) select 'mails', n, 'failed', now() - n * interval '1 s', 'bounced' from generate_series(1, 60) n;
     insert into outbox.events (topic, key, type, status, published_at, ready_at) select 'news', n, 'told', 'published', at, at
-      from generate_series(1, 10500) n, lateral (select now() - n * interval '100 ms' at) published`)
+      from generate_series(1, 10500) n, lateral (select now() - n * interval '100 ms' as at) published`)
 })
 afterAll(() => fixture[Symbol.asyncDispose]())
 
@@ -76,6 +76,16 @@ it('the first page names its outbox, lists each topic, and has charts from the f
   ])
   expect(text.match(/<title>[\d:]+ to [\d:]+: 10\/s</g)?.length).toBeGreaterThan(10)
 })
+
+it.each(['event?id=7', 'action?verb=requeue&id=7'])(
+  '%s warns that an old event may take effect twice',
+  async (path) => {
+    await fixture.pool.query(
+      `update outbox.events set created_at = now() - interval '9 days', attempts = 1 where id = 7`,
+    )
+    expect((await fixture.get(path)).text).toContain('was written 9 days ago')
+  },
+)
 
 async function pageWith(options: Partial<DashboardOptions>, path: string, init?: RequestInit): Promise<Response> {
   await using dashboard = createDashboard({ client: fromPg(fixture.pool), authorize: () => 'jane', ...options })

@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { type AddressInfo, isIPv6 } from 'node:net'
-import type { OutboxError, SqlConnector } from '@inorder/core'
+import type { OutboxError } from '@inorder/core'
 import type { Dashboard, DashboardOptions } from '@inorder/dashboard'
 import { type Command, InvalidArgumentError } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { userName } from '../connection.ts'
 import { environmentValue } from '../environment.ts'
-import { CliError, exitCodes, type Io } from '../io.ts'
+import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 
 const defaultPort = 7080
@@ -26,19 +26,16 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
         `listen there, as in 0.0.0.0, and not on 127.0.0.1; needs ${secretVariable}`,
         parseHost,
       )
+      .option('--schemas <names>', "choose among many outboxes: names or patterns, as in 'tenant_*,shop'", parseSchemas)
       .option('--read-only', 'show everything, and refuse every action'),
     run,
   )
 }
 
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
-  const { port, host, readOnly = false } = own as { port: number; host?: string; readOnly?: boolean }
   const { io, output } = context
-  const { client, schema, options } = context
-  await using server = await serveDashboard({ client, schema, readOnly, actor: options.actor }, port, {
-    env: io.env,
-    host,
-  })
+  const served = own as ServedDashboard
+  await using server = await serveDashboard(context, { ...served, schemas: await schemasOf(context, served) })
   output.object({ url: server.url })
   // No full stop after the link: terminals take it for a part of the secret.
   output.line(`The dashboard is at ${server.url}`)
@@ -49,21 +46,22 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   return exitCodes.fine
 }
 
-export interface ServedOutbox {
-  readonly client: SqlConnector
-  readonly schema: string
+export interface ServedDashboard {
+  readonly port: number
+  readonly host?: string
+  readonly schemas?: readonly string[] | undefined
   readonly readOnly?: boolean
-  /** Default: the user of this machine. */
-  readonly actor: string | undefined
+}
+
+type ServingContext = Pick<Context, 'client' | 'schema'> & {
+  readonly options: Pick<Context['options'], 'actor'>
+  readonly io: Pick<Context['io'], 'env'>
 }
 
 /** Serves the dashboard to visitors with the secret. `url` has the secret, unless it comes from the environment. */
 export async function serveDashboard(
-  { actor = userName(), ...outbox }: ServedOutbox,
-  port: number,
-  { env, host = environmentValue(env, hostVariable) }: Pick<Io, 'env'> & { readonly host?: string | undefined } = {
-    env: {},
-  },
+  { client, schema, options: { actor = userName() }, io: { env } }: ServingContext,
+  { port, host = environmentValue(env, hostVariable), schemas, readOnly = false }: ServedDashboard,
 ): Promise<AsyncDisposable & { readonly url: string }> {
   const given = environmentValue(env, secretVariable)
   if (host !== undefined && given === undefined)
@@ -72,7 +70,13 @@ export async function serveDashboard(
       exitCodes.usage,
     )
   const secret = given ?? randomBytes(16).toString('hex')
-  const dashboard = await openDashboard({ ...outbox, actor, secret })
+  const dashboard = await openDashboard({
+    client,
+    ...(schemas === undefined ? { schema } : { schemas }),
+    readOnly,
+    actor,
+    secret,
+  })
   const server = createServer((request, response) => void dashboard.node(request, response))
   server.listen(port, host ?? '127.0.0.1')
   await once(server, 'listening').catch(async (error: unknown) => {
@@ -111,6 +115,20 @@ async function openDashboard(options: DashboardOptions): Promise<Dashboard> {
 function nameInLink(host: string | undefined): string {
   if (host === undefined || host === '0.0.0.0' || host === '::') return 'localhost'
   return isIPv6(host) ? `[${host}]` : host
+}
+
+/** The outboxes that `--schemas` or the settings name. Undefined for a single outbox. */
+export async function schemasOf(
+  { options, config }: Context,
+  flags: Pick<ServedDashboard, 'schemas'>,
+): Promise<readonly string[] | undefined> {
+  return flags.schemas ?? (options.schema === undefined ? (await config()).schemas : undefined)
+}
+
+export function parseSchemas(text: string): string[] {
+  const schemas = text.split(',').map((schema) => schema.trim())
+  if (schemas.includes('')) throw new InvalidArgumentError('It must be names of schemas, separated by commas.')
+  return schemas
 }
 
 function parseHost(text: string): string {

@@ -1,6 +1,6 @@
 import type { Publisher, Relay, RelayOptions, RelaySignal } from '@inorder/core'
 import type { Telemetry } from '@inorder/telemetry'
-import { type Command, InvalidArgumentError } from 'commander'
+import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import type { InorderConfig } from '../config.ts'
 import { CliError, exitCodes } from '../io.ts'
@@ -12,7 +12,7 @@ import { liveness, longestFindMs, readiness } from '../relay/probes.ts'
 import { createRelayLog, entry, entryOf, type RelayLog } from '../relay/relay-log.ts'
 import { type RelayWatch, watchRelay } from '../relay/watch-relay.ts'
 import { parseGrace } from '../times.ts'
-import { parsePort, serveDashboard } from './dashboard.ts'
+import { parsePort, parseSchemas, schemasOf, serveDashboard } from './dashboard.ts'
 
 const defaultGraceMs = 10_000
 
@@ -39,12 +39,7 @@ export function addRelayCommands(program: Command, runner: Runner): void {
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
   const { io, outbox, options } = context
   const { grace, dashboard, ...flags } = own as { grace: number; dashboard?: number; schemas?: string[] }
-  const schemas = flags.schemas ?? (options.schema === undefined ? (await context.config()).schemas : undefined)
-  if (schemas !== undefined && dashboard !== undefined)
-    throw new CliError(
-      'The dashboard shows one outbox. Leave out --dashboard, and run `inorder --schema NAME dashboard`.',
-      exitCodes.usage,
-    )
+  const schemas = await schemasOf(context, flags)
   const config = await context.config()
   const given = { ...(await relayOptions(context)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)
@@ -53,6 +48,8 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   const watch = watchRelay()
   await using metrics = await metricsOf(config, schemas === undefined ? context : { schema: context.schema }, log)
   await using traces = metrics === undefined ? await tracesOf(context) : undefined
+  await using page = dashboard === undefined ? undefined : await serveDashboard(context, { port: dashboard, schemas })
+  if (page !== undefined) log.write(entry('info', `the dashboard is at ${page.url}`, { url: page.url }))
   if (schemas !== undefined) {
     const relay = { ...given, publisher: observed(given.publisher, metrics ?? traces) }
     const { runMany } = await loadRunMany()
@@ -70,11 +67,6 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   })
   await using server = await serve(config, relay, given, metrics)
   if (server !== undefined) log.write(entry('info', `answers at ${server.url}`, { url: server.url }))
-  await using page =
-    dashboard === undefined
-      ? undefined
-      : await serveDashboard({ client: context.client, schema: context.schema, actor: options.actor }, dashboard, io)
-  if (page !== undefined) log.write(entry('info', `the dashboard is at ${page.url}`, { url: page.url }))
   await relay.start()
   const reason = await endOf(io.signal, relay, watch)
   log.write(entry('info', `stops: ${reason}`, { reason }))
@@ -111,12 +103,6 @@ async function serve(
     '/readyz': () => probeAnswer(readiness(relay.health(), findMs)),
     ...(metrics === undefined ? {} : { '/metrics': () => metrics.answer() }),
   })
-}
-
-function parseSchemas(text: string): string[] {
-  const schemas = text.split(',').map((schema) => schema.trim())
-  if (schemas.includes('')) throw new InvalidArgumentError('It must be names of schemas, separated by commas.')
-  return schemas
 }
 
 /** Metrics for Prometheus, if the process has a port. Those of the backlog need a client. */

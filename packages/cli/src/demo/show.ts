@@ -56,7 +56,10 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   say('demo', `creates the schema ${outboxSchema}, and drops it at the end`)
   await outbox.migrate()
   await openShop(db)
-  await using dashboard = await serveDashboard({ client: fromPg(db), schema: outboxSchema, actor: 'demo' }, 0)
+  await using dashboard = await serveDashboard(
+    { client: fromPg(db), schema: outboxSchema, options: { actor: 'demo' }, io: { env: {} } },
+    { port: 0 },
+  )
   say('demo', `the dashboard is at ${dashboard.url}`)
   interrupted.throwIfAborted()
 

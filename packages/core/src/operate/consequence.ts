@@ -43,11 +43,16 @@ export async function resendingOf(
 ): Promise<{ readonly laterPublished: LaterPublished; readonly duplicateRisk?: DuplicateRisk }> {
   const laterPublished = await countLater(session, names, ids)
   const oldestAgeMs = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
-  if (oldestAgeMs < hourMs) return { laterPublished }
+  return { laterPublished, ...duplicateRiskAt(oldestAgeMs) }
+}
+
+/** The risk for events of this age; empty when they are young enough. Pure. */
+export function duplicateRiskAt(oldestAgeMs: number): { readonly duplicateRisk?: DuplicateRisk } {
+  if (oldestAgeMs < hourMs) return {}
   const hours = Math.round(oldestAgeMs / hourMs)
   const age = hours < 48 ? `${String(hours)} h` : `${String(Math.round(hours / 24))} days`
   const sentence = `Duplicates: the oldest of these events was written ${age} ago. A consumer that received it then handles it twice, unless its inbox remembers event ids for that long.`
-  return { laterPublished, duplicateRisk: { oldestAgeMs, sentence } }
+  return { duplicateRisk: { oldestAgeMs, sentence } }
 }
 
 /** Events that are unblocked when these are deleted. */

@@ -15,7 +15,7 @@ import {
 } from '../storage/operate/event-facts.ts'
 import { type EventContent, eventContentStatement, readEventContent } from '../storage/operate/event-content.ts'
 import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
-import { countLater, countReleased } from './consequence.ts'
+import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
 import { type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
 import { decideWhy, type Why } from './why.ts'
@@ -41,13 +41,14 @@ export async function why(parts: OperatorParts, reference: EventReference, optio
     const isDue = event.status === 'scheduled' && (event.availableAtMs ?? Infinity) <= nowMs
     const [line] = event.status === 'pending' || isDue ? await all<LineFacts>(lineFactsStatement(names)(event)) : []
     const facts = { nowMs, event, failures, line, discarded: undefined }
+    const risk = duplicateRiskAt(nowMs - event.createdAtMs)
     if (event.status === 'failed') {
       const laterPublished = await unlessItTakesLong(session, () => countLater(session, names, [event.id]))
-      return decideWhy({ ...facts, laterPublished })
+      return decideWhy({ ...facts, ...risk, laterPublished })
     }
     if (event.status === 'held') {
       const released = await unlessItTakesLong(session, () => countReleased(session, names, [event.id]))
-      return decideWhy({ ...facts, released })
+      return decideWhy({ ...facts, ...risk, released })
     }
     return decideWhy(facts)
   })

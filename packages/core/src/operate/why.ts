@@ -4,6 +4,7 @@ import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } fr
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import { erasedError } from '../storage/erased.ts'
 import type { Released } from '../storage/operate/count-released.ts'
+import type { DuplicateRisk } from './consequence.ts'
 import { inSpan, span, time } from './span.ts'
 import { blockedBy, inFront, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
 
@@ -67,6 +68,8 @@ export interface WhyFacts {
   readonly laterPublished?: LaterPublished | undefined
   /** For one that blocks its key: events that a discard would unblock. Undefined when that took too long. */
   readonly released?: Released | undefined
+  /** For a failed or held event that is older than an hour: a requeue may take effect twice. */
+  readonly duplicateRisk?: DuplicateRisk
 }
 
 /** The answer to why an event has not been published, or when it was. */
