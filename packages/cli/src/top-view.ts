@@ -87,7 +87,7 @@ export function viewScreen(view: View): readonly string[] {
   const lines = [
     `inorder  ${time(view.atMs)}${view.trouble === undefined ? '' : `  NOT CURRENT: ${view.trouble}`}`,
     '',
-    ...(view.trouble === undefined ? [...verdictLines(view.verdict, view.atMs), ''] : []),
+    ...(view.trouble === undefined ? [...verdictLines(view.verdict, view.atMs, 1), ''] : []),
     `per second   in ${perSecond.enqueued}${least}   out ${perSecond.published}${least}   failed ${perSecond.failed}${least}   (last ${windowMs / 1000} s)`,
     `pending      ready ${count(view.ready)}   retrying ${count(view.retrying)}   blocked ${count(view.blocked)}   oldest ${age(view.oldestPendingAgeMs)}`,
     `others       scheduled ${count(view.scheduled)}   held ${count(view.held)}   failed ${count(view.failed)}   paused ${view.holds}`,

@@ -1,11 +1,12 @@
 import type { Verdict, VerdictProblem } from '@inorder/core/watch'
 import { age, short, time } from './output.ts'
 
-/** The verdict for a terminal: each problem with its beginning, its error and what to do. */
-export function verdictLines({ level, headline, problems }: Verdict, atMs: number): string[] {
+/** The verdict for a terminal: each problem, the first `explained` ones with their beginning, their error and what to do. */
+export function verdictLines({ level, headline, problems }: Verdict, atMs: number, explained = Infinity): string[] {
   if (problems.length === 0) return [labelled(level, headline)]
-  return problems.flatMap((problem) => {
+  return problems.flatMap((problem, index) => {
     const { severity, sentence, sinceMs, error, action } = problem
+    if (index >= explained) return labelled(severity, sentence)
     return [
       labelled(severity, sentence),
       ...(sinceMs === null ? [] : [labelled('  since', `${time(sinceMs)}, ${age(atMs - sinceMs)} ago`)]),

@@ -24,8 +24,9 @@ const commands: readonly (readonly string[])[] = [
 /** Replaces values that depend on the time or the machine. Ages are so long that they do not change. */
 const volatile: readonly (readonly [RegExp, string])[] = [
   [/\b20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '<time>'],
-  [/"(\w*AtMs|atMs|nowMs|leaseUntilMs|untilMs|\w*AgeMs)":\d+(\.\d+)?/g, '"$1":<ms>'],
+  [/"(\w*AtMs|atMs|nowMs|sinceMs|leaseUntilMs|untilMs|\w*AgeMs)":\d+(\.\d+)?/g, '"$1":<ms>'],
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<uuid>'],
+  [/[\d.]+ s ago/g, '<seconds> ago'],
   // Sessions, slots and settings belong to the whole server, which other tests use at the same time.
   [/^.*\b(horizon|idle-transactions|prepared-transactions|replication-slots|durability)\b.*\n/gm, ''],
   [/^25 checks: .*$/gm, '25 checks: <sum>'],

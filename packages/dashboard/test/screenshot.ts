@@ -40,7 +40,7 @@ const pages = createServer((request, response) => void dashboard.node(request, r
 pages.listen(0, '127.0.0.1')
 await once(pages, 'listening')
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] })
-const page = await browser.newPage({ viewport: { width: 1200, height: 900 } })
+const page = await browser.newPage({ viewport: { width: 1200, height: 945 } })
 await page.goto(`http://localhost:${(pages.address() as AddressInfo).port}/`)
 await page.getByRole('link', { name: 'order-7' }).waitFor()
 await page.getByRole('link', { name: /^Ready 0/ }).waitFor()

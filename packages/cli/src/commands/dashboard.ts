@@ -34,8 +34,13 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
 
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
   const { io, output } = context
-  const served = own as ServedDashboard
-  await using server = await serveDashboard(context, { ...served, schemas: await schemasOf(context, served) })
+  const { port, host, schemas, readOnly } = own as ServedDashboard
+  await using server = await serveDashboard(context, {
+    port,
+    host,
+    readOnly,
+    schemas: await schemasOf(context, schemas),
+  })
   output.object({ url: server.url })
   // No full stop after the link: terminals take it for a part of the secret.
   output.line(`The dashboard is at ${server.url}`)
@@ -48,9 +53,9 @@ async function run(context: Context, _: readonly string[], own: object): Promise
 
 export interface ServedDashboard {
   readonly port: number
-  readonly host?: string
+  readonly host?: string | undefined
   readonly schemas?: readonly string[] | undefined
-  readonly readOnly?: boolean
+  readonly readOnly?: boolean | undefined
 }
 
 type ServingContext = Pick<Context, 'client' | 'schema'> & {
@@ -120,9 +125,9 @@ function nameInLink(host: string | undefined): string {
 /** The outboxes that `--schemas` or the settings name. Undefined for a single outbox. */
 export async function schemasOf(
   { options, config }: Context,
-  flags: Pick<ServedDashboard, 'schemas'>,
+  flag: ServedDashboard['schemas'],
 ): Promise<readonly string[] | undefined> {
-  return flags.schemas ?? (options.schema === undefined ? (await config()).schemas : undefined)
+  return flag ?? (options.schema === undefined ? (await config()).schemas : undefined)
 }
 
 export function parseSchemas(text: string): string[] {

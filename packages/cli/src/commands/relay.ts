@@ -38,8 +38,8 @@ export function addRelayCommands(program: Command, runner: Runner): void {
  */
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
   const { io, outbox, options } = context
-  const { grace, dashboard, ...flags } = own as { grace: number; dashboard?: number; schemas?: string[] }
-  const schemas = await schemasOf(context, flags)
+  const { grace, dashboard, schemas: flag } = own as { grace: number; dashboard?: number; schemas?: string[] }
+  const schemas = await schemasOf(context, flag)
   const config = await context.config()
   const given = { ...(await relayOptions(context)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)

@@ -70,17 +70,14 @@ export function decideVerdict(facts: VerdictFacts): Verdict {
   const all = [...stops, isExplained ? undefined : slow(facts), ...others].filter((each) => each !== undefined)
   const problems = (['critical', 'warning'] as const)
     .flatMap((severity) => all.filter((each) => each.severity === severity))
-    .map(
-      ({ error = null, ...judged }): VerdictProblem => ({
-        sinceMs: null,
-        event: null,
-        stoppedGroups: [],
-        ...judged,
-        error: error === null ? null : innermostCause(error),
-      }),
-    )
+    .map(completed)
   const [first] = problems
   return { ...(first === undefined ? evidence(facts) : { level: first.severity, headline: first.sentence }), problems }
+}
+
+function completed(judged: Judged): VerdictProblem {
+  const { cause, severity, sentence, sinceMs = null, error = null, action, event = null, stoppedGroups = [] } = judged
+  return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
 }
 
 function evidence({ relays, counted }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
@@ -284,7 +281,7 @@ function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | u
       : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
     sinceMs: nowMs - forMs,
     error: first?.lastError ?? uncounted?.cause ?? null,
-    action: `Fix the cause, or discard the event to unblock its key. ${relays.length === 0 ? 'No relay is running now.' : 'Other keys continue.'}`,
+    action: `Fix the cause, or discard the event to unblock its key.${relays.length === 0 ? ' No relay is running now.' : ''}`,
     event: first?.id ?? uncounted?.id ?? rows[0]?.example ?? null,
   }
 }

@@ -15,7 +15,7 @@ export const states: Readonly<
   pending: { name: 'Pending', meaning: 'Ready, retrying or blocked', tone: 'quiet' },
   ready: { name: 'Ready', meaning: 'Waiting for a relay', tone: 'quiet' },
   retrying: { name: 'Retrying', meaning: 'Waiting for an attempt', tone: 'warn' },
-  blocked: { name: 'Blocked', meaning: 'Behind another, or paused', tone: 'warn' },
+  blocked: { name: 'Blocked', meaning: 'Behind others or paused', tone: 'warn' },
   scheduled: { name: 'Scheduled', meaning: 'Waiting for their time', tone: 'quiet' },
   held: { name: 'Held', meaning: 'Failed, blocking their key', tone: 'bad' },
   failed: { name: 'Failed', meaning: 'Their key has continued', tone: 'bad' },
