@@ -75,7 +75,8 @@ describe('every query of the rules and of the dashboard', () => {
     for (const query of queries) {
       const { series, grouping } = seriesAskedBy(query)
       expect(series, query).not.toEqual([])
-      const known = new Set(['le'])
+      // The label of a bucket, and one that Prometheus adds.
+      const known = new Set(['le', 'job'])
       for (const { name, labels } of series) {
         if (recorded.has(name)) known.add('outbox')
         else {

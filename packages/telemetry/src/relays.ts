@@ -34,7 +34,13 @@ export function createRelays(): Relays {
         relays.delete(source)
         return
       }
-      const known = relays.get(source) ?? { outbox, isListed: listed !== undefined, name: '', slots: 0, open: new Set() }
+      const known = relays.get(source) ?? {
+        outbox,
+        isListed: listed !== undefined,
+        name: '',
+        slots: 0,
+        open: new Set(),
+      }
       relays.set(source, known)
       known.name = relay
       if (signal.kind === 'slots') known.slots = signal.owned
@@ -49,7 +55,8 @@ export function createRelays(): Relays {
         outbox,
         name,
         slots,
-        labels: isListed ? { outbox } : { outbox, relay: name }, openBreakers: open.size,
+        labels: isListed ? { outbox } : { outbox, relay: name },
+        openBreakers: open.size,
       }))
     },
   }

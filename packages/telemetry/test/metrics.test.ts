@@ -35,7 +35,8 @@ describe('metrics', () => {
         { timeout: 10_000 },
       )
       .toEqual([1, 0])
-    const known = Object.values(metricNames).map(({ name, prometheus }) =>
+    const ofOneOutbox = Object.values(metricNames).filter((metric) => metric !== metricNames.listed)
+    const known = ofOneOutbox.map(({ name, prometheus }) =>
       // The exporter for JavaScript adds no units, and the conventions have none in this name.
       name === 'messaging.client.operation.duration' ? 'messaging_client_operation_duration' : prometheus,
     )

@@ -24,24 +24,24 @@ describe('the relays of a process', () => {
 
   it('are identified by the slots they own and wait for, also under their new name after their lease expired', () => {
     const relays = createRelays()
-    relays.follow(say({ kind: 'slots', owned: 256, gained: 256, lost: 0 }))
-    relays.follow(say({ ...down, open: true }))
-    expect(relays.running()).toEqual([{ name: 'a', slots: 256, openBreakers: 1 }])
-    relays.follow(say({ kind: 'lease-lost' }))
-    expect(relays.running()).toEqual([{ name: 'a', slots: 0, openBreakers: 1 }])
-    relays.follow(say({ kind: 'slots', owned: 128, gained: 128, lost: 0 }, 'b'))
-    relays.follow(say({ ...down, open: false }, 'b'))
-    expect(relays.running()).toEqual([{ name: 'b', slots: 128, openBreakers: 0 }])
+    relays.follow(say({ kind: 'slots', owned: 256, gained: 256, lost: 0 }), 'shop')
+    relays.follow(say({ ...down, open: true }), 'shop')
+    expect(relays.running()).toMatchObject([{ name: 'a', slots: 256, openBreakers: 1 }])
+    relays.follow(say({ kind: 'lease-lost' }), 'shop')
+    expect(relays.running()).toMatchObject([{ name: 'a', slots: 0, openBreakers: 1 }])
+    relays.follow(say({ kind: 'slots', owned: 128, gained: 128, lost: 0 }, 'b'), 'shop')
+    relays.follow(say({ ...down, open: false }, 'b'), 'shop')
+    expect(relays.running()).toMatchObject([{ name: 'b', slots: 128, openBreakers: 0 }])
   })
 
   it('are none when they have stopped, or did not start', () => {
     const relays = createRelays()
-    relays.follow(say({ kind: 'slots', owned: 1, gained: 1, lost: 0 }))
+    relays.follow(say({ kind: 'slots', owned: 1, gained: 1, lost: 0 }), 'shop')
     source.state = 'stopped'
     expect(relays.running()).toEqual([])
     source.state = 'running'
-    relays.follow(say({ kind: 'started', relay: 'a' }))
-    relays.follow(say({ kind: 'stopped', relay: 'a' }))
+    relays.follow(say({ kind: 'started', relay: 'a' }), 'shop')
+    relays.follow(say({ kind: 'stopped', relay: 'a' }), 'shop')
     expect(relays.running()).toEqual([])
   })
 })
