@@ -1000,9 +1000,6 @@ importers:
       '@inorder/harness':
         specifier: workspace:*
         version: link:../../test/harness
-      '@inorder/relay-memory':
-        specifier: workspace:*
-        version: link:../relay-memory
       '@types/express':
         specifier: 'catalog:'
         version: 5.0.6

@@ -48,7 +48,7 @@ export interface Verdict {
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {
   readonly counted: CountedEvents
-  readonly blocked: Pick<BlockedKeys, 'keys' | 'pauses' | 'uncounted' | 'more'>
+  readonly blocked: Pick<BlockedKeys, 'keys' | 'pauses' | 'uncounted'>
   /** Only live ones. */
   readonly relays: readonly RelayFacts[]
   /** The latest failed event. */
@@ -259,9 +259,15 @@ function failed({ counted, failed: latest, firstFailedAtMs }: VerdictFacts): Jud
   }
 }
 
+/** A paused event is not retried, and `why` calls it paused. */
 function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | undefined {
-  const rows = rowsIn(counted, 'retrying')
-  const listed = blocked.keys.map(({ blockedBy }) => blockedBy).filter(({ status }) => status === 'pending')
+  const isPaused = (event: { readonly topic: string; readonly lane?: string }): boolean =>
+    blocked.pauses.some(({ topic, lane }) => topic === event.topic || lane === event.lane)
+  const all = blocked.keys.map(({ blockedBy }) => blockedBy).filter(({ status }) => status === 'pending')
+  const listed = all.filter((event) => !isPaused(event))
+  const counts = rowsIn(counted, 'retrying')
+  // The counts know only topics, so they are needed only for the events that are not listed.
+  const rows = total(counts) > all.length ? counts.filter((row) => !isPaused(row)) : []
   const count = Math.max(listed.length, total(rows)) + blocked.uncounted.length
   if (count === 0) return undefined
   const [first] = listed.toSorted((a, b) => a.readyAtMs - b.readyAtMs)
