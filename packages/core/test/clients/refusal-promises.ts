@@ -62,13 +62,13 @@ export function refusalPromises(open: OpenLibrary): void {
 
   it('a missing schema is reported with its remedy', async () => {
     const elsewhere = createOutbox({ client: shop.library.client, schema: 'nowhere' })
-    const work = elsewhere.transaction(shop.library.db, (tx) => elsewhere.enqueue(tx, event))
+    const payload = 'personal'
+    const work = elsewhere.transaction(shop.library.db, (tx) => elsewhere.enqueue(tx, { ...event, payload }))
     await expect(work).rejects.toMatchObject({
       code: 'SCHEMA_MISSING',
       message: expect.stringContaining('outbox.migrate()') as string,
     })
-    // The statement's parameters contain the payload.
-    await expect(work).rejects.toThrow(/written: (schema|relation) "nowhere[.\w]*" does not exist\. There is no outbox/)
+    await expect(work).rejects.not.toThrow(new RegExp(`${payload}|${Buffer.from(payload).toString('hex')}`))
     await elsewhere.close()
   })
 }

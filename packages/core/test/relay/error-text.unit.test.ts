@@ -63,6 +63,16 @@ describe('the text of an error', () => {
       'Error: Failed query: select $1 < Error: timeout',
     ],
     [
+      'an error of Knex',
+      Object.assign(new Error('select a - 1 from b - division by zero'), { name: 'error', code: '22012' }),
+      'select a - 1 from b < error [22012]: division by zero',
+    ],
+    [
+      'an error of Prisma',
+      Object.assign(new Error('\nInvalid `prisma.order.create()` invocation:\n\n\nUnique key'), { code: 'P2002' }),
+      'Invalid `prisma.order.create()` invocation: < Error [P2002]: Unique key',
+    ],
+    [
       'an error of Sequelize',
       Object.assign(new Error('Validation error'), { original: new Error('duplicate key') }),
       'Error: Validation error < Error: duplicate key',
@@ -84,7 +94,7 @@ describe('the text of an error', () => {
     }
   })
 
-  it('keeps the end of a long message, where Knex and Prisma name the cause', () => {
+  it('keeps the end of a long message, which may name the cause', () => {
     expect(errorText(new Error(`insert ${'x'.repeat(50_000)} - disk full`), 300)).toMatch(/^Error: insert.*disk full$/)
   })
 

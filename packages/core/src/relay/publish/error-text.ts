@@ -18,12 +18,25 @@ interface Part {
  * are cut first.
  */
 export function errorText(error: unknown, characters: number = maxCharacters): string {
-  const parts = withoutRepeats(withCauses(error).map(describe)).map(textOfPart)
+  const parts = withoutRepeats(withCauses(error).map(describe).flatMap(apartFromStatement)).map(textOfPart)
   const innermost = parts.pop() ?? ''
   if (parts.length === 0) return cut(innermost || 'unknown error', characters)
   const room = characters - causeSeparator.length
   const outer = cut(parts.join(causeSeparator), Math.max(Math.floor(room / 3), room - lengthOf(innermost)))
   return outer + causeSeparator + cut(innermost, room - lengthOf(outer))
+}
+
+/** Knex, MikroORM and Prisma put the statement before the cause, in one message of an error with a code. */
+function apartFromStatement({ start, message }: Part): Part[] {
+  const [, statement, cause] =
+    /^((?:select|insert|update|delete|with) .*) - (.+)$/is.exec(message) ??
+    /^\n(Invalid `.*)\n([^\n]+)$/s.exec(message) ??
+    []
+  if (statement === undefined || cause === undefined || !start.includes('[')) return [{ start, message }]
+  return [
+    { start: '', message: statement.trimEnd() },
+    { start, message: cause },
+  ]
 }
 
 /** Many errors quote their cause. The innermost message moves out of such quotes, so that it decides the group. */
@@ -61,7 +74,7 @@ function textOfPart({ start, message }: Part, depth: number): string {
   return depth === 0 || new RegExp(`^${errorStart}`).test(text) ? text : `Cause: ${text}`
 }
 
-/** Cuts out of the middle, on whole characters: Knex and Prisma name the cause after the statement. */
+/** Cuts out of the middle, on whole characters: a long message may end with its cause. */
 function cut(text: string, characters: number): string {
   const all = Array.from(text)
   if (all.length <= characters) return text
