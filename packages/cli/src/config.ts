@@ -52,7 +52,7 @@ export function configIn(folder: string): string | undefined {
 }
 
 /** The configuration file of a folder, or of the nearest one above it in the same repository. */
-export function configFile(folder: string): string | undefined {
+function configFile(folder: string): string | undefined {
   const found = configIn(folder)
   const above = dirname(folder)
   if (found !== undefined) return found

@@ -29,7 +29,9 @@ export async function dryRun(context: Context, { relay, schemas, dashboard }: Pl
     ...(isFromVariables && { broker: (await brokerOf(relayVariables(io.env))).address }),
     group,
     topics: topics ?? 'all',
-    ...Object.fromEntries(Object.entries(others).filter(([, value]) => typeof value !== 'function')),
+    ...Object.fromEntries(
+      Object.entries(others).filter(([, value]) => !['function', 'undefined'].includes(typeof value)),
+    ),
     ...(http && { http: `${http.host ?? '0.0.0.0'}:${http.port}` }),
     ...(dashboard !== undefined && { dashboard }),
   }
@@ -47,7 +49,8 @@ export async function dryRun(context: Context, { relay, schemas, dashboard }: Pl
 
 /** @throws CliError for an outbox on which no relay could start. */
 async function outboxesOf({ client, schema, reading }: Context, schemas: Planned['schemas']): Promise<string[]> {
-  const found = schemas === undefined ? [schema] : (await findOutboxes({ client, schemas })).map((each) => each.schema)
+  const found =
+    schemas === undefined ? [schema] : (await findOutboxes({ client, schemas })).flatMap((each) => each.schema ?? [])
   for (const name of found) {
     const { state } = await readMigrationStatus({ client, schema: name, ...reading })
     if (state === 'missing' || state === 'behind')
@@ -61,5 +64,5 @@ async function outboxesOf({ client, schema, reading }: Context, schemas: Planned
 
 function textOf(value: unknown): string {
   if (Array.isArray(value)) return value.length === 0 ? 'none' : value.join(', ')
-  return typeof value === 'object' ? JSON.stringify(value) : String(value as string | number | boolean)
+  return typeof value === 'string' ? value : JSON.stringify(value)
 }
