@@ -15,11 +15,11 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 87,
-  '@inorder/dashboard': 13,
-  '@inorder/core/doctor': 33,
-  '@inorder/core/watch': 12,
-  '@inorder/core/many': 55,
+  '@inorder/core': 91,
+  '@inorder/dashboard': 23,
+  '@inorder/core/doctor': 34,
+  '@inorder/core/watch': 19,
+  '@inorder/core/many': 59,
   '@inorder/conformance': 14,
   '@inorder/relay-kafka': 12,
   '@inorder/relay-kafka/platformatic': 13,

@@ -2,6 +2,7 @@ import type { Count, RelayFacts, BlockedKeys } from '@inorder/core'
 import type { Verdict } from '@inorder/core/watch'
 import type { Context } from './command.ts'
 import { age, printable, short, time } from './output.ts'
+import type { ShortError } from './short-error.ts'
 import { verdictLines } from './verdict-lines.ts'
 
 /** One sample of an outbox. */
@@ -81,7 +82,7 @@ export function viewLine(view: View): string {
 }
 
 /** A sample as the lines of a screen. */
-export function viewScreen(view: View): readonly string[] {
+export function viewScreen(view: View, shortError: ShortError): readonly string[] {
   const { perSecond, lanes, relays } = view
   const least = view.atLeast ? '+' : ''
   const lines = [
@@ -102,7 +103,7 @@ export function viewScreen(view: View): readonly string[] {
     lanes.length === 0 ? 'No blocked keys.' : `blocked keys${view.moreLanes ? ', the first of them' : ''}`,
     ...lanes.map(({ blockedBy, behind }) => {
       const why = blockedBy.status === 'held' ? 'held' : `attempt ${blockedBy.attempts}`
-      return `  ${blockedBy.topic}/${short(blockedBy.key, 40)}   #${blockedBy.id} ${why}   ${behind >= 1000 ? '1000+' : behind} waiting   ${short(blockedBy.lastError, 50)}`
+      return `  ${blockedBy.topic}/${short(blockedBy.key, 40)}   #${blockedBy.id} ${why}   ${behind >= 1000 ? '1000+' : behind} waiting   ${shortError(blockedBy.lastError, 50)}`
     }),
   ]
   return lines.map((line) => printable(line).trimEnd())

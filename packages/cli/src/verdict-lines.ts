@@ -2,7 +2,11 @@ import type { Verdict, VerdictProblem } from '@inorder/core/watch'
 import { age, short, time } from './output.ts'
 
 /** The verdict for a terminal: each problem, the first `explained` ones with their beginning, their error and what to do. */
-export function verdictLines({ level, headline, problems }: Verdict, atMs: number, explained = Infinity): string[] {
+export function verdictLines(
+  { level, headline, problems }: Verdict,
+  atMs: number,
+  explained: number = Infinity,
+): string[] {
   if (problems.length === 0) return [labelled(level, headline)]
   return problems.flatMap((problem, index) => {
     const { severity, sentence, sinceMs, error, action } = problem

@@ -18,7 +18,7 @@ const defaultDeadlineMs = 10_000
 const repeatWarningMs = 60_000
 
 /** Admits the visitors for whom `authorize` returns a name. Its faults go to the log, never to the visitor. */
-export function authorizeGuard(authorize: Authorize, deadlineMs = defaultDeadlineMs): Guard {
+export function authorizeGuard(authorize: Authorize, deadlineMs: number = defaultDeadlineMs): Guard {
   let warned = { fault: '', atMs: 0 }
   return async (request, answer) => {
     const { actor, fault } = await decide(authorize, request, deadlineMs)

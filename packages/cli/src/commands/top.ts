@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
+import { loadShortError } from '../short-error.ts'
 import { parseInterval } from '../times.ts'
 import { takeView, type View, viewLine, viewScreen } from '../top-view.ts'
 
@@ -28,13 +29,14 @@ async function top(context: Context, _: readonly string[], own: Own): Promise<nu
   const { io, output } = context
   const { interval, once } = own as { interval: number; once: boolean }
   const screen = io.stdout.isTTY === true && !output.json && !once
+  const shortError = await loadShortError()
   const show = (view: View): void => {
     output.object(view)
     if (output.json) return
     if (screen) {
-      const lines = viewScreen(view).map((line) => `${line}${clearLine}`)
+      const lines = viewScreen(view, shortError).map((line) => `${line}${clearLine}`)
       io.stdout.write(`${home}${lines.join('\n')}\n${clearBelow}`)
-    } else if (once) for (const line of viewScreen(view)) output.line(line)
+    } else if (once) for (const line of viewScreen(view, shortError)) output.line(line)
     else output.line(viewLine(view))
   }
   if (once) {
