@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
-import { isReading } from './access.ts'
+import { isReading } from './access/access.ts'
 
 /** Bytes of a form. */
 const maxBody = 65_536

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { formRefusal, type Guard } from '../src/access.ts'
-import { authorizeGuard } from '../src/authorize-guard.ts'
+import { formRefusal, type Guard } from '../src/access/access.ts'
+import { authorizeGuard } from '../src/access/authorize-guard.ts'
 import { type DashboardOptions, readDashboardOptions } from '../src/options.ts'
 import { redirect } from '../src/responses.ts'
-import { secretGuard } from '../src/secret-guard.ts'
+import { secretGuard } from '../src/access/secret-guard.ts'
 
 type Fields = Record<string, string>
 

@@ -1,7 +1,7 @@
 import { firstOf, type Guard, isReading, isSame, signature } from './access.ts'
-import { html } from './html.ts'
+import { html } from '../html.ts'
 import { refusalPage } from './refusal-page.ts'
-import { redirect } from './responses.ts'
+import { redirect } from '../responses.ts'
 
 /** Admits visitors who have the secret in the address, or the cookie that they got for it. */
 export function secretGuard(given: string, actor: string): Guard {

@@ -1,5 +1,5 @@
 import { tokenField } from './access.ts'
-import { allowInline } from './responses.ts'
+import { allowInline } from '../responses.ts'
 
 /** A proxy may turn `/outbox` into `/`. Only the browser then knows that relative links would lead out of the prefix. */
 const addSlash = `if(!location.pathname.endsWith('/'))location.replace(location.origin+location.pathname+'/'+location.search)`

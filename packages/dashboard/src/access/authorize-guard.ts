@@ -1,7 +1,7 @@
 import { inspect } from 'node:util'
 import { textOption } from '@inorder/core'
 import type { Guard } from './access.ts'
-import type { DashboardOptions } from './options.ts'
+import type { DashboardOptions } from '../options.ts'
 import { refusalPage } from './refusal-page.ts'
 
 type Authorize = NonNullable<DashboardOptions['authorize']>

@@ -1,5 +1,5 @@
-import { given, Html, html } from './html.ts'
-import { allowInline, send } from './responses.ts'
+import { given, Html, html } from '../html.ts'
+import { allowInline, send } from '../responses.ts'
 
 const style =
   'body{font:16px/1.5 system-ui,sans-serif;max-width:40rem;margin:4rem auto;padding:0 1rem}h1{font-size:1.25rem}input,button{font:inherit;padding:.25rem .5rem}'
