@@ -22,13 +22,15 @@ interface Case {
   /** The cause in the verdict, if it differs from the state of that event. */
   readonly verdict?: VerdictCause
   readonly headline: RegExp
+  /** Causes of the problems below the headline. */
+  readonly others?: readonly VerdictCause[]
   /** What `why` and every overview must quote. */
   readonly quoted?: RegExp
   /** The exit code of `health`. */
   readonly health: 0 | 1
 }
 
-const handling = (handler: () => unknown): Publisher => handlerPublisher({ orders: async () => void (await handler()) })
+const handling = (handler: () => Promise<void> | undefined): Publisher => handlerPublisher({ orders: handler })
 const working = (): Publisher => handling(() => undefined)
 const noAddress = new Error('the insert failed', { cause: new Error('the address is missing') })
 const poisoned = (): Publisher => handling(() => Promise.reject(noAddress))
@@ -48,6 +50,18 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unkn
         await insert(1, old)
       },
       headline: /^No relay serves the topic orders/,
+      health: 0,
+    },
+    {
+      name: 'no relay has a small topic behind a large paused one',
+      async cause({ insert, relay, operator }) {
+        await operator.pause({ topic: 'bills' }, { reason: 'no paper' })
+        await insert(25_000, { topic: `'bills'` })
+        await relay(working(), { topics: ['bills'] })
+        await insert(1, old)
+      },
+      headline: /^No relay serves the topic orders/,
+      others: ['paused'],
       health: 0,
     },
     {
@@ -125,7 +139,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unkn
     {
       name: 'an event keeps failing',
       cause: ({ insert, relay }) => insert(1, fresh).then(() => relay(poisoned(), seldom)),
-      headline: /^Event #1 of k is retrying/,
+      headline: /^Event #1 of the key k is retrying/,
       quoted: /the address is missing/,
       health: 0,
     },
@@ -145,7 +159,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unkn
       name: 'an earlier event keeps failing',
       cause: ({ insert, relay }) => insert(2, fresh).then(() => relay(poisoned(), seldom)),
       verdict: 'retrying',
-      headline: /^Event #1 of k is retrying/,
+      headline: /^Event #1 of the key k is retrying/,
       quoted: /the address is missing/,
       health: 0,
     },
@@ -168,7 +182,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unkn
       name: 'an event is out of attempts, and blocks its key',
       cause: ({ insert, relay }) =>
         insert(1, fresh).then(() => relay(poisoned(), { maxAttempts: 1, onExhausted: 'block' })),
-      headline: /^Event #1 of k failed, and is held/,
+      headline: /^Event #1 of the key k failed, and is held/,
       quoted: /the address is missing/,
       health: 0,
     },
@@ -178,7 +192,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unkn
       name: 'an event is rejected permanently',
       cause: ({ insert, relay }) =>
         insert(1, fresh).then(() => relay(handling(() => Promise.reject(permanent(noAddress))))),
-      headline: /^Event #1 of k failed, and will not be retried/,
+      headline: /^Event #1 of the key k failed, and will not be retried/,
       quoted: /the address is missing/,
       health: 0,
     },
@@ -246,7 +260,7 @@ const plain = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '').repl
 const headlineOf = (page: string): string => plain(/<h1.*?<\/h1>/s.exec(page)?.[0] ?? '')
 
 describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when why says %s', (state, some) => {
-  for (const { name, needs, cause, verdict = state, headline, quoted = /./, health } of some)
+  for (const { name, needs, cause, verdict = state, headline, others = [], quoted = /./, health } of some)
     it.skipIf(needs !== undefined && !available(needs, { own: true }))(
       `because ${name}, the dashboard, status, top and health name the same cause`,
       async () => {
@@ -261,7 +275,10 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
           .poll(async () => objects(await cli('status', '--json'))[0]?.['verdict'] as Verdict)
           .toMatchObject({
             level: expect.stringMatching(/critical|warning/) as string,
-            problems: [{ cause: verdict, sentence: expect.stringMatching(headline) as string }],
+            problems: [
+              { cause: verdict, sentence: expect.stringMatching(headline) as string },
+              ...others.map((other) => ({ cause: other })),
+            ],
           })
         for (const command of [['status'], ['top', '--once']]) {
           const [, sentence, rest] = /^(?:critical|warning) +(.*)([^]*)/m.exec((await cli(...command)).stdout) ?? []
@@ -280,6 +297,23 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         expect((await cli('health', '--strict')).code).toBe(section.includes('verdict bad') ? 1 : health)
       },
     )
+})
+
+it.each([
+  ['exclusive', 0],
+  ['access exclusive', 1],
+])('status names the process that has locked the events in %s mode', async (mode, code) => {
+  const { cli, insert, pool } = await fixtureOf()
+  await insert(1, old)
+  const locker = await pool.connect()
+  onTestFinished(() => locker.release(true))
+  await locker.query(`begin; lock outbox.events in ${mode} mode`)
+  const { rows } = await locker.query<{ pid: number }>('select pg_backend_pid() pid')
+  const ended = await cli('status', '--statement-timeout', '2000')
+  expect(ended.code).toBe(code)
+  expect(ended.stdout + ended.stderr).toContain(
+    `The process ${rows[0]?.pid} of the database holds a lock on the table outbox.events`,
+  )
 })
 
 it('an outbox is well only with a connected relay and no late event', async () => {

@@ -40,6 +40,8 @@ describe('a relay of variables', () => {
     [{ ...redis, BROKER_CA_FILE: 'hunter2' }, 'Cannot read the file of INORDER_BROKER_CA_FILE: ENOENT'],
     [{ ...redis, BROKER_CA: '-----BEGIN ' }, 'needs TLS: begin INORDER_BROKER_URL with rediss://'],
     [{ ...redis, BROKER_STREAM: '{type}' }, 'INORDER_BROKER_STREAM may have {topic}'],
+    [{ ...redis, BROKER_STREAM: 'x.${topic}' }, 'without a dollar sign'],
+    [{ ...redis, DASHBOARD_PORT: '7080' }, 'INORDER_DASHBOARD_PORT is not a variable'],
     [{ ...redis, BROKER_CONNECTION: '{"password":"hunter2"' }, 'INORDER_BROKER_CONNECTION cannot be set'],
     [{ ...redis, HTTP_PORT: 'http' }, 'INORDER_HTTP_PORT must be a whole number'],
     [{ ...redis, HTTP_HOST: '::' }, 'INORDER_HTTP_HOST needs INORDER_HTTP_PORT'],

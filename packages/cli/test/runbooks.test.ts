@@ -7,7 +7,7 @@ import { inorder, objects } from './terminal.ts'
 const docs = fileURLToPath(new URL('../../../docs/', import.meta.url))
 
 /** Commands that run until they are stopped, or write into the folder: only their arguments are checked. */
-const endless = new Set(['relay run', 'tail', 'top', 'init'])
+const endless = new Set(['relay run', 'dashboard', 'tail', 'top', 'init'])
 
 interface Line {
   readonly page: string

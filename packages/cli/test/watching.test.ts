@@ -77,7 +77,9 @@ describe('top', () => {
     await some()
     const { code, stdout, stderr } = await fixture.cli('top', '--once')
     expect([code, stderr]).toEqual([0, ''])
-    expect(stdout).toMatch(/^warning {3}Event #3 of w is retrying, and blocks its key\.\n.*\n {2}error {3}no\n/m)
+    expect(stdout).toMatch(
+      /^warning {3}Event #3 of the key w is retrying, and blocks its key\.\n.*\n {2}error {3}no\n/m,
+    )
     expect(stdout.slice(stdout.indexOf('per second')).split('\n')).toEqual([
       'per second   in 0.4   out 0   failed 0   (last 10 s)',
       expect.stringMatching(/^pending {6}ready 2 {3}retrying 1 {3}blocked 1 {3}oldest \d\.\d s$/),

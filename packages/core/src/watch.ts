@@ -27,7 +27,8 @@ import type { History } from './storage/operate/count-history.ts'
 
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
-export type { Verdict, VerdictCause, VerdictProblem } from './operate/verdict.ts'
+export type { VerdictCause, VerdictProblem } from './operate/verdict/problem.ts'
+export type { Verdict } from './operate/verdict/verdict.ts'
 export type { HistoryStep } from './storage/operate/count-history.ts'
 export type { ListedState } from './storage/operate/list-in-state.ts'
 

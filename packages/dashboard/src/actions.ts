@@ -1,4 +1,4 @@
-import type { EventFacts, Operator, VerbOptions, VerbReport } from '@inorder/core'
+import { type EventFacts, innermostCause, type Operator, type VerbOptions, type VerbReport } from '@inorder/core'
 import { address } from './links.ts'
 import { consequence, type Effect, many, messageOf, nameOf } from './words.ts'
 
@@ -16,6 +16,9 @@ export interface Preview {
   /** It cannot be taken back. */
   readonly isDangerous?: boolean
 }
+
+/** To find the cause of 10,000 usual errors takes the server 180 ms. */
+export const groupedFailures = 2000
 
 const eventVerbs = { requeue: 'Requeue', discard: 'Discard', replay: 'Publish again', now: 'Publish now' } as const
 
@@ -53,8 +56,11 @@ export async function preview(operator: Operator, fields: Fields): Promise<Previ
   }
   if (verb === 'recover' && group !== undefined) {
     const report = await operator.recover({ fingerprint: group }, { dryRun: true })
-    const text = `${consequence('requeue', report)}${report.matched === 1 ? '' : ' One event goes first. The others follow when the broker has acknowledged it, and the first that fails again stops them.'}`
-    return { button: 'Requeue', text, isVoid: report.matched === 0, back: 'failures', reason: 'none' }
+    const { groups } = await operator.failures({ limit: groupedFailures })
+    const example = groups.find(({ fingerprint }) => fingerprint === group)?.example ?? null
+    const cause = example === null ? '' : `The latest one failed with "${innermostCause(example).slice(0, 300)}".`
+    const text = `${consequence('requeue', report)}${report.matched === 1 ? '' : ' One event goes first. The others follow when the broker has acknowledged it, and the first that fails again stops them.'} ${cause}`
+    return { button: 'Requeue', text, isVoid: report.matched === 0, back: 'failures', reason: 'optional' }
   }
   if ((verb === 'pause' || verb === 'resume') && topic !== undefined) {
     const target = key === undefined ? { topic } : { topic, key }
@@ -96,13 +102,13 @@ export async function act(operator: Operator, fields: Fields, recoveries: Recove
       ? 'Paused.'
       : 'It was paused already.'
   if (verb === 'resume') return (await operator.resume(target)).changed ? 'Resumed.' : 'It was not paused.'
-  recoveries.start(operator, group)
+  recoveries.start(operator, group, given)
   return 'The first event is queued. The page Failures shows how it goes.'
 }
 
 /** Groups of failed events that are being requeued, and how that is going. They end with this process. */
 export interface Recoveries {
-  start(operator: Operator, group: string): void
+  start(operator: Operator, group: string, options: { readonly reason?: string }): void
   /** A sentence about the latest requeue of a group. */
   state(group: string): string | undefined
   close(): void
@@ -122,7 +128,7 @@ export function createRecoveries(): Recoveries {
   const running = new Set<string>()
   const closed = new AbortController()
   return {
-    start(operator, group) {
+    start(operator, group, options) {
       if (running.has(group)) return
       running.add(group)
       states.set(group, 'Requeuing the first event.')
@@ -130,6 +136,7 @@ export function createRecoveries(): Recoveries {
         .recover(
           { fingerprint: group },
           {
+            ...options,
             signal: closed.signal,
             onProgress({ published, requeued }) {
               states.set(

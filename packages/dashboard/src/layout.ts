@@ -69,7 +69,7 @@ ${schema !== undefined && html`<form action="search" role="search"><input type="
 }
 
 function placeName({ database, schema, isOneOfMany }: Place): Html | false {
-  const names = html`${database !== undefined && html`<span>database</span> ${given(database)} `}${schema !== undefined && html`<span>schema</span> ${given(schema)}`}`
+  const names = html`${database !== undefined && html`<b><span>database</span> ${given(database)}</b> `}${schema !== undefined && html`<b><span>schema</span> ${given(schema)}</b>`}`
   if (isOneOfMany && schema !== undefined)
     return html`<a class="place" href="../outboxes">${names} <span>▾ change</span></a>`
   return names.text !== '' && html`<p class="place">${names}</p>`

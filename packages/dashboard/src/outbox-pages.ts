@@ -1,5 +1,5 @@
 import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
-import { act, createRecoveries, type Fields, preview } from './actions.ts'
+import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
 import { createLooks } from './look.ts'
@@ -32,9 +32,6 @@ export const notFound: Answer = refused(404, 'This page does not exist.')
 
 /** Of an action: a person waits for it. */
 const statementTimeoutMs = 5000
-
-/** To find the cause of 10,000 usual errors takes the server 180 ms. */
-const groupedFailures = 2000
 
 export function createOutboxPages(options: DashboardOptions & { readonly schema: string }): OutboxPages {
   const { client, schema, readOnly = false, redact } = options

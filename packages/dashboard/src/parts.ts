@@ -26,6 +26,12 @@ export function cause(error: string | null | undefined, most = 160): Html | '' {
     : html`<span class="error">${given(innermostCause(error), most)}</span>`
 }
 
+/** A stored error with each of its causes on a new line. */
+export function errorChain(error: string): Html {
+  const chain = error.split(/ < (?=[\w.]+(?: \[[^\]]*\])?: )/)
+  return html`${chain.map((part, depth) => html`${depth > 0 && html`<br><span class="dim">caused by</span> `}${given(part, 2000)}`)}`
+}
+
 /** How long ago something happened. A pointer on it shows the time. */
 export function ago(atMs: number | null, nowMs: number): Html | '' {
   if (atMs === null) return ''

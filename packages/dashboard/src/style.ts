@@ -21,7 +21,7 @@ small,.dim{color:var(--dim)}
 .brand{display:flex;align-items:center;gap:.5rem;color:#fff;font-size:1.1rem;font-weight:700;text-decoration:none;letter-spacing:-.01em}
 .brand::before{content:"";width:24px;height:24px;background:url(icon.svg)}
 .place{color:#fff;background:#2b3150;border-radius:6px;padding:.2rem .65rem;text-decoration:none;font-weight:600;min-width:0}
-.place span{color:#bcc2dc;font-weight:400;font-size:.82rem}.place bdi+span{margin-left:.5rem}a.place:hover{background:#3a4168}
+.place span{color:#bcc2dc;font-weight:400;font-size:.82rem}.place b{display:inline-block;font-weight:600}.place b:not(:last-child){margin-right:.4rem}a.place:hover{background:#3a4168}
 .top form{display:flex;gap:.4rem;flex:1 1 17rem;max-width:27rem;margin-left:auto}
 .top input{flex:1;min-width:0}
 .top input,.top button{background:#2b3150;border-color:#4b5280;color:#fff}.top input::placeholder{color:#bcc2dc}.top button:hover{background:#3a4168}

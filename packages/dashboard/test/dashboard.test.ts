@@ -22,7 +22,7 @@ describe('a person who looks for order 7', () => {
   it('sees on the first page that its key is blocked, and by what', async () => {
     const { status, text } = await fixture.get('')
     expect(status).toBe(200)
-    expect(text).toContain('Event #1 of 7 failed, and is held')
+    expect(text).toContain('Event #1 of the key 7 failed, and is held')
     expect(text).toContain('the address is missing')
     expect(text).toContain('event?id=1')
   })

@@ -22,7 +22,7 @@ import type { Node } from './node.ts'
 import { type RedisStreamsOptions, type Settings, settingsOf } from './options.ts'
 import { appendArguments, entryFields, streamOf } from './record.ts'
 import { type Redirect, singleServer } from './servers.ts'
-import { readServerSettings, runScript, type Session, shortfall } from './session.ts'
+import { readMaxBulkBytes, readServerSettings, runScript, type Session, shortfall } from './session.ts'
 import { trimmedUnread } from './trimmed.ts'
 
 /** Events of one call for one stream. */
@@ -131,6 +131,9 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
       const { wait } = settings
       const some = appended.some(([ids]) => ids.length > 0)
       const short = wait === undefined || !some ? undefined : await shortfall(session, wait)
+      // An operator may have raised the limit, and then requeued the event.
+      if (pieces.some(({ events }, index) => events !== runs[index]))
+        session.maxBulkBytes = (await readMaxBulkBytes(session.redis)) ?? session.maxBulkBytes
       return pieces.map(({ events }, index) => {
         const [ids = [], refusal] = appended[index] ?? []
         if (short !== undefined && ids.length > 0)
@@ -140,7 +143,7 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
           return stopped(ids.length, refused(node, session, new Error(refusal), stream, 'entry'), receipts)
         const [large] = events.slice(ids.length)
         if (large === undefined) return { acknowledged: ids.length, receipts }
-        return stopped(ids.length, tooLarge(stream, large, 'proto-max-bulk-len', session.maxBulkBytes), receipts)
+        return stopped(ids.length, tooLarge(stream, large, session.maxBulkBytes), receipts)
       })
     } catch (error) {
       if (error instanceof ReplyError) {
@@ -268,6 +271,9 @@ function excess(event: OutboxEvent, limit: string, bytes: number): string {
   return `The payload has ${sizeOf(event)} bytes, ${limit} is ${bytes}`
 }
 
-function tooLarge(stream: string, event: OutboxEvent, limit: string, bytes: number): Failure {
-  return { kind: 'permanent', destination: stream, cause: new Error(excess(event, limit, bytes)) }
+function tooLarge(stream: string, event: OutboxEvent, bytes: number): Failure {
+  if (sizeOf(event) > bytes)
+    return { kind: 'permanent', destination: stream, cause: new Error(excess(event, 'proto-max-bulk-len', bytes)) }
+  const cause = new Error('proto-max-bulk-len was raised, so the next attempt sends the event')
+  return { kind: 'transient', destination: stream, retryAfterMs: 0, cause }
 }

@@ -22,7 +22,7 @@ export interface Session {
   readonly clientName: string
   readonly clientId: string
   /** The server's limit for one value: a larger one would end the connection, for all lanes. Infinity when unknown. */
-  readonly maxBulkBytes: number
+  maxBulkBytes: number
   inFlight: number
   /** Set when retired: resolves when the session is fenced, or when that has timed out. */
   fenceWait: Promise<void> | undefined
@@ -65,7 +65,7 @@ export async function openSession(
       redis,
       clientName,
       clientId,
-      maxBulkBytes: Number((await readSetting(redis, 'proto-max-bulk-len')) ?? Infinity),
+      maxBulkBytes: (await readMaxBulkBytes(redis)) ?? Infinity,
       inFlight: 0,
       fenceWait: undefined,
       fenced: noop,
@@ -224,6 +224,12 @@ export async function readServerSettings(redis: Redis): Promise<ServerSettings> 
     maxBulkBytes: await setting('proto-max-bulk-len'),
     clusterEnabled: cluster === undefined ? undefined : cluster.includes('cluster_enabled:1'),
   }
+}
+
+/** Undefined when the server does not tell it. */
+export async function readMaxBulkBytes(redis: Redis): Promise<number | undefined> {
+  const text = await readSetting(redis, 'proto-max-bulk-len')
+  return text === undefined ? undefined : Number(text)
 }
 
 async function readSetting(redis: Redis, name: string): Promise<string | undefined> {

@@ -119,7 +119,7 @@ describe('connect refuses', () => {
   })
 })
 
-test('an event above the limit of the server is permanent, and no other event waits for it', async () => {
+test('an event above the limit of the server is permanent until the limit is raised, and no other event waits for it', async () => {
   await redis.config('SET', 'proto-max-bulk-len', String(1024 * 1024))
   try {
     await using({ connection: server.url }, async (publisher) => {
@@ -134,6 +134,10 @@ test('an event above the limit of the server is permanent, and no other event wa
       expect(String(result?.failure?.cause)).toMatch(/1048577 bytes.*proto-max-bulk-len is 1048576/)
       expect(rest.map(({ acknowledged }) => acknowledged)).toEqual(others.map(() => 2))
       expect(await redis.xlen('large')).toBe(1)
+
+      await redis.config('SET', 'proto-max-bulk-len', String(2 * 1024 * 1024))
+      expect(await publish(publisher, [large])).toMatchObject({ failure: { kind: 'transient' } })
+      expect(await publish(publisher, [large])).toMatchObject({ acknowledged: 1 })
     })
   } finally {
     await redis.config('SET', 'proto-max-bulk-len', String(512 * 1024 * 1024))

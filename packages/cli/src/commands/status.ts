@@ -4,6 +4,7 @@ import type { Context, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { pauseText } from './pauses.ts'
 import { age, type Column, short } from '../output.ts'
+import { loadShortError } from '../short-error.ts'
 import { verdictLines } from '../verdict-lines.ts'
 
 export function addStatusCommands(program: Command, runner: Runner): void {
@@ -50,6 +51,7 @@ function withTotal(counts: Counts): Row[] {
 
 async function relays({ operator, output, reading }: Context): Promise<number> {
   const rows = await operator.relays(reading)
+  const shortError = await loadShortError()
   output.rows(
     rows,
     [
@@ -62,6 +64,10 @@ async function relays({ operator, output, reading }: Context): Promise<number> {
       { title: 'in flight', of: ({ state }) => state.eventsInFlight, right: true },
       { title: 'unavailable', of: ({ state }) => state.unavailable?.map(({ destination }) => destination).join(',') },
       { title: 'version', of: ({ version }) => version },
+      {
+        title: 'error',
+        of: ({ state }) => shortError(state.publisherCause ?? state.unavailable?.[0]?.cause ?? null, 100),
+      },
     ],
     'No relays in the last day.',
   )

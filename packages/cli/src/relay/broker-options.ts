@@ -157,6 +157,7 @@ function needBoth({ username, password }: Address['login']): string[] {
 
 /** A name in which `{topic}` stands for the topic of the event. */
 function byTopic(option: string, text: string): (event: OutboxEvent) => string {
+  if (text.includes('${topic}')) refuse(option, 'must have {topic} without a dollar sign')
   const parts = text.split('{topic}')
   if (/[{}]/.test(parts.join(''))) refuse(option, 'may have {topic}, and no other braces')
   return ({ topic }) => parts.join(topic)

@@ -62,7 +62,7 @@ function whyUnused(name: string, file: InorderConfig, env: Io['env']): string | 
       : `${name} needs INORDER_HTTP_PORT.`
   }
   if (!(isIn('BROKER', name) || isIn('RELAY', name) || name === 'INORDER_SCHEMAS'))
-    return `${name} is not a variable of Inorder. A relay reads INORDER_ with DATABASE_URL, SCHEMA, SCHEMAS, HTTP_PORT, HTTP_HOST, BROKER_* or RELAY_*.`
+    return `${name} is not a variable of Inorder. A relay reads INORDER_ with DATABASE_URL, SCHEMA, SCHEMAS, HTTP_PORT, HTTP_HOST, DASHBOARD_SECRET, DASHBOARD_HOST, BROKER_* or RELAY_*.`
   if (file.relay !== undefined) return inFile('relay')
   if (!hasBroker(env)) return `${name} needs INORDER_BROKER_URL.`
   if (name === 'INORDER_RELAY_PUBLISHER') return `${name} cannot be set: INORDER_BROKER_URL decides it.`

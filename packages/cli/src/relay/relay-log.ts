@@ -55,20 +55,17 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
     }
     case 'breaker': {
       const { destination, open, cause, unused } = signal
+      const name = destination === '*' ? 'the broker' : destination
       if (unused === true)
-        return entry('info', `no event waits for ${destination} any more`, { signal: signal.kind, destination, open })
+        return entry('info', `no event waits for ${name} any more`, { signal: signal.kind, destination, open })
       return open
-        ? entry(
-            'warn',
-            `${destination} is unavailable: ${messageWithCause(cause)}. Its events wait, which costs no attempt`,
-            {
-              signal: signal.kind,
-              destination,
-              open,
-              cause: messageWithCause(cause),
-            },
-          )
-        : entry('info', `${destination} is available again`, { signal: signal.kind, destination, open })
+        ? entry('warn', `${name} is unavailable: ${messageWithCause(cause)}. Its events wait, which costs no attempt`, {
+            signal: signal.kind,
+            destination,
+            open,
+            cause: messageWithCause(cause),
+          })
+        : entry('info', `${name} is available again`, { signal: signal.kind, destination, open })
     }
     case 'database': {
       const { use, ok, cause } = signal

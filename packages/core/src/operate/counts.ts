@@ -53,7 +53,7 @@ export interface Counts extends StateCounts {
   readonly topics: readonly (StateCounts & { readonly topic: string })[]
 }
 
-const defaultLimit = 10_000
+export const defaultLimit = 10_000
 
 export const countsTable: OptionTable = {
   ...readingTable,
@@ -63,25 +63,23 @@ export const countsTable: OptionTable = {
 
 export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
   refuseProblems('counts', optionProblems(options, countsTable))
-  return withReading(parts, options, async (session) => (await readCounts(session, parts.names, options)).counts)
+  return withReading(parts, options, async (session) => summarize(...(await readCounts(session, parts.names, options))))
 }
 
-/** The counts, and the rows that they were made of. */
+type Estimated = readonly { readonly topic: string; readonly count: number }[]
+
+/** The rows that `summarize` takes. */
 export async function readCounts(
   session: SqlSession,
   names: Names,
   { limit = defaultLimit, published: isEstimated = true }: CountsOptions,
-): Promise<{ readonly counts: Counts; readonly counted: CountedEvents }> {
+): Promise<[CountedEvents, Estimated]> {
   const counted = readCounted((await session.run(countEventsStatement(names)(limit))).rows)
-  const published = isEstimated ? readEstimated((await session.run(estimatePublishedStatement(names))).rows) : []
-  return { counts: summarize(counted, published), counted }
+  return [counted, isEstimated ? readEstimated((await session.run(estimatePublishedStatement(names))).rows) : []]
 }
 
 /** Combines the rows of both statements. Pure. */
-function summarize(
-  { rows, more, oldestMs }: CountedEvents,
-  published: readonly { readonly topic: string; readonly count: number }[],
-): Counts {
+export function summarize({ rows, more, oldestMs }: CountedEvents, published: Estimated): Counts {
   const statesOf = (topic: string | undefined): StateCounts => {
     const mine = rows.filter((row) => topic === undefined || row.topic === topic)
     const sum = (state: CountedState): number =>

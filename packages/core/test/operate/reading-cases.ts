@@ -22,6 +22,7 @@ import { type ListedState, listInStateStatement, searchedInState } from '../../s
 import { milestonesStatement } from '../../src/storage/operate/milestones.ts'
 import { namesOf } from '../../src/storage/names.ts'
 import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/storage/operate/backlog.ts'
+import { sightTopicsStatement } from '../../src/storage/operate/sight-topics.ts'
 import { stoppedLanesStatement } from '../../src/storage/operate/stopped-lanes.ts'
 import { type Expectation, pages } from '../plans/gate.ts'
 
@@ -168,6 +169,11 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     'the last published and the first failed event': {
       statement: () => milestonesStatement(names),
       expected: { indexes: { published: 'published', ended: 'failed' }, buffers: pages({ scans: 2, rows: 2 }) },
+    },
+    'topics at both ends of a backlog': {
+      statement: () => sightTopicsStatement(names, looked),
+      // Its rows are neighbours, so a page has many of them.
+      expected: { indexes: { oldest: 'arrival', newest: 'arrival' }, buffers: pages({ scans: 2, rows: looked / 5 }) },
     },
     'published events over time': {
       statement: () => countHistoryStatement(names, 0, 4_000_000_000_000),

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RelayState } from '../../src/contract/relay-state.ts'
-import { decideVerdict, type VerdictFacts } from '../../src/operate/verdict.ts'
+import type { VerdictFacts } from '../../src/operate/verdict/facts.ts'
+import { decideVerdict } from '../../src/operate/verdict/verdict.ts'
 import type { CountedRow } from '../../src/storage/operate/count-events.ts'
 import type { EventFacts, PauseFacts } from '../../src/storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../src/storage/operate/list-relays.ts'
@@ -45,6 +46,7 @@ const judge = (facts: Partial<VerdictFacts>): ReturnType<typeof decideVerdict> =
     firstFailedAtMs: null,
     counted: { rows: [], more: noMore, oldestMs: null },
     blocked: { keys: [], pauses: [], uncounted: [] },
+    sighted: [],
     relays: [relay()],
     failed: undefined,
     ...facts,
@@ -66,7 +68,7 @@ describe('the verdict', () => {
     [
       'critical slow',
       'an old event that the counts did not reach',
-      { counted: { ...counted('ready', 5).counted, oldestMs: 90_000 } },
+      { ...counted('ready', 5), sighted: [{ topic: 'orders', sinceMs: nowMs - 90_000, example: '1' }] },
     ],
     ['critical unavailable', 'a lost broker without events', { relays: [relay(lost)] }],
     [
@@ -82,6 +84,18 @@ describe('the verdict', () => {
   ])('is %s for %s', (expected, _, facts) => {
     const { level, problems } = judge(facts)
     expect([level, ...problems.map(({ cause }) => cause)].join(' ')).toBe(expected)
+  })
+
+  it('blames no rate limit of another topic', () => {
+    const relays = [relay({ limited: [{ destination: 'bills', perSecond: 5, topics: ['bills'] }] })]
+    expect(judge({ ...counted('ready', 9000), relays }).headline).toMatch(/^The relays are behind/)
+  })
+
+  it('does not advise a discard while no attempt was counted', () => {
+    const uncounted = [{ id: '7', lane: '5', topic: 'orders', tries: 1, forMs: 5000, cause: 'no answer' }]
+    expect(judge({ blocked: { keys: [], pauses: [], uncounted } }).problems[0]?.action).toMatch(
+      /^Check whether the broker/,
+    )
   })
 
   it('has the beginning and the innermost error of an outage', () => {

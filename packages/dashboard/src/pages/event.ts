@@ -2,7 +2,7 @@ import type { EventContent, Why } from '@inorder/core'
 import { type EventVerb, eventPreview, type Preview } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, keyLink } from '../links.ts'
-import { ago, badge, card, table, type Tone } from '../parts.ts'
+import { ago, badge, card, errorChain, table, type Tone } from '../parts.ts'
 import { readable, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
@@ -52,7 +52,7 @@ export function eventPage({ why, readOnly, content }: EventPageParts): Html {
   const { event, failures, state, sentence, action, nowMs } = why
   const [, what = readable(sentence), error] = /^(.*? Last error(?: of #\d+)?:) (.*)$/s.exec(readable(sentence)) ?? []
   const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(state, tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
-<h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${given(error, 2000)}</span>`}</h1><p>${given(action, 600)}</p></section>`
+<h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${errorChain(error)}</span>`}</h1><p>${given(action, 600)}</p></section>`
   if (event === undefined) return answer
   const { id } = event
   const verb = firstAction(why)
@@ -69,7 +69,7 @@ export function eventPage({ why, readOnly, content }: EventPageParts): Html {
         of: (failure) =>
           failures[failures.indexOf(failure) - 1]?.error === failure.error
             ? html`<span class="dim">The same</span>`
-            : html`<span class="error">${given(failure.error, 2000)}</span>`,
+            : html`<span class="error">${errorChain(failure.error)}</span>`,
       },
     ],
     'No attempt failed.',

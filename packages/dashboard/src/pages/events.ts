@@ -13,7 +13,7 @@ export const states: Readonly<
 > = {
   all: { name: 'All', meaning: 'The newest first', tone: 'quiet' },
   pending: { name: 'Pending', meaning: 'Ready, retrying or blocked', tone: 'quiet' },
-  ready: { name: 'Ready', meaning: 'Waiting for a relay', tone: 'quiet' },
+  ready: { name: 'Ready', meaning: 'Next to be published', tone: 'quiet' },
   retrying: { name: 'Retrying', meaning: 'Waiting for an attempt', tone: 'warn' },
   blocked: { name: 'Blocked', meaning: 'Behind others or paused', tone: 'warn' },
   scheduled: { name: 'Scheduled', meaning: 'Waiting for their time', tone: 'quiet' },

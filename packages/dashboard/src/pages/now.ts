@@ -20,7 +20,7 @@ export function nowPage({ look, error }: Latest): PageParts {
   const old = `The figures below are from ${time(look.readAtMs)}. The verdict then was: ${verdict.headline}`
   const evidence =
     relays.length === 0
-      ? 'Start a relay to publish events. If relayMany serves this outbox, it starts one when there is work.'
+      ? 'That is normal for one of many outboxes, whose relay runs only while it has work. Otherwise, start a relay.'
       : `${many({ count: relays.length, more: false }, 'relay')} ${relays.length === 1 ? 'is' : 'are'} alive. No event is late, blocked or failed.`
   return {
     ...page,

@@ -13,19 +13,20 @@ function levelOf({ verdict, error }: JudgedOutbox): Verdict['level'] {
   return error === undefined ? (verdict?.level ?? 'unknown') : 'critical'
 }
 
-/** The choice of an outbox, the worst first. */
+/** The choice of an outbox: the worst first, then those that are not checked yet. */
 export function outboxesPage(all: readonly JudgedOutbox[], name: string): PageParts {
   const nowMs = Date.now()
-  const rank = (outbox: JudgedOutbox): number => Math.min(2, order.indexOf(levelOf(outbox)))
+  const rank = (outbox: JudgedOutbox): number =>
+    outbox.readAtMs === undefined ? 1.5 : Math.min(2, order.indexOf(levelOf(outbox)))
   const matching = all.filter(({ schema }) => schema.includes(name)).sort((a, b) => rank(a) - rank(b))
   const unread = all.filter(({ readAtMs }) => readAtMs === undefined).length
-  const sick = all.filter((outbox) => rank(outbox) < 2).length
+  const sick = all.filter((outbox) => rank(outbox) <= 1).length
   const [count, have] = [all.length.toLocaleString('en'), sick === 1 ? 'has' : 'have']
   return {
     title: 'Outboxes',
     isLive: true,
     readAtMs: Math.min(nowMs, ...all.map(({ readAtMs = nowMs }) => readAtMs)),
-    body: html`${heading('Outboxes', `${sick} of ${count} ${have} a problem.${unread > 0 ? ` ${unread} are not checked yet.` : ''}`)}
+    body: html`${heading('Outboxes', `${sick} of ${count} ${have} a problem.${unread > 0 ? ` Not checked yet: ${unread}.` : ''}`)}
 <section class="card"><form class="filters" action="outboxes"><label>Schema contains<input name="name" value="${name}" autocomplete="off"></label><button>Filter</button></form>
 ${table(
   'Outboxes',

@@ -1,0 +1,49 @@
+import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
+import type { EventFacts } from '../../storage/operate/event-facts.ts'
+import type { RelayFacts } from '../../storage/operate/list-relays.ts'
+import type { Milestones } from '../../storage/operate/milestones.ts'
+import type { SightedTopic } from '../../storage/operate/sight-topics.ts'
+import type { BlockedKeys } from '../../storage/operate/stopped-lanes.ts'
+import type { TableLock } from '../../storage/operate/table-lock.ts'
+
+/** The facts about an outbox, from one snapshot. */
+export interface VerdictFacts extends Milestones {
+  readonly counted: CountedEvents
+  /** Empty unless more events are pending than were counted. */
+  readonly sighted: readonly SightedTopic[]
+  readonly blocked: Pick<BlockedKeys, 'keys' | 'pauses' | 'uncounted'>
+  /** Only live ones. */
+  readonly relays: readonly RelayFacts[]
+  /** The latest failed event. */
+  readonly failed: EventFacts | undefined
+  readonly lock?: TableLock | undefined
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
+export const total = (rows: readonly CountedRow[]): number => sum(rows.map(({ count }) => count))
+export const groupsOf = (relays: readonly RelayFacts[]): string[] => [...new Set(relays.map(({ group }) => group))]
+
+export function isServed(relays: readonly RelayFacts[], topic: string): boolean {
+  return relays.some(({ topics }) => topics === null || topics.includes(topic))
+}
+
+export function rowsIn({ rows }: CountedEvents, ...states: readonly CountedState[]): CountedRow[] {
+  return rows.filter(({ state }) => states.includes(state))
+}
+
+export function longestDue(rows: readonly CountedRow[]): {
+  readonly dueMs: number
+  readonly example: string | null
+  readonly topic: string | undefined
+} {
+  const [row] = rows.filter(({ dueMs }) => dueMs !== null).toSorted((a, b) => (b.dueMs ?? 0) - (a.dueMs ?? 0))
+  return { dueMs: row?.dueMs ?? 0, example: row?.example ?? null, topic: row?.topic }
+}
+
+/** A row for each sighted topic. Its count is what is certain: one. */
+export function sightedRows({ sighted, nowMs }: VerdictFacts): CountedRow[] {
+  return sighted.map(({ topic, sinceMs, example }) => {
+    const ageMs = Math.max(0, nowMs - (sinceMs ?? nowMs))
+    return { topic, state: 'ready', count: 1, ageMs, dueMs: ageMs, example }
+  })
+}

@@ -1,0 +1,35 @@
+import type { WhyState } from '../why.ts'
+
+/** The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. */
+export type VerdictCause =
+  | Extract<WhyState, 'no-relay' | 'unavailable' | 'between-owners' | 'held' | 'failed' | 'retrying' | 'paused'>
+  | 'slow'
+
+/** One thing that is wrong with an outbox. */
+export interface VerdictProblem {
+  readonly cause: VerdictCause
+  /** `critical`: an operator must act now. `warning`: it may end alone, or an operator wants it. */
+  readonly severity: 'critical' | 'warning'
+  /** What is wrong, in one sentence. */
+  readonly sentence: string
+  /** When it began, in ms since 1970. Null when that is not known. */
+  readonly sinceMs: number | null
+  /** The innermost error behind it. Null without one. */
+  readonly error: string | null
+  /** What to do about it. */
+  readonly action: string
+  /** The id of an event that it affects, for `why`. Null when none is known. */
+  readonly event: string | null
+  /** Relay groups that publish nothing because of it, although they have live relays. */
+  readonly stoppedGroups: readonly string[]
+}
+
+/** A problem with only the fields that its rule knows. */
+export type Judged = Pick<VerdictProblem, 'cause' | 'severity' | 'sentence' | 'action'> & Partial<VerdictProblem>
+
+/** The alerts promise 2 s from commit to broker, and a relay may store an acknowledgement 1 s later. */
+export const lateMs = 3000
+/** As in the alert OutboxPendingTooOld. */
+export const tooOldMs = 60_000
+
+export const severityOf = (forMs: number): VerdictProblem['severity'] => (forMs > tooOldMs ? 'critical' : 'warning')

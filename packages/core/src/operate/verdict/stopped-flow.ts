@@ -1,0 +1,160 @@
+import { slotCount } from '../../contract/lane.ts'
+import type { RelayFacts } from '../../storage/operate/list-relays.ts'
+import { span } from '../span.ts'
+import { groupsOf, isServed, longestDue, rowsIn, sightedRows, sum, type VerdictFacts } from './facts.ts'
+import { capital, events, lockPhrases, named } from './phrases.ts'
+import { type Judged, lateMs, severityOf, tooOldMs } from './problem.ts'
+
+/** What keeps relays from publishing events that are ready, causes before their effects. */
+export function stoppedFlow(facts: VerdictFacts): Judged[] {
+  const stops = [noRelay(facts), brokerLost(facts), destinationsLost(facts), betweenOwners(facts)]
+  const isExplained = stops.some((stop) => stop !== undefined) || facts.blocked.uncounted.length > 0
+  const found = [...stops, isExplained ? undefined : slow(facts)].filter((each) => each !== undefined)
+  const { lock } = facts
+  return found.map((each) =>
+    lock === undefined || each.cause === 'unavailable' ? each : { ...each, ...lockPhrases(lock) },
+  )
+}
+
+/** A new event is no problem yet: `relayMany` starts the relay of an outbox when it has work. */
+function noRelay(facts: VerdictFacts): Judged | undefined {
+  const { nowMs, counted, relays } = facts
+  const due = counted.rows.filter(({ topic, dueMs }) => dueMs !== null && !isServed(relays, topic))
+  const sighted = sightedRows(facts).filter(({ topic }) => !isServed(relays, topic))
+  const unserved = [...due, ...sighted.filter(({ topic }) => !due.some((row) => row.topic === topic))]
+  const longest = longestDue([...due, ...sighted])
+  if (longest.dueMs < lateMs) return undefined
+  const topics = [...new Set(unserved.map(({ topic }) => topic))]
+  const none = relays.length === 0 ? 'No relay is running' : `No relay serves ${named('topic', topics)}`
+  return {
+    cause: 'no-relay',
+    severity: 'critical',
+    sentence: `${none}, so ${events(unserved, counted)} cannot be published.`,
+    sinceMs: nowMs - longest.dueMs,
+    action:
+      relays.length === 0
+        ? 'Start a relay. If one should be running, its log says why it is not.'
+        : 'Start a relay for these topics, or add them to a relay group.',
+    event: longest.example,
+  }
+}
+
+interface Outage {
+  readonly destination: string
+  readonly sinceMs: number | null
+  readonly cause: string
+  readonly topics: readonly string[] | undefined
+}
+
+/** What a relay cannot reach. Without a cause its publisher is connecting for the first time. */
+function outagesOf({ state }: RelayFacts, nowMs: number): Outage[] {
+  const { publisher = 'ready', publisherCause, publisherForMs, unavailable = [], atMs = nowMs } = state
+  const outages: Outage[] = unavailable.map(({ destination, forMs, cause, topics }) => ({
+    destination,
+    sinceMs: atMs - forMs,
+    cause,
+    topics,
+  }))
+  if (publisher === 'ready' || typeof publisherCause !== 'string') return outages
+  const sinceMs = typeof publisherForMs === 'number' ? atMs - publisherForMs : null
+  return [{ destination: '*', sinceMs, cause: publisherCause, topics: undefined }, ...outages]
+}
+
+const isWhole = ({ destination }: Outage): boolean => destination === '*'
+const continues = 'Nothing is lost: the relays then publish everything in order.'
+
+function brokerLost({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
+  const cut = relays.filter((relay) => outagesOf(relay, nowMs).some(isWhole))
+  const outages = cut.flatMap((relay) => outagesOf(relay, nowMs).filter(isWhole))
+  if (outages[0] === undefined) return undefined
+  const working = groupsOf(relays.filter((relay) => !cut.includes(relay)))
+  const some = cut.length === relays.length ? '' : ` to ${String(cut.length)} of ${String(relays.length)} relays`
+  return {
+    cause: 'unavailable',
+    severity: 'critical',
+    sentence: `The broker is unavailable${some}.`,
+    sinceMs: earliest(outages.map(({ sinceMs }) => sinceMs)),
+    error: outages[0].cause,
+    action: `Bring the broker back, or correct the settings of the relays. ${continues}`,
+    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(cut, topic))).example,
+    stoppedGroups: groupsOf(cut).filter((group) => !working.includes(group)),
+  }
+}
+
+function destinationsLost(facts: VerdictFacts): Judged | undefined {
+  const { nowMs, relays, counted } = facts
+  const outages = relays
+    .map((relay) => outagesOf(relay, nowMs))
+    .flatMap((ofRelay) => (ofRelay.some(isWhole) ? [] : ofRelay))
+    .toSorted((a, b) => (a.sinceMs ?? nowMs) - (b.sinceMs ?? nowMs))
+  const [first] = outages
+  if (first === undefined) return undefined
+  const destinations = [...new Set(outages.map(({ destination }) => destination))]
+  const { topics = [first.destination] } = first
+  return {
+    cause: 'unavailable',
+    severity: 'critical',
+    sentence: capital(`${named('destination', destinations)} ${destinations.length === 1 ? 'is' : 'are'} unavailable.`),
+    sinceMs: first.sinceMs,
+    error: first.cause,
+    action: `Fix what the error names. ${continues}`,
+    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => topics.includes(topic))).example,
+  }
+}
+
+function betweenOwners({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
+  for (const group of groupsOf(relays)) {
+    const members = relays.filter((relay) => relay.group === group)
+    const free = slotCount - sum(members.map(({ slots }) => slots))
+    if (free <= 0) continue
+    const { dueMs, example } = longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(members, topic)))
+    return {
+      cause: 'between-owners',
+      severity: severityOf(dueMs),
+      sentence: `No relay of the group ${group} owns ${String(free)} of its ${String(slotCount)} slots.`,
+      sinceMs: example === null ? null : nowMs - dueMs,
+      action: 'Wait for a heartbeat: a live relay then takes over. If none does, read the logs of the relays.',
+      event: example,
+    }
+  }
+  return undefined
+}
+
+function slow(facts: VerdictFacts): Judged | undefined {
+  const { nowMs, counted, blocked, relays, lastPublishedAtMs } = facts
+  // A sighted event may be behind one that blocks its key.
+  const sighted = blocked.keys.length > 0 ? [] : sightedRows(facts)
+  const longest = longestDue([...rowsIn(counted, 'ready', 'scheduled'), ...sighted])
+  const { dueMs, topic = '' } = longest
+  if (dueMs < lateMs) return undefined
+  const silentMs = Math.min(dueMs, nowMs - (lastPublishedAtMs ?? -Infinity))
+  const limit = relays
+    .flatMap(({ state }) => state.limited ?? [])
+    .find(({ destination, topics }) => destination === topic || (topics?.includes(topic) ?? true))
+  const judged = { cause: 'slow', severity: severityOf(dueMs), sinceMs: nowMs - dueMs, event: longest.example } as const
+  const waited = `the oldest event, of the topic ${topic}, has waited ${span(dueMs)}`
+  if (limit !== undefined)
+    return {
+      ...judged,
+      sentence: `Events wait for the limit of ${String(limit.perSecond)} a second on ${limit.destination}; ${waited}.`,
+      action: 'Wait, or raise maxPerSecond.',
+    }
+  if (silentMs < lateMs)
+    return {
+      ...judged,
+      sentence: `The relays are behind; ${waited}.`,
+      action:
+        'Wait if the backlog shrinks. If it grows, add a relay, or find out what makes the broker or a handler slow.',
+    }
+  return {
+    ...judged,
+    sentence: `Events are ready, but none has been published for ${span(silentMs)}.`,
+    action: 'Check whether the broker or a handler hangs. Then read the logs of the relays, and run `inorder doctor`.',
+    stoppedGroups: silentMs < tooOldMs ? [] : groupsOf(relays),
+  }
+}
+
+function earliest(times: readonly (number | null)[]): number | null {
+  const known = times.filter((time) => time !== null)
+  return known.length === 0 ? null : Math.min(...known)
+}

@@ -1,0 +1,47 @@
+import { innermostCause } from '../../contract/innermost-cause.ts'
+import { isServed, rowsIn, type VerdictFacts } from './facts.ts'
+import { events } from './phrases.ts'
+import type { Judged, VerdictProblem } from './problem.ts'
+import { stoppedFlow } from './stopped-flow.ts'
+import { stuckEvents } from './stuck-events.ts'
+
+/** How an outbox is doing. */
+export interface Verdict {
+  /**
+   * The worst severity of the problems. Without a problem it is `well` only when connected relays own every slot, and no
+   * event is late. Otherwise it is `unknown`, as for an idle outbox of `relayMany`.
+   */
+  readonly level: 'well' | 'unknown' | 'warning' | 'critical'
+  /** The sentence of the first problem, or the evidence that there is none. */
+  readonly headline: string
+  /** Critical ones first, and causes before their effects. */
+  readonly problems: readonly VerdictProblem[]
+}
+
+/** Judges an outbox. Pure. */
+export function decideVerdict(facts: VerdictFacts): Verdict {
+  const all = [...stoppedFlow(facts), ...stuckEvents(facts)]
+  const problems = (['critical', 'warning'] as const)
+    .flatMap((severity) => all.filter((each) => each.severity === severity))
+    .map(completed)
+  const [first] = problems
+  return { ...(first === undefined ? evidence(facts) : { level: first.severity, headline: first.sentence }), problems }
+}
+
+function completed(judged: Judged): VerdictProblem {
+  const { cause, severity, sentence, sinceMs = null, error = null, action, event = null, stoppedGroups = [] } = judged
+  return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
+}
+
+function evidence({ relays, counted }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+  const waiting = rowsIn(counted, 'ready')
+  const waits = waiting.length === 0 ? 'No event is pending' : `${events(waiting, counted)} just arrived`
+  if (relays.length === 0) return { level: 'unknown', headline: `${waits}, and no relay is running.` }
+  if (waiting.some(({ topic }) => !isServed(relays, topic)))
+    return { level: 'unknown', headline: `${waits}, and no relay serves every topic yet.` }
+  if (relays.some(({ state }) => state.publisher !== 'ready'))
+    return { level: 'unknown', headline: `${waits}, and a relay is still connecting to its broker.` }
+  if (waiting.length > 0) return { level: 'well', headline: 'Events are being published.' }
+  const later = rowsIn(counted, 'scheduled').length > 0
+  return { level: 'well', headline: later ? 'All events that are due are published.' : 'All events are published.' }
+}
