@@ -82,6 +82,7 @@ export type {
   Health,
   Publisher,
   PublisherCapabilities,
+  PublisherDefaults,
   Receipt,
   Rejection,
   RunResult,

@@ -17,7 +17,7 @@ import {
 } from './contract/option-table.ts'
 import type { Problem } from './contract/errors.ts'
 import type { EventRegistry, EventSchemas } from './contract/event-registry.ts'
-import type { Publisher } from './contract/publisher.ts'
+import type { Publisher, PublisherDefaults } from './contract/publisher.ts'
 import { defaultRetainMs, retainOption } from './contract/retention.ts'
 import type { RelaySignal, SignalEvent } from './contract/signals.ts'
 import type { SqlClient } from './contract/sql-client.ts'
@@ -122,13 +122,13 @@ export interface RelayOptions {
    * that time. Other relays replace a killed process within 2 s, unless it connected through a pooler.
    */
   readonly leaseMs?: number
-  /** First wait after a counted failure, in ms. Default 1,000. 0 retries at the next poll. */
+  /** First wait after a counted failure, in ms. Default 1,000, or what the publisher suggests. 0 retries at the next poll. */
   readonly backoffMinMs?: number
-  /** Longest wait after a counted failure, in ms. Default 60,000. */
+  /** Longest wait after a counted failure, in ms. Default 60,000, or what the publisher suggests. */
   readonly backoffMaxMs?: number
   /**
-   * Counted failures until an event fails. Default 10, minimum 1. Infinity retries without a limit, for strict
-   * ordering.
+   * Counted failures until an event fails. Default 10, or what the publisher suggests. Minimum 1. Infinity retries without a
+   * limit, for strict ordering.
    */
   readonly maxAttempts?: number
   /**
@@ -139,7 +139,8 @@ export interface RelayOptions {
   /** First pause of an unavailable destination, in ms. Default 100. It doubles up to `breakerMaxMs`. */
   readonly breakerMinMs?: number
   /**
-   * Longest pause of an unavailable destination, in ms. Default 1,000. After a recovery, events wait up to this long.
+   * Longest pause of an unavailable destination, in ms. Default 1,000, or what the publisher suggests. After a recovery,
+   * events wait up to this long.
    */
   readonly breakerMaxMs?: number
   /**
@@ -247,12 +248,18 @@ const relayTable: OptionTable = {
   random: functionOption(),
 }
 
+const suggestionTable: OptionTable = { ...retryTable, breakerMaxMs: ms(1) }
+
 /** Capabilities that a relay calculates with: invalid values would stop it silently. */
 const capabilityTable: OptionTable = {
   maxEventBytes: required(numberOption({ min: 1, infinite: true })),
   maxRun: required(numberOption({ min: 1, infinite: true })),
   dedupeWindowMs: required(numberOption({ min: 0, integer: false, infinite: true })),
   publishTimeoutMs: ms(0),
+  defaults: {
+    check: (value) =>
+      optionProblems(value as object, suggestionTable).map(({ path, message }) => `${path} ${message}`)[0],
+  },
 }
 
 export type OutboxSettings<Tx, Db, Given extends Tx, Schemas extends EventSchemas> = OutboxOptions<
@@ -305,10 +312,10 @@ export function readRelayOptions(options: RelayOptions): RelaySettings {
     publishTimeoutMs: given.publishTimeoutMs ?? atLeast(5000, needed?.publishTimeoutMs),
     publishGraceMs: given.publishGraceMs ?? 1000,
     leaseMs: given.leaseMs ?? 10_000,
-    ...retrySettings(given),
+    ...retrySettings(given, needed?.defaults),
     onExhausted: exhaustedChoices[given.onExhausted ?? 'skip'],
     breakerMinMs: given.breakerMinMs ?? 100,
-    breakerMaxMs: given.breakerMaxMs ?? atLeast(1000, given.breakerMinMs),
+    breakerMaxMs: given.breakerMaxMs ?? atLeast(needed?.defaults?.breakerMaxMs ?? 1000, given.breakerMinMs),
     retainPublishedMs: given.retainPublishedMs ?? defaultRetainMs,
     isRetentionExplicit: given.retainPublishedMs !== undefined,
     sweepIntervalMs: given.sweepIntervalMs ?? 1000,
@@ -335,18 +342,21 @@ export type RetryRules = Pick<
 
 export type RetrySettings = Required<Omit<RetryRules, OldName>>
 
-export function readRetryRules(given: RetryRules): RetrySettings {
+export function readRetryRules(given: RetryRules, suggested?: PublisherDefaults): RetrySettings {
   refuseProblems('retrySchedule', optionProblems(given, retryTable))
-  const settings = retrySettings(underCurrentNames(given, retryTable))
+  const settings = retrySettings(underCurrentNames(given, retryTable), suggested)
   refuseProblems('retrySchedule', backoffProblems(settings, given))
   return settings
 }
 
-function retrySettings(given: RetryRules): RetrySettings {
+/** A suggestion of the publisher never contradicts what the user has set. */
+function retrySettings(given: RetryRules, suggested: PublisherDefaults | undefined): RetrySettings {
+  const { backoffMinMs: first, backoffMaxMs: longest = 60_000, maxAttempts = 10 } = suggested ?? {}
+  const most = typeof given.backoffMaxMs === 'number' ? given.backoffMaxMs : longest
   return {
-    backoffMinMs: given.backoffMinMs ?? 1000,
-    backoffMaxMs: given.backoffMaxMs ?? atLeast(60_000, given.backoffMinMs),
-    maxAttempts: given.maxAttempts ?? 10,
+    backoffMinMs: given.backoffMinMs ?? (typeof first === 'number' ? Math.min(first, most) : 1000),
+    backoffMaxMs: given.backoffMaxMs ?? atLeast(longest, given.backoffMinMs),
+    maxAttempts: given.maxAttempts ?? maxAttempts,
   }
 }
 
@@ -362,9 +372,9 @@ function atLeast(usual: number, least: unknown): number {
 
 function capabilityProblems({ capabilities }: Publisher): Problem[] {
   const given = (capabilities as Partial<Publisher['capabilities']> | undefined) ?? {}
-  const { maxEventBytes, maxRun, dedupe, publishTimeoutMs } = given
+  const { maxEventBytes, maxRun, dedupe, publishTimeoutMs, defaults } = given
   return optionProblems(
-    { maxEventBytes, maxRun, dedupeWindowMs: dedupe?.windowMs, publishTimeoutMs },
+    { maxEventBytes, maxRun, dedupeWindowMs: dedupe?.windowMs, publishTimeoutMs, defaults },
     capabilityTable,
   ).map(({ path, message }) => ({ path: 'publisher', message: `its capability ${path} ${message}` }))
 }

@@ -88,6 +88,21 @@ describe('the options of a relay', () => {
     expect(timeout({ publisher: needing(undefined) })).toBe(5000)
   })
 
+  it.each<[Partial<RelayOptions>, readonly number[]]>([
+    [{}, [20, 5000, 900_000, 30_000]],
+    [{ maxAttempts: 3, backoffMinMs: 10, backoffMaxMs: 20, breakerMaxMs: 200 }, [3, 10, 20, 200]],
+    [{ backoffMaxMs: 2000 }, [20, 2000, 2000, 30_000]],
+    [{ backoffMinMs: 1e6, breakerMinMs: 1e6 }, [20, 1e6, 1e6, 1e6]],
+  ])('take the defaults of the publisher for what %j leaves out', (given, expected) => {
+    const defaults = { maxAttempts: 20, backoffMinMs: 5000, backoffMaxMs: 900_000, breakerMaxMs: 30_000 }
+    const suggesting = { ...publisher, capabilities: { ...capabilities, defaults } } as Publisher
+    const { maxAttempts, backoffMinMs, backoffMaxMs, breakerMaxMs } = readRelayOptions({
+      ...given,
+      publisher: suggesting,
+    })
+    expect([maxAttempts, backoffMinMs, backoffMaxMs, breakerMaxMs]).toEqual(expected)
+  })
+
   it('retain published events for up to a hundred years, not at all, or forever', () => {
     for (const retainPublishedMs of [0, 0.5, 2 ** 31, Infinity])
       expect(relayProblems({ retainPublishedMs })).toEqual([])
@@ -130,6 +145,8 @@ describe('the options of a relay', () => {
     ['a largest batch of 0', { ...capabilities, maxRun: 0 }],
     ['a largest batch that is not a number', { ...capabilities, maxRun: NaN }],
     ['a negative largest event', { ...capabilities, maxEventBytes: -1 }],
+    ['a suggestion of no attempts', { ...capabilities, defaults: { maxAttempts: 0 } }],
+    ['a suggestion for another option', { ...capabilities, defaults: { leaseMs: 500 } }],
     ['no deduplication window', { ...capabilities, dedupe: undefined }],
     ['a required timeout above the timer limit', { ...capabilities, publishTimeoutMs: Infinity }],
     ['a deduplication window as text', { ...capabilities, dedupe: { by: 'broker', windowMs: '5 min' } }],

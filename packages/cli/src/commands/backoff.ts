@@ -39,7 +39,10 @@ async function backoff({ io, output }: LocalContext, _: readonly string[], own: 
     ...picked('backoffMaxMs', max, relay.backoffMaxMs, backoffCapMs),
     ...picked('maxAttempts', attempts, relay.maxAttempts),
   }
-  const { waits, more, lastsMs } = retrySchedule(given)
+  const publisher = config.relay?.publisher
+  // Only `relay run` and `doctor` call the function, which may need the broker.
+  const suggested = typeof publisher === 'object' ? publisher.capabilities.defaults : undefined
+  const { waits, more, lastsMs } = retrySchedule(given, suggested)
   if (output.json) {
     for (const wait of waits) output.object(wait)
     output.object({ more: Number.isFinite(more) ? more : null, lastsMs })
@@ -68,6 +71,8 @@ async function backoff({ io, output }: LocalContext, _: readonly string[], own: 
       ? 'The event never fails: its attempts have no limit.'
       : `The event fails with attempt ${waits.length + more + 1}, after ${span(lastsMs.min, lastsMs.max)} of waiting.`,
   )
+  if (typeof publisher === 'function' && !config.isFromVariables && Object.keys(given).length < 3)
+    output.line('The publisher is a function, which was not called. One for webhooks has longer defaults than these.')
   return exitCodes.fine
 }
 

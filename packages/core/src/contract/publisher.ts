@@ -88,6 +88,8 @@ export interface Failure {
   readonly destination?: string
   /** The delay that the broker requested, in milliseconds. Overrides the backoff. */
   readonly retryAfterMs?: number
+  /** The shortest wait, in ms, from a source that is not trusted. It can only lengthen the backoff or the pause of a destination. */
+  readonly waitAtLeastMs?: number
   /**
    * With `unknown`: the cause is temporary and not a fault of the event, such as a partition with too few replicas. The
    * relay retries the event without counting an attempt. Default: false.
@@ -144,4 +146,14 @@ export interface PublisherCapabilities {
    * `publishTimeoutMs` waits at least this long. Default: 0.
    */
   readonly publishTimeoutMs?: number
+  /** Retries that suit its destinations. A relay uses them for the options that the user did not set. Default: none. */
+  readonly defaults?: PublisherDefaults
+}
+
+/** Options of a relay for which a publisher can suggest other defaults. */
+export interface PublisherDefaults {
+  readonly maxAttempts?: number
+  readonly backoffMinMs?: number
+  readonly backoffMaxMs?: number
+  readonly breakerMaxMs?: number
 }

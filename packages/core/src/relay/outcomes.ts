@@ -135,7 +135,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     const now = performance.now()
     if (failure?.kind === 'unavailable') {
       const down = failure.destination === undefined ? wholePublisher : destination
-      if (breakers.unavailable(down, now, failure.cause, failure.retryAfterMs))
+      if (breakers.unavailable(down, now, failure.cause, failure))
         emit({ kind: 'breaker', destination: down, open: true, cause: failure.cause })
     } else if (failure?.kind === 'rejected' || failure?.kind === 'transient') answered(destination)
     breakers.probeEnded(run.key.lane, now)

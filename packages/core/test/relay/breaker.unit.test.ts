@@ -46,11 +46,11 @@ describe('an unavailable destination', () => {
 
   it('waits as long as the broker asked', () => {
     const breakers = createBreakers(pause)
-    breakers.unavailable('orders', 0, 'down', 5000)
+    breakers.unavailable('orders', 0, 'down', { retryAfterMs: 5000 })
     expect(breakers.probeAt('orders')).toBe(5000)
-    breakers.unavailable('orders', 10, 'down', 9000)
+    breakers.unavailable('orders', 10, 'down', { retryAfterMs: 9000 })
     expect(breakers.probeAt('orders')).toBe(9010)
-    breakers.unavailable('orders', 20, 'down', 1)
+    breakers.unavailable('orders', 20, 'down', { retryAfterMs: 1 })
     expect(breakers.probeAt('orders')).toBe(9010)
   })
 
@@ -118,7 +118,7 @@ describe('an unavailable broker', () => {
   it('does not open a destination that is also down alone', () => {
     const breakers = createBreakers(pause)
     breakers.unavailable(wholePublisher, 0, 'down')
-    breakers.unavailable('orders', 0, 'down', 1000)
+    breakers.unavailable('orders', 0, 'down', { retryAfterMs: 1000 })
     expect(breakers.probeAt('orders')).toBe(1000)
     expect(breakers.admit('orders', 'a', 100)).toBe('wait')
     // The lane that had to wait for its own destination has not taken the probe of the whole.

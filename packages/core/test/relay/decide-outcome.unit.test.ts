@@ -93,6 +93,8 @@ describe('a rejected event', () => {
 
   it('waits as long as the broker asked', () => {
     expect(stop(0, failure('rejected', { retryAfterMs: 7 })).entries[0]?.failure).toMatchObject({ retryInMs: 7 })
+    expect(stop(0, failure('rejected', { waitAtLeastMs: 9e6 })).entries[0]?.failure).toMatchObject({ retryInMs: 9e6 })
+    expect(stop(0, failure('rejected', { waitAtLeastMs: 0 }))).toEqual(stop(0, failure('rejected')))
     expect(stop(0, failure('rejected', { retryAfterMs: 0 })).entries[0]?.failure).toMatchObject({ retryInMs: 0 })
   })
 
@@ -148,6 +150,7 @@ describe('a transient failure', () => {
       stop(0, failure('transient', more), { before: { ...remembered, tries } }).pauseMs
     expect([pause(0), pause(1), pause(2), pause(40)]).toEqual([1000, 2000, 4000, 60_000])
     expect(pause(40, { retryAfterMs: 7 })).toBe(7)
+    expect([pause(40, { waitAtLeastMs: 7 }), pause(40, { waitAtLeastMs: 9e6 })]).toEqual([pause(40), 9e6])
   })
 })
 

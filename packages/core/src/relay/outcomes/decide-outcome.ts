@@ -3,6 +3,7 @@ import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
 import { type Backoff, backoffMs } from './backoff.ts'
+import { waitMs } from '../publish/wait.ts'
 import { errorText } from '../publish/error-text.ts'
 import type { Outcome } from '../publish/outcome.ts'
 
@@ -74,9 +75,11 @@ export function decideRun(run: readonly EventRow[], outcome: Outcome, judgement:
       (judgement.acknowledgedNow > known.acknowledgedThen || outcome.isEventAtFault === true)
     if (!counts) {
       const unknown = { ...oneMoreTry(stopped, failure.cause, judgement), timedOut: failure.timedOut }
-      const pauseMs =
-        failure.retryAfterMs ??
-        Math.min(backoffMs(unknown.tries, judgement.policy.backoff, judgement.random), judgement.longestPauseMs)
+      const ownMs = Math.min(
+        backoffMs(unknown.tries, judgement.policy.backoff, judgement.random),
+        judgement.longestPauseMs,
+      )
+      const pauseMs = waitMs(failure, ownMs)
       return { entries, pauseMs, unknown }
     }
   }
@@ -114,7 +117,7 @@ function counted(
     failure: {
       outcome: failure.kind,
       error: errorText(failure.cause),
-      retryInMs: failure.retryAfterMs ?? backoffMs(attempts, policy.backoff, random),
+      retryInMs: waitMs(failure, backoffMs(attempts, policy.backoff, random)),
       ...(ends ? { end: policy.exhausted } : {}),
     },
   })

@@ -1,3 +1,4 @@
+import type { PublisherDefaults } from '../../contract/publisher.ts'
 import { readRetryRules, type RetryRules } from '../../options.ts'
 import { backoffMs } from './backoff.ts'
 
@@ -23,11 +24,12 @@ const listed = 1000
 
 /**
  * The waits of a relay with these options, with the range of their jitter. Pure: the relay calls the same function.
+ * `suggested` is `capabilities.defaults` of its publisher.
  *
  * @throws OutboxError OPTIONS_INVALID
  */
-export function retrySchedule(options: RetryRules = {}): RetrySchedule {
-  const { backoffMinMs: baseMs, backoffMaxMs: capMs, maxAttempts } = readRetryRules(options)
+export function retrySchedule(options: RetryRules = {}, suggested?: PublisherDefaults): RetrySchedule {
+  const { backoffMinMs: baseMs, backoffMaxMs: capMs, maxAttempts } = readRetryRules(options, suggested)
   // No wait follows the last attempt.
   const count = maxAttempts - 1
   const waits = Array.from({ length: Math.min(count, listed) }, (_, index): RetryWait => {

@@ -1,3 +1,5 @@
+import { type AskedWait, waitMs } from './wait.ts'
+
 /** Growing pauses between two attempts at an unavailable destination. */
 export interface BreakerPause {
   readonly minMs: number
@@ -29,7 +31,7 @@ export interface Breakers {
   /** Whether this lane may publish to this destination now. `probe` is given to one lane at a time. */
   admit(destination: string, lane: string, now: number): Admission
   /** A destination reported that it is unavailable. True when its breaker was closed until now. */
-  unavailable(destination: string, now: number, cause: unknown, retryAfterMs?: number): boolean
+  unavailable(destination: string, now: number, cause: unknown, asked?: AskedWait): boolean
   /**
    * A destination answered, so the whole publisher is available. Returns the destinations whose breakers this closed.
    */
@@ -78,11 +80,11 @@ export function createBreakers(pause: BreakerPause): Breakers {
     return 'probe'
   }
 
-  function again(state: State, now: number, retryAfterMs?: number): void {
+  function again(state: State, now: number, asked: AskedWait = {}): void {
     state.lastProbe = state.probe ?? state.lastProbe
     state.probe = null
     state.pauseMs = Math.min(state.pauseMs * 2, pause.maxMs)
-    state.until = now + (retryAfterMs ?? state.pauseMs)
+    state.until = now + waitMs(asked, state.pauseMs)
   }
 
   return {
@@ -103,13 +105,13 @@ export function createBreakers(pause: BreakerPause): Breakers {
       if (whole === 'probe') probing.set(destination, lane)
       return whole === 'probe' ? whole : own
     },
-    unavailable(destination, now, cause, retryAfterMs) {
+    unavailable(destination, now, cause, asked = {}) {
       const state = states.get(destination)
       if (state === undefined) {
         states.set(destination, {
           sinceMs: now,
           pauseMs: pause.minMs,
-          until: now + (retryAfterMs ?? pause.minMs),
+          until: now + waitMs(asked, pause.minMs),
           probe: null,
           lastProbe: null,
           cause,
@@ -118,8 +120,8 @@ export function createBreakers(pause: BreakerPause): Breakers {
       }
       state.cause = cause
       // Answers to publish calls from before the breaker opened do not extend the pause.
-      if (state.probe !== null) again(state, now, retryAfterMs)
-      else if (retryAfterMs !== undefined) state.until = Math.max(state.until, now + retryAfterMs)
+      if (state.probe !== null) again(state, now, asked)
+      else state.until = Math.max(state.until, now + waitMs(asked, 0))
       return false
     },
     answered(destination) {

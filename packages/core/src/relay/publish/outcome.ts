@@ -38,16 +38,17 @@ export function readOutcome(result: unknown, length: number): Outcome {
 const longestWaitMs = 86_400_000
 
 function withUsableWait(failure: Failure): Failure {
-  const { kind, destination, retryAfterMs, passing, timedOut, cause } = failure
-  const named = {
+  const { kind, destination, retryAfterMs, waitAtLeastMs, passing, timedOut, cause } = failure
+  const isWait = (ms: unknown): ms is number => typeof ms === 'number' && ms >= 0
+  return {
     kind,
     cause,
     ...(destination === undefined ? {} : { destination }),
     ...(passing === true ? { passing } : {}),
     ...(timedOut === true && kind === 'unknown' ? { timedOut } : {}),
+    ...(isWait(retryAfterMs) ? { retryAfterMs: Math.min(retryAfterMs, longestWaitMs) } : {}),
+    ...(isWait(waitAtLeastMs) ? { waitAtLeastMs: Math.min(waitAtLeastMs, longestWaitMs) } : {}),
   }
-  if (typeof retryAfterMs !== 'number' || !(retryAfterMs >= 0)) return named
-  return { ...named, retryAfterMs: Math.min(retryAfterMs, longestWaitMs) }
 }
 
 export function outside(what: string, cause: unknown = new Error(`the publisher ${what}`)): Outcome {
