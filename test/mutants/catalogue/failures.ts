@@ -47,8 +47,8 @@ export const failures: readonly Mutant[] = [
     promise: 'P5',
     breaks: 'A requested delay is ignored, and attempts are spent during it.',
     file: settle,
-    text: 'retryInMs: failure.retryAfterMs ?? backoffMs(',
-    becomes: 'retryInMs: backoffMs(',
+    text: 'retryInMs: waitMs(failure, ',
+    becomes: 'retryInMs: waitMs({}, ',
     test: decided('waits as long as the broker asked'),
   },
   {
