@@ -378,6 +378,9 @@ importers:
       '@inorder/harness':
         specifier: workspace:*
         version: link:../test/harness
+      '@inorder/relay-http':
+        specifier: workspace:*
+        version: link:../packages/relay-http
       '@inorder/relay-kafka':
         specifier: workspace:*
         version: link:../packages/relay-kafka

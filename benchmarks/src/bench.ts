@@ -14,6 +14,7 @@ import { regression } from './regression.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { telemetry } from './telemetry.ts'
+import { webhooks } from './webhooks.ts'
 
 // `npm run bench -- NAME` runs one benchmark with its own servers. Tables go to stdout, progress to stderr. Exit codes:
 // 0 every target was reached or nearly, 1 a target was missed or a promise broken, 2 invalid options.
@@ -27,6 +28,7 @@ const benchmarks: readonly Benchmark[] = [
   everyday,
   many,
   neighbours,
+  webhooks,
   regression,
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
@@ -41,7 +43,7 @@ const command = new Command('npm run bench --')
   .argument('[name]', benchmarks.map(({ name }) => name).join(', '))
   .option('--rows <n>', 'size of the benchmark; each has its own default', whole)
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
-  .option('--seconds <n>', 'length of each timed phase; 20, or 10 for everyday', whole)
+  .option('--seconds <n>', 'length of each timed phase; 20, or 10 for everyday and 40 for webhooks', whole)
   .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)
   .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { monotonicTime } from '../../../test/chaos/ledger.ts'
 import { openProcess } from '../ask-process.ts'
+import { atRate } from '../at-rate.ts'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { workOf } from '../peers/work.ts'
 import { openOutbox, type OutboxUnderTest } from '../server.ts'
@@ -98,24 +99,4 @@ function loadNeighbour({ outbox, pool }: OutboxUnderTest, { next }: Neighbour): 
     const events = Array.from({ length }, (_, index) => ({ ...next(n * length + index), payload: workOf('', n) }))
     await outbox.transaction(pool, (tx) => outbox.enqueue(tx, events))
   })
-}
-
-/** Writes by the clock. A writer that waited for its last commit would take fewer samples when the server is slow. */
-function atRate(perSecond: number, write: (n: number) => Promise<void>): AsyncDisposable {
-  const began = performance.now()
-  const writes: Promise<void>[] = []
-  const timer = setInterval(() => {
-    while (writes.length < ((performance.now() - began) * perSecond) / 1000) {
-      const written = write(writes.length)
-      // Its error is thrown at the end.
-      written.catch(() => undefined)
-      writes.push(written)
-    }
-  }, 1000 / perSecond)
-  return {
-    async [Symbol.asyncDispose]() {
-      clearInterval(timer)
-      await Promise.all(writes)
-    },
-  }
 }
