@@ -30,7 +30,7 @@ export interface Overview {
 
 const listedKeys = 10
 /** How many rows are searched for topics at each end of a backlog, for each one that is counted. */
-const sightedPerCounted = 10
+const sightedPerCounted = 5
 
 const all = async <T>(session: SqlSession, statement: Statement): Promise<T[]> =>
   readFacts<T>((await session.run(statement)).rows)

@@ -20,7 +20,7 @@ export interface SightedTopic {
  * next to a large backlog.
  *
  * Parameters: $1 rows to read from each end, at most 50,000. Index: `arrival`, forwards and backwards. Its rows are next to each
- * other in the table, so ten of them cost less than one of the counts. Locks: none.
+ * other in the table, so each costs a tenth of one in the counts. Locks: none.
  */
 export function sightTopicsStatement(names: Names, rows: number): Statement {
   const end = (name: string, order: string): string => `select * from (
