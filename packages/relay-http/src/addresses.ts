@@ -1,5 +1,5 @@
-import { lookup } from 'node:dns'
 import { BlockList, isIP, isIPv6, type LookupFunction } from 'node:net'
+import type { Resolve } from './names.ts'
 
 /** Whether the publisher may connect to this IP address. Pure. Anything that is not an IP address is refused. */
 export type Admits = (address: string) => boolean
@@ -73,20 +73,18 @@ function networks(list: readonly string[]): BlockList {
  * Resolves a name to its admitted addresses only. The socket connects to one of them, and never asks DNS again, so a
  * name that changes between a check and the connection gains nothing.
  */
-export function admittedLookup(admits: Admits, resolve: typeof lookup = lookup): LookupFunction {
+export function admittedLookup(admits: Admits, resolve: Resolve): LookupFunction {
   return (hostname, options, callback) => {
-    resolve(hostname, { ...options, all: true }, (error, found) => {
-      if (error !== null) {
-        callback(error, [])
-        return
-      }
-      const admitted = found.filter(({ address }) => admits(address))
-      const [first] = admitted
-      if (first === undefined)
-        callback(new Error(refusal(hostname, found.map(({ address }) => address).join(', '))), [])
-      else if (options.all === true) callback(null, admitted)
-      else callback(null, first.address, first.family)
-    })
+    resolve(hostname).then(
+      (found) => {
+        const admitted = found.filter(admits).map((address) => ({ address, family: isIP(address) }))
+        const [first] = admitted
+        if (first === undefined) callback(new Error(refusal(hostname, found.join(', '))), [])
+        else if (options.all === true) callback(null, admitted)
+        else callback(null, first.address, first.family)
+      },
+      (error: unknown) => callback(error as Error, []),
+    )
   }
 }
 

@@ -22,8 +22,8 @@ export interface HttpEndpoint {
    */
   readonly secrets: string | readonly string[]
   /**
-   * Name of the destination in logs, metrics and `why`. Default: scheme and host, and a hash of the path, which may be
-   * secret. Endpoints with the same name share a limit and an outage.
+   * Name of the destination in logs, metrics and `why`, unless the option `destination` names it. Default: scheme and host,
+   * and a hash of user, path and query, which may be secret. Endpoints with the same name share a limit and an outage.
    */
   readonly name?: string
 }
@@ -71,9 +71,15 @@ export function targetOf({ url: text, secrets, name }: HttpEndpoint): Target {
   return { destination: name ?? nameOf(url), url, secrets: [secrets].flat().map(bytesOf) }
 }
 
-function nameOf({ origin, pathname }: URL): string {
-  if (pathname === '/') return origin
-  return `${origin}#${createHash('sha256').update(pathname).digest('hex').slice(0, 8)}`
+/** Without the password, which a reader of logs could guess from its hash. */
+function nameOf({ origin, username, pathname, search }: URL): string {
+  const place = username + pathname + search
+  if (place === '/') return origin
+  // A name without a query and a user stays as it is, because rate limits and alerts may contain it.
+  return `${origin}#${createHash('sha256')
+    .update(place)
+    .digest('hex')
+    .slice(0, place === pathname ? 8 : 16)}`
 }
 
 function isSecret(value: unknown): boolean {

@@ -22,22 +22,29 @@ export class RequestTimeoutError extends Error {}
 /** What an answer means for its event; undefined when the receiver accepted it. */
 export function failureOfAnswer({ status, retryAfter, text }: Answer, destination: string): Failure | undefined {
   if (status >= 200 && status < 300) return undefined
-  const retryAfterMs = waitMs(retryAfter, Date.now())
+  const waitAtLeastMs = waitMs(retryAfter, Date.now())
   const words = [`${destination} answered ${status} ${STATUS_CODES[status] ?? ''}`.trimEnd(), hintOf(status), text]
-  const cause = new Error(words.filter((part) => part !== '').join(': '))
-  const kind = kindOf(status, retryAfterMs !== undefined)
-  return { kind, destination, cause, ...(retryAfterMs === undefined ? {} : { retryAfterMs }) }
+  // For `onFailed`, which removes an endpoint after a 410.
+  const cause = Object.assign(new Error(words.filter((part) => part !== '').join(': ')), { status, destination })
+  const kind = kindOf(status, waitAtLeastMs !== undefined)
+  return { kind, destination, cause, ...(waitAtLeastMs === undefined ? {} : { waitAtLeastMs }) }
+}
+
+/** Whether a gateway reports that the receiver behind it has failed. */
+export function isFromGateway(status: number): boolean {
+  return status === 502 || status === 504
 }
 
 function kindOf(status: number, namesTime: boolean): FailureKind {
   // A redirect, too many requests and "service unavailable" apply to every event until the receiver or its URL changes.
   if ((status >= 300 && status < 400) || status === 429 || status === 503) return 'unavailable'
+  if (isFromGateway(status)) return 'unavailable'
   // The request did not arrive completely, or came too early.
   if (status === 408 || status === 425) return 'transient'
   // Gone, and too large: never, unless the receiver names a time.
   if ((status === 410 || status === 413) && !namesTime) return 'permanent'
   if (status >= 400 && status < 500) return 'rejected'
-  // The receiver or a proxy before it failed, maybe after the event was processed. If only this event causes that, the
+  // The receiver failed, maybe after the event was processed. If only this event causes that, the
   // relay notices that others are acknowledged, and counts its attempts.
   return 'unknown'
 }
@@ -58,8 +65,14 @@ const longestWaitMs = 3_600_000
 /** The header Retry-After in milliseconds: seconds or a date, an hour at most. Undefined without a valid one. */
 export function waitMs(retryAfter: string | undefined, nowMs: number): number | undefined {
   if (retryAfter === undefined) return undefined
-  const ms = /^\d+$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - nowMs
+  const ms = /^\d+(\.\d+)?$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - nowMs
   return Number.isNaN(ms) ? undefined : Math.min(Math.max(0, ms), longestWaitMs)
+}
+
+/** The same failure for the key alone, without an effect on the destination that the relay assumes. */
+export function ofKeyAlone(failure: Failure): Failure {
+  if (failure.kind === 'unavailable') return { ...failure, kind: 'transient' }
+  return failure.kind === 'unknown' ? { ...failure, passing: true } : failure
 }
 
 /** What a missing answer means for its event. */

@@ -1,28 +1,40 @@
 import type { SecureContextOptions } from 'node:tls'
 import {
   choiceOption,
+  functionOption,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
   type OptionTable,
   type OutboxEvent,
-  type Problem,
   refuseProblems,
-  type Rejection,
   required,
 } from '@inorder/core'
 import { type Admits, admitting } from './addresses.ts'
-import { endpointProblems, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
+import { endpointProblems, type HttpEndpoint } from './endpoint.ts'
 import type { HeaderChoice } from './record.ts'
 
 export interface HttpPublisherOptions {
   /**
-   * Where events are delivered: one endpoint, or a function from the event to its endpoint, such as that of its
-   * customer. Called several times for an event, so it must be quick. An event fails immediately when it returns
-   * undefined. Required.
+   * Where events are delivered: one endpoint, or a function that looks up the endpoint of an event. Required. The function
+   * may be async. Its signal aborts after `timeoutMs`. If it throws or takes longer, the event waits without a counted
+   * attempt. An event fails immediately when it returns undefined or null. Without `destination`, a synchronous function is
+   * called several times for an event.
    */
-  readonly endpoint: HttpEndpoint | ((event: OutboxEvent) => HttpEndpoint | undefined)
+  readonly endpoint:
+    | HttpEndpoint
+    | ((
+        event: OutboxEvent,
+        signal: AbortSignal,
+      ) => HttpEndpoint | null | undefined | PromiseLike<HttpEndpoint | null | undefined>)
+  /**
+   * Names the endpoint of an event without waiting, such as by the id of its customer. Events with one name share a limit, an
+   * outage, and for 5 s the result of the function `endpoint`. So events for different endpoints need different names. An
+   * event fails immediately when it returns undefined or null. Default: the `name` of the endpoint; an async `endpoint` is
+   * then called for every request.
+   */
+  readonly destination?: (event: OutboxEvent) => string | null | undefined
   /** Name of the publisher in logs. Default `http`. */
   readonly name?: string
   /**
@@ -32,7 +44,7 @@ export interface HttpPublisherOptions {
   readonly headers?: 'standard' | 'all'
   /**
    * How long a receiver may take to answer, in ms. Default 15,000, minimum 1. Afterwards the outcome is unknown, and the
-   * event is sent again with the same id. A request may wait for its turn as long.
+   * event is sent again with the same id. A request may wait as long for its endpoint and its turn.
    */
   readonly timeoutMs?: number
   /** Most requests in flight to one destination, each for another key. Default 16, minimum 1. */
@@ -53,6 +65,7 @@ const mebibyte = 1024 * 1024
 const table: OptionTable = {
   // Checked apart, because the error of a rule shows the value, which may have a password.
   endpoint: required({ check: () => undefined }),
+  destination: functionOption(),
   name: nameOption(),
   headers: choiceOption('standard', 'all'),
   // Twice this time must fit the timer of a relay.
@@ -69,8 +82,8 @@ const table: OptionTable = {
 /** The options with their defaults. */
 export interface Settings {
   readonly name: string
-  /** The endpoint of an event, or why it has none. */
-  readonly targetFor: (event: OutboxEvent) => Target | Rejection
+  readonly endpoint: HttpPublisherOptions['endpoint']
+  readonly destination: HttpPublisherOptions['destination']
   readonly headers: HeaderChoice
   readonly timeoutMs: number
   readonly concurrency: number
@@ -86,41 +99,26 @@ export interface Settings {
  */
 export function settingsOf(options: HttpPublisherOptions): Settings {
   const problems = optionProblems(options, table)
-  const { endpoint, allowAddresses = [] } = options
+  const { endpoint, destination, allowAddresses = [] } = options
   const admits = admitting(problems.some(({ path }) => path === 'allowAddresses') ? [] : allowAddresses)
   if (typeof endpoint !== 'function' && (endpoint as unknown) !== undefined)
     problems.push(...endpointProblems(endpoint, admits))
+  if (typeof endpoint !== 'function' && destination !== undefined)
+    problems.push({
+      path: 'destination',
+      message: 'needs a function as endpoint. Name one endpoint with endpoint.name',
+    })
   refuseProblems('httpPublisher', problems)
   return {
     name: options.name ?? 'http',
-    targetFor:
-      typeof endpoint === 'function' ? (event) => chosenTarget(endpoint, event, admits) : always(targetOf(endpoint)),
+    endpoint,
+    destination,
     headers: options.headers ?? 'standard',
     timeoutMs: options.timeoutMs ?? 15_000,
     concurrency: options.concurrency ?? 16,
     maxEventBytes: options.maxEventBytes ?? mebibyte,
     admits,
     tls: options.tls ?? {},
-  }
-}
-
-function always<T>(value: T): () => T {
-  return () => value
-}
-
-function chosenTarget(
-  endpoint: (event: OutboxEvent) => HttpEndpoint | undefined,
-  event: OutboxEvent,
-  admits: Admits,
-): Target | Rejection {
-  try {
-    const chosen = endpoint(event)
-    if (chosen === undefined) return { reason: 'The function endpoint returned no endpoint for this event' }
-    const problems: Problem[] = endpointProblems(chosen, admits)
-    if (problems.length === 0) return targetOf(chosen)
-    return { reason: problems.map(({ path, message }) => `${path} ${message}`).join('; ') }
-  } catch (error) {
-    return { reason: `The function endpoint threw ${String(error)}` }
   }
 }
 

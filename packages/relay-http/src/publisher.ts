@@ -14,18 +14,24 @@ import {
   type Answer,
   failureOfAnswer,
   failureOfSilence,
+  isFromGateway,
+  ofKeyAlone,
   RequestTimeoutError,
   showsReceiver,
   type Silence,
 } from './failure.ts'
+import { createGateways } from './gateway.ts'
+import { createLookup, type Found } from './lookup.ts'
+import { createResolve, openNameSources } from './names.ts'
 import { type HttpPublisherOptions, type Settings, settingsOf } from './options.ts'
 import { bodyOf, headersOf } from './record.ts'
 import { type Agents, openAgents, request } from './request.ts'
-import { createTurns, type TakeTurn } from './turns.ts'
+import { createTurns, type Turns } from './turns.ts'
 
 interface Connection {
   readonly agents: Agents
-  readonly takeTurn: TakeTurn<Answer | Silence>
+  readonly dns: { cancel(): void }
+  readonly turns: Turns<Answer | Silence>
   readonly closing: AbortController
   /** What `close` aborts. Not listeners of `closing`: Node compares each new one with all others, for seconds with 10,000. */
   readonly waits: Set<AbortController>
@@ -45,6 +51,8 @@ interface Connection {
 export function httpPublisher(options: HttpPublisherOptions): Publisher {
   const settings: Settings = settingsOf(options)
   const { timeoutMs, maxEventBytes } = settings
+  const lookup = createLookup(settings)
+  const gateways = createGateways()
   let current: Connection | undefined
 
   const capabilities: PublisherCapabilities = {
@@ -58,22 +66,24 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     tombstones: settings.headers === 'all',
     headers: settings.headers === 'all',
     confirms: 'durable',
-    // For the turn, for the answer, and for what is around them.
+    // For the endpoint and the turn, for the answer, and for what is around them.
     publishTimeoutMs: 2 * timeoutMs + 1000,
+    // Standard Webhooks advises retries over days. These waits add up to between 26 and 53 hours, depending on the jitter.
+    defaults: { maxAttempts: 27, backoffMaxMs: 4 * 3_600_000, breakerMaxMs: 300_000 },
   }
 
-  function targetFor(event: OutboxEvent): Target | Rejection {
+  function rejectionOf(event: OutboxEvent): Rejection | undefined {
     const bytes = bodyOf(event).byteLength
     if (bytes > maxEventBytes) return { reason: `The payload has ${bytes} bytes, maxEventBytes is ${maxEventBytes}` }
     if (!/^[ -~]*$/.test(event.contentType))
       return { reason: `The content type ${JSON.stringify(event.contentType)} cannot be sent: use printable ASCII` }
-    return settings.targetFor(event)
+    return undefined
   }
 
   /** Passes on a signal that also aborts when the publisher closes, and after `timeoutMs`. */
   async function limited<T>(
     { closing, waits }: Connection,
-    signal: AbortSignal,
+    signals: readonly AbortSignal[],
     work: (limit: AbortSignal) => Promise<T>,
   ): Promise<T> {
     const late = new AbortController()
@@ -83,7 +93,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     )
     if (closing.signal.aborted) late.abort(closing.signal.reason)
     waits.add(late)
-    const limit = firstAbort([signal, late.signal])
+    const limit = firstAbort([...signals, late.signal])
     try {
       return await work(limit.signal)
     } finally {
@@ -93,27 +103,61 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     }
   }
 
-  async function deliver(event: OutboxEvent, signal: AbortSignal): Promise<Receipt | Failure> {
-    const target = targetFor(event)
-    if ('reason' in target) return { kind: 'permanent', cause: new Error(target.reason) }
-    const connection = current
-    if (connection === undefined) return { kind: 'unavailable', cause: new Error('Not connected: call connect first') }
+  function find(connection: Connection, event: OutboxEvent, signal: AbortSignal): Promise<Found> {
+    return lookup.find(event, signal, (work) => limited(connection, [], work))
+  }
+
+  /** It takes no turn: a request that hangs may have the only one. */
+  async function works(connection: Connection, { url }: Target, signal: AbortSignal): Promise<boolean> {
+    const answer = await limited(connection, [signal], (limit) =>
+      request({ method: 'HEAD', url, headers: { 'user-agent': 'inorder' } }, connection.agents, limit),
+    )
+    return 'status' in answer && showsReceiver(answer)
+  }
+
+  async function post(
+    connection: Connection,
+    event: OutboxEvent,
+    target: Target,
+    { signal, turn }: Record<'signal' | 'turn', AbortSignal>,
+  ): Promise<Receipt | Failure> {
     const { destination, url, secrets } = target
     const send = (limit: AbortSignal): Promise<Answer | Silence> => {
       const headers = headersOf(event, secrets, settings.headers, Date.now())
       return request({ method: 'POST', url, headers, body: bodyOf(event) }, connection.agents, limit)
     }
-    const outcome = await limited(connection, signal, (limit) =>
-      connection.takeTurn(destination, () => limited(connection, signal, send), limit),
-    )
-    if (outcome === undefined) {
-      const what = `Nothing was sent to ${destination}: ${settings.concurrency} other requests (concurrency) came first`
-      const cause = new Error(what, { cause: signal.reason })
-      // Not an outage: the receiver is only slow, and other keys must not stop.
-      return { kind: 'unknown', destination, passing: true, cause }
-    }
+    const outcome = await connection.turns.take(destination, () => limited(connection, [signal], send), turn)
+    if (outcome === undefined) return withoutTurn(destination, signal.reason)
     if (!('status' in outcome)) return failureOfSilence(outcome, destination)
-    return failureOfAnswer(outcome, destination) ?? { destination }
+    const failure = failureOfAnswer(outcome, destination)
+    if (failure === undefined) {
+      gateways.accepted(destination)
+      return { destination }
+    }
+    if (!isFromGateway(outcome.status)) return failure
+    const isAtFault = await gateways.blames(event.eventId, destination, () => works(connection, target, signal))
+    return isAtFault ? { ...failure, kind: 'rejected' } : failure
+  }
+
+  /** Not an outage: the receiver is only slow, and other keys must not stop. */
+  function withoutTurn(destination: string, cause?: unknown): Failure {
+    const what = `Nothing was sent to ${destination}: ${settings.concurrency} other requests (concurrency) came first`
+    return { kind: 'unknown', destination, passing: true, cause: new Error(what, { cause }) }
+  }
+
+  async function deliver(event: OutboxEvent, signal: AbortSignal): Promise<Receipt | Failure> {
+    const rejection = rejectionOf(event)
+    if (rejection !== undefined) return { kind: 'permanent', cause: new Error(rejection.reason) }
+    const connection = current
+    if (connection === undefined) return { kind: 'unavailable', cause: new Error('Not connected: call connect first') }
+    return limited(connection, [signal], async (turn) => {
+      const { target, isMisplaced } = await find(connection, event, turn)
+      // If it waited here, a slow receiver would fill the room that the relay has for other customers.
+      if (isMisplaced && !('kind' in target) && connection.turns.isFull(target.destination))
+        return { ...withoutTurn(target.destination), retryAfterMs: 0 }
+      const sent = 'kind' in target ? target : await post(connection, event, target, { signal, turn })
+      return isMisplaced && 'kind' in sent ? ofKeyAlone(sent) : sent
+    })
   }
 
   async function publishInOrder(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
@@ -130,22 +174,22 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     name: settings.name,
     capabilities,
 
-    destination(event) {
-      const target = settings.targetFor(event)
-      return 'reason' in target ? 'no endpoint' : target.destination
-    },
+    destination: (event) => lookup.destination(event),
 
     validate(event) {
-      const target = targetFor(event)
-      return 'reason' in target ? target : undefined
+      const target = lookup.peek(event)
+      const isMissing = target !== undefined && 'kind' in target && target.kind === 'permanent'
+      return isMissing ? { reason: (target.cause as Error).message } : rejectionOf(event)
     },
 
     async connect(signal) {
       if (current !== undefined) return
       signal.throwIfAborted()
+      const sources = openNameSources()
       current = {
-        agents: openAgents(admittedLookup(settings.admits), settings.tls),
-        takeTurn: createTurns(settings.concurrency),
+        agents: openAgents(admittedLookup(settings.admits, createResolve(sources)), settings.tls),
+        dns: sources.dns,
+        turns: createTurns(settings.concurrency),
         closing: new AbortController(),
         waits: new Set(),
         publishing: new Set(),
@@ -164,14 +208,10 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     },
 
     async answering(event, signal) {
-      const target = settings.targetFor(event)
       const connection = current
-      if ('reason' in target || connection === undefined) return 'nothing'
-      // It takes no turn: the request that hangs may have the only one.
-      const answer = await limited(connection, signal, (limit) =>
-        request({ method: 'HEAD', url: target.url, headers: { 'user-agent': 'inorder' } }, connection.agents, limit),
-      )
-      return 'status' in answer && showsReceiver(answer) ? 'reads' : 'nothing'
+      if (connection === undefined) return 'nothing'
+      const { target } = await find(connection, event, signal)
+      return !('kind' in target) && (await works(connection, target, signal)) ? 'reads' : 'nothing'
     },
 
     async check() {
@@ -186,6 +226,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
       connection.closing.abort(new Error('The publisher was closed'))
       for (const wait of connection.waits) wait.abort(connection.closing.signal.reason)
       await Promise.allSettled(connection.publishing)
+      connection.dns.cancel()
       connection.agents.http.destroy()
       connection.agents.https.destroy()
     },

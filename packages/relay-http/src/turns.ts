@@ -2,11 +2,15 @@ import { coalesce, type Submit } from '@inorder/core'
 
 type Work<Result> = () => Promise<Result>
 
-/** Runs the work when its turn has come. Resolves with undefined when the signal aborts before that. */
-export type TakeTurn<Result> = (name: string, work: Work<Result>, signal: AbortSignal) => Promise<Result | undefined>
+export interface Turns<Result> {
+  /** Runs the work when its turn has come. Resolves with undefined when the signal aborts before that. */
+  take(name: string, work: Work<Result>, signal: AbortSignal): Promise<Result | undefined>
+  /** Whether more work of this name would wait. */
+  isFull(name: string): boolean
+}
 
 /** Lets at most `most` works of a name run at the same time. The others wait, in the order of the calls. */
-export function createTurns<Result>(most: number): TakeTurn<Result> {
+export function createTurns<Result>(most: number): Turns<Result> {
   const queues = new Map<string, { readonly submit: Submit<Work<Result>, Result>; users: number }>()
 
   function queueOf(): Submit<Work<Result>, Result> {
@@ -14,7 +18,7 @@ export function createTurns<Result>(most: number): TakeTurn<Result> {
     return coalesce({ maxItems: 1, maxSize: 1, sizeOf: () => 1, concurrency: most, send })
   }
 
-  return async (name, work, signal) => {
+  const take: Turns<Result>['take'] = async (name, work, signal) => {
     const queue = queues.get(name) ?? { submit: queueOf(), users: 0 }
     queues.set(name, queue)
     queue.users += 1
@@ -26,4 +30,5 @@ export function createTurns<Result>(most: number): TakeTurn<Result> {
       if (queue.users === 0) queues.delete(name)
     }
   }
+  return { take, isFull: (name) => (queues.get(name)?.users ?? 0) >= most }
 }

@@ -1,6 +1,6 @@
-import type { lookup, LookupAddress } from 'node:dns'
 import { describe, expect, it } from 'vitest'
 import { admittedLookup, admitting } from '../src/addresses.ts'
+import { createResolve, type Resolve } from '../src/names.ts'
 
 /** Nothing here is sent anywhere: the check is a pure function of text. */
 const admits = admitting([])
@@ -59,17 +59,11 @@ describe('an address', () => {
 
 describe('a lookup', () => {
   /** Answers in place of DNS, first with the first list. */
-  function resolving(...answers: string[][]): typeof lookup {
-    const resolve = (_: string, __: object, callback: (error: null, found: LookupAddress[]) => void): void => {
-      callback(
-        null,
-        (answers.shift() ?? []).map((address) => ({ address, family: address.includes(':') ? 6 : 4 })),
-      )
-    }
-    return resolve as unknown as typeof lookup
+  function resolving(...answers: string[][]): Resolve {
+    return async () => answers.shift() ?? []
   }
 
-  function ask(resolve: typeof lookup, all: boolean): Promise<unknown> {
+  function ask(resolve: Resolve, all: boolean): Promise<unknown> {
     return new Promise((settle) => {
       admittedLookup(admits, resolve)('shop.example', { all }, (error, address) => settle(error?.message ?? address))
     })
@@ -90,8 +84,66 @@ describe('a lookup', () => {
   })
 
   it('passes on the error of DNS', async () => {
-    const failing = ((_: string, __: object, callback: (error: Error) => void) =>
-      callback(new Error('no such name'))) as unknown as typeof lookup
-    expect(await ask(failing, true)).toBe('no such name')
+    expect(await ask(() => Promise.reject(new Error('no such name')), true)).toBe('no such name')
+  })
+})
+
+describe('a name', () => {
+  const files: Record<string, string> = {
+    '/etc/hosts': '127.0.0.1 localhost\n::1\tlocalhost\r\n10.0.0.1 a Pinned.example # shop.example\n',
+    '/etc/resolv.conf': '; search old\nsearch prod.svc.local svc.local\noptions timeout:1 ndots:2\n',
+  }
+  const zone: Record<string, string> = {
+    'pinned.example': '192.0.2.1',
+    'shop.example': '192.0.2.2',
+    'shop.example.': '192.0.2.2',
+    'orders.prod.svc.local': '10.0.0.2',
+    'web.app': '192.0.2.3',
+    'web.app.svc.local': '10.0.0.3',
+    'www.shop.example': '192.0.2.4',
+    'www.shop.example.svc.local': '10.0.0.4',
+    'broken.example': 'ESERVFAIL',
+    'late.example.svc.local': 'ETIMEOUT',
+    'late.example': '192.0.2.5',
+  }
+  const fail = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }))
+
+  function open(): { resolve: Resolve; asked: string[] } {
+    const asked: string[] = []
+    const answer = (name: string, found = 'ENOTFOUND'): Promise<string[]> => {
+      asked.push(name)
+      if (name.includes('hangs')) return new Promise(() => undefined)
+      return found.startsWith('E') ? fail(found) : Promise.resolve([found])
+    }
+    const resolve = createResolve({
+      dns: { resolve4: (name) => answer(name, zone[name]), resolve6: () => fail('ENODATA') },
+      system: (name) => answer(name === 'vpn.example' ? name : 'system hangs', '10.0.0.9'),
+      read: async (path) => files[path] ?? '',
+    })
+    return { resolve, asked }
+  }
+
+  it.each([
+    ['localhost', '127.0.0.1,::1'],
+    ['pinned.example', '10.0.0.1'],
+    ['shop.example', '192.0.2.2'],
+    ['shop.example.', '192.0.2.2'],
+    ['orders', '10.0.0.2'],
+    ['web.app', '10.0.0.3'],
+    ['www.shop.example', '192.0.2.4'],
+    ['vpn.example', '10.0.0.9'],
+    ['broken.example', 'Error: ESERVFAIL'],
+    ['late.example', 'Error: ETIMEOUT'],
+  ])('%s resolves to %s', async (name, expected) => {
+    expect(await open().resolve(name).then(String, String)).toBe(expected)
+  })
+
+  it('whose server hangs has one lookup, and delays no other name', async () => {
+    const { resolve, asked } = open()
+    for (const name of ['a.hangs.example', 'a.hangs.example', 'unknown.a.example', 'unknown.b.example'])
+      void resolve(name)
+    expect(await resolve('www.shop.example')).toEqual(['192.0.2.4'])
+    await new Promise(setImmediate)
+    expect(asked.filter((name) => name.includes('hangs'))).toEqual(['a.hangs.example', 'system hangs'])
   })
 })

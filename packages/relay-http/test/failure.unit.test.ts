@@ -11,11 +11,11 @@ describe('an answer', () => {
   })
 
   it.each<[FailureKind, number[]]>([
-    ['unavailable', [300, 301, 302, 303, 307, 308, 429, 503]],
+    ['unavailable', [300, 301, 302, 303, 307, 308, 429, 502, 503, 504]],
     ['transient', [408, 425]],
     ['permanent', [410, 413]],
     ['rejected', [400, 401, 403, 404, 405, 409, 415, 418, 422, 451]],
-    ['unknown', [500, 501, 502, 504, 507, 520, 599, 999, 100]],
+    ['unknown', [500, 501, 507, 520, 599, 999, 100]],
   ])('is %s with each of %j', (kind, statuses) => {
     for (const status of statuses)
       expect(failureOfAnswer({ ...answer, status }, place), String(status)).toMatchObject({ kind, destination: place })
@@ -24,11 +24,12 @@ describe('an answer', () => {
   it('shows its status and the beginning of its body', () => {
     const failure = failureOfAnswer({ ...answer, status: 404, text: 'No such shop' }, place)
     expect(String(failure?.cause)).toBe('Error: https://shop.example answered 404 Not Found: No such shop')
+    expect(failure?.cause).toMatchObject({ status: 404, destination: place })
   })
 
-  it('names the time of the next attempt, also for an event that is too large only now', () => {
+  it('names the shortest wait, also for an event that is too large only now', () => {
     expect(failureOfAnswer({ status: 429, retryAfter: '120', text: '' }, place)).toMatchObject({
-      retryAfterMs: 120_000,
+      waitAtLeastMs: 120_000,
     })
     expect(failureOfAnswer({ status: 413, retryAfter: '1', text: '' }, place)).toMatchObject({ kind: 'rejected' })
   })
@@ -39,6 +40,8 @@ describe('the header Retry-After', () => {
 
   it.each([
     ['0', 0],
+    ['1.5', 1500],
+    ['99999999999999999999', 3_600_000],
     ['120', 120_000],
     ['Fri, 02 Jan 2026 03:05:05 GMT', 60_000],
     ['Friday, 02-Jan-26 03:05:05 GMT', 60_000],

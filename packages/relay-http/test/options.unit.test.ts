@@ -1,4 +1,5 @@
 import { exampleEvent as event } from '@inorder/conformance'
+import { retrySchedule } from '@inorder/core'
 import { describe, expect, it } from 'vitest'
 import { type HttpEndpoint, httpPublisher, type HttpPublisherOptions } from '../src/index.ts'
 
@@ -53,6 +54,10 @@ describe('the options of httpPublisher', () => {
     expect(problem).not.toMatch(/c2VjcmV0|hidden/)
   })
 
+  it('refuse a destination next to a fixed endpoint', () => {
+    expect(problemOf({ endpoint, destination: () => 'a' })).toContain('destination needs a function as endpoint')
+  })
+
   it('accept an address that is allowed', () => {
     const local = { url: 'http://127.0.0.1:3000', secrets }
     expect(problemOf({ endpoint: local, allowAddresses: ['127.0.0.0/8'] })).toBe('none')
@@ -63,12 +68,13 @@ describe('the destination of an event', () => {
   const nameOf = (url: string, name?: string): string =>
     httpPublisher({ endpoint: () => ({ url, secrets, ...(name === undefined ? {} : { name }) }) }).destination(event())
 
-  it('has no credentials, path or query, and differs with the path', () => {
-    const first = nameOf('https://user:hidden@shop.example:8443/hooks/T0ken?key=hidden')
-    expect(first).toMatch(/^https:\/\/shop\.example:8443#[\da-f]{8}$/)
-    expect(nameOf('https://shop.example:8443/hooks/T0ken')).toBe(first)
-    expect(nameOf('https://shop.example:8443/hooks/other')).not.toBe(first)
-    expect(nameOf('https://shop.example/?key=hidden')).toBe('https://shop.example')
+  it('has no credentials, path or query, and differs with user, path and query', () => {
+    const places = ['/', '/T0ken', '/other', '/?key=hidden', '/T0ken?key=hidden', '/T0ken?key=other']
+    const names = places.flatMap((place) =>
+      ['', 'user:hidden@'].map((user) => nameOf(`https://${user}a.example${place}`)),
+    )
+    for (const name of names) expect(name).toMatch(/^https:\/\/a\.example(#[\da-f]+)?$/)
+    expect(new Set(names).size).toBe(12)
   })
 
   it('is the name of its endpoint', () => {
@@ -77,25 +83,15 @@ describe('the destination of an event', () => {
 })
 
 describe('an event', () => {
-  it.each<[string, HttpPublisherOptions['endpoint'], string]>([
-    ['without an endpoint', () => undefined, 'returned no endpoint'],
-    [
-      'whose endpoint cannot be found',
-      () => {
-        throw new Error('no such customer')
-      },
-      'threw Error: no such customer',
-    ],
-    ['whose endpoint is invalid', () => ({ url: 'shop.example', secrets }), 'endpoint.url must begin with'],
-    ['whose endpoint is null', () => null as unknown as undefined, 'endpoint must be an object'],
-    ['whose endpoint is private', () => ({ url: 'http://10.0.0.1', secrets }), 'not a public address'],
-  ])('%s fails, with the reason', async (_, choose, words) => {
-    const publisher = httpPublisher({ endpoint: choose })
+  it.each([undefined, null])('whose endpoint is %s fails, with the reason', (nothing) => {
+    const publisher = httpPublisher({ endpoint: () => nothing })
     expect(publisher.destination(event())).toBe('no endpoint')
-    expect(publisher.validate?.(event())?.reason).toContain(words)
-    expect(await publisher.publish([event()], new AbortController().signal)).toMatchObject({
-      failure: { kind: 'permanent' },
-    })
+    expect(publisher.validate?.(event())?.reason).toContain('returned no endpoint')
+  })
+
+  it('is retried for more than a day, also with the shortest waits', () => {
+    const schedule = retrySchedule({}, httpPublisher({ endpoint }).capabilities.defaults)
+    expect(schedule.lastsMs?.min).toBeGreaterThan(24 * 3_600_000)
   })
 
   it('that is too large, or has a content type that HTTP refuses, fails', () => {

@@ -2,7 +2,7 @@ import { createOutbox, fromPg, type RelayOptions } from '@inorder/core'
 import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
-import { decodeRequest, httpPublisher } from '../src/index.ts'
+import { decodeRequest, httpPublisher, type HttpPublisherOptions } from '../src/index.ts'
 import { receiverFor, secrets } from './fixture.ts'
 import type { Received, Receiver, Reply } from './receiver.ts'
 
@@ -10,7 +10,7 @@ import type { Received, Receiver, Reply } from './receiver.ts'
 async function openCustomers(
   receivers: Readonly<Record<string, Receiver>>,
   options: Partial<RelayOptions> = {},
-  own: { timeoutMs?: number; concurrency?: number } = {},
+  own: Partial<HttpPublisherOptions> = {},
 ) {
   const pool = new pg.Pool({ connectionString: await freshOutbox() })
   const outbox = createOutbox({ client: fromPg(pool) })
@@ -46,12 +46,12 @@ function numbersOf(requests: readonly Received[]): Record<string, number[]> {
 const inOrder = { k0: [0, 3, 6], k1: [1, 4, 7], k2: [2, 5, 8] }
 
 describe('webhooks of a relay', () => {
-  test('wait for a customer who is down, in order and without an attempt, while others get theirs', async () => {
+  test.each([502, 503, 504])('wait for a customer who answers %i, in order and without an attempt', async (first) => {
     const [up, down] = [await receiverFor(), await receiverFor()]
     const accepted: Received[] = []
-    let status = 503
+    let status = first
     down.reply = (request) => {
-      if (status === 200) accepted.push(request)
+      if (status === 200 && request.method === 'POST') accepted.push(request)
       return { status }
     }
     const { relay, enqueue, count } = await openCustomers({ up, down })
@@ -62,10 +62,52 @@ describe('webhooks of a relay', () => {
     await expect.poll(() => count("topic = 'up' and status = 'published'")).toBe(9)
     expect(numbersOf(up.requests)).toEqual(inOrder)
     expect(accepted).toEqual([])
+    expect(relay.health().unavailable).toMatchObject([{ destination: 'down' }])
     status = 200
     await expect.poll(() => count("status = 'published'")).toBe(18)
     expect(numbersOf(accepted)).toEqual(inOrder)
     expect(await count('attempts > 0')).toBe(0)
+  })
+
+  test.each([
+    ['its receiver answers HEAD', 405, 0],
+    ['other events are accepted', 502, 3],
+  ])('count the attempts of an event that causes a 502 when %s', async (_, toHead, others) => {
+    const shop = await receiverFor()
+    shop.reply = ({ method, body }) => ({ status: method === 'HEAD' ? toHead : body.includes('3') ? 502 : 200 })
+    const { relay, enqueue, count } = await openCustomers(
+      { shop },
+      { maxAttempts: 2, breakerMinMs: 10, breakerMaxMs: 20 },
+    )
+    await enqueue('shop', 4)
+    await relay.start()
+    await expect.poll(() => enqueue('shop', others).then(() => count("status = 'failed' and attempts = 2"))).toBe(1)
+  })
+
+  test('that count no attempt wait at most the longest pause that the publisher suggests', async () => {
+    const shop = await receiverFor()
+    shop.reply = () => ({ status: shop.requests.length === 1 ? 500 : 200 })
+    const usual = httpPublisher({ endpoint: { url: shop.url, secrets }, allowAddresses: ['127.0.0.1'] })
+    const publisher = { ...usual, capabilities: { ...usual.capabilities, defaults: { breakerMaxMs: 100 } } }
+    const { relay, enqueue, count } = await openCustomers({}, { publisher, backoffMinMs: 1e6, backoffMaxMs: 1e6 })
+    await enqueue('shop', 1)
+    await relay.start()
+    await expect.poll(() => count("status = 'published'")).toBe(1)
+  })
+
+  test('fail together when a customer who is down loses the endpoint', async () => {
+    let lookups = 0
+    const { relay, enqueue, count } = await openCustomers(
+      {},
+      { breakerMinMs: 300 },
+      {
+        destination: ({ topic }) => topic,
+        endpoint: () => (++lookups === 1 ? Promise.reject(new Error('down')) : null),
+      },
+    )
+    await enqueue('shop', 30)
+    await relay.start()
+    await expect.poll(() => count("status = 'failed'")).toBe(30)
   })
 
   test('continue behind an event that only crashes its receiver, after its attempts', async () => {
