@@ -1,5 +1,5 @@
+import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { HttpEndpoint } from '@inorder/relay-http'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
@@ -16,14 +16,20 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
 
   const pool = new pg.Pool({ connectionString: await freshDatabase() })
   onTestFinished(() => pool.end())
-  const endpoints = new Map<string, HttpEndpoint>([
-    ['one', { url, secrets }],
-    ['two', { url, secrets: `whsec_${Buffer.alloc(24, 8).toString('base64')}` }],
+  const gone = createServer((_, response) => response.writeHead(410).end())
+  await new Promise<void>((resolve) => gone.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void gone.close())
+  await pool.query('create table endpoints (customer text primary key, url text, secrets text[], enabled boolean)')
+  for (const row of [
+    ['one', url, [secrets]],
+    ['two', url, [`whsec_${Buffer.alloc(24, 8).toString('base64')}`]],
+    ['four', `http://127.0.0.1:${(gone.address() as AddressInfo).port}`, [secrets]],
   ])
-  const { outbox, relay } = openWebhooks(pool, endpoints, ['127.0.0.1'])
+    await pool.query('insert into endpoints values ($1, $2, $3, true)', row)
+  const { outbox, relay } = openWebhooks(pool, ['127.0.0.1'])
   onTestFinished(() => outbox.close())
   await outbox.migrate()
-  const events = ['one', 'two', 'three'].map((customer) => ({
+  const events = ['one', 'two', 'three', 'four'].map((customer) => ({
     topic: 'webhooks',
     key: customer,
     headers: { customer },
@@ -41,6 +47,10 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
     .toEqual([
       { last_error: expect.stringContaining('answered 401 Unauthorized') as string },
       { last_error: expect.stringContaining('returned no endpoint for this event') as string },
+      { last_error: expect.stringContaining('four answered 410 Gone') as string },
     ])
+  const disabled = async (): Promise<unknown> =>
+    (await pool.query('select customer from endpoints where not enabled')).rows
+  await expect.poll(disabled).toEqual([{ customer: 'four' }])
   expect(accepted).toEqual([[eventId, { customer: 'one' }]])
 })

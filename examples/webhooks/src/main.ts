@@ -17,7 +17,7 @@ async function run(): Promise<boolean> {
     customers.map(async (customer) => {
       const secrets = `whsec_${randomBytes(24).toString('base64')}`
       const receiver = await startReceiver(secrets)
-      endpoints.set(customer, { url: receiver.url, secrets, name: customer })
+      endpoints.set(customer, { url: receiver.url, secrets })
       return receiver
     }),
   )
@@ -34,7 +34,9 @@ async function run(): Promise<boolean> {
         ),
       )
     const publisher = httpPublisher({
-      endpoint: ({ key }) => endpoints.get(key ?? ''),
+      destination: ({ key }) => key,
+      // Your application would query its table of customers here.
+      endpoint: async ({ key }) => endpoints.get(key ?? ''),
       // Without it only public addresses are allowed, so that no customer reaches your own servers.
       allowAddresses: ['127.0.0.1'],
     })

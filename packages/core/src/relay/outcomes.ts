@@ -197,8 +197,12 @@ function stopOf(
   return { is: 'blocked', by: first.id, until: failure.end === 'held' ? Infinity : now + failure.retryInMs }
 }
 
-/** An uncounted retry comes before the broker forgets the event id, with some margin. */
+/**
+ * An uncounted retry comes before the broker forgets the event id, with some margin. It may also be what ends an outage, so
+ * it waits no longer than the publisher suggests for those.
+ */
 function longestUncountedPauseMs({ capabilities }: Publisher, { backoff }: FailurePolicy): number {
   const { by, windowMs } = capabilities.dedupe
-  return by === 'broker' && windowMs > 0 ? Math.min(backoff.capMs, windowMs / 4) : backoff.capMs
+  const capMs = Math.min(backoff.capMs, capabilities.defaults?.breakerMaxMs ?? Infinity)
+  return by === 'broker' && windowMs > 0 ? Math.min(capMs, windowMs / 4) : capMs
 }
