@@ -32,7 +32,11 @@ async function start(url: string): Promise<void> {
     const text = 'select url, secret secrets from customers where id = $1'
     return (await pool.query<HttpEndpoint>(text, [headers['customer']])).rows[0]
   }
-  const publisher = httpPublisher({ endpoint, allowAddresses: ['127.0.0.1'] })
+  const publisher = httpPublisher({
+    destination: ({ headers }) => headers['customer'],
+    endpoint,
+    allowAddresses: ['127.0.0.1'],
+  })
   await outbox.relay({ publisher, onSignal }).start()
 }
 
