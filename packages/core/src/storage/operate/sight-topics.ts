@@ -4,7 +4,7 @@ import { millisSql } from './event-facts.ts'
 import { holdsSql } from './hold-lane.ts'
 
 /** Most rows that are read from each end. A literal in the text, so that it caps the planner's estimate. */
-export const maxSighted = 50_000
+const maxSighted = 50_000
 
 /** A topic with pending events that are neither paused nor retrying. They may be behind such events. */
 export interface SightedTopic {
