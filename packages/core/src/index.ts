@@ -146,6 +146,14 @@ export type { Released } from './storage/operate/count-released.ts'
 export { innermostCause } from './contract/innermost-cause.ts'
 
 // Writing an adapter
+export {
+  type ClientOptionRule,
+  type ClientOptionTable,
+  credentialsError,
+  sortClientOptions,
+  type SortedClientOptions,
+  warnOfIgnored,
+} from './contract/client-options.ts'
 export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce.ts'
 export { type FirstAbort, firstAbort, orAbort } from './contract/first-abort.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'

@@ -34,8 +34,9 @@ export class KafkaError extends Error {
 /** kafkajs has no names for codes above 88. Their number is only in the message. */
 const unnamedCode = /^Unknown error code (-?\d+)$/
 
-/** Errors of kafkajs from before a request is written. */
+/** Errors from before a request is written. */
 const unsentErrors: ReadonlySet<string> = new Set([
+  'CredentialsError',
   'KafkaJSBrokerNotFound',
   'KafkaJSLockTimeout',
   'KafkaJSMetadataNotLoaded',
@@ -139,6 +140,7 @@ export function connectProblem(error: unknown, access: Access, timeoutMs?: numbe
   const { type, code, name, message = String(error) } = rootOf(error)
   if (name === 'TimeoutError' && timeoutMs !== undefined)
     return because(`gave no usable connection within ${timeoutMs} ms (connectTimeoutMs)`)
+  if (name === 'CredentialsError') return because(`got no login, because ${message}`)
   if (name === 'KafkaJSSASLAuthenticationError' || userErrors.has(String(type)))
     return because(`refused the user: ${message}. Correct config.sasl`)
   if (type === 'ILLEGAL_SASL_STATE')
@@ -170,6 +172,7 @@ interface RootCause {
 function rootOf(error: unknown): RootCause {
   let root: unknown = error
   for (let depth = 0; depth < 5 && !(root instanceof KafkaError); depth++) {
+    if (root instanceof Error && root.name === 'CredentialsError') break
     const cause: unknown = typeof root === 'object' && root !== null && 'cause' in root ? root.cause : undefined
     if (cause === undefined || cause === null) break
     root = cause

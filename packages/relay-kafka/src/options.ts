@@ -1,5 +1,6 @@
 import {
   choiceOption,
+  type ClientOptionRule,
   flagOption,
   functionOption,
   nameOption,
@@ -137,24 +138,5 @@ export function settingsOf(options: PublisherOptions<unknown>, clientProblems: r
   }
 }
 
-/** Refuses settings of a client that affect order and loss, and that this package therefore sets itself. */
-export function decidedHere(config: object, names: ReadonlySet<string>): Problem[] {
-  const given = Object.keys(config).filter((name) => names.has(name))
-  return given.map((name) => ({ path: `config.${name}`, message: 'is decided by this package' }))
-}
-
-/** The part of a configuration that gets to the client. An option that is not listed might change records. */
-export function onlyListed<Config extends object>(config: Config, names: ReadonlySet<string>): Partial<Config> {
-  return Object.fromEntries(Object.entries(config).filter(([name]) => names.has(name))) as Partial<Config>
-}
-
-/** Not an error, because applications share one configuration with their own producers and consumers. */
-export function warnOfUnlisted(caller: string, config: object, names: ReadonlySet<string>): void {
-  const ignored = Object.entries(config).filter(([name, value]) => value !== undefined && !names.has(name))
-  if (ignored.length === 0) return
-  const paths = ignored.map(([name]) => `config.${name}`).join(', ')
-  process.emitWarning(
-    `${caller} ignores ${paths}. Keep only options for reaching the cluster in config, such as brokers, TLS and SASL.`,
-    'InorderWarning',
-  )
-}
+/** The rule of a client's setting that affects order and loss. */
+export const decidedHere: ClientOptionRule = { refused: 'is decided by this package. Leave it out' }

@@ -4,7 +4,7 @@ import type { Publisher, RunResult } from '@inorder/core'
 import { available, type KafkaServer, startKafka } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { kafkaPublisher, type KafkaPublisherOptions, kafkaReader } from './clients.ts'
+import { clients, kafkaPublisher, type KafkaPublisherOptions, kafkaReader } from './clients.ts'
 import { all, observe, type Observer } from './fixture.ts'
 
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs
@@ -153,6 +153,21 @@ describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
     expect(message).not.toMatch(/wrong-one|open-sesame|let-me-in/)
     // Before the connection timeout, which would be reported instead.
     expect(performance.now() - began).toBeLessThan(8000)
+  })
+
+  const noVault = (): never => {
+    throw Object.assign(new Error('the vault is closed'), { code: 'ECONNREFUSED' })
+  }
+
+  test.each([
+    ['kafkajs', 'authenticationProvider', { authenticationProvider: () => ({ authenticate: noVault }) }],
+    ['platformatic', 'password', { password: noVault }],
+    ['platformatic', 'password', { mechanism: 'scram-sha-256', password: () => Promise.resolve().then(noVault) }],
+  ] as const)('name the error of a function for credentials, with %s: %s', async (client, name, more) => {
+    const config = { brokers: [secured().sasl], sasl: { ...plain().sasl, ...more } } as KafkaConfig
+    const words = new RegExp(`config\\.sasl\\.${name} failed: the vault is closed[^]*Correct`)
+    await expect(clients[client].kafkaPublisher({ config }).connect(soon())).rejects.toThrow(words)
+    await expect(all(clients[client].kafkaReader({ config, topics: ['orders'] }))).rejects.toThrow(words)
   })
 
   test('stop at a topic that the user may not write, and continue with the others', async () => {

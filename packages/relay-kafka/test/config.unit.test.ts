@@ -1,6 +1,7 @@
 import { stringSerializers } from '@platformatic/kafka'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import * as kafkaJs from '../src/index.ts'
+import { saslOf } from '../src/kafkajs/config.ts'
 import { clientOptions } from '../src/platformatic/config.ts'
 import * as platformatic from '../src/platformatic/index.ts'
 
@@ -50,4 +51,29 @@ describe('options of the client', () => {
     expect(clientOptions(all, 1000)).toEqual(clientOptions(reaching, 1000))
     expect(clientOptions(all, 1000)).toMatchObject(reaching)
   })
+})
+
+describe('a valid connection setting of @platformatic/kafka', () => {
+  const sixth = [{ host: '::1', port: 9092 }]
+
+  it.each<[string, Partial<platformatic.KafkaConfig>, object]>([
+    ['a broker with an IPv6 address', { bootstrapBrokers: sixth }, { bootstrapBrokers: sixth, tlsServerName: false }],
+    ['the server name in tls', { tls: { servername: 'shop' } }, { tlsServerName: 'shop' }],
+    ['the server name in ssl', { ssl: { servername: 'shop' } }, { tlsServerName: 'shop' }],
+    ['tlsServerName', { tls: { servername: 'shop' }, tlsServerName: 'other' }, { tlsServerName: 'other' }],
+    ['no server name, so the host is named', { tls: {} }, { tlsServerName: true }],
+    ['undefined, which keeps our default', { clientId: undefined as never }, { clientId: 'inorder' }],
+  ])('gets to the client: %s', (_, config, expected) => {
+    expect({ tlsServerName: false, ...clientOptions({ bootstrapBrokers: brokers, ...config }, 1000) }).toMatchObject(
+      expected,
+    )
+  })
+})
+
+it('the function that gives kafkajs a token is named with its error', async () => {
+  const oauthBearerProvider = vi.fn().mockResolvedValueOnce({ value: 'token' }).mockRejectedValue(new Error('no vault'))
+  const { sasl } = saslOf({ brokers, sasl: { mechanism: 'oauthbearer', oauthBearerProvider } })
+  const provide = (sasl as { oauthBearerProvider: () => Promise<unknown> }).oauthBearerProvider
+  expect(await provide()).toEqual({ value: 'token' })
+  await expect(provide()).rejects.toThrow('config.sasl.oauthBearerProvider failed: no vault')
 })

@@ -1,7 +1,8 @@
 import { MultipleErrors, NetworkError, ProtocolError, TimeoutError, UserError } from '@platformatic/kafka'
 import { describe, expect, it } from 'vitest'
 import type { Verdict } from '../src/answers.ts'
-import { saysNoTopic, verdictOf } from '../src/failure.ts'
+import { connectProblem, saysNoTopic, verdictOf } from '../src/failure.ts'
+import { accessOf } from '../src/platformatic/config.ts'
 import { inKafkaTerms, isRetriable } from '../src/platformatic/errors.ts'
 import { kafkaPublisher, kafkaReader } from '../src/platformatic/index.ts'
 import { protocolErrors } from './protocol-errors.ts'
@@ -28,6 +29,11 @@ describe('an error of @platformatic/kafka', () => {
 
   it('that replaces the answer about a missing topic is still that answer', () => {
     expect(saysNoTopic(inKafkaTerms(new UserError('Unknown topic orders.')))).toBe(true)
+  })
+
+  it('of version 2 about a port with TLS names config.tls', () => {
+    const error = inKafkaTerms(wrapped(new UserError('Broker requires TLS.')))
+    expect(connectProblem(error, accessOf({ bootstrapBrokers: ['kafka:9093'] })).message).toContain('give config.tls')
   })
 
   it('keeps the name and the code of every answer that the client knows', () => {

@@ -1,5 +1,6 @@
 import type { Finding } from '@inorder/core'
-import { addressOf, heartbeatOf, withSignals } from './connection.ts'
+import { heartbeatOf } from './client-options.ts'
+import { addressOf, withSignals } from './connection.ts'
 import type { Settings } from './options.ts'
 import type { Session } from './session.ts'
 

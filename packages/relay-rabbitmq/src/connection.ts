@@ -1,5 +1,7 @@
+import { isIPv6 } from 'node:net'
 import { orAbort } from '@inorder/core'
-import { type ChannelModel, connect, credentials, type Options } from 'amqplib'
+import { type ChannelModel, connect, type Options } from 'amqplib'
+import { addressNow, passwordOf, socketOptions } from './client-options.ts'
 
 export interface ConnectionSettings {
   readonly urls: readonly (string | Options.Connect)[]
@@ -10,12 +12,9 @@ export interface ConnectionSettings {
   readonly connectTimeoutMs: number
 }
 
-/** Seconds. At the server's default of 60 a dead connection is noticed after three minutes. */
-const heartbeatSeconds = 10
-
 /** The user of a connection. */
 export interface Login {
-  /** The current password of the options; undefined while the server already has it. */
+  /** The current password of the options; undefined while the server already has it. Throws when its getter fails. */
   renewed(): string | undefined
 }
 
@@ -36,9 +35,10 @@ export async function atFirstServer<T>(
   for (const url of settings.urls) {
     const late = AbortSignal.timeout(shareMs)
     const all = [...signals, late]
-    const login = loginTo(url)
     try {
-      const model = await connectTo(url, settings, all)
+      const address = addressNow(url)
+      const login = loginTo(url, passwordOf(address))
+      const model = await connectTo(address, settings, all)
       try {
         return await use(model, all, login)
       } catch (error) {
@@ -54,12 +54,11 @@ export async function atFirstServer<T>(
   throw new Error(`No connection to RabbitMQ at ${problems.join('; ')}`, { cause })
 }
 
-function loginTo(url: string | Options.Connect): Login {
-  const passwordNow = (): string | undefined => (typeof url === 'string' ? undefined : url.password)
-  let sent = passwordNow()
+function loginTo(url: string | Options.Connect, first: string | undefined): Login {
+  let sent = first
   return {
     renewed() {
-      const password = passwordNow()
+      const password = passwordOf(url)
       if (password === sent) return undefined
       sent = password
       return password
@@ -73,7 +72,7 @@ async function connectTo(
   signals: readonly AbortSignal[],
 ): Promise<ChannelModel> {
   try {
-    return await withSignals(connect(withHeartbeat(url), socketOptions(url, settings)), signals, discard)
+    return await withSignals(connect(url, socketOptions(url, settings)), signals, discard)
   } catch (error) {
     for (const signal of signals) signal.throwIfAborted()
     const what = /CERT|UNABLE_TO_VERIFY/.test(String((error as { code?: unknown }).code))
@@ -87,7 +86,8 @@ async function connectTo(
 export function addressOf(url: string | Options.Connect): string {
   if (typeof url !== 'string') {
     const { protocol = 'amqp', hostname = 'localhost', port, vhost = '/' } = url
-    const place = port === undefined ? hostname : `${hostname}:${port}`
+    const host = isIPv6(hostname) ? `[${hostname}]` : hostname
+    const place = port === undefined ? host : `${host}:${port}`
     return `${protocol}://${place}/${vhost === '/' ? '' : encodeURIComponent(vhost)}`
   }
   const { protocol, host, pathname } = new URL(url)
@@ -112,43 +112,6 @@ export async function withSignals<T>(
   } catch (error) {
     work.then(throwAway, noop)
     throw error
-  }
-}
-
-export function heartbeatOf(url: string | Options.Connect): number {
-  const given = typeof url === 'string' ? new URL(url).searchParams.get('heartbeat') : url.heartbeat
-  return given === null || given === undefined ? heartbeatSeconds : Number(given)
-}
-
-function withHeartbeat(url: string | Options.Connect): string | Options.Connect {
-  if (typeof url !== 'string') return { heartbeat: heartbeatSeconds, ...url }
-  const parsed = new URL(url)
-  parsed.searchParams.set('heartbeat', String(heartbeatOf(url)))
-  return parsed.href
-}
-
-/** Without `noDelay` a message of more than 2 KB waits 44 ms for the acknowledgement of the one before. */
-function socketOptions(
-  url: string | Options.Connect,
-  { socket, name, connectTimeoutMs }: ConnectionSettings,
-): Record<string, unknown> {
-  const clientProperties = { connection_name: name }
-  const options = { keepAlive: true, timeout: connectTimeoutMs, ...loginIn(url), ...socket }
-  return { ...options, noDelay: true, clientProperties }
-}
-
-/** amqplib decodes escapes in a URL byte by byte, which changes a password that is not ASCII. */
-function loginIn(url: string | Options.Connect): { readonly credentials?: unknown } {
-  if (typeof url !== 'string') return {}
-  const { username, password } = new URL(url)
-  return username === '' && password === '' ? {} : { credentials: credentials.plain(plain(username), plain(password)) }
-}
-
-function plain(escaped: string): string {
-  try {
-    return decodeURIComponent(escaped)
-  } catch {
-    return escaped
   }
 }
 

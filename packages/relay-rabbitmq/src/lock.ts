@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ChannelModel } from 'amqplib'
-import { type ConnectionSettings, heartbeatOf, noop, withSignals } from './connection.ts'
+import { heartbeatOf } from './client-options.ts'
+import { type ConnectionSettings, noop, withSignals } from './connection.ts'
 
 const accessRefused = 403
 const resourceLocked = 405

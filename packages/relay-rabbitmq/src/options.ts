@@ -13,9 +13,11 @@ import {
   refuseProblems,
   required,
   textOption,
+  warnOfIgnored,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import type { Options } from 'amqplib'
+import { ignoredOf } from './client-options.ts'
 import type { ConnectionSettings } from './connection.ts'
 import { shardOf } from './record.ts'
 import type { SessionSettings } from './session.ts'
@@ -159,6 +161,7 @@ export function settingsOf(options: RabbitMqPublisherOptions): Settings {
   const { url, exchange, shards = 1, mandatory = true, routingKey = topicOf } = options
   const urls = urlsOf(url, problems)
   refuseProblems('rabbitMqPublisher', problems)
+  warnOfIgnored('rabbitMqPublisher', ignoredOf(urls, options.socket ?? {}))
   return {
     urls,
     socket: options.socket ?? {},
@@ -189,6 +192,7 @@ export function readerSettingsOf(options: RabbitMqReaderOptions): ReaderSettings
   const urls = urlsOf(options.url, problems)
   refuseProblems('rabbitMqReader', problems)
   const { socket = {}, queues, remove = false } = options
+  warnOfIgnored('rabbitMqReader', ignoredOf(urls, socket))
   return { urls, socket, queues: [...new Set(queues)], remove, name: 'inorder-reader', connectTimeoutMs }
 }
 
@@ -196,7 +200,9 @@ function urlsOf(
   url: RabbitMqPublisherOptions['url'] | undefined,
   problems: Problem[],
 ): readonly (string | Options.Connect)[] {
-  const urls = Array.isArray(url) ? (url as readonly (string | Options.Connect)[]) : [url as string | Options.Connect]
+  const given = Array.isArray(url) ? (url as readonly (string | Options.Connect)[]) : [url as string | Options.Connect]
+  // A URL object fits the type of connection options, but amqplib cannot read it.
+  const urls = given.map((each) => (each instanceof URL ? each.href : each))
   if (url !== undefined && !(urls.length > 0 && urls.every(isAddress)))
     problems.push({ path: 'url', message: 'must be an amqp:// or amqps:// URL, connection options, or a list of them' })
   return urls

@@ -165,18 +165,27 @@ function sessionOn(model: ChannelModel, login: Login): Session {
     if (givenUp.delete(id) && answer === 'confirmed') confirmedLate.add(id)
     if (typeof answer === 'string' || !('denied' in answer)) return
     suspects.delete(id)
-    if (answer.denied.code === accessRefused) renewToken()
     // A message that is too large affects itself only; a missing right or exchange affects its whole destination.
     if (answer.denied.code !== preconditionFailed) denials.set(destinationOf(message), answer.denied)
   }
 
   /**
    * Up to 4.2.5 RabbitMQ refuses messages after a token has expired, keeps the connection, and accepts a new token on
-   * it.
+   * it. When the getter of the token fails, the answer names its error.
    */
-  function renewToken(): void {
-    const token = login.renewed()
-    if (token !== undefined) model.updateSecret(Buffer.from(token), 'The previous token has expired').catch(noop)
+  function withRenewedToken(answer: Answer): Answer {
+    if (typeof answer === 'string' || !('denied' in answer) || answer.denied.code !== accessRefused) return answer
+    try {
+      const token = login.renewed()
+      if (token !== undefined) model.updateSecret(Buffer.from(token), 'The previous token has expired').catch(noop)
+      return answer
+    } catch (error) {
+      const { message } = error as Error
+      // Events that wait for their turn get the denial of the one before.
+      if (answer.denied.message.includes(message)) return answer
+      const denied = new Error(`${answer.denied.message}. ${message}`, { cause: error })
+      return { denied: Object.assign(denied, { code: accessRefused }) }
+    }
   }
 
   async function lookAt(ask: (channel: Channel) => Promise<unknown>): Promise<void> {
@@ -233,8 +242,9 @@ function sessionOn(model: ChannelModel, login: Login): Session {
       const answer = new Promise<Answer>((resolve) => {
         settle = (known) => {
           if (!pending.has(id)) return
-          note(message, known)
-          resolve(known)
+          const explained = withRenewedToken(known)
+          note(message, explained)
+          resolve(explained)
         }
       })
       pending.set(id, { answer, settle })

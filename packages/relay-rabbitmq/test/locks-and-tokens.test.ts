@@ -90,11 +90,12 @@ describe.skipIf(!available('rabbitmq'))('a publisher that reconnects', async () 
     await observer.createQueue('with a token')
     // How long a channel caches the permissions of its user, in ms. The default is a minute.
     await server.ctl('eval', 'application:set_env(rabbit, channel_tick_interval, 500).')
-    let token = tokenFor(5)
+    let token: string | Error = tokenFor(5)
     const url = {
       port,
       username: '',
       get password() {
+        if (token instanceof Error) throw token
         return token
       },
     }
@@ -105,6 +106,11 @@ describe.skipIf(!available('rabbitmq'))('a publisher that reconnects', async () 
     await eventually('the token has expired', async () => {
       const { failure } = await publish(publisher, [event({ topic: 'with a token' })])
       return String(failure?.cause).includes('ACCESS_REFUSED')
+    })
+    token = new Error('the vault is closed')
+    await eventually('the failure names the getter', async () => {
+      const { failure } = await publish(publisher, [refused])
+      return String(failure?.cause).includes('url.password failed: the vault is closed')
     })
     token = tokenFor(60)
     await publishUntilAcknowledged(publisher, [refused])

@@ -29,6 +29,23 @@ describe.skipIf(!available('rabbitmq'))('a setting that RabbitMQ refuses', async
         { url: { port: server.port, username: 'guest', password: 'secret' } },
         ['ACCESS_REFUSED', `amqp://localhost:${server.port}/`],
       ],
+      [
+        'a getter for the password that throws',
+        {
+          url: {
+            port: server.port,
+            get password(): string {
+              throw new Error('the vault is closed')
+            },
+          },
+        },
+        ['url.password failed: the vault is closed', `amqp://localhost:${server.port}/`],
+      ],
+      [
+        'a function as the password',
+        { url: { port: server.port, username: 'guest', password: (() => 'secret') as never } },
+        ['url.password', 'getter'],
+      ],
       ['no such virtual host', { url: `${server.url}/shop` }, [`${server.port}/shop`, 'virtual host', 'option url']],
       ['TLS to a port without it', { url: tls.replace('amqps', 'amqp') }, ['amqp or amqps', 'option url']],
       ['no TLS to a port with it', { url: plainPort }, ['amqp or amqps', `amqps://localhost:${server.port}`]],
@@ -66,6 +83,13 @@ describe.skipIf(!available('rabbitmq'))('a setting that RabbitMQ refuses', async
     expect((await careless.check()).findings).toMatchObject([
       { severity: 'warning', fix: 'Set ca in the option socket instead' },
     ])
+  })
+
+  test('the server gets the client properties of the user, and our heartbeat in place of undefined', async () => {
+    const clientProperties = { connection_name: 'checkout', team: 'payments' }
+    await connected({ url: { port: server.port, heartbeat: undefined as never }, socket: { clientProperties } })
+    const listed = await server.ctl('list_connections', 'timeout', 'client_properties')
+    expect(listed.split('\n').find((line) => line.includes('checkout'))).toMatch(/^10\s.*payments/)
   })
 
   test('a password with special characters opens a connection', async () => {

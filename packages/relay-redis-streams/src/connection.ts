@@ -1,4 +1,12 @@
-import type { OptionRule, Problem } from '@inorder/core'
+import { isDeepStrictEqual } from 'node:util'
+import {
+  type ClientOptionRule,
+  type ClientOptionTable,
+  credentialsError,
+  type OptionRule,
+  type Problem,
+  sortClientOptions,
+} from '@inorder/core'
 import { Redis, type RedisOptions } from 'ioredis'
 
 /** A server's address. */
@@ -35,6 +43,8 @@ export interface Where {
   readonly options: ConnectionOptions
   /** The first nodes of a cluster; undefined for a single server. */
   readonly cluster: readonly Required<Address>[] | undefined
+  /** The paths of given options that no client gets. */
+  readonly ignored: readonly string[]
 }
 
 /**
@@ -59,38 +69,59 @@ const safeOptions = {
   reconnectOnError: null,
 } as const satisfies RedisOptions
 
-/** Address, credentials and socket options: every option of ioredis that cannot change order. */
-const connectionOptions: ReadonlySet<string> = new Set([
-  'host',
-  'port',
-  'path',
-  'family',
-  'tls',
-  'username',
-  'password',
-  'db',
-  'protocol',
-  'connectTimeout',
-  'disconnectTimeout',
-  'keepAlive',
-  'noDelay',
-  'maxLoadingRetryTime',
-  'disableClientInfo',
-  'clientInfoTag',
-  'sentinels',
-  'name',
-  'natMap',
-  'sentinelUsername',
-  'sentinelPassword',
-  'sentinelTLS',
-  'enableTLSForSentinelMode',
-  'sentinelRetryStrategy',
-  'sentinelReconnectStrategy',
-  'sentinelCommandTimeout',
-  'sentinelMaxConnections',
-  'updateSentinels',
-  'failoverDetector',
-])
+const timedByRelay = {
+  refused: "must be left out: the relay's publishTimeoutMs limits a call, and the fence follows it",
+}
+
+/** The other options of ioredis. `connectionName` is replaced, because the fence finds a connection by its name. */
+const table: ClientOptionTable<Exclude<keyof RedisOptions, keyof typeof safeOptions>> = {
+  host: 'passed',
+  port: 'passed',
+  path: 'passed',
+  family: 'passed',
+  tls: 'passed',
+  username: 'passed',
+  password: 'passed',
+  db: 'passed',
+  protocol: 'passed',
+  connectTimeout: 'passed',
+  disconnectTimeout: 'passed',
+  keepAlive: 'passed',
+  noDelay: 'passed',
+  maxLoadingRetryTime: 'passed',
+  disableClientInfo: 'passed',
+  clientInfoTag: 'passed',
+  sentinels: 'passed',
+  name: 'passed',
+  natMap: 'passed',
+  sentinelUsername: 'passed',
+  sentinelPassword: 'passed',
+  sentinelTLS: 'passed',
+  enableTLSForSentinelMode: 'passed',
+  sentinelRetryStrategy: 'passed',
+  sentinelReconnectStrategy: 'passed',
+  sentinelCommandTimeout: 'passed',
+  sentinelMaxConnections: 'passed',
+  updateSentinels: 'passed',
+  failoverDetector: 'passed',
+  autoPipeliningIgnoredCommands: 'ignored',
+  autoResubscribe: 'ignored',
+  blockingTimeout: 'ignored',
+  blockingTimeoutGrace: 'ignored',
+  commandQueue: 'ignored',
+  connectionName: 'ignored',
+  himportFieldsets: 'ignored',
+  offlineQueue: 'ignored',
+  preferredSlaves: 'ignored',
+  scripts: 'ignored',
+  showFriendlyErrorStack: 'ignored',
+  commandTimeout: timedByRelay,
+  socketTimeout: timedByRelay,
+  Connector: { refused: 'must be left out: give host and port, path, sentinels or cluster' },
+}
+
+/** With one of these, a client of the user sees other streams or another server than the publisher would. */
+const notOnClient = ['keyPrefix', 'readOnly', 'monitor', 'Connector']
 
 const credentials: ReadonlySet<string> = new Set([
   'username',
@@ -119,9 +150,13 @@ export async function clientOf(where: Where, connectionName: string, at?: Requir
 
 /** With the current password. */
 export async function optionsNow({ options }: Where): Promise<RedisOptions> {
-  const { password, ...others } = options
-  const current = typeof password === 'function' ? await password() : password
-  return current === undefined ? others : { ...others, password: current }
+  try {
+    const { password, ...others } = options
+    const current = typeof password === 'function' ? await password() : password
+    return current === undefined ? others : { ...others, password: current }
+  } catch (error) {
+    throw credentialsError('connection.password', error)
+  }
 }
 
 /** The address for a cluster node, translated by the option natMap. */
@@ -145,22 +180,25 @@ export function describe({ options, cluster }: Where, at?: Required<Address>): s
 }
 
 type Refuse = (path: string, message: string) => void
+type Sorted = Omit<Where, 'cluster'>
+
+const unusable: Sorted = { options: {}, ignored: [] }
 
 /** The rule of the option `connection`, whose value no message may show: `checkedConnection` checks it. */
 export const anyConnection: OptionRule = { check: () => undefined, required: true }
 
 /** Checks a connection without opening it. Its problems are added to `problems`, without any password. */
 export function checkedConnection(connection: unknown, problems: Problem[]): Where {
-  if (connection === undefined) return { options: {}, cluster: undefined }
+  if (connection === undefined) return { ...unusable, cluster: undefined }
   const refuse: Refuse = (path, message) => void problems.push({ path, message })
   if (typeof connection === 'object' && connection !== null && Object.hasOwn(connection, 'cluster')) {
     for (const name of notInCluster) {
       if (Object.hasOwn(connection, name)) refuse(`connection.${name}`, 'must be left out with connection.cluster')
     }
     const { cluster } = connection as { readonly cluster: unknown }
-    return { options: optionsOf(connection, refuse), cluster: addressesOf(cluster, refuse) }
+    return { ...optionsOf(connection, refuse), cluster: addressesOf(cluster, refuse) }
   }
-  return { options: optionsOf(connection, refuse), cluster: undefined }
+  return { ...optionsOf(connection, refuse), cluster: undefined }
 }
 
 function addressesOf(cluster: unknown, refuse: Refuse): Required<Address>[] {
@@ -178,7 +216,7 @@ function addressesOf(cluster: unknown, refuse: Refuse): Required<Address>[] {
   })
 }
 
-function optionsOf(connection: unknown, refuse: Refuse): ConnectionOptions {
+function optionsOf(connection: unknown, refuse: Refuse): Sorted {
   if (typeof connection === 'string') {
     if (!/^(rediss?:\/\/|\/)/.test(connection) || connection.includes('?')) {
       // The value is not shown: it may contain a password.
@@ -186,13 +224,13 @@ function optionsOf(connection: unknown, refuse: Refuse): ConnectionOptions {
         'connection',
         'must be a redis:// or rediss:// URL or the path of a socket, without query; give options as an object',
       )
-      return {}
+      return unusable
     }
     return parseUrl(connection, refuse)
   }
   if (typeof connection !== 'object' || connection === null) {
     refuse('connection', `must be a URL, ioredis options or an ioredis client, got ${show(connection)}`)
-    return {}
+    return unusable
   }
   if ('isCluster' in connection && connection.isCluster === true) {
     refuse(
@@ -200,40 +238,62 @@ function optionsOf(connection: unknown, refuse: Refuse): ConnectionOptions {
       'must not be a cluster client, which sends the commands of a lost connection again in any order: ' +
         'give { cluster: [{ host, port }] }, and the publisher connects to the nodes itself',
     )
-    return {}
+    return unusable
   }
-  // Only the explicit options of a client are used: its defaults are unsafe, and are replaced.
-  if (connection instanceof Redis || 'sendCommand' in connection) {
-    const { options } = connection as Redis
-    for (const name of ['keyPrefix', 'readOnly', 'monitor', 'Connector'] as const) {
-      if (options[name]) refuse(`connection.${name}`, `must not be set on the client, got ${show(options[name])}`)
-    }
-    return pick(options)
+  if (connection instanceof Redis || 'sendCommand' in connection) return optionsOfClient(connection as Redis, refuse)
+  const { problems, ignored } = sortClientOptions('connection.', connection, table, (name) =>
+    ruleOfOther(name, connection[name as keyof typeof connection]),
+  )
+  for (const { path, message } of problems) refuse(path, message)
+  return { options: pick(connection), ignored }
+}
+
+/** An unknown name is refused: with `hostname` in place of `host`, events would go to localhost. */
+function ruleOfOther(name: string, value: unknown): ClientOptionRule {
+  if (name === 'cluster' || isSafe(name, value)) return 'passed'
+  if (!Object.hasOwn(safeOptions, name)) return { refused: 'is not an option of ioredis. Correct it, or leave it out' }
+  return { refused: `must be ${show(safeOptions[name as keyof typeof safeOptions])} or left out, got ${show(value)}` }
+}
+
+function isSafe(name: string, value: unknown): boolean {
+  return safeOptions[name as keyof typeof safeOptions] === value
+}
+
+/** A client serves the application too, so its other options are replaced. Those that the user chose are named. */
+function optionsOfClient({ options }: Redis, refuse: Refuse): Sorted {
+  const defaults: Record<string, unknown> = { ...new Redis({ lazyConnect: true }).options, lazyConnect: false }
+  const ignored: string[] = []
+  for (const [name, value] of Object.entries<unknown>({ ...options })) {
+    if (
+      table[name] === 'passed' ||
+      value === undefined ||
+      isDeepStrictEqual(value, defaults[name]) ||
+      isSafe(name, value)
+    )
+      continue
+    if (notOnClient.includes(name) && Boolean(value))
+      refuse(`connection.${name}`, `must not be set on the client, got ${show(value)}`)
+    else ignored.push(`connection.${name}`)
   }
-  for (const [name, value] of Object.entries(connection)) {
-    if (connectionOptions.has(name) || name === 'cluster' || value === undefined) continue
-    const safe = Object.hasOwn(safeOptions, name) ? safeOptions[name as keyof typeof safeOptions] : undefined
-    if (safe === undefined)
-      refuse(`connection.${name}`, 'is not a connection option; the publisher decides it or ioredis does not know it')
-    else if (value !== safe) refuse(`connection.${name}`, `must be ${show(safe)} or left out, got ${show(value)}`)
-  }
-  return pick(connection)
+  return { options: pick(options), ignored }
 }
 
 /** Lets ioredis itself parse the URL. The client that this creates never connects. */
-function parseUrl(url: string, refuse: Refuse): ConnectionOptions {
+function parseUrl(url: string, refuse: Refuse): Sorted {
   try {
-    return pick(new Redis(url, safeOptions).options)
+    const { options } = new Redis(url, safeOptions)
+    // ioredis uses database 0 for a path that is not a number.
+    return { options: pick(options), ignored: Number.isNaN(options.db) ? ['the path of the URL in connection'] : [] }
   } catch {
     refuse('connection', 'is not a URL that ioredis can read')
-    return {}
+    return unusable
   }
 }
 
 function pick(options: object): ConnectionOptions {
   const picked = {}
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {
-    if (!connectionOptions.has(name) || value === undefined) continue
+    if (table[name] !== 'passed' || value === undefined) continue
     const get = (): unknown => (credentials.has(name) ? options[name as keyof typeof options] : value)
     Object.defineProperty(picked, name, { enumerable: true, get })
   }

@@ -10,6 +10,7 @@ import {
   type OutboxEvent,
   refuseProblems,
   required,
+  warnOfIgnored,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
@@ -107,6 +108,7 @@ export function settingsOf(options: RedisStreamsOptions): Settings {
   if (options.waitReplicas !== undefined && options.waitAof !== undefined)
     problems.push({ path: 'waitAof', message: 'waits for replicas too: leave out waitReplicas' })
   refuseProblems('redisStreamsPublisher', problems)
+  warnOfIgnored('redisStreamsPublisher', where.ignored)
   return {
     where,
     name: options.name ?? 'redis-streams',

@@ -6,9 +6,11 @@ import {
   nameOption,
   type OptionTable,
   optionProblems,
+  orAbort,
   refuseProblems,
   required,
   textOption,
+  warnOfIgnored,
 } from '@inorder/core'
 import { Cluster, type Redis, ReplyError } from 'ioredis'
 import {
@@ -22,7 +24,7 @@ import {
 } from './connection.ts'
 import { shardCount } from './options.ts'
 import { decodeEntry, shardsOf } from './record.ts'
-import { destroy, messageOf } from './session.ts'
+import { destroy, messageOf, mustHaveDatabase } from './session.ts'
 
 export interface RedisStreamsReaderOptions {
   /** Address of Redis, as for the publisher. Required. */
@@ -54,6 +56,7 @@ export function redisStreamsReader(options: RedisStreamsReaderOptions): Destinat
   const problems = optionProblems(options, table)
   const where = checkedConnection(options.connection, problems)
   refuseProblems('redisStreamsReader', problems)
+  warnOfIgnored('redisStreamsReader', where.ignored)
   const { streams, shards = 1, name = 'redis-streams' } = options
   return {
     name,
@@ -75,7 +78,10 @@ async function* readAll(
   signal: AbortSignal,
 ): AsyncGenerator<Arrival> {
   signal.throwIfAborted()
-  const client = await readingClient(where, `${name}-reader`)
+  const client = await orAbort(readingClient(where, `${name}-reader`), signal).catch((error: unknown) => {
+    signal.throwIfAborted()
+    throw readingError(where, undefined, error)
+  })
   let reading: string | undefined
   let problem: unknown
   client.on('error', (error: unknown) => (problem = error))
@@ -83,6 +89,7 @@ async function* readAll(
   signal.addEventListener('abort', giveUp, { once: true })
   try {
     await client.connect()
+    mustHaveDatabase(problem)
     const ends = new Map<string, string>()
     for (const stream of streams) {
       reading = stream

@@ -95,6 +95,7 @@ export async function openConnection<T>(
   for (const signal of signals) signal.addEventListener('abort', giveUp, { once: true })
   try {
     await redis.connect()
+    mustHaveDatabase(problem)
     return await prepare(redis)
   } catch (error) {
     destroy(redis)
@@ -103,6 +104,15 @@ export async function openConnection<T>(
   } finally {
     for (const signal of signals) signal.removeEventListener('abort', giveUp)
   }
+}
+
+/** When the server refuses SELECT, ioredis only emits the error, and continues in database 0. */
+export function mustHaveDatabase(emitted: unknown): void {
+  if (emitted instanceof Error && isOfSelect(emitted)) throw emitted
+}
+
+function isOfSelect(error: unknown): boolean {
+  return (error as { command?: { name?: string } } | null | undefined)?.command?.name === 'select'
 }
 
 function connectingError(to: string, cause: unknown, tls: boolean): Error {
@@ -118,6 +128,7 @@ function isLate(cause: unknown): boolean {
 function hintAt(cause: unknown, tls: boolean): string {
   if (/CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code)))
     return '; the certificate is not trusted: give its authority in connection.tls.ca'
+  if (isOfSelect(cause)) return '; correct connection.db, or the path of the URL'
   if (tls && isLate(cause)) return '; a server without TLS never answers a client with it (connection.tls, rediss://)'
   if (!tls && /ECONNRESET|Connection is closed/.test(messageOf(cause)))
     return '; a server with TLS ends a connection without it (connection.tls, rediss://)'

@@ -57,11 +57,18 @@ test('publishes and reads over TLS with a server of a known authority', async ()
   expect(await arrivals({ connection, streams: ['secret'] })).toHaveLength(3)
 })
 
+test('a reader ends with its signal while the password function does not answer', async () => {
+  const connection = { host, port: server.port, password: () => new Promise<string>(() => undefined) }
+  await expect(arrivals({ connection, streams: ['orders'] }, 50)).rejects.toThrow(/timeout/)
+}, 5000)
+
 describe('connect refuses', () => {
   const at = (port: number): string => `Connecting to Redis at ${host}:${port} \\(option connection\\): `
 
   test.each<[string, RedisStreamsOptions['connection'], RegExp]>([
     ['an unreachable address', { host, port: 1 }, new RegExp(`${at(1)}connect ECONNREFUSED`)],
+    // ioredis continues in database 0.
+    ['a database that does not exist', { host, port: server.port, db: 99 }, /DB index is out of range.*connection\.db/],
     ['a host that does not exist', { host: 'redis..invalid' }, /Redis at redis\.\.invalid:6379.*ENOTFOUND/],
     [
       'a certificate of an unknown authority',
@@ -90,6 +97,16 @@ describe('connect refuses', () => {
     const failure = await arrivals({ connection, streams: ['orders'] }, 1000).catch((error: unknown) => error)
     expect(failure).toBeInstanceOf(Error)
   })
+
+  test.each([{ host, port: server.port }, { cluster: [{ host, port: server.port }] }])(
+    'a password function that fails, and names it and its error: %j',
+    async (address) => {
+      const connection = { ...address, password: () => Promise.reject(new Error('the vault is closed')) }
+      const words = /Redis.*connection\.password failed: the vault is closed/
+      await expect(using({ connection }, () => Promise.resolve())).rejects.toThrow(words)
+      await expect(arrivals({ connection, streams: ['orders'] })).rejects.toThrow(words)
+    },
+  )
 
   test('a name that Sentinel does not know, and reports it', async () => {
     await using sentinel = await startSentinel('main', server.port, 60_000)

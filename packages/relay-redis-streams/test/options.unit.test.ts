@@ -1,6 +1,6 @@
 import { OutboxError } from '@inorder/core'
 import { Redis } from 'ioredis'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { redisStreamsPublisher, type RedisStreamsOptions } from '../src/index.ts'
 
 const url = 'redis://localhost:6379'
@@ -103,6 +103,24 @@ describe('options of ioredis', () => {
     const prefixed = new Redis({ lazyConnect: true, keyPrefix: 'shop:' })
     redisStreamsPublisher({ connection: plain })
     expect(refusal({ connection: prefixed }).problems.map(({ path }) => path)).toEqual(['connection.keyPrefix'])
+  })
+
+  test.each<[string, () => RedisStreamsOptions['connection']]>([
+    ['', () => url],
+    ['', () => new Redis({ lazyConnect: true, db: 2, tls: { servername: 'shop' } })],
+    ['the path of the URL in connection', () => `${url}/orders`],
+    ['connection.connectionName', () => ({ connectionName: 'shop' })],
+    [
+      'connection.role, connection.commandTimeout',
+      () => new Redis({ role: 'slave', commandTimeout: 9, lazyConnect: true }),
+    ],
+  ])('that are replaced are named in one warning: %s', (names, connection) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    redisStreamsPublisher({ connection: connection() })
+    expect(warn.mock.calls).toEqual(
+      names === '' ? [] : [[expect.stringContaining(`ignores ${names}.`), 'InorderWarning']],
+    )
   })
 
   test('refuse a cluster client', () => {

@@ -17,20 +17,42 @@ export interface Pending {
 /** What happened to it. */
 export type Sent = { readonly receipt: Receipt } | { readonly failure: Failure }
 
-/** Keeps the error of each attempt by the SDK to send a command. */
-export function noteAttempts(command: SendMessageBatchCommand, attempts: unknown[]): void {
+/** What the SDK did with a command. */
+export interface Attempts {
+  /** The entries of the last attempt, after the client's middleware. Undefined before the first attempt. */
+  entries?: readonly SendMessageBatchRequestEntry[]
+  readonly errors: unknown[]
+}
+
+/** Records each attempt by the SDK to send a command. */
+export function noteAttempts(command: SendMessageBatchCommand, attempts: Attempts): void {
   command.middlewareStack.add(
     (next) => async (request) => {
+      attempts.entries = request.input.Entries ?? []
       try {
         return await next(request)
       } catch (error) {
-        attempts.push(error)
+        attempts.errors.push(error)
         throw error
       }
     },
     // Inside the retries, outside the parser of answers.
     { step: 'finalizeRequest', priority: 'low', name: 'noteAttempts' },
   )
+}
+
+/** The first field of a message that a middleware has changed. Tracing adds attributes, which is harmless. */
+export function changedField(batch: readonly Pending[], { entries = [] }: Attempts): string | undefined {
+  for (const { Id, MessageAttributes, ...sent } of entries) {
+    const entry = batch[Number(Id)]?.entry
+    if (entry === undefined) return 'Id'
+    if (sent.MessageBody !== entry.body) return 'MessageBody'
+    if (sent.MessageGroupId !== entry.group) return 'MessageGroupId'
+    if (sent.MessageDeduplicationId !== entry.dedupeId) return 'MessageDeduplicationId'
+    if (Object.entries(entry.attributes).some(([name, value]) => MessageAttributes?.[name]?.StringValue !== value))
+      return 'MessageAttributes'
+  }
+  return undefined
 }
 
 /** The outcome of the batch entry at `index`. */

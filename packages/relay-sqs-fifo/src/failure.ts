@@ -25,7 +25,7 @@ const noTls = /wrong version number|packet length too long/i
 export function failureOf(given: unknown, queue: string): Failure {
   const { name, code, message } = shapeOf(given)
   const cause = spokenOf(given)
-  if (unconnected.has(code) || noTls.test(message) || message === 'Region is missing')
+  if (unconnected.has(code) || noTls.test(message) || message === 'Region is missing' || name === 'CredentialsError')
     return { kind: 'unavailable', cause }
   switch (subjectOf(name)) {
     case 'throttle':
@@ -57,6 +57,14 @@ export function failureOfAttempts(error: unknown, attempts: readonly unknown[], 
   const timedOut = isTimeout(error) ? { timedOut: true } : {}
   const unknown: Failure = { kind: 'unknown', destination: queue, ...timedOut, cause: spokenOf(error) }
   return doubts.every(({ passing }) => passing === true) ? { ...unknown, passing: true } : unknown
+}
+
+/** What an error of the client means before its first attempt. Nothing was sent, and the messages are not at fault. */
+export function failureOfClient(error: unknown, queue: string): Failure {
+  const failure = failureOf(error, queue)
+  if (failure.kind !== 'unknown') return failure
+  const what = `The client failed before it sent a request: ${shapeOf(error).message}. Check its credentials and its middleware`
+  return { kind: 'unavailable', destination: queue, cause: new Error(what, { cause: error }) }
 }
 
 /** The SDK gives the same name to a connection that was reset. */

@@ -13,6 +13,7 @@ import {
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
+import { clientConfig } from './client-options.ts'
 import type { MessageForm } from './record.ts'
 
 export interface SqsFifoPublisherOptions {
@@ -180,16 +181,7 @@ function openerOf(
   refuseProblems(owner, problems)
   return () => {
     if (client !== undefined) return { client, end: () => undefined }
-    const own = new SQSClient({ ...timeouts, ...config })
+    const own = new SQSClient(clientConfig(config))
     return { client: own, end: () => own.destroy() }
   }
-}
-
-/**
- * By default a server that does not answer blocks a call for fifteen minutes, and `requestTimeout` alone only writes a
- * warning. Three attempts of the SDK are safe: the group has no other message in flight, and the id does not change.
- */
-const timeouts: SQSClientConfig = {
-  maxAttempts: 3,
-  requestHandler: { connectionTimeout: 3000, requestTimeout: 10_000, throwOnRequestTimeout: true },
 }

@@ -20,8 +20,8 @@ import {
   SendMessageBatchCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs'
-import { noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
-import { failureBefore, failureOf, failureOfAttempts, findingsOf } from './failure.ts'
+import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
+import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf } from './failure.ts'
 import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { type Entry, entryOf } from './record.ts'
@@ -52,6 +52,7 @@ interface Connection {
 export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
   const settings: Settings = settingsOf(options)
   let current: Connection | undefined
+  let changed: string | undefined
 
   const capabilities: PublisherCapabilities = {
     maxEventBytes: settings.maxEventBytes,
@@ -93,7 +94,7 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
 
   async function sendBatch(connection: Connection, queue: string, batch: readonly Pending[]): Promise<Sent[]> {
     const limit = firstAbort([connection.closing.signal, ...batch.map(({ signal }) => signal)])
-    const attempts: unknown[] = []
+    const attempts: Attempts = { errors: [] }
     try {
       const url = await urlOf(connection, queue, limit.signal).catch((error: unknown) => ({
         failure: failureBefore(limit.signal.aborted ? limit.signal.reason : error, queue),
@@ -102,9 +103,13 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
       const command = new SendMessageBatchCommand({ QueueUrl: url, Entries: batch.map(requestOf) })
       noteAttempts(command, attempts)
       const answer = await connection.client.send(command, { abortSignal: limit.signal })
+      warnOfChange(batch, attempts)
       return batch.map((_, index) => sentOf(answer, index, queue))
     } catch (error) {
-      const failure = failureOfAttempts(limit.signal.aborted ? limit.signal.reason : error, attempts, queue)
+      const failure =
+        attempts.entries === undefined && !limit.signal.aborted
+          ? failureOfClient(error, queue)
+          : failureOfAttempts(limit.signal.aborted ? limit.signal.reason : error, attempts.errors, queue)
       // One whose size was underestimated here is found alone.
       if (failure.kind === 'permanent' && batch.length > 1) {
         const alone: Sent[] = []
@@ -115,6 +120,17 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     } finally {
       limit.release()
     }
+  }
+
+  /** Not an error, because consumers may expect the change, such as an encrypted body. */
+  function warnOfChange(batch: readonly Pending[], attempts: Attempts): void {
+    if (changed !== undefined) return
+    changed = changedField(batch, attempts)
+    if (changed === undefined) return
+    process.emitWarning(
+      `A middleware of the client changes ${changed} of the messages of sqsFifoPublisher. That can alter, reorder or drop events. Give the publisher the option config, or a client without that middleware.`,
+      'InorderWarning',
+    )
   }
 
   /** The URL of a queue, looked up once. */

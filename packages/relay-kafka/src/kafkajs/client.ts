@@ -1,9 +1,8 @@
 import { connect as connectPlain, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
-import { onlyListed } from '../options.ts'
 import { noop, shuffled } from '../session.ts'
-import { connectionSettings } from './config.ts'
+import { saslOf, sortedConfig } from './config.ts'
 
 const { logLevel } = kafkajs
 
@@ -34,7 +33,8 @@ export function createClient(config: KafkaConfig, requestTimeoutMs: number): Cli
     connectionTimeout: 3000,
     // kafkajs writes every failed attempt to the console. To see these, set a level or a creator.
     ...(config.logCreator === undefined ? { logLevel: logLevel.NOTHING } : {}),
-    ...onlyListed(config, connectionSettings),
+    ...sortedConfig(config).passed(),
+    ...saslOf(config),
     // kafkajs starts with the first of the list, and keeps trying it even if it never answers.
     brokers: Array.isArray(config.brokers) ? shuffled(config.brokers) : config.brokers,
     socketFactory: sockets.factory,

@@ -1,8 +1,8 @@
-import type { Problem, Publisher } from '@inorder/core'
+import { type Problem, type Publisher, warnOfIgnored } from '@inorder/core'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
-import { type Compression, type PublisherOptions, settingsOf, warnOfUnlisted } from '../options.ts'
+import { type Compression, type PublisherOptions, settingsOf } from '../options.ts'
 import { createPublisher } from '../publisher.ts'
-import { accessOf, configProblems, connectionSettings } from './config.ts'
+import { accessOf, configProblems, sortedConfig } from './config.ts'
 import { openKafkaJsSession } from './session.ts'
 
 const { CompressionCodecs, CompressionTypes } = kafkajs
@@ -25,7 +25,7 @@ export type KafkaPublisherOptions = PublisherOptions<KafkaConfig>
 export function kafkaPublisher(options: KafkaPublisherOptions): Publisher {
   const { config } = options
   const settings = settingsOf(options, [...configProblems(config), ...codecProblems(options.compression)])
-  warnOfUnlisted('kafkaPublisher', config, connectionSettings)
+  warnOfIgnored('kafkaPublisher', sortedConfig(config).ignored)
   const compression = CompressionTypes[compressions[settings.compression]]
   return createPublisher(settings, {
     access: accessOf(config),

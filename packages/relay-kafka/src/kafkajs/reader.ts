@@ -1,10 +1,9 @@
-import type { DestinationReader } from '@inorder/core'
+import { type DestinationReader, warnOfIgnored } from '@inorder/core'
 import type { Cluster, KafkaConfig } from 'kafkajs'
-import { warnOfUnlisted } from '../options.ts'
 import { checkReaderOptions, createReader, type Range, type ReaderClient, type ReaderOptions } from '../reader.ts'
 import { noop } from '../session.ts'
 import { type Client, createClient } from './client.ts'
-import { accessOf, configProblems, connectionSettings } from './config.ts'
+import { accessOf, configProblems, sortedConfig } from './config.ts'
 import { fetchRecords } from './fetch.ts'
 
 export type KafkaReaderOptions = ReaderOptions<KafkaConfig>
@@ -22,7 +21,7 @@ const requestTimeoutMs = 30_000
 export function kafkaReader(options: KafkaReaderOptions): DestinationReader {
   const { config } = options
   checkReaderOptions(options, configProblems(config))
-  warnOfUnlisted('kafkaReader', config, connectionSettings)
+  warnOfIgnored('kafkaReader', sortedConfig(config).ignored)
   return createReader(options, { access: accessOf(config), open: () => createReaderClient(config) })
 }
 

@@ -1,3 +1,4 @@
+import { credentialsError } from '@inorder/core'
 import { KafkaError } from '../failure.ts'
 
 /** The fields used of an error of the client. Its errors are trees: of several connections, and of causes. */
@@ -16,6 +17,12 @@ interface ClientError {
 /** The same error in the terms of Kafka and Node. The innermost part of the client's error has the reason. */
 export function inKafkaTerms(error: unknown): unknown {
   const parts = partsOf(error)
+  // First, because the error of the user's function may have the code of a broken connection.
+  const unprovided = parts.map(providerFailureOf).findLast((failure) => failure !== undefined)
+  if (unprovided !== undefined) return unprovided
+  // From version 2 on. Version 1 reports a closed connection.
+  if (parts.some(({ message }) => message === 'Broker requires TLS.'))
+    return new KafkaError('Broker requires TLS', { code: 'EPROTO', retriable: true, cause: error })
   const broken = parts.findLast(({ code }) => typeof code === 'string' && !code.startsWith('PLT_KFK_'))
   if (broken !== undefined)
     return new KafkaError(String(broken.message), { code: String(broken.code), retriable: true, cause: error })
@@ -41,6 +48,16 @@ export function inKafkaTerms(error: unknown): unknown {
       return new KafkaError(message, { code: 'ETIMEDOUT', retriable: true, cause: error })
   }
   return error
+}
+
+/** Only the client's text says which function of `sasl` has failed. */
+function providerFailureOf({ code, message = '', cause }: ClientError): Error | undefined {
+  const [, name, fault] = /^The SASL\S+ (\w+) provider (.+)\.$/.exec(message) ?? []
+  if (code !== 'PLT_KFK_AUTHENTICATION' || name === undefined) return undefined
+  return credentialsError(
+    `config.sasl.${name === 'extensions' ? 'oauthBearerExtensions' : name}`,
+    cause ?? `it ${String(fault)}`,
+  )
 }
 
 /** Whether another attempt may succeed after an error in the terms of Kafka. */

@@ -1,9 +1,9 @@
-import type { Problem, Publisher } from '@inorder/core'
+import { type Problem, type Publisher, warnOfIgnored } from '@inorder/core'
 import { compressionsAlgorithms } from '@platformatic/kafka'
-import { type Compression, type PublisherOptions, settingsOf, warnOfUnlisted } from '../options.ts'
+import { type Compression, type PublisherOptions, settingsOf } from '../options.ts'
 import { createPublisher } from '../publisher.ts'
 import { openSession } from '../session.ts'
-import { accessOf, configProblems, connectionSettings, type KafkaConfig, serializerProblems } from './config.ts'
+import { accessOf, configProblems, type KafkaConfig, serializerProblems, sortedConfig } from './config.ts'
 import { createSessionClient } from './session.ts'
 
 export type KafkaPublisherOptions = PublisherOptions<KafkaConfig>
@@ -27,7 +27,7 @@ export function kafkaPublisher(options: KafkaPublisherOptions): Publisher {
     ...serializerProblems(config),
     ...codecProblems(options.compression),
   ])
-  warnOfUnlisted('kafkaPublisher', config, connectionSettings)
+  warnOfIgnored('kafkaPublisher', sortedConfig(config).ignored)
   return createPublisher(settings, {
     access: accessOf(config),
     open: (signals) => openSession(createSessionClient({ ...settings, config }), signals),

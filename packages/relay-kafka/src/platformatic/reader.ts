@@ -1,9 +1,8 @@
-import type { DestinationReader } from '@inorder/core'
+import { type DestinationReader, warnOfIgnored } from '@inorder/core'
 import { Admin, type Broker } from '@platformatic/kafka'
-import { warnOfUnlisted } from '../options.ts'
 import { checkReaderOptions, createReader, type ReaderClient, type ReaderOptions } from '../reader.ts'
 import { noop } from '../session.ts'
-import { accessOf, addressesOf, clientOptions, configProblems, connectionSettings, type KafkaConfig } from './config.ts'
+import { accessOf, addressesOf, clientOptions, configProblems, type KafkaConfig, sortedConfig } from './config.ts'
 import { guardConnections } from './connections.ts'
 import { inKafkaTerms } from './errors.ts'
 import { fetchRecords } from './fetch.ts'
@@ -24,7 +23,7 @@ const [oldest, newest] = [-2n, -1n]
 export function kafkaReader(options: KafkaReaderOptions): DestinationReader {
   const { config } = options
   checkReaderOptions(options, configProblems(config))
-  warnOfUnlisted('kafkaReader', config, connectionSettings)
+  warnOfIgnored('kafkaReader', sortedConfig(config).ignored)
   return createReader(options, { access: accessOf(config), open: () => createReaderClient(config) })
 }
 
