@@ -81,7 +81,7 @@ describe('options of the AWS client', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
     onTestFinished(() => warn.mockRestore())
     await publishAll(await open({ client }), run(2))
-    const ours = warn.mock.calls.filter((call) => String(call[1]) === 'InorderWarning')
+    const ours = warn.mock.calls.filter((call) => (call[1] as unknown) === 'InorderWarning')
     expect(ours).toEqual(field === '' ? [] : [[expect.stringContaining(`changes ${field} `), 'InorderWarning']])
   })
 })
