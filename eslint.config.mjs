@@ -33,7 +33,7 @@ const noTestSwitches = [
 
 const timerNames = ['setTimeout', 'setInterval']
 const noTimers =
-  'Only connection/pace.ts, relay/relay.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
+  'Only connection/pace.ts, contract/user-functions.ts, relay/relay.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
 
 export default defineConfig(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/.turbo/**', '**/generated/**'] },
@@ -104,6 +104,7 @@ export default defineConfig(
     ignores: [
       'packages/core/src/relay/relay.ts',
       'packages/core/src/connection/pace.ts',
+      'packages/core/src/contract/user-functions.ts',
       'packages/core/src/relay/publish/deadlines.ts',
     ],
     rules: {

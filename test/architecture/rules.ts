@@ -8,7 +8,8 @@ const MAX_CODE_LINES = 400
 
 // The demo of the command line is a shop with its own tables: its SQL is that of a user.
 const SQL_HOMES = /^packages\/(core\/src\/(storage|migrations)|cli\/src\/demo)\//
-const TIMER_HOMES = /^packages\/core\/src\/(connection\/pace|relay\/(relay|publish\/deadlines))\.ts$/
+const TIMER_HOMES =
+  /^packages\/core\/src\/(connection\/pace|contract\/user-functions|relay\/(relay|publish\/deadlines))\.ts$/
 
 // In capitals a word is enough. In small letters it takes more of the statement, because prose begins with the same
 // words. BEGIN, COMMIT, SET, LISTEN and their like are free: sessions and transactions are what a client is for.

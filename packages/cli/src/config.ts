@@ -114,7 +114,8 @@ function isMade(value: unknown): boolean {
 
 /** The value, or the result of its function. @throws errors of that function, and CliError when it returns nothing. */
 export async function make<T extends object>(option: string, made: Made<T>): Promise<T> {
-  const value: unknown = typeof made === 'function' ? await made() : made
+  const { awaited } = await import('@inorder/core')
+  const value: unknown = typeof made === 'function' ? await awaited(`${option} of the configuration`, made()) : made
   if (typeof value !== 'object' || value === null)
     throw new CliError(
       `${option} of the configuration is ${String(value)}. A function with braces needs a return.`,

@@ -151,6 +151,16 @@ export { type FirstAbort, firstAbort, orAbort } from './contract/first-abort.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
 export { urlProblem } from './contract/url-problem.ts'
+export {
+  awaited,
+  notify,
+  routing,
+  syncFunctionOption,
+  syncResult,
+  warnOnce,
+  withFallback,
+  withoutPromise,
+} from './contract/user-functions.ts'
 export { readWireHeaders, wireHeaders, type WireEvent } from './contract/wire.ts'
 export {
   checkOptions,

@@ -22,6 +22,7 @@ import { defaultRetainMs, retainOption } from './contract/retention.ts'
 import type { RelaySignal, SignalEvent } from './contract/signals.ts'
 import type { SqlClient } from './contract/sql-client.ts'
 import type { Serialize } from './contract/event.ts'
+import { syncFunctionOption } from './contract/user-functions.ts'
 
 /** Options of an outbox. */
 export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
@@ -189,7 +190,7 @@ const outboxTable: OptionTable = {
   client: required(clientOption()),
   schema: textOption({ maxBytes: 63 }),
   maxPayloadBytes: numberOption({ min: 1, max: 64 * mebibyte }),
-  serialize: functionOption(),
+  serialize: syncFunctionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
   serializeWrites: flagOption(),
   traceContext: functionOption(),

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { EventSchemas } from './contract/event-registry.ts'
+import { withoutPromise } from './contract/user-functions.ts'
 import type { MigrateOptions, MigrationResult } from './migrations/migrate.ts'
 import { migrate, migrationSql } from './migrations/migrate.ts'
 import { type OutboxOptions, readOutboxOptions, readRelayOptions, type RelayOptions } from './options.ts'
@@ -70,6 +71,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const settings = readOutboxOptions(options)
   const { client, schema, maxPayloadBytes, serialize, serializeWrites, events: registry, traceContext } = settings
   const names = namesOf(schema)
+  const traceHeaders = traceContext && withoutPromise('traceContext', traceContext, {})
   const sender = randomUUID().slice(0, 13)
   const waker = createWaker(client, names, sender)
   const relays = new Map<Relay, typeof announce>()
@@ -105,7 +107,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     // Before any await: the client may be able to send the statement before the caller's next one.
     const session = client.session(tx)
     const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
-    const limits = { maxPayloadBytes, serialize, context: traceContext?.() }
+    const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
     const events =
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
     written.add(tx, events)

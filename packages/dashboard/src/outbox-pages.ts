@@ -1,4 +1,11 @@
-import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
+import {
+  createOutbox,
+  type EventContent,
+  type EventFacts,
+  type Operator,
+  type SqlClient,
+  syncResult,
+} from '@inorder/core'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
@@ -123,11 +130,7 @@ function redacted(
 ): EventContent | 'withheld' {
   if (redact === undefined) return content
   try {
-    const shown: unknown = redact(content, event)
-    if (shown instanceof Promise) {
-      shown.catch(() => undefined)
-      throw new Error('it returned a promise')
-    }
+    const shown: unknown = syncResult('it', redact(content, event))
     const { payload, headers } = (shown ?? {}) as Partial<EventContent>
     if (typeof headers === 'object' && (payload === null || payload instanceof Uint8Array)) return shown as EventContent
     throw new Error('it must return { headers, payload, bytes }, with a payload of bytes or null')

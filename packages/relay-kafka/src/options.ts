@@ -1,7 +1,6 @@
 import {
   choiceOption,
   flagOption,
-  functionOption,
   nameOption,
   numberOption,
   objectOption,
@@ -11,6 +10,8 @@ import {
   type Problem,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 
@@ -76,7 +77,7 @@ const maxBytes = 64 * 1024 * 1024
 const table: OptionTable = {
   config: required(objectOption()),
   name: nameOption(),
-  topic: functionOption(),
+  topic: syncFunctionOption(),
   partitions: numberOption({ min: 1, max: 1_000_000 }),
   topics: {
     check(value) {
@@ -122,7 +123,7 @@ export function settingsOf(options: PublisherOptions<unknown>, clientProblems: r
   const { topic, partitions, topics = [] } = options
   return {
     name: options.name ?? 'kafka',
-    topic: topic ?? ((event) => event.topic),
+    topic: topic === undefined ? (event) => event.topic : routing('The option topic', topic),
     partitions,
     topics,
     envelope: envelopeFor(options.cloudEvents),

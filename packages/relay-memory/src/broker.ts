@@ -1,4 +1,14 @@
-import { checkOptions, choiceOption, functionOption, numberOption, type OutboxEvent, textOption } from '@inorder/core'
+import {
+  checkOptions,
+  choiceOption,
+  functionOption,
+  notify,
+  numberOption,
+  type OutboxEvent,
+  syncResult,
+  textOption,
+  warnOnce,
+} from '@inorder/core'
 import type { Delivery, Match } from './delivery.ts'
 import { type Fault, type FaultList, faultList } from './faults.ts'
 import { match, milliseconds, times } from './options.ts'
@@ -106,6 +116,7 @@ interface Waiter {
 export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
   checkOptions('memoryBroker', options, { recording: choiceOption('all', 'count'), onDelivery: functionOption() })
   const { recording = 'all', onDelivery } = options
+  const warnOfOnDelivery = warnOnce('onDelivery')
   const faults = faultList()
   const waiters = new Set<Waiter>()
   const counts = new Map<string, number>()
@@ -145,7 +156,7 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
       if (list === undefined) byDestination.set(destination, [delivery])
       else list.push(delivery)
     }
-    onDelivery?.(delivery)
+    if (onDelivery !== undefined) notify(() => onDelivery(delivery), warnOfOnDelivery)
   }
 
   function changed(): void {
@@ -154,7 +165,7 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
 
   function settle(waiter: Waiter): void {
     try {
-      if (waiter.predicate(broker)) waiter.resolve()
+      if (syncResult('The predicate of until', waiter.predicate(broker))) waiter.resolve()
     } catch (error) {
       waiter.reject(error)
     }

@@ -1,4 +1,4 @@
-import type { OutboxEvent } from '@inorder/core'
+import { type OutboxEvent, syncResult } from '@inorder/core'
 
 /** One event as the broker received it, with its destination, time and publisher. */
 export interface Delivery extends OutboxEvent {
@@ -18,7 +18,7 @@ export type Match =
 
 export function matches(match: Match | undefined, event: OutboxEvent): boolean {
   if (match === undefined) return true
-  if (typeof match === 'function') return match(event)
+  if (typeof match === 'function') return syncResult('match', match(event))
   return (
     (match.key === undefined || match.key === event.key) &&
     (match.topic === undefined || match.topic === event.topic) &&

@@ -1,4 +1,4 @@
-import { functionOption, numberOption, type OptionRule } from '@inorder/core'
+import { numberOption, type OptionRule, syncFunctionOption } from '@inorder/core'
 
 // The largest delay of a Node timer.
 const maxTimerMs = 2 ** 31 - 1
@@ -10,7 +10,7 @@ export const times: OptionRule = numberOption({ min: 1, infinite: true })
 /** Which events a fault affects. */
 export const match: OptionRule = {
   check(value) {
-    if (functionOption().check(value) === undefined) return undefined
+    if (typeof value === 'function') return syncFunctionOption().check(value)
     const named =
       typeof value === 'object' && value !== null && Object.keys(value).every((name) => matchNames.has(name))
     return named ? undefined : 'must be a function or { key?, topic?, eventId? }'

@@ -2,15 +2,17 @@ import { setTimeout as delay } from 'node:timers/promises'
 import {
   checkOptions,
   type Failure,
-  functionOption,
   numberOption,
   type OutboxEvent,
   type Publisher,
   type PublisherCapabilities,
   type Receipt,
   type Rejection,
+  routing,
   type RunResult,
+  syncFunctionOption,
   textOption,
+  warnOnce,
 } from '@inorder/core'
 import { inside, type MemoryBroker } from './broker.ts'
 
@@ -33,12 +35,12 @@ export interface MemoryPublisherOptions {
 export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOptions = {}): Publisher {
   checkOptions('memoryPublisher', options, {
     name: textOption({ maxBytes: 255 }),
-    destination: functionOption(),
+    destination: syncFunctionOption(),
     maxRun: numberOption({ min: 1 }),
     maxEventBytes: numberOption({ min: 1 }),
   })
   const { name = 'memory', maxRun = 1000, maxEventBytes = 64 * 1024 * 1024 } = options
-  const destination = options.destination ?? ((event: OutboxEvent): string => event.topic)
+  const destination = routing('The option destination', options.destination ?? ((event: OutboxEvent) => event.topic))
   const { faults, take, changed } = broker[inside]
   // The publish calls in flight; undefined without a connection. Not one signal for all: Node warns of more than ten
   // listeners, and its AbortSignal.any loses a timeout that was garbage collected.
@@ -101,7 +103,8 @@ export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOp
     if (hang !== undefined) {
       hang.hit()
       if (!(await before(stop, hang.ended))) {
-        if (hang.afterGiveUp === 'deliver') void hang.ended.then(() => run.forEach(deliver)).then(changed)
+        if (hang.afterGiveUp === 'deliver')
+          void hang.ended.then(() => run.forEach(deliver)).then(changed, warnOnce('destination'))
         return unknown(0, stop.reason)
       }
     }

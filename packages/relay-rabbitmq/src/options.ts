@@ -1,7 +1,6 @@
 import {
   choiceOption,
   flagOption,
-  functionOption,
   listOption,
   nameOption,
   numberOption,
@@ -12,7 +11,10 @@ import {
   type Problem,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
   textOption,
+  withoutPromise,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import type { Options } from 'amqplib'
@@ -100,12 +102,12 @@ const table: OptionTable = {
   url: address,
   socket: objectOption(),
   exchange: required({
-    check: (value) =>
-      typeof value === 'function' || isShortText(value)
-        ? undefined
-        : 'must be a name of at most 255 bytes, or a function',
+    check(value) {
+      if (typeof value === 'function') return syncFunctionOption().check(value)
+      return isShortText(value) ? undefined : 'must be a name of at most 255 bytes, or a function'
+    },
   }),
-  routingKey: functionOption(),
+  routingKey: syncFunctionOption(),
   shards: numberOption({ min: 1, max: 16_384 }),
   oneQueue: flagOption(),
   exchanges: {
@@ -156,16 +158,17 @@ export interface Settings extends SessionSettings {
  */
 export function settingsOf(options: RabbitMqPublisherOptions): Settings {
   const problems = optionProblems(options, table)
-  const { url, exchange, shards = 1, mandatory = true, routingKey = topicOf } = options
+  const { url, exchange, shards = 1, mandatory = true } = options
+  const routingKey = options.routingKey === undefined ? topicOf : routing('The option routingKey', options.routingKey)
   const urls = urlsOf(url, problems)
   refuseProblems('rabbitMqPublisher', problems)
   return {
     urls,
     socket: options.socket ?? {},
-    exchange: typeof exchange === 'function' ? exchange : () => exchange,
+    exchange: typeof exchange === 'function' ? routing('The option exchange', exchange) : () => exchange,
     routingKey: shards === 1 ? routingKey : (event) => `${routingKey(event)}.${shardOf(event, shards)}`,
     exchanges: options.exchanges ?? (typeof exchange === 'string' ? [exchange] : []),
-    mandatory: typeof mandatory === 'function' ? mandatory : () => mandatory,
+    mandatory: typeof mandatory === 'function' ? withoutPromise('mandatory', mandatory, true) : () => mandatory,
     envelope: envelopeFor(options.cloudEvents),
     alwaysMandatory: mandatory === true,
     oneQueue: options.oneQueue ?? false,

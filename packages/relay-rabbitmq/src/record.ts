@@ -68,8 +68,6 @@ export function refusalOf(
   const { payload, contentType, type } = event
   const bytes = payload?.byteLength ?? 0
   if (bytes > maxEventBytes) return { reason: `The payload has ${bytes} bytes, maxEventBytes is ${maxEventBytes}` }
-  if (typeof exchange !== 'string' || typeof routingKey !== 'string')
-    return { reason: 'The options exchange and routingKey must return a string for every event' }
   const short: [string, string | null][] = [
     ['name of the exchange', exchange],
     ['routing key', routingKey],

@@ -198,11 +198,11 @@ export function messageRefusals(
       }
     })
 
-    test('one without an exchange name fails permanently', async () => {
+    test('one without an exchange name is not sent, and may be retried', async () => {
       const publisher = await connected({ exchange: ({ type }) => type as string })
       const result = await publish(publisher, [event({ type: null })])
-      expect(result.failure?.kind).toBe('permanent')
-      expect(String(result.failure?.cause)).toContain('exchange and routingKey must return a string')
+      expect(result.failure?.kind).toBe('unknown')
+      expect(String(result.failure?.cause)).toContain('The option exchange must return a string, got null')
     })
 
     test('a full queue that rejects is an outage of its destination: no attempt is counted, and it recovers in order', async () => {

@@ -1,7 +1,6 @@
 import {
   choiceOption,
   flagOption,
-  functionOption,
   nameOption,
   numberOption,
   optionProblems,
@@ -10,6 +9,8 @@ import {
   type OutboxEvent,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
@@ -110,7 +111,7 @@ export function settingsOf(options: RedisStreamsOptions): Settings {
   return {
     where,
     name: options.name ?? 'redis-streams',
-    stream: options.stream ?? ((event) => event.topic),
+    stream: options.stream === undefined ? (event) => event.topic : routing('The option stream', options.stream),
     shards: options.shards ?? 1,
     trim: options.trim,
     wait: waitOf(options),
@@ -138,7 +139,7 @@ export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
 const table: OptionTable = {
   connection: anyConnection,
   name: nameOption(),
-  stream: functionOption(),
+  stream: syncFunctionOption(),
   shards: shardCount,
   trim: {
     check(value) {

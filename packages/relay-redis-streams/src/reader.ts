@@ -1,11 +1,12 @@
 import {
   type Arrival,
+  awaited,
   type DeliveredEvent,
   type DestinationReader,
   listOption,
   nameOption,
-  type OptionTable,
   optionProblems,
+  type OptionTable,
   refuseProblems,
   required,
   textOption,
@@ -75,7 +76,7 @@ async function* readAll(
   signal: AbortSignal,
 ): AsyncGenerator<Arrival> {
   signal.throwIfAborted()
-  const client = await readingClient(where, `${name}-reader`)
+  const client = await awaited('The function password', readingClient(where, `${name}-reader`))
   let reading: string | undefined
   let problem: unknown
   client.on('error', (error: unknown) => (problem = error))

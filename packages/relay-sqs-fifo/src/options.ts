@@ -10,6 +10,8 @@ import {
   type Problem,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
@@ -79,7 +81,7 @@ const table: OptionTable = {
   ...clientTable,
   queue: required({
     check(value) {
-      if (typeof value === 'function') return undefined
+      if (typeof value === 'function') return syncFunctionOption().check(value)
       return isFifo(value) ? undefined : 'must be the name, URL or ARN of a queue that ends with .fifo, or a function'
     },
   }),
@@ -143,7 +145,7 @@ export function settingsOf(options: SqsFifoPublisherOptions): Settings {
   return {
     open,
     name: options.name ?? 'sqs-fifo',
-    queue: typeof queue === 'function' ? queue : () => queue,
+    queue: typeof queue === 'function' ? routing('The option queue', queue) : () => queue,
     queues: options.queues ?? (typeof queue === 'string' ? [queue] : []),
     form: {
       format: options.format ?? 'attributes',

@@ -5,7 +5,10 @@ import {
   objectOption,
   type OptionTable,
   type SqlConnector,
+  syncFunctionOption,
+  syncResult,
   textOption,
+  withFallback,
 } from '@inorder/core'
 import type { ListedOutbox } from '@inorder/core/many'
 import { diag, metrics, type MeterProvider, trace, type TracerProvider } from '@opentelemetry/api'
@@ -46,7 +49,7 @@ const telemetryTable: OptionTable = {
   client: objectOption('connect'),
   schema: textOption({ maxBytes: 63 }),
   outbox: textOption({ maxBytes: 255 }),
-  outboxes: functionOption(),
+  outboxes: syncFunctionOption(),
   sampleMs: numberOption({ min: 100, max: 3_600_000 }),
   onSampleError: functionOption(),
   meterProvider: objectOption('getMeter'),
@@ -63,9 +66,10 @@ export type TelemetrySettings = Required<Omit<TelemetryOptions, 'client' | 'outb
 export function readTelemetryOptions(given: TelemetryOptions): TelemetrySettings {
   checkOptions('createTelemetry', given, telemetryTable)
   if (given.outboxes !== undefined) checkOptions('createTelemetry', given, manyTable)
-  const { schema = 'outbox' } = given
+  const { schema = 'outbox', outboxes } = given
   return {
     ...given,
+    ...(outboxes && { outboxes: withFallback('outboxes', () => listOf(outboxes()), []) }),
     schema,
     outbox: given.outbox ?? schema,
     sampleMs: given.sampleMs ?? 10_000,
@@ -76,4 +80,10 @@ export function readTelemetryOptions(given: TelemetryOptions): TelemetrySettings
     meterProvider: given.meterProvider ?? metrics.getMeterProvider(),
     tracerProvider: given.tracerProvider ?? trace.getTracerProvider(),
   }
+}
+
+function listOf<Listed>(result: readonly Listed[]): readonly Listed[] {
+  const list: unknown = syncResult('outboxes', result)
+  if (Array.isArray(list) && list.every((each) => objectOption('name').check(each) === undefined)) return result
+  throw new TypeError('it must return a list of outboxes, as relays.outboxes() does')
 }

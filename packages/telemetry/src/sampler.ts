@@ -1,6 +1,5 @@
-import type { SqlConnector } from '@inorder/core'
+import { notify, type SqlConnector, warnOnce } from '@inorder/core'
 import { type Backlog, readBacklog } from '@inorder/core/watch'
-import { guarded } from './guarded.ts'
 
 /** An outbox whose backlog is to be read. */
 export interface SampledOutbox {
@@ -58,6 +57,7 @@ export function createSampler({ outboxes, isActive, sampleMs, onError }: Sampler
   let beganAt = -Infinity
   let roundMs = 0
   let stopped = false
+  const warnOfOnError = warnOnce('onSampleError')
 
   const hasFailed = ({ name }: SampledOutbox): boolean => readings.get(name)?.hasFailed === true
   const lastRound = ({ name }: SampledOutbox): number => readings.get(name)?.round ?? -roundsWhenIdle
@@ -72,13 +72,13 @@ export function createSampler({ outboxes, isActive, sampleMs, onError }: Sampler
       const intervalMs = relays === undefined ? roundsWhenIdle * Math.max(sampleMs, roundMs) : sampleMs
       readings.set(name, { backlog, hasFailed: false, round, shownUntil: performance.now() + shownFor * intervalMs })
     } catch (error) {
-      if (!hasFailed(outbox)) guarded(() => onError(error, name))
+      if (!hasFailed(outbox)) notify(() => onError(error, name), warnOfOnError)
       readings.set(name, { backlog: undefined, hasFailed: true, round, shownUntil: 0 })
     }
   }
 
   async function readRound(): Promise<void> {
-    const listed = guarded(outboxes) ?? []
+    const listed = outboxes()
     const names = new Set(listed.map(({ name }) => name))
     for (const name of readings.keys()) if (!names.has(name)) readings.delete(name)
     if (listed.length === 0) return

@@ -62,7 +62,8 @@ async function run(context: Context, _: readonly string[], own: object): Promise
       const told = entryOf(signal)
       if (told !== undefined) log.write(told)
       watch.tell(signal)
-      given.onSignal?.(signal)
+      // The relay handles a promise that rejects.
+      return given.onSignal?.(signal)
     },
   })
   await using server = await serve(config, relay, given, metrics)

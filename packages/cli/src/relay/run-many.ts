@@ -42,7 +42,8 @@ export async function runMany(context: Context, orders: ManyOrders, log: RelayLo
         else unsettled.add(outbox)
       }
       if (signal.kind === 'fault' && !relays.health().live) stuck.abort('the publisher hangs and cannot be closed')
-      onSignal?.(signal, outbox)
+      // The relay handles a promise that rejects.
+      return onSignal?.(signal, outbox)
     },
   })
   orders.metrics?.observe(relays)

@@ -1,7 +1,8 @@
 import type { OutboxEvent } from '../contract/event.ts'
-import { functionOption, optionProblems, type OptionRule, required } from '../contract/option-table.ts'
+import { optionProblems, type OptionRule, required } from '../contract/option-table.ts'
 import type { Rejection } from '../contract/publisher.ts'
 import { cloudEventPrefix, sequenceOf, wireHeaders } from '../contract/wire.ts'
+import { syncFunctionOption, syncResult } from '../contract/user-functions.ts'
 
 export interface CloudEventsOptions {
   /**
@@ -72,12 +73,13 @@ export function cloudEventsOption(): OptionRule {
 
 function attributes(event: OutboxEvent, options: CloudEventsOptions): Record<string, string> {
   const { key, headers } = event
-  const subject = options.subject === undefined ? key : options.subject(event)
+  const subject = options.subject === undefined ? key : syncResult('cloudEvents.subject', options.subject(event))
   const all = {
     specversion: '1.0',
     id: event.eventId,
     source: options.source,
-    type: options.type === undefined ? (event.type ?? event.topic) : options.type(event),
+    type:
+      options.type === undefined ? (event.type ?? event.topic) : syncResult('cloudEvents.type', options.type(event)),
     subject,
     time: event.createdAt.toISOString(),
     [contentTypeAttribute]: event.contentType,
@@ -141,6 +143,6 @@ const parts = {
         ? undefined
         : 'must be a URI-reference such as https://shop.example/orders or /orders',
   }),
-  type: functionOption(),
-  subject: functionOption(),
+  type: syncFunctionOption(),
+  subject: syncFunctionOption(),
 }

@@ -9,6 +9,7 @@ import {
   textOption,
 } from './option-table.ts'
 import { type OutputOf, type StandardSchema, validate } from './standard-schema.ts'
+import { awaited, syncFunctionOption } from './user-functions.ts'
 
 /** The schema of every name in a registry. */
 export type EventSchemas = Readonly<Record<string, StandardSchema>>
@@ -44,7 +45,7 @@ export type DecodedEvent<Schemas extends EventSchemas, Event = EncodedEvent> = {
   }
 }[keyof Schemas & string]
 
-/** Turns stored bytes back into a payload. The counterpart of the outbox's `serialize`. */
+/** Turns stored bytes back into a payload. The counterpart of the outbox's `serialize`. It may be async. */
 export type Parse = (bytes: Uint8Array, contentType: string) => unknown
 
 /** All events of an application: the producer enqueues with it, the consumer decodes with it. */
@@ -67,7 +68,7 @@ export type DefinitionsOf<Schemas extends EventSchemas> = {
 const definitionTable: OptionTable = {
   topic: textOption({ maxBytes: 255 }),
   schema: required({ check: whyNoSchema }),
-  key: required(functionOption()),
+  key: required(syncFunctionOption()),
 }
 
 /**
@@ -132,7 +133,8 @@ export async function readPayload(registry: EventRegistry, event: EncodedEvent):
     return { problems: [{ path: '/type', message: 'is not registered, and neither is the topic' }] }
   let value: unknown = null
   try {
-    if (event.payload !== null) value = registry.parse(event.payload, event.contentType ?? 'application/json')
+    if (event.payload !== null)
+      value = await awaited('parse', registry.parse(event.payload, event.contentType ?? 'application/json'))
   } catch (cause) {
     const problems = [{ path: '/payload', message: `could not be parsed: ${textOf(cause)}` }]
     // Invalid JSON is a fault of the text. An error of a custom parser may be anything.

@@ -1,4 +1,5 @@
 import { pointerStep, type Problem } from './errors.ts'
+import { awaited } from './user-functions.ts'
 
 /**
  * A schema as Standard Schema defines it (version 1), which zod, valibot, arktype and others implement. Only the shape
@@ -37,7 +38,7 @@ export type Validation =
 /** Validates a payload, also with an asynchronous schema. Never rejects. */
 export async function validate(schema: StandardSchema, payload: unknown): Promise<Validation> {
   try {
-    const result = await schema['~standard'].validate(payload)
+    const result = await awaited('The schema', schema['~standard'].validate(payload))
     if (result.issues === undefined) return { kind: 'valid', value: result.value }
     return { kind: 'invalid', problems: result.issues.map(toProblem) }
   } catch (cause) {

@@ -45,6 +45,9 @@ async function askPublisher(publisher: Publisher, timeoutMs: number): Promise<Ch
     ]
   } finally {
     // A hanging broker must not delay a command that only reads.
-    await orAbort(publisher.close(), AbortSignal.timeout(timeoutMs)).catch(() => undefined)
+    await orAbort(
+      Promise.resolve().then(() => publisher.close()),
+      AbortSignal.timeout(timeoutMs),
+    ).catch(() => undefined)
   }
 }

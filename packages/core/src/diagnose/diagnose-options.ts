@@ -1,7 +1,6 @@
 import {
   checkOptions,
   choiceOption,
-  functionOption,
   listOption,
   numberOption,
   objectOption,
@@ -14,6 +13,7 @@ import {
 import type { Publisher } from '../contract/publisher.ts'
 import { type RelayRetention, retentionOptions } from '../contract/retention.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
+import { syncFunctionOption, syncResult } from '../contract/user-functions.ts'
 
 /** A database role and its purpose. */
 export interface RoleUse {
@@ -111,13 +111,13 @@ const diagnoseTable: OptionTable = {
   relay: retentionOptions(),
   statementTimeoutMs: numberOption({ min: 1, max: longestMs }),
   limits: fields(limitTable),
-  now: functionOption(),
+  now: syncFunctionOption(),
 }
 
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
   checkOptions('diagnose', given, diagnoseTable)
-  const { limits = {} } = given
+  const { limits = {}, now = Date.now } = given
   return {
     client: given.client,
     schema: given.schema ?? 'outbox',
@@ -135,7 +135,7 @@ export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
       clockMs: limits.clockMs ?? 1000,
       retentionLagMs: limits.retentionLagMs ?? longestMs,
     },
-    now: given.now ?? Date.now,
+    now: () => syncResult('now', now()),
   }
 }
 

@@ -46,8 +46,8 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
    */
   readonly idleMs?: number
   /**
-   * Called when an outbox can no longer be served, and when it can be again. Default: a process warning. Errors it throws
-   * are ignored.
+   * Called when an outbox can no longer be served, and when it can be again. Default: a process warning. The first error
+   * that it throws is one too.
    */
   readonly onOutbox?: (change: OutboxChange) => void
   /** As `onFailed` of a relay, with the name of the outbox. */

@@ -1,4 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
+import { awaited, notify, warnOnce } from '../contract/user-functions.ts'
 import { createPublisherLink } from '../relay/publish/publisher-link.ts'
 import { errorText } from '../relay/publish/error-text.ts'
 import { createRateBudget } from '../relay/publish/rate-budget.ts'
@@ -85,6 +86,8 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     onStuck: () => undefined,
   })
 
+  const warnOfOnOutbox = warnOnce('onOutbox')
+
   function report(change: OutboxChange): void {
     const { outbox, ok, cause } = change
     if (settings.onOutbox === undefined) {
@@ -92,11 +95,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       if (!ok) process.emitWarning(`${what}: ${errorText(cause)}`, 'InorderWarning')
       return
     }
-    try {
-      settings.onOutbox(change)
-    } catch {
-      // An error of the observer can't be reported to the observer.
-    }
+    notify(() => settings.onOutbox?.(change), warnOfOnOutbox)
   }
 
   function add(listed: NamedOutbox): void {
@@ -121,7 +120,9 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
   /** Serves what is new and stops what is no longer listed. */
   async function refresh(): Promise<void> {
     const { outboxes } = settings
-    const listed = readList(typeof outboxes === 'function' ? await outboxes() : outboxes)
+    const listed = readList(
+      typeof outboxes === 'function' ? await awaited('The function outboxes', outboxes()) : outboxes,
+    )
     if (stopped.signal.aborted) return
     for (const [
       name,

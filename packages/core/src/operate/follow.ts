@@ -8,6 +8,7 @@ import {
   refuseProblems,
 } from '../contract/option-table.ts'
 import type { Row, SqlSession } from '../contract/sql-client.ts'
+import { listener } from '../contract/user-functions.ts'
 import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
 import {
   type ChangeCriteria,
@@ -89,6 +90,7 @@ async function* changes(
   const { signal = new AbortController().signal, intervalMs = 1000, since } = options
   const from = since?.toISOString() ?? null
   let memory: Memory | undefined
+  const onSkipped = listener('onSkipped', options.onSkipped)
   while (!signal.aborted) {
     const known = memory
     const look = await withReading(parts, options, async (session) => {
@@ -109,7 +111,7 @@ async function* changes(
     })
     memory = look.current
     memory.last = look.moment
-    if (look.skipped) options.onSkipped?.()
+    if (look.skipped) onSkipped()
     yield* untold(look.found, memory)
     if (!look.full) await pause(intervalMs, signal)
   }

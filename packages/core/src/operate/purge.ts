@@ -18,6 +18,7 @@ import {
   type Scope,
   scopesOf,
 } from '../contract/retention.ts'
+import { listener } from '../contract/user-functions.ts'
 import { countPurgeableStatement, maxPurge, type Purged, purgeStatement, readPurge } from '../storage/purge.ts'
 import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
 import { recordStatement } from '../storage/operate/record-audit.ts'
@@ -96,6 +97,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
   const { names, actor } = parts
   const { retainPublishedMs, force, maxRows = mostRows, batchSize = defaultBatch, dryRun = false } = options
   const signal = options.signal ?? new AbortController().signal
+  const onProgress = listener('onProgress', options.onProgress)
   const action = randomUUID()
   return withSession(parts, async (session) => {
     const { wishes } = readRetentions((await session.run(retentionsStatement(names))).rows)
@@ -129,7 +131,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
         }
         total += deleted
         after = reached
-        if (deleted > 0 && !dryRun) options.onProgress?.(total)
+        if (deleted > 0 && !dryRun) onProgress(total)
         if (finished) return true
       }
       return false

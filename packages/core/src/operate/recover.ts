@@ -12,6 +12,7 @@ import {
 } from '../contract/option-table.ts'
 import type { Row, Statement } from '../contract/sql-client.ts'
 import { compareIds } from '../contract/lane.ts'
+import { listener } from '../contract/user-functions.ts'
 import { clockStatement, readClock } from '../storage/operate/clock.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import { readFacts } from '../storage/operate/event-facts.ts'
@@ -113,7 +114,8 @@ export async function recover(
   options: RecoverOptions,
 ): Promise<RecoverReport> {
   refuseProblems('recover', [...problemsOf('target', target, targetTable), ...optionProblems(options, table)])
-  const { canary = 1, growth = 10, maxStep = 1000, reason, onProgress } = options
+  const { canary = 1, growth = 10, maxStep = 1000, reason } = options
+  const onProgress = listener('onProgress', options.onProgress)
   const why = reason === undefined ? {} : { reason }
   const signal = options.signal ?? new AbortController().signal
   const begunMs = await read(parts, options, clockStatement, (rows) => readClock(rows).getTime())
@@ -149,7 +151,7 @@ export async function recover(
       done.published = before.published + progress.published
       done.discarded = before.discarded + progress.discarded
       done.failedAgain = progress.failedAgain
-      onProgress?.({ ...done })
+      onProgress({ ...done })
     })
     if (answer.failedAgain > 0) return report('failed again', answer.causes)
     if (isAborted(signal)) return report('aborted')

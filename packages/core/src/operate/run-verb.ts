@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { pause } from '../connection/pace.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
+import { listener } from '../contract/user-functions.ts'
 import { absentEventsStatement, readAbsentEvents } from '../storage/operate/absent-events.ts'
 import { laterRows } from '../storage/operate/count-later-published.ts'
 import { readTaken, type Taken, type TakeParameters } from '../storage/operate/take-events.ts'
@@ -32,7 +33,8 @@ const turnMs = 10
  */
 export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOptions): Promise<VerbReport> {
   const { names } = parts
-  const { dryRun = false, reason, batchSize = defaultBatch, onProgress } = options
+  const { dryRun = false, reason, batchSize = defaultBatch } = options
+  const onProgress = listener('onProgress', options.onProgress)
   const signal = options.signal ?? new AbortController().signal
   const action = randomUUID()
   let scanned = 0
@@ -50,7 +52,7 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
       for (const lane of taken.skippedLanes) shut.add(lane)
       await stampLanes(session, parts, taken.opened)
       if (taken.changed > 0) parts.wake()
-      onProgress?.({ phase: 'change', scanned, matched: ids.length, changed, skipped: skipped.length })
+      onProgress({ phase: 'change', scanned, matched: ids.length, changed, skipped: skipped.length })
     }
     return skipped
   }
@@ -80,7 +82,7 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
       signal,
       onScanned(rows, matched) {
         scanned = rows
-        onProgress?.({ phase: 'search', scanned, matched, changed: 0, skipped: 0 })
+        onProgress({ phase: 'search', scanned, matched, changed: 0, skipped: 0 })
       },
     })
     const ids = verb.onlyInOrder === true ? await leaveOutOvertaken(session, names, found, signal) : found

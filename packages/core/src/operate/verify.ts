@@ -11,6 +11,7 @@ import {
   required,
   textOption,
 } from '../contract/option-table.ts'
+import { listener } from '../contract/user-functions.ts'
 import {
   listedRows,
   listPublishedStatement,
@@ -77,14 +78,15 @@ export async function verify(
   options: VerifyOptions,
 ): Promise<VerifyReport> {
   refuseProblems('verify', [...optionProblems({ reader }, { reader: readerRule }), ...optionProblems(options, table)])
+  const watched = { ...options, onProgress: listener('onProgress', options.onProgress) }
   return withSession(
     parts,
     async (session) => {
       const start = readProofStart((await session.run(proofStartStatement(parts.names))).rows)
       const proof = createOrderProof(start)
-      await readDestinations(reader, proof, options)
+      await readDestinations(reader, proof, watched)
       // Events published later may have arrived behind the reader.
-      await readOutbox(session, parts, proof, start.at, options)
+      await readOutbox(session, parts, proof, start.at, watched)
       await decideInversions(session, parts, proof)
       const totals = proof.totals()
       return {

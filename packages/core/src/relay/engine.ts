@@ -1,6 +1,7 @@
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
+import { withFallback, withoutPromise } from '../contract/user-functions.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
@@ -209,7 +210,7 @@ export function createEngine(options: EngineOptions): Engine {
       backoff: { baseMs: settings.backoffMinMs, capMs: settings.backoffMaxMs },
       exhausted: settings.onExhausted === 'block' ? 'held' : 'failed',
     },
-    random: settings.random,
+    random: withFallback('random', settings.random, 1),
     lineTo,
     emit,
     onFailed: options.onFailed,
@@ -238,6 +239,7 @@ export function createEngine(options: EngineOptions): Engine {
     context: {
       outbox,
       publisher,
+      validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
       limits: { ...settings, batchSize },
       deadlines,
       timeouts: createTimeouts(publisher, deadlines),

@@ -131,13 +131,14 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
   }
 
   /** Updates the breaker of the destination where a batch ended. */
-  function judgeDestination(run: Run, { failure, destination = run.destination }: Outcome): void {
+  function judgeDestination(run: Run, { failure, isUnsent, destination = run.destination }: Outcome): void {
     const now = performance.now()
     if (failure?.kind === 'unavailable') {
       const down = failure.destination === undefined ? wholePublisher : destination
       if (breakers.unavailable(down, now, failure.cause, failure.retryAfterMs))
         emit({ kind: 'breaker', destination: down, open: true, cause: failure.cause })
-    } else if (failure?.kind === 'rejected' || failure?.kind === 'transient') answered(destination)
+    } else if (isUnsent !== true && (failure?.kind === 'rejected' || failure?.kind === 'transient'))
+      answered(destination)
     breakers.probeEnded(run.key.lane, now)
   }
 

@@ -3,6 +3,7 @@ import { relayChannel } from './diagnostics.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
+import { notify } from '../contract/user-functions.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { WakeUp } from '../storage/wake.ts'
@@ -108,7 +109,7 @@ export function createRelay(parts: RelayParts): Relay {
     }
     observe?.(signal)
     if (settings.onSignal === undefined && !relayChannel.hasSubscribers) warnOnce(signal)
-    callUser(() => settings.onSignal?.(signal), lastFault)
+    notify(() => settings.onSignal?.(signal), lastFault)
     if (relayChannel.hasSubscribers) relayChannel.publish({ ...origin, relay: name(), source: relay, signal })
   }
 
@@ -125,7 +126,7 @@ export function createRelay(parts: RelayParts): Relay {
 
   function onFailed(signal: Extract<RelaySignal, { kind: 'failed' }>): void {
     emit(signal)
-    callUser(
+    notify(
       () => settings.onFailed?.(signal.event, signal.cause),
       (cause) => {
         emit({ kind: 'fault', what: 'onFailed threw', cause })
@@ -364,16 +365,6 @@ const endingPool: RelaySignal = {
   use: 'find',
   ok: false,
   cause: new OutboxError('RELAY_STATE', 'The pool is ending while a relay uses it. Call outbox.close() first.'),
-}
-
-/** Calls a user's function; an error that it throws or rejects with never reaches the engine. */
-function callUser(call: () => unknown, onFault: (cause: unknown) => void): void {
-  try {
-    const result = call()
-    if (result instanceof Promise) result.catch(onFault)
-  } catch (error) {
-    onFault(error)
-  }
 }
 
 async function closeSessions({ sessions }: Engine): Promise<void> {

@@ -1,5 +1,6 @@
 import { pointerStep, type Problem } from '../contract/errors.ts'
 import type { Serialize } from '../contract/event.ts'
+import { syncResult } from '../contract/user-functions.ts'
 
 export interface EncodedPayload {
   readonly bytes: Uint8Array | null
@@ -30,7 +31,7 @@ type Text = { readonly bytes: Uint8Array } | { readonly problem: Problem }
 
 function serialized(payload: unknown, serialize: Serialize): Text {
   try {
-    const result: unknown = serialize(payload)
+    const result: unknown = syncResult('The option serialize', serialize(payload))
     if (typeof result === 'string') {
       // In UTF-8 a half surrogate pair would silently become another character.
       return result.isWellFormed()

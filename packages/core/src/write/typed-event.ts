@@ -8,6 +8,7 @@ import {
   textOf,
 } from '../contract/event-registry.ts'
 import { type InputOf, type StandardSchema, validate } from '../contract/standard-schema.ts'
+import { syncResult } from '../contract/user-functions.ts'
 import type { NewEvent } from '../storage/write/insert-events.ts'
 import { encodePayload } from './payload.ts'
 import type { EventInput, EventLimits } from './validate-event.ts'
@@ -74,7 +75,7 @@ function keyOf(
   }
   if (given !== undefined) return refused('/key', `must be left out: it is taken from the payload of ${name}`)
   try {
-    const key: unknown = definition.key(payload)
+    const key: unknown = syncResult('key', definition.key(payload))
     if (key === null || typeof key === 'string') return { key }
     return refused('/key', `of ${name} must be a string or null, got ${typeof key}`)
   } catch (cause) {

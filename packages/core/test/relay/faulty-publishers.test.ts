@@ -153,8 +153,7 @@ describe('the answer of a publisher about an event', () => {
     ['undefined', undefined],
     ['null', null],
     ['a number', 7],
-    ['a promise', Promise.resolve('orders')],
-  ])('in destination: %s fails only that event, with a text', async (_, destination) => {
+  ])('in destination: %s fails only that event, after its last attempt and with a text', async (_, destination) => {
     const { fixture } = shared
     changes = { destination: ({ key, topic }) => (key === 'lost' ? (destination as string) : topic) }
     await fixture.enqueue({ key: 'lost', payload: 'lost' }, { key: 'found', payload: 'found' })

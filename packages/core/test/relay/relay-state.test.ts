@@ -40,7 +40,7 @@ it('forwards the warnings of its publisher, and survives a listener that throws'
     noticing(() => {
       throw new Error('no')
     }),
-  ).toEqual([])
+  ).toMatchObject([{ what: expect.stringContaining('The notices of the publisher cannot be read') as string }])
 })
 
 it('a relay keeps its lease whatever a destination is called', async () => {

@@ -13,6 +13,6 @@ const maxExponent = 30
  */
 export function backoffMs(failures: number, { baseMs, capMs }: Backoff, random: () => number): number {
   const longest = Math.min(capMs, baseMs * 2 ** Math.min(Math.max(failures, 1) - 1, maxExponent))
-  const drawn = random()
-  return longest / 2 + ((drawn >= 0 && drawn <= 1 ? drawn : 1) * longest) / 2
+  const drawn: unknown = random()
+  return longest / 2 + ((typeof drawn === 'number' && drawn >= 0 && drawn <= 1 ? drawn : 1) * longest) / 2
 }

@@ -10,6 +10,8 @@ export interface Outcome {
   readonly pauseMs?: number
   /** The event timed out again, while its destination answered. */
   readonly isEventAtFault?: boolean
+  /** The failure arose before the publish call, so it says nothing about the broker. */
+  readonly isUnsent?: boolean
   /** How the adapter broke the contract; reported as a fault of the adapter. */
   readonly fault?: string
 }

@@ -1,5 +1,6 @@
 import type { Finding, Publisher } from '../../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../../contract/relay-state.ts'
+import { syncResult } from '../../contract/user-functions.ts'
 import type { WaitingKey } from '../keys/waiting-for.ts'
 import { type Breakers, wholePublisher } from '../publish/breaker.ts'
 import type { RateBudget } from '../publish/rate-budget.ts'
@@ -100,10 +101,11 @@ function topicsOf(keys: readonly WaitingKey[]): string[] {
 /** A publisher that throws here must not cost the relay its lease. */
 function noticesOf(publisher: Pick<Publisher, 'notices'>): Finding[] {
   try {
-    const all = publisher.notices?.() ?? []
+    const all = syncResult('notices', publisher.notices?.()) ?? []
     return all.slice(0, maxNotices).map(({ severity, what, fix }) => ({ severity, what: clean(what), fix: clean(fix) }))
-  } catch {
-    return []
+  } catch (cause) {
+    const fix = 'Correct the method notices of the publisher'
+    return [{ severity: 'warning', what: `The notices of the publisher cannot be read: ${shortText(cause)}`, fix }]
   }
 }
 
