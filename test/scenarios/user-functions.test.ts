@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { Readable } from 'node:stream'
 import { createOutbox, defineEvents, fromPg, type OutboxEvent, type Publisher, type RelayOptions } from '@inorder/core'
 import { diagnose } from '@inorder/core/doctor'
 import { handlerPublisher } from '@inorder/core/handlers'
@@ -14,7 +15,7 @@ import pg from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 
 /** Fits every option, as any function of a JavaScript program does. */
-type Given = (...given: never[]) => never
+type Given = (...given: unknown[]) => never
 
 /** None is declared `async`, so no check of options can see what it does. */
 const ways = {
@@ -115,7 +116,7 @@ describe('a function of an event', () => {
         calls.set(way, (calls.get(way) ?? 0) + 1)
         if (isFaulty) return ways[way]()
         return name.endsWith('validate') ? undefined : 'orders.fifo'
-      }) as Given)
+      }) as unknown as Given)
       const broker = memoryBroker()
       const publisher: Publisher = {
         ...memoryPublisher(broker),
@@ -185,18 +186,18 @@ const anything = { '~standard': { version: 1, vendor: 'test', validate: (value: 
 const registry = (definition: object, options = {}) =>
   defineEvents({ orders: { schema: anything, key: () => null, ...definition } }, options)
 
-async function enqueue(options: object): Promise<void> {
-  await using empty = await filled()
-  await using outbox = createOutbox({ client: fromPg(pool), schema: empty.schema, ...options })
-  for (let count = 0; count < allWays.length; count++)
-    await outbox
-      .transaction(pool, (tx) =>
-        outbox.enqueue(tx, { topic: 'orders', payload: 1, ...('events' in options ? {} : { key: 'k' }) } as never),
-      )
-      .then(() => results.push('written'))
-      .catch((error: unknown) => results.push(String(error)))
+/** What happens to one call of enqueue for each way. */
+async function enqueue(options: object): Promise<string[]> {
+  await using migrated = await filled()
+  await using outbox = createOutbox({ client: migrated.client, schema: migrated.schema, ...options })
+  const event = { topic: 'orders', payload: 1, ...('events' in options ? {} : { key: 'k' }) }
+  const results: string[] = []
+  while (results.length < allWays.length)
+    results.push(
+      await outbox.transaction(pool, (tx) => outbox.enqueue(tx, event as never)).then(() => 'written', String),
+    )
+  return results
 }
-const results: string[] = []
 
 const promise = 'returned a promise'
 const ofEnqueue: Record<string, [(given: Given) => object, readonly string[]]> = {
@@ -213,8 +214,7 @@ const ofEnqueue: Record<string, [(given: Given) => object, readonly string[]]> =
 
 describe('a function that enqueue calls', () => {
   it.each(Object.entries(ofEnqueue))('%s reports to the caller', async (_, [options, said]) => {
-    await enqueue(options(inTurn()))
-    expect(results.splice(0)).toEqual(said.map((text) => expect.stringContaining(text) as string))
+    expect(await enqueue(options(inTurn()))).toEqual(said.map((text) => expect.stringContaining(text) as string))
   })
 })
 
@@ -306,16 +306,20 @@ describe('onProgress', () => {
     await outbox.relay({ publisher: memory() }).drain()
     const operator = outbox.operator({ actor: 'test' })
     const onProgress = ways[way]
-    const reader = { name: 'none', read: async function* () {} } as never
-    const ends = await Promise.allSettled([
-      operator.verify(reader, { onProgress }),
-      operator.replay({ topic: 'orders' }, { dryRun: true, onProgress }),
-    ])
-    ends.push(
-      ...((await Promise.allSettled([operator.purge({ retainPublishedMs: 0, force: true, onProgress })])) as never[]),
-    )
-    expect(ends.map(({ status }) => status)).toEqual(ends.map(() => (way === 'throws' ? 'rejected' : 'fulfilled')))
+    const reader = { read: () => Readable.from([]) } as never
+    const end = way === 'throws' ? 'Error: not loaded' : 'done'
+    const endOf = (action: Promise<unknown>): Promise<string> => action.then(() => 'done', String)
+    expect(await endOf(operator.verify(reader, { onProgress }))).toBe(end)
+    expect(await endOf(operator.replay({ topic: 'orders' }, { dryRun: true, onProgress }))).toBe(end)
+    expect(await endOf(operator.purge({ retainPublishedMs: 0, force: true, onProgress }))).toBe(end)
   })
+})
+
+it('the clock of the doctor and the predicate of until report a promise', async () => {
+  await using outbox = await filled()
+  const report = await diagnose({ client: outbox.client, schema: outbox.schema, now: ways.rejects })
+  expect(JSON.stringify(report)).toContain('now returned a promise')
+  await expect(memoryBroker().until(ways.rejects, { signal: AbortSignal.timeout(5000) })).rejects.toThrow(promise)
 })
 
 const stored = { topic: 'orders', payload: Buffer.from('1') }
@@ -372,7 +376,7 @@ describe('the functions in the API reports', () => {
   )
 
   const rows = [ofAnEvent, ofEnqueue, unwaited, awaitedOnes].flatMap(Object.keys).map((row) => row.split(' ')[1])
-  /** The tests of their packages cover these, or a test above that has no table. */
+  /** Tests above without a table cover these, or tests of their packages. `onSkipped` is called as `onProgress` is. */
   const elsewhere = [
     'authorize',
     'redact',

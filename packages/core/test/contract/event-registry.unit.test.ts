@@ -123,7 +123,7 @@ describe('defineEvents', () => {
     // @ts-expect-error a key that is neither text nor null
     defineEvents({ a: { schema: z.object({ x: z.number() }), key: ({ x }) => x } })
     // @ts-expect-error a key that comes later
-    defineEvents({ a: { schema: z.string(), key: async () => 'x' } })
+    defineEvents({ a: { schema: z.string(), key: () => Promise.resolve('x') } })
   })
 
   it('refuses all mistakes in one error', () => {
