@@ -60,6 +60,11 @@ async function filled() {
   return Object.assign(outbox, { schema, client: fromPg(pool) })
 }
 
+async function nonePending({ schema }: { schema: string }): Promise<void> {
+  const pending = `select from ${schema}.events where status = 'pending'`
+  await expect.poll(async () => (await pool.query(pending)).rowCount).toBe(0)
+}
+
 const quick = { backoffBaseMs: 5, backoffCapMs: 10, pollMaxMs: 20 }
 const memory = (): Publisher => memoryPublisher(memoryBroker())
 
@@ -136,9 +141,9 @@ describe('a function of an event', () => {
         }
         return Object.fromEntries(rows.map((row) => [row.key, outcomeOf(row)]))
       }
-      await expect.poll(seen, { timeout: 5000 }).toEqual(outcomes)
+      await expect.poll(seen).toEqual(outcomes)
       isFaulty = false
-      await relay.drain()
+      await nonePending(outbox)
       for (const way of allWays.filter((each) => outcomes[each] !== 'fails')) {
         const payloads = broker.deliveries.filter(({ key }) => key === way).map(({ payload }) => payload?.[0])
         expect(payloads, way).toEqual([...Buffer.from('12')])
@@ -149,7 +154,9 @@ describe('a function of an event', () => {
   it('that always throws fails the event after its last attempt, with the cause', async () => {
     await using outbox = await filled()
     const publisher = memoryPublisher(memoryBroker(), { destination: ways.throws })
-    await outbox.relay({ ...quick, publisher, maxAttempts: 3 }).drain()
+    await using relay = outbox.relay({ ...quick, publisher, maxAttempts: 3 })
+    await relay.start()
+    await nonePending(outbox)
     const { rows } = await pool.query(
       `select distinct status, attempts, last_error ~ 'not loaded' as why from ${outbox.schema}.events`,
     )
@@ -238,9 +245,9 @@ async function failAll(options: Partial<RelayOptions>, publisher: Partial<Publis
   const broker = memoryBroker()
   broker.reject({})
   const all = { ...quick, maxAttempts: 2, ...options, publisher: { ...memoryPublisher(broker), ...publisher } }
-  const relay = outbox.relay(all)
-  await relay.drain()
-  expect(relay.counts().failed).toBe(10)
+  await using relay = outbox.relay(all)
+  await relay.start()
+  await nonePending(outbox)
 }
 
 async function serveMany(options: object): Promise<void> {
@@ -259,8 +266,7 @@ async function serveMany(options: object): Promise<void> {
     ...options,
   })
   await relays.start()
-  const pending = `select from ${outbox.schema}.events where status = 'pending'`
-  await expect.poll(async () => (await pool.query(pending)).rowCount).toBe(0)
+  await nonePending(outbox)
 }
 
 async function sample(options: object): Promise<void> {
@@ -317,8 +323,7 @@ describe('onProgress', () => {
 
 it('the clock of the doctor and the predicate of until report a promise', async () => {
   await using outbox = await filled()
-  const report = await diagnose({ client: outbox.client, schema: outbox.schema, now: ways.rejects })
-  expect(JSON.stringify(report)).toContain('now returned a promise')
+  await expect(diagnose({ client: outbox.client, schema: outbox.schema, now: ways.rejects })).rejects.toThrow(promise)
   await expect(memoryBroker().until(ways.rejects, { signal: AbortSignal.timeout(5000) })).rejects.toThrow(promise)
 })
 
@@ -341,6 +346,7 @@ describe.each(Object.entries(awaitedOnes))('%s is awaited', (_, play) => {
   })
 
   it('for 30 s at most', async () => {
+    // eslint-disable-next-line no-restricted-syntax -- The deadline is fixed, and the test would wait 30 s for it.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const ended = play(ways.hangs).catch(String)
     await vi.advanceTimersByTimeAsync(30_000)

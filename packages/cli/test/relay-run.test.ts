@@ -192,7 +192,7 @@ test("--json logs one object a line, including the output of the configuration's
   const folder = folderWithConfig(
     config('inner.publish').replace(
       '} }, }',
-      '}, onSignal: ({ kind }) => { if (kind === "stopped") console.error("told") } } }',
+      '}, onSignal: async ({ kind }) => { if (kind === "stopped") console.error("told"); throw new Error("rejects") } } }',
     ),
   )
   const { code, stdout, stderr } = await inorder(['--url', url, '--json', 'relay', 'run'], {

@@ -205,9 +205,10 @@ describe('failures', () => {
       },
     })
     await fixture.enqueue({ key: 'bad', payload: 'bad' }, { key: 'good', payload: 'good' })
-    await fixture.relay().drain()
+    await using relay = fixture.relay({ ...quick, maxAttempts: 2 })
+    await relay.start()
+    await expect.poll(() => fixture.states()).toEqual({ failed: 1, published: 1 })
     expect(fixture.delivered).toEqual(['good'])
-    expect(await fixture.states()).toEqual({ failed: 1, published: 1 })
   })
 
   it('of an event that the publisher can never accept cost one attempt and no call', async () => {
