@@ -2,7 +2,6 @@ import {
   choiceOption,
   type ClientOptionRule,
   flagOption,
-  functionOption,
   nameOption,
   numberOption,
   objectOption,
@@ -12,6 +11,8 @@ import {
   type Problem,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 
@@ -77,7 +78,7 @@ const maxBytes = 64 * 1024 * 1024
 const table: OptionTable = {
   config: required(objectOption()),
   name: nameOption(),
-  topic: functionOption(),
+  topic: syncFunctionOption(),
   partitions: numberOption({ min: 1, max: 1_000_000 }),
   topics: {
     check(value) {
@@ -123,7 +124,7 @@ export function settingsOf(options: PublisherOptions<unknown>, clientProblems: r
   const { topic, partitions, topics = [] } = options
   return {
     name: options.name ?? 'kafka',
-    topic: topic ?? ((event) => event.topic),
+    topic: topic === undefined ? (event) => event.topic : routing('The option topic', topic),
     partitions,
     topics,
     envelope: envelopeFor(options.cloudEvents),

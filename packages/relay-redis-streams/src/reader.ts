@@ -1,11 +1,12 @@
 import {
   type Arrival,
+  awaited,
   type DeliveredEvent,
   type DestinationReader,
   listOption,
   nameOption,
-  type OptionTable,
   optionProblems,
+  type OptionTable,
   orAbort,
   refuseProblems,
   required,
@@ -78,7 +79,8 @@ async function* readAll(
   signal: AbortSignal,
 ): AsyncGenerator<Arrival> {
   signal.throwIfAborted()
-  const client = await orAbort(readingClient(where, `${name}-reader`), signal).catch((error: unknown) => {
+  const opening = Promise.resolve(awaited('The function password', readingClient(where, `${name}-reader`)))
+  const client = await orAbort(opening, signal).catch((error: unknown) => {
     signal.throwIfAborted()
     throw readingError(where, undefined, error)
   })
