@@ -1,5 +1,6 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import type { HttpEndpoint } from '@inorder/relay-http'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
@@ -20,12 +21,13 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
   await new Promise<void>((resolve) => gone.listen(0, '127.0.0.1', resolve))
   onTestFinished(() => void gone.close())
   await pool.query('create table endpoints (customer text primary key, url text, secrets text[], enabled boolean)')
-  for (const row of [
-    ['one', url, [secrets]],
-    ['two', url, [`whsec_${Buffer.alloc(24, 8).toString('base64')}`]],
-    ['four', `http://127.0.0.1:${(gone.address() as AddressInfo).port}`, [secrets]],
-  ])
-    await pool.query('insert into endpoints values ($1, $2, $3, true)', row)
+  const endpoints: Record<string, HttpEndpoint> = {
+    one: { url, secrets },
+    two: { url, secrets: `whsec_${Buffer.alloc(24, 8).toString('base64')}` },
+    four: { url: `http://127.0.0.1:${(gone.address() as AddressInfo).port}`, secrets },
+  }
+  for (const [customer, row] of Object.entries(endpoints))
+    await pool.query('insert into endpoints values ($1, $2, $3, true)', [customer, row.url, [row.secrets]])
   const { outbox, relay } = openWebhooks(pool, ['127.0.0.1'])
   onTestFinished(() => outbox.close())
   await outbox.migrate()
