@@ -15,6 +15,8 @@ interface Scope<Tx> {
   readonly tx: Tx
   /** Calls that joined the transaction and still run. */
   readonly joined: Set<Promise<unknown>>
+  /** The errors of joined calls, each with the question whether any code awaits or catches it. */
+  readonly failures: { readonly error: unknown; readonly isAwaited: () => boolean }[]
   open: boolean
 }
 
@@ -33,7 +35,7 @@ export function currentTransaction<Tx>(begin: Begin<Tx>): CurrentTransaction<Tx>
       // Code that outlives the transaction keeps its scope. It gets a new transaction.
       if (scope?.open === true) return join(scope, work)
       return begin((tx) => {
-        const opened: Scope<Tx> = { tx, joined: new Set(), open: true }
+        const opened: Scope<Tx> = { tx, joined: new Set(), failures: [], open: true }
         return scopes.run(opened, () => complete(opened, work))
       })
     },
@@ -41,29 +43,44 @@ export function currentTransaction<Tx>(begin: Begin<Tx>): CurrentTransaction<Tx>
 }
 
 /** No savepoint: calls that join in parallel share the session, and a rollback of one would undo parts of another. */
-async function join<Tx, T>({ tx, joined }: Scope<Tx>, work: (tx: Tx) => Promise<T>): Promise<T> {
-  const call = work(tx)
-  joined.add(call)
-  try {
-    return await call
-  } finally {
-    joined.delete(call)
-  }
+function join<Tx, T>({ tx, joined, failures }: Scope<Tx>, work: (tx: Tx) => Promise<T>): Promise<T> {
+  const call = new Promise<T>((resolve) => resolve(work(tx)))
+  let isAwaited = false
+  const then = call.then.bind(call)
+  const ended: Promise<unknown> = then(undefined, (error: unknown) =>
+    failures.push({ error, isAwaited: () => isAwaited }),
+  ).finally(() => joined.delete(ended))
+  joined.add(ended)
+  // `await` calls `then` only of a promise whose constructor is not Promise.
+  return Object.defineProperties(call, {
+    constructor: { value: undefined },
+    then: {
+      value(...given: Parameters<typeof then>) {
+        isAwaited = true
+        return then(...given)
+      },
+    },
+  })
 }
 
 /**
  * Waits for the calls that joined, also when `work` fails. They would otherwise send statements on a connection that
  * went back to its pool, into the transaction of another request.
+ *
+ * The outcome is decided only after all of them have ended, so their timing does not change it. The error of a joined
+ * call belongs to the code that awaits or catches it. Without such code it fails the transaction.
  */
 async function complete<Tx, T>(scope: Scope<Tx>, work: (tx: Tx) => Promise<T>): Promise<T> {
+  let result: T
   try {
-    const result = await work(scope.tx)
-    while (scope.joined.size > 0) await Promise.all(scope.joined)
-    return result
+    result = await work(scope.tx)
   } finally {
-    while (scope.joined.size > 0) await Promise.allSettled(scope.joined)
+    while (scope.joined.size > 0) await Promise.all(scope.joined)
     scope.open = false
   }
+  const ignored = scope.failures.find(({ isAwaited }) => !isAwaited())
+  if (ignored !== undefined) throw ignored.error
+  return result
 }
 
 function outside(): OutboxError {

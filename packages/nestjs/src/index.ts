@@ -1,4 +1,5 @@
-export { InorderModule, type InorderModuleAsyncOptions } from './module.ts'
+export { type InorderFactory, InorderModule, type InorderModuleAsyncOptions } from './module.ts'
 export type { AnyOutbox, InorderModuleOptions } from './options.ts'
 export { InorderOutbox, outboxToken } from './outbox.ts'
+export { type TestOutbox, testOutbox } from './test-outbox.ts'
 export { Transactional } from './transactional.ts'

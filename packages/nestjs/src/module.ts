@@ -1,19 +1,29 @@
-import type {
-  BeforeApplicationShutdown,
-  DynamicModule,
-  FactoryProvider,
-  ModuleMetadata,
-  OnApplicationBootstrap,
+import { OutboxError, type RelayOptions } from '@inorder/core'
+import {
+  type DynamicModule,
+  type FactoryProvider,
+  type InjectionToken,
+  Logger,
+  type ModuleMetadata,
+  Scope,
 } from '@nestjs/common'
-import type { InorderModuleOptions } from './options.ts'
-import { type InorderOutbox, injectableOutbox, outboxToken } from './outbox.ts'
+import { ModuleRef, ModulesContainer } from '@nestjs/core'
+import { refuseCycle } from './dependency-cycle.ts'
+import { type LifeCycle, lifeCycleModules, lifeCycleToken } from './life-cycle.ts'
+import { checkFactoryOptions, type InorderModuleOptions } from './options.ts'
+import { type InorderOutbox, openOutbox, outboxToken } from './outbox.ts'
 
-export interface InorderModuleAsyncOptions<Db = unknown> extends Pick<ModuleMetadata, 'imports'> {
+/** How Nest makes options from other providers. */
+export interface InorderFactory<Options> extends Pick<ModuleMetadata, 'imports'> {
   /** Tells several outboxes apart. Default: none, and `InorderOutbox` is injected by its class. */
   readonly name?: string
   readonly inject?: FactoryProvider['inject']
-  readonly useFactory: FactoryProvider<InorderModuleOptions<Db>>['useFactory']
+  readonly useFactory: FactoryProvider<Options>['useFactory']
+  /** How long `useFactory` may take, in ms. Default: 600,000, because it may run migrations. Then the start fails. */
+  readonly timeoutMs?: number
 }
+
+export type InorderModuleAsyncOptions<Db = unknown> = InorderFactory<InorderModuleOptions<Db>>
 
 /** Makes an outbox injectable in the whole application, and runs its relay as long as the application runs. */
 // Nest identifies a module by its class.
@@ -23,30 +33,107 @@ export class InorderModule {
     return InorderModule.forRootAsync({ ...(name === undefined ? {} : { name }), useFactory: () => options })
   }
 
-  static forRootAsync<Db>({ name, imports, inject, useFactory }: InorderModuleAsyncOptions<Db>): DynamicModule {
-    const token = outboxToken(name)
-    const options = Symbol('options of InorderModule')
+  static forRootAsync<Db>(factory: InorderModuleAsyncOptions<Db>): DynamicModule {
+    const make = withDeadline('InorderModule.forRootAsync', factory)
+    const token = outboxToken(factory.name)
+    const id = Symbol('outbox of InorderModule')
     return {
       module: InorderModule,
       global: true,
-      imports: imports ?? [],
+      imports: [...(factory.imports ?? []), ...lifeCycleModules],
       providers: [
-        { provide: options, inject: inject ?? [], useFactory },
-        { provide: token, inject: [options], useFactory: injectableOutbox },
-        { provide: Symbol('life cycle of InorderModule'), inject: [token], useFactory: lifeCycle },
+        {
+          provide: id,
+          inject: [ModulesContainer, ModuleRef],
+          useFactory(modules: ModulesContainer, module: ModuleRef) {
+            refuseCycle(modules, id, token)
+            // Only a warning: an outbox for each request can still write events.
+            return ifPerRequest(module, token, (problem) => new Logger('InorderModule').warn(problem))
+          },
+        },
+        // One provider, so a test that overrides it runs no factory and needs no database.
+        {
+          provide: token,
+          inject: [lifeCycleToken, ...(factory.inject ?? [])],
+          async useFactory({ outboxes }: LifeCycle, ...injected: unknown[]) {
+            const { open, injectable } = openOutbox(factory.name, await make(injected))
+            outboxes.set(id, open)
+            return injectable
+          },
+        },
       ],
       exports: [token],
     }
   }
+
+  /**
+   * Adds the relay to an outbox that has none. `useFactory` returns the options of the relay. It may inject services that
+   * use `InorderOutbox` or `@Transactional()`, which the factory of `forRootAsync` cannot.
+   */
+  static forRelay(factory: InorderFactory<RelayOptions>): DynamicModule {
+    const make = withDeadline('InorderModule.forRelay', factory)
+    const token = Symbol('relay of InorderModule')
+    return {
+      module: InorderModule,
+      imports: [...(factory.imports ?? []), ...lifeCycleModules],
+      providers: [
+        {
+          provide: Symbol('scope of the relay'),
+          inject: [ModuleRef],
+          useFactory: (module: ModuleRef) =>
+            ifPerRequest(module, token, (problem) => {
+              throw new OutboxError('OPTIONS_INVALID', problem)
+            }),
+        },
+        {
+          provide: token,
+          inject: [lifeCycleToken, outboxToken(factory.name), ...(factory.inject ?? [])],
+          async useFactory({ outboxes }: LifeCycle, outbox: InorderOutbox, ...injected: unknown[]) {
+            const open = [...outboxes.values()].find(({ name }) => name === factory.name)
+            // A test has overridden the outbox.
+            if (open === undefined) return {}
+            const options = await make(injected)
+            if (open.relay !== undefined)
+              throw new OutboxError(
+                'OPTIONS_INVALID',
+                'InorderModule.forRelay: the outbox already has a relay. Keep either the option relay or one forRelay.',
+              )
+            open.relay = outbox.core.relay(options)
+            return {}
+          },
+        },
+      ],
+    }
+  }
 }
 
-/**
- * The relay stops before the hook in which applications and ORMs end their pools, because a pool waits for the
- * connections of a relay. Modules end in another order in each version of Nest.
- */
-function lifeCycle({ core, relay }: InorderOutbox): OnApplicationBootstrap & BeforeApplicationShutdown {
+/** Nest calls no hook of a provider that injects a request-scoped one, and does not report that. */
+function ifPerRequest(module: ModuleRef, token: InjectionToken, report: (problem: string) => void): object {
   return {
-    onApplicationBootstrap: () => relay?.start(),
-    beforeApplicationShutdown: () => core.close(),
+    onModuleInit() {
+      if (module.introspect(token as symbol).scope === Scope.REQUEST)
+        report(
+          'A factory of InorderModule injects a request-scoped provider, so no relay can start. Inject singletons.',
+        )
+    },
+  }
+}
+
+function withDeadline<Options>(
+  owner: string,
+  { useFactory, timeoutMs = 600_000 }: InorderFactory<Options>,
+): (injected: readonly unknown[]) => Promise<Options> {
+  checkFactoryOptions(owner, { useFactory, timeoutMs })
+  return async (injected) => {
+    let timer: NodeJS.Timeout | undefined
+    const late = new Promise<never>((_resolve, reject) => {
+      const message = `${owner}: useFactory did not end within ${String(timeoutMs)} ms. Check what it waits for, or raise timeoutMs.`
+      timer = setTimeout(() => reject(new OutboxError('OPTIONS_INVALID', message)), timeoutMs)
+    })
+    try {
+      return await Promise.race([useFactory(...injected), late])
+    } finally {
+      clearTimeout(timer)
+    }
   }
 }

@@ -1,4 +1,13 @@
-import { checkOptions, objectOption, type OptionTable, type Outbox, type RelayOptions, required } from '@inorder/core'
+import {
+  checkOptions,
+  functionOption,
+  numberOption,
+  objectOption,
+  type OptionTable,
+  type Outbox,
+  type RelayOptions,
+  required,
+} from '@inorder/core'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */
 export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'relay' | 'close'> {
@@ -26,4 +35,18 @@ const table: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID */
 export function checkModuleOptions(given: object): void {
   checkOptions('InorderModule', given, table)
+}
+
+/** @throws OutboxError OPTIONS_INVALID */
+export function checkFactoryOptions(owner: string, given: object): void {
+  // A timer of Node.js fires immediately above this maximum.
+  checkOptions(owner, given, {
+    useFactory: required(functionOption()),
+    timeoutMs: numberOption({ min: 1, max: 2 ** 31 - 1 }),
+  })
+}
+
+/** @throws OutboxError OPTIONS_INVALID */
+export function checkTestOptions(given: object): void {
+  checkOptions('testOutbox', given, { tx: { check: () => undefined }, name: { check: () => undefined } })
 }

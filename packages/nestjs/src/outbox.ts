@@ -9,10 +9,11 @@ import type {
   Relay,
 } from '@inorder/core'
 import { currentTransaction } from './current-transaction.ts'
+import type { OpenOutbox } from './life-cycle.ts'
 import { checkModuleOptions, type InorderModuleOptions } from './options.ts'
 
 /** `never` and not `undefined`, which extends every type in a project without `strictNullChecks`. */
-type InputOf<Events> = [Events] extends [never]
+export type InputOf<Events> = [Events] extends [never]
   ? EventInput
   : Events extends EventRegistry<infer Schemas extends EventSchemas>
     ? InputFor<Schemas>
@@ -51,8 +52,14 @@ export function outboxToken(name?: string): typeof InorderOutbox | string {
   return name === undefined ? InorderOutbox : `InorderOutbox ${name}`
 }
 
+/** Under this key an outbox has its token, so `@Transactional()` can recognise it. */
+export const tokenKey: unique symbol = Symbol('token of the outbox')
+
 /** @throws OutboxError OPTIONS_INVALID */
-export function injectableOutbox(options: InorderModuleOptions): InorderOutbox {
+export function openOutbox(
+  name: string | undefined,
+  options: InorderModuleOptions,
+): { open: OpenOutbox; injectable: InorderOutbox } {
   checkModuleOptions(options)
   const core = options.outbox as unknown as Outbox<unknown, unknown>
   const current = currentTransaction<unknown>((work) => core.transaction(options.db, work))
@@ -65,14 +72,20 @@ export function injectableOutbox(options: InorderModuleOptions): InorderOutbox {
       return Promise.reject(error)
     }
   }
-  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- nothing asks for an instance.
-  return {
+  const relay = options.relay === undefined ? undefined : core.relay(options.relay)
+  const open: OpenOutbox = { name, relay, close: () => core.close() }
+  const injectable = {
+    [tokenKey]: outboxToken(name),
     get tx() {
       return current.get()
     },
     core,
-    relay: options.relay === undefined ? undefined : core.relay(options.relay),
+    get relay() {
+      return open.relay
+    },
     enqueue: enqueue as InorderOutbox['enqueue'],
     transaction: current.run,
   }
+  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- nothing asks for an instance.
+  return { open, injectable }
 }

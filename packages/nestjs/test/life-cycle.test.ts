@@ -1,10 +1,12 @@
 import { createOutbox, fromPg } from '@inorder/core'
+import { handlerPublisher } from '@inorder/core/handlers'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
-import { Inject, Injectable, type OnApplicationShutdown } from '@nestjs/common'
+import { Inject, Injectable, type OnApplicationShutdown, type Provider, Scope } from '@nestjs/common'
 import type pg from 'pg'
 import { expect, test } from 'vitest'
 import { InorderModule, InorderOutbox, outboxToken, Transactional } from '../src/index.ts'
-import { committed, OrderRows, outboxModule, shopPool, startApplication } from './shop-fixture.ts'
+import { createLifeCycle, lifeCycleModules } from '../src/life-cycle.ts'
+import { committed, moduleOf, OrderRows, outboxModule, shopPool, startApplication } from './shop-fixture.ts'
 
 @Injectable()
 class Shop {
@@ -92,4 +94,96 @@ test('wrong options keep the application from starting, and the error names them
   await expect(startApplication([wrong], [])).rejects.toThrow(
     /InorderModule: outbox must have enqueue.*pool is not an option; the options are outbox, db, relay; db is required/,
   )
+})
+
+/** A provider that records the state of the relay in each hook. */
+function witness(states: unknown[]): Provider {
+  return {
+    provide: 'witness',
+    inject: [InorderOutbox],
+    useFactory(outbox: InorderOutbox) {
+      const record = (): unknown => states.push(outbox.relay?.health().state)
+      return { onApplicationBootstrap: record, onModuleDestroy: record }
+    },
+  }
+}
+
+test('the relay starts after the hooks of all modules, and stops before the first is destroyed', async () => {
+  const states: unknown[] = []
+  const providers = [witness(states)]
+  const inorder = outboxModule(await shopPool(), { publisher: memoryPublisher(memoryBroker()) })
+  const others = [moduleOf({ providers, global: true }), moduleOf({ providers, imports: [moduleOf({ providers })] })]
+  const application = await startApplication([inorder, ...others], providers)
+  expect(states.splice(0)).toEqual(['new', 'new', 'new', 'new'])
+  await application.close()
+  expect(states).toEqual(['stopped', 'stopped', 'stopped', 'stopped'])
+})
+
+test('no relay runs after a start that failed in a hook, or in another relay', async () => {
+  const [pool, withoutOutbox] = [await shopPool(), await shopPool()]
+  await withoutOutbox.query('drop schema outbox cascade')
+  const relay = (): { publisher: ReturnType<typeof memoryPublisher> } => ({
+    publisher: memoryPublisher(memoryBroker()),
+  })
+  const outbox = createOutbox({ client: fromPg(withoutOutbox) })
+  const failingHook = { onApplicationBootstrap: () => Promise.reject(new Error('no cache')) }
+  for (const [failing, message, state] of [
+    [moduleOf({ providers: [{ provide: 'cache', useValue: failingHook }] }), 'no cache', 'new'],
+    [InorderModule.forRoot({ name: 'billing', outbox, db: withoutOutbox, relay: relay() }), 'migrate', 'stopped'],
+  ] as const) {
+    const seen: InorderOutbox[] = []
+    const spy = { provide: 'spy', inject: [InorderOutbox], useFactory: (each: InorderOutbox) => seen.push(each) }
+    await expect(startApplication([outboxModule(pool, relay()), failing], [spy])).rejects.toThrow(message)
+    expect(seen[0]?.relay?.health().state).toBe(state)
+  }
+})
+
+test('a service that uses the outbox can handle events', async () => {
+  const pool = await shopPool()
+  const relay = InorderModule.forRelay({
+    imports: [moduleOf({ providers: [OrderRows, Shop], exports: [Shop] })],
+    inject: [Shop],
+    useFactory: (shop: Shop) => ({
+      publisher: handlerPublisher({ orders: ({ key }) => (key === 'order-1' ? shop.place('gift') : undefined) }),
+    }),
+  })
+  const application = await startApplication([outboxModule(pool), relay], [])
+  expect(application.get(InorderOutbox).relay?.health().state).toBe('running')
+  await application.get(Shop).place('order-1')
+  await expect.poll(async () => (await committed(pool)).orders).toEqual(['gift', 'order-1'])
+})
+
+const alias = { provide: 'alias', useExisting: 'made' }
+const made = { provide: 'made', inject: [{ token: OrderRows, optional: true }], useFactory: () => ({}) }
+
+test.each([
+  [OrderRows, 'InorderOutbox -> OrderRows -> InorderOutbox'],
+  [Shop, 'InorderOutbox -> Shop -> OrderRows -> InorderOutbox'],
+  ['alias', 'InorderOutbox -> alias -> made -> OrderRows -> InorderOutbox'],
+])('an outbox that needs itself is refused with the path: %#', async (token, path) => {
+  const services = moduleOf({ providers: [OrderRows, Shop, alias, made], exports: [token] })
+  const shared = moduleOf({ global: true, imports: [services], exports: [services] })
+  const inorder = InorderModule.forRootAsync({ inject: [token], useFactory: () => ({}) as never })
+  await expect(startApplication([shared, inorder], [])).rejects.toThrow(`${path}. Move the relay`)
+})
+
+const publisher = handlerPublisher({ orders: () => undefined })
+const perRequest = moduleOf({
+  providers: [{ provide: 'user', scope: Scope.REQUEST, useFactory: () => ({}) }],
+  exports: ['user'],
+})
+
+test.each([
+  ['did not end within 1 ms', { useFactory: () => new Promise<never>(() => undefined), timeoutMs: 1 }],
+  ['no secret', { useFactory: () => Promise.reject(new Error('no secret')) }],
+  ['request-scoped', { imports: [perRequest], inject: ['user'], useFactory: () => ({ publisher }) }],
+  ['already has a relay', { useFactory: () => ({ publisher }) }],
+])('a factory that cannot give a relay fails the start: %s', async (message, factory) => {
+  const modules = [outboxModule(await shopPool(), { publisher }), InorderModule.forRelay(factory)]
+  await expect(startApplication(modules, [])).rejects.toThrow(message)
+})
+
+test('a version of Nest whose modules have no distance is refused', () => {
+  const modules = new Map(lifeCycleModules.map((metatype) => [metatype.name, { metatype }]))
+  expect(() => createLifeCycle(modules as never)).toThrow('no "distance" to set')
 })

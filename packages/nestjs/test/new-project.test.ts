@@ -1,9 +1,11 @@
-import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshDatabase } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { runCommand } from '../../../test/release/run-command.ts'
 import { buildPackages, packFolder } from '../../../tools/pack-packages.mjs'
 import { root } from '../../../tools/run-tool.mjs'
@@ -11,17 +13,63 @@ import { root } from '../../../tools/run-tool.mjs'
 /** An npm install took 140 s while other tests kept the machine busy. */
 const installMs = 300_000
 
-const always = { emitDecoratorMetadata: true, experimentalDecorators: true, skipLibCheck: true, outDir: 'dist' }
-const nodenext = { ...always, module: 'nodenext', isolatedModules: true, target: 'es2023', strictNullChecks: true }
-
-/** What `nest new` of each major version writes. */
-const projects = {
-  10: { type: 'commonjs', typescript: '5', compilerOptions: { ...always, module: 'commonjs', target: 'es2021' } },
-  11: { type: 'commonjs', typescript: '5', compilerOptions: nodenext },
-  12: { type: 'module', typescript: '6', compilerOptions: { ...nodenext, strict: true, types: ['node'] } },
+/** The versions of the companion packages that were released for each major version of Nest. */
+const companions = {
+  10: ['@nestjs/config@3', '@nestjs/swagger@8', '@nestjs/event-emitter@2', '@nestjs/typeorm@10', 'typeorm@0.3'],
+  11: ['@nestjs/config@4', '@nestjs/swagger@11', '@nestjs/event-emitter@3', '@nestjs/typeorm@11', 'typeorm@0.3'],
+  12: ['@nestjs/config@12', '@nestjs/swagger@12', '@nestjs/event-emitter@12', '@nestjs/typeorm@12', 'typeorm@1'],
 }
 
-describe('the packed module', () => {
+/**
+ * Adds our files to a project. Those that end in `.txt` import packages that only the project has. The CLI writes either
+ * ES modules with Vitest, or CommonJS with Jest, which finds no import that ends in `.js`.
+ */
+async function addSources(cwd: string): Promise<void> {
+  const folder = fileURLToPath(new URL('new-project', import.meta.url))
+  const { type } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8')) as { type?: string }
+  for (const name of await readdir(folder)) {
+    const source = await readFile(join(folder, name), 'utf8')
+    const fitted = type === 'module' ? source.replaceAll('jest.fn', 'vi.fn') : source.replaceAll(".js'", "'")
+    await writeFile(join(cwd, 'src', name.replace(/\.txt$/, '')), fitted)
+  }
+}
+
+/** Starts the built application, places an order, and sends SIGTERM. */
+async function serveOneOrder(cwd: string): Promise<void> {
+  const env = { ...process.env, DATABASE_URL: await freshDatabase() }
+  const child = spawn(process.execPath, ['dist/main.js'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  onTestFinished(() => void child.kill('SIGKILL'))
+  const ended = once(child, 'close')
+  let output = ''
+  child.stdout.on('data', (chunk: Buffer) => (output += String(chunk)))
+  await expect.poll(() => output, { timeout: 60_000 }).toMatch(/Listening on \S+\n/)
+  const url = /Listening on (\S+)/.exec(output)?.[1] ?? ''
+
+  const parameters = [{ name: 'id', in: 'path' }]
+  expect(await (await fetch(`${url}/api-json`)).json()).toMatchObject({
+    paths: {
+      '/orders/{id}': { post: { operationId: 'OrdersController_place', parameters } },
+      '/orders/{id}/remind': { post: { operationId: 'OrdersController_remind', parameters } },
+    },
+  })
+  await expect.poll(() => output).toContain('invoice backlog')
+  expect((await fetch(`${url}/orders/order-1`, { method: 'POST' })).status).toBe(201)
+  await expect.poll(() => output).toContain('invoice order-1')
+
+  child.kill('SIGTERM')
+  // After its hooks, Nest ends the process with the signal that it received.
+  expect(await ended).toEqual([null, 'SIGTERM'])
+  expect(output.match(/(?<=Seen: ).*/g)).toEqual([
+    'bootstrap, relay new',
+    'bootstrap, relay new',
+    'invoice backlog',
+    'invoice order-1',
+    'destroy, relay stopped',
+    'destroy, relay stopped',
+  ])
+}
+
+describe('a project from the CLI of NestJS', () => {
   let place = ''
   const tarballs: string[] = []
 
@@ -34,20 +82,19 @@ describe('the packed module', () => {
 
   afterAll(() => rm(place, { recursive: true, force: true }), installMs)
 
-  for (const [major, { type, typescript, compilerOptions }] of Object.entries(projects)) {
-    test(`publishes an event in a new project of NestJS ${major}`, { timeout: 2 * installMs }, async () => {
-      const cwd = join(place, `project-${major}`)
-      await cp(fileURLToPath(new URL('new-project', import.meta.url)), cwd, { recursive: true })
-      await writeFile(join(cwd, 'package.json'), JSON.stringify({ private: true, type }))
-      await writeFile(join(cwd, 'tsconfig.json'), JSON.stringify({ compilerOptions }))
-      const nest = [`@nestjs/common@${major}`, `@nestjs/core@${major}`, 'reflect-metadata@0.2', 'rxjs@7']
-      const others = ['pg@8', '@types/pg@8', '@types/node@20', `typescript@${typescript}`]
+  for (const [major, packages] of Object.entries(companions)) {
+    test(`${major} passes its tests, publishes and ends on SIGTERM`, { timeout: 3 * installMs }, async () => {
+      const name = `project-${major}`
+      const cwd = join(place, name)
+      const answers = ['--skip-git', '--skip-install', '--package-manager', 'npm']
+      await runCommand('npx', ['--yes', `@nestjs/cli@${major}`, 'new', name, ...answers], { cwd: place })
+      await addSources(cwd)
       const options = ['--no-audit', '--no-fund', '--ignore-scripts']
-      await runCommand('npm', ['install', ...options, ...tarballs, ...nest, ...others], { cwd })
-      await runCommand('npx', ['tsc'], { cwd })
-      const program = `import('./dist/publish-one.js').then(({ publishOne }) => publishOne()).then(console.log)`
-      const env = { DATABASE_URL: await freshDatabase() }
-      expect(await runCommand('node', ['--eval', program], { cwd, env })).toBe('{"id":"order-1"}\n')
+      await runCommand('npm', ['install', ...options, ...tarballs, ...packages, 'pg@8', '@types/pg@8'], { cwd })
+      await runCommand('npm', ['run', 'build'], { cwd })
+      await runCommand('npm', ['test'], { cwd })
+      await runCommand('npm', ['run', 'test:e2e'], { cwd, env: { DATABASE_URL: await freshDatabase() } })
+      await serveOneOrder(cwd)
     })
   }
 })

@@ -1,7 +1,14 @@
 import 'reflect-metadata'
 import { createOutbox, fromPg, type RelayOptions } from '@inorder/core'
 import { freshDatabase } from '@inorder/harness'
-import { type DynamicModule, type INestApplicationContext, Inject, Injectable, Module, type Type } from '@nestjs/common'
+import {
+  type DynamicModule,
+  type INestApplicationContext,
+  Inject,
+  Injectable,
+  Module,
+  type Provider,
+} from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import pg from 'pg'
 import { onTestFinished } from 'vitest'
@@ -25,7 +32,7 @@ export function outboxModule(pool: pg.Pool, relay?: RelayOptions): DynamicModule
 /** Starts an application of these modules and providers. It is closed when the test ends. */
 export async function startApplication(
   imports: readonly DynamicModule[],
-  providers: readonly Type[],
+  providers: readonly Provider[],
 ): Promise<INestApplicationContext> {
   // NestJS wants a class for every module.
   // eslint-disable-next-line @typescript-eslint/no-extraneous-class
@@ -36,6 +43,12 @@ export async function startApplication(
   const application = await NestFactory.createApplicationContext(Application, { logger: false, abortOnError: false })
   onTestFinished(() => application.close())
   return application
+}
+
+/** A module of its own class. */
+export function moduleOf(parts: Omit<DynamicModule, 'module'>): DynamicModule {
+  // eslint-disable-next-line @typescript-eslint/no-extraneous-class
+  return { module: class Feature {}, ...parts }
 }
 
 /** Writes an order and its event, in the transaction of its caller. */

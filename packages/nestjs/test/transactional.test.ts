@@ -4,7 +4,7 @@ import { Inject, Injectable, SetMetadata } from '@nestjs/common'
 import { Reflector } from '@nestjs/core'
 import type pg from 'pg'
 import { expect, test } from 'vitest'
-import { InorderOutbox, Transactional } from '../src/index.ts'
+import { InorderOutbox, testOutbox, Transactional } from '../src/index.ts'
 import { committed, OrderRows, outboxModule, shopPool, startApplication } from './shop-fixture.ts'
 
 @Injectable()
@@ -127,9 +127,69 @@ test('code that outlives its transaction is refused, and may begin a new one', a
   expect(await committed(pool)).toEqual({ orders: ['new'], events: ['new'] })
 })
 
-test('a transactional method keeps the metadata of the decorators below', async () => {
-  const { shop } = await openShop()
-  expect(new Reflector().get<string>('role', Reflect.get(shop, 'place') as (id: string) => unknown)).toBe('customer')
+const handlings: Record<string, [handle: (call: Promise<void>) => unknown, kept: string[]]> = {
+  'a catch': [(call) => call.catch(() => undefined), ['inner', 'outer']],
+  'an await in other code': [
+    async (call) => {
+      try {
+        await call
+      } catch {
+        // The error is expected.
+      }
+    },
+    ['inner', 'outer'],
+  ],
+  'no code': [() => undefined, []],
+}
+
+for (const [name, [handle, kept]] of Object.entries(handlings))
+  test(`an inner error that ${name} receives has one outcome, whichever call ends first`, async () => {
+    for (const first of ['inner', 'outer']) {
+      const { pool, shop, rows } = await openShop()
+      const whole = shop.outbox.transaction(async () => {
+        await rows.insert('outer')
+        let written = Promise.resolve()
+        handle(
+          shop.outbox.transaction(async () => {
+            await (written = rows.insert('inner'))
+            throw new Error('no mail')
+          }),
+        )
+        if (first === 'inner') await written.then(() => nextTurn())
+      })
+      if (kept.length === 0) await expect(whole).rejects.toThrow('no mail')
+      else await whole
+      expect(await committed(pool)).toEqual({ orders: kept, events: kept })
+    }
+  })
+
+test.each(['below', 'above'])('a transactional method keeps its name, its length and metadata from %s', (where) => {
+  const target = { place: (id: string, count: number) => Promise.resolve([id, count]) }
+  const decorators = [Transactional() as MethodDecorator, SetMetadata('role', 'customer')]
+  if (where === 'above') decorators.reverse()
+  const before = Object.getOwnPropertyDescriptor(target, 'place')
+  const method = Reflect.decorate(decorators, target, 'place', before).value as typeof target.place
+  expect([method.name, method.length]).toEqual(['place', 2])
+  expect(new Reflector().get<string>('role', method)).toBe('customer')
+  expect(Reflect.getOwnMetadata('role', method)).toBe('customer')
+})
+
+test('an object from new uses the outbox that it holds, and a test outbox records only what commits', async () => {
+  const outbox = testOutbox({ tx: { query: () => Promise.resolve() } })
+  const rows = Object.assign(new OrderRows(), { outbox })
+  const shop = Object.assign(new Shop(), { other: testOutbox({ name: 'billing' }), outbox, rows }) as Shop
+  await shop.place('order-1')
+  await expect(shop.placeAndFail('order-2')).rejects.toThrow('no money')
+  await expect(outbox.enqueue({ topic: 'orders', key: 'order-3', payload: {} })).rejects.toThrow(
+    'outside a transaction',
+  )
+  expect(outbox.events).toEqual([{ topic: 'orders', key: 'order-1', payload: { id: 'order-1' } }])
+})
+
+test('a mock of the outbox without transactions is refused, and the error names testOutbox', async () => {
+  const providers = [{ provide: InorderOutbox, useValue: { enqueue: () => undefined } }, OrderRows, Shop]
+  const shop = (await startApplication([], providers)).get(Shop)
+  expect(() => shop.place('order-1')).toThrow('provide testOutbox()')
 })
 
 test('an object that Nest did not create is refused', () => {
