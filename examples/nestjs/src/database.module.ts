@@ -19,7 +19,7 @@ export class DatabaseModule implements OnModuleInit, OnApplicationShutdown {
     await this.pool.query('create table if not exists orders (id text primary key, status text not null)')
   }
 
-  /** The outbox is closed by then. */
+  /** The relay and the HTTP server have stopped by then. */
   async onApplicationShutdown(): Promise<void> {
     await this.pool.end()
   }
