@@ -37,6 +37,7 @@ export class InorderModule {
     const make = withDeadline('InorderModule.forRootAsync', factory)
     const token = outboxToken(factory.name)
     const id = Symbol('outbox of InorderModule')
+    const inputs = 'inject of forRootAsync'
     return {
       module: InorderModule,
       global: true,
@@ -51,11 +52,13 @@ export class InorderModule {
             return ifPerRequest(module, token, (problem) => new Logger('InorderModule').warn(problem))
           },
         },
-        // One provider, so a test that overrides it runs no factory and needs no database.
+        // Without this step Nest reports the shortest cycle first, and advises forwardRef, which does not help.
+        { provide: inputs, inject: factory.inject ?? [], useFactory: (...injected: unknown[]) => injected },
+        // The factory runs here, so a test that overrides this provider needs no database.
         {
           provide: token,
-          inject: [lifeCycleToken, ...(factory.inject ?? [])],
-          async useFactory({ outboxes }: LifeCycle, ...injected: unknown[]) {
+          inject: [lifeCycleToken, inputs],
+          async useFactory({ outboxes }: LifeCycle, injected: unknown[]) {
             const { open, injectable } = openOutbox(factory.name, await make(injected))
             outboxes.set(id, open)
             return injectable

@@ -157,9 +157,9 @@ const alias = { provide: 'alias', useExisting: 'made' }
 const made = { provide: 'made', inject: [{ token: OrderRows, optional: true }], useFactory: () => ({}) }
 
 test.each([
-  [OrderRows, 'InorderOutbox -> OrderRows -> InorderOutbox'],
-  [Shop, 'InorderOutbox -> Shop -> OrderRows -> InorderOutbox'],
-  ['alias', 'InorderOutbox -> alias -> made -> OrderRows -> InorderOutbox'],
+  [OrderRows, 'inject of forRootAsync -> OrderRows -> InorderOutbox'],
+  [Shop, 'inject of forRootAsync -> Shop -> OrderRows -> InorderOutbox'],
+  ['alias', 'inject of forRootAsync -> alias -> made -> OrderRows -> InorderOutbox'],
 ])('an outbox that needs itself is refused with the path: %#', async (token, path) => {
   const services = moduleOf({ providers: [OrderRows, Shop, alias, made], exports: [token] })
   const shared = moduleOf({ global: true, imports: [services], exports: [services] })
