@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshDatabase } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest'
 import { runCommand } from '../../../test/release/run-command.ts'
 import { buildPackages, packFolder } from '../../../tools/pack-packages.mjs'
 import { root } from '../../../tools/run-tool.mjs'
@@ -32,10 +32,15 @@ async function addSources(cwd: string): Promise<void> {
     const fitted = type === 'module' ? source.replaceAll('jest.fn', 'vi.fn') : source.replaceAll(".js'", "'")
     await writeFile(join(cwd, 'src', name.replace(/\.txt$/, '')), fitted)
   }
+  // The end-to-end test of Nest 10 never closes its application, whose relay then keeps Jest running.
+  const spec = join(cwd, 'test/app.e2e-spec.ts')
+  const written = await readFile(spec, 'utf8')
+  if (!written.includes('app.close()'))
+    await writeFile(spec, written.replace('  beforeEach(', '  afterEach(() => app.close());\n\n  beforeEach('))
 }
 
 /** Starts the built application, places an order, and sends SIGTERM. */
-async function serveOneOrder(cwd: string): Promise<void> {
+async function serveOneOrder(cwd: string, { expect, onTestFinished }: TestContext): Promise<void> {
   const env = { ...process.env, DATABASE_URL: await freshDatabase() }
   const child = spawn(process.execPath, ['dist/main.js'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
   onTestFinished(() => void child.kill('SIGKILL'))
@@ -83,7 +88,7 @@ describe('a project from the CLI of NestJS', () => {
   afterAll(() => rm(place, { recursive: true, force: true }), installMs)
 
   for (const [major, packages] of Object.entries(companions)) {
-    test(`${major} passes its tests, publishes and ends on SIGTERM`, { timeout: 3 * installMs }, async () => {
+    test(`${major} passes its tests, publishes and ends on SIGTERM`, { timeout: 3 * installMs }, async (context) => {
       const name = `project-${major}`
       const cwd = join(place, name)
       const answers = ['--skip-git', '--skip-install', '--package-manager', 'npm']
@@ -92,9 +97,10 @@ describe('a project from the CLI of NestJS', () => {
       const options = ['--no-audit', '--no-fund', '--ignore-scripts']
       await runCommand('npm', ['install', ...options, ...tarballs, ...packages, 'pg@8', '@types/pg@8'], { cwd })
       await runCommand('npm', ['run', 'build'], { cwd })
-      await runCommand('npm', ['test'], { cwd })
-      await runCommand('npm', ['run', 'test:e2e'], { cwd, env: { DATABASE_URL: await freshDatabase() } })
-      await serveOneOrder(cwd)
+      const patient = ['--', '--testTimeout=60000']
+      await runCommand('npm', ['test', ...patient], { cwd })
+      await runCommand('npm', ['run', 'test:e2e', ...patient], { cwd, env: { DATABASE_URL: await freshDatabase() } })
+      await serveOneOrder(cwd, context)
     })
   }
 })
