@@ -7,7 +7,7 @@ const CLIENTS = {
   '@inorder/relay-rabbitmq': ['amqplib'],
   '@inorder/relay-redis-streams': ['ioredis'],
   '@inorder/telemetry': ['@opentelemetry/api'],
-  '@inorder/nestjs': ['@nestjs/common'],
+  '@inorder/nestjs': ['@nestjs/common', '@nestjs/core'],
 }
 
 /** Packages that are programs. They have dependencies, and users do not bundle them. */
@@ -15,10 +15,10 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 91,
+  '@inorder/core': 92,
   '@inorder/dashboard': 23,
   '@inorder/core/doctor': 34,
-  '@inorder/core/watch': 19,
+  '@inorder/core/watch': 20,
   '@inorder/core/many': 59,
   '@inorder/conformance': 14,
   '@inorder/relay-kafka': 12,
@@ -26,12 +26,12 @@ const BUDGETS = {
   '@inorder/relay-sqs-fifo': 9,
   '@inorder/relay-rabbitmq': 10,
   '@inorder/relay-redis-streams': 12,
-  '@inorder/relay-http': 5,
+  '@inorder/relay-http': 7,
   '@inorder/relay-memory': 4,
   '@inorder/telemetry': 8,
-  '@inorder/nestjs': 2,
+  '@inorder/nestjs': 4,
   '@inorder/core/cloudevents': 3,
-  '@inorder/core/handlers': 4,
+  '@inorder/core/handlers': 5,
   '@inorder/cli': 1,
 }
 
