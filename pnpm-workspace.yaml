@@ -6,11 +6,6 @@ packages:
   - tools/demo
   - benchmarks
   - docs
-catalogs:
-  # The last one that CommonJS loads without require() of ES modules. The example runs on the newest.
-  nestjs-11:
-    "@nestjs/common": 11.2.14
-    "@nestjs/core": 11.2.14
 catalog:
   "@arethetypeswrong/cli": 0.18.5
   "@aws-sdk/client-sqs": 3.1175.0
