@@ -18,9 +18,11 @@ catalog:
   "@microsoft/api-extractor": 7.60.1
   "@mikro-orm/core": 6.6.16
   "@mikro-orm/postgresql": 6.6.16
-  "@nestjs/common": 12.5.1
-  "@nestjs/core": 12.5.1
-  "@nestjs/platform-express": 12.5.1
+  # The last major that CommonJS loads without require() of ES modules. The nightly test runs 10, 11 and 12. The module and its
+  # example need the same copy, so the module also has the optional peers of that copy: platform-express and supports-color.
+  "@nestjs/common": 11.2.14
+  "@nestjs/core": 11.2.14
+  "@nestjs/platform-express": 11.2.14
   "@octokit/webhooks-examples": 7.6.1
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/context-async-hooks": 2.12.0
