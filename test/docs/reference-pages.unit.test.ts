@@ -32,6 +32,8 @@ test('every exported options type is on the page', () => {
     'RescheduleOptions',
     'CoalesceOptions',
     'checkOptions',
+    'sortClientOptions',
+    'SortedClientOptions',
   ])
   expect(exported.length).toBeGreaterThan(15)
   expect(exported.filter((type) => !told.has(type) && !elsewhere.has(type))).toEqual([])

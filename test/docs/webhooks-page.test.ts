@@ -56,3 +56,26 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
   await expect.poll(disabled).toEqual([{ customer: 'four' }])
   expect(accepted).toEqual([[eventId, { customer: 'one' }]])
 })
+
+test('a 410 of an old URL fails one event, and leaves the new URL of that customer enabled', async () => {
+  const secrets = `whsec_${Buffer.alloc(24, 7).toString('base64')}`
+  const pool = new pg.Pool({ connectionString: await freshDatabase() })
+  onTestFinished(() => pool.end())
+  const server = createServer((request, response) => {
+    if (request.url === '/new') response.writeHead(204).end()
+    else void pool.query(`update endpoints set url = url || 'new'`).then(() => response.writeHead(410).end())
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void server.close())
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  await pool.query('create table endpoints (customer text primary key, url text, secrets text[], enabled boolean)')
+  await pool.query(`insert into endpoints values ('one', $1, $2, true)`, [url, [secrets]])
+  const { outbox, relay } = openWebhooks(pool, ['127.0.0.1'])
+  onTestFinished(() => outbox.close())
+  await outbox.migrate()
+  const event = { topic: 'webhooks', key: 'one', headers: { customer: 'one' }, payload: {} }
+  await outbox.transaction(pool, (tx) => outbox.enqueue(tx, [event, event, event]))
+  await relay.drain()
+  const { rows } = await pool.query('select status, enabled from outbox.events, endpoints order by id')
+  expect(rows).toEqual(['failed', 'published', 'published'].map((status) => ({ status, enabled: true })))
+})

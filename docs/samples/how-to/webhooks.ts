@@ -15,8 +15,10 @@ export function openWebhooks(pool: pg.Pool, allowAddresses: string[] = []) {
   })
   const onFailed: RelayOptions['onFailed'] = async ({ eventId }, cause) => {
     console.error(`Webhook ${eventId} failed: ${String(cause)}`)
-    const { status, destination } = cause as { status?: number; destination?: string }
-    if (status === 410) await pool.query('update endpoints set enabled = false where customer = $1', [destination])
+    const { status, destination, url } = cause as { status?: number; destination?: string; url?: string }
+    // The customer may have entered another URL since.
+    const disable = 'update endpoints set enabled = false where customer = $1 and url = $2'
+    if (status === 410) await pool.query(disable, [destination, url])
   }
   return { outbox, relay: outbox.relay({ publisher, group: 'webhooks', topics: ['webhooks'], onFailed }) }
 }

@@ -32,6 +32,8 @@ export interface HttpEndpoint {
 export interface Target {
   readonly destination: string
   readonly url: URL
+  /** The URL as it was given. */
+  readonly givenUrl: string
   readonly secrets: readonly Buffer[]
 }
 
@@ -68,7 +70,7 @@ function addressProblem({ hostname }: URL, admits: Admits): string | undefined {
 
 export function targetOf({ url: text, secrets, name }: HttpEndpoint): Target {
   const url = new URL(text)
-  return { destination: name ?? nameOf(url), url, secrets: [secrets].flat().map(bytesOf) }
+  return { destination: name ?? nameOf(url), url, givenUrl: text, secrets: [secrets].flat().map(bytesOf) }
 }
 
 /** Without the password, which a reader of logs could guess from its hash. */

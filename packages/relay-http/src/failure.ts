@@ -23,7 +23,13 @@ export class RequestTimeoutError extends Error {}
 export function failureOfAnswer({ status, retryAfter, text }: Answer, destination: string): Failure | undefined {
   if (status >= 200 && status < 300) return undefined
   const waitAtLeastMs = waitMs(retryAfter, Date.now())
-  const words = [`${destination} answered ${status} ${STATUS_CODES[status] ?? ''}`.trimEnd(), hintOf(status), text]
+  const asked = waitAtLeastMs === undefined ? '' : `it asks for a wait of ${Math.ceil(waitAtLeastMs / 1000)} s`
+  const words = [
+    `${destination} answered ${status} ${STATUS_CODES[status] ?? ''}`.trimEnd(),
+    hintOf(status),
+    asked,
+    text,
+  ]
   // For `onFailed`, which removes an endpoint after a 410.
   const cause = Object.assign(new Error(words.filter((part) => part !== '').join(': ')), { status, destination })
   const kind = kindOf(status, waitAtLeastMs !== undefined)

@@ -22,6 +22,8 @@ export interface Lookup {
   peek(event: OutboxEvent): Target | Failure | undefined
   /** Never rejects. `signal` ends the wait of this event, and `limited` the lookup that others may share. */
   find(event: OutboxEvent, signal: AbortSignal, limited: Limited): Promise<Found>
+  /** The endpoint of this event is gone, so the next event looks for a new one. */
+  forget(event: OutboxEvent, destination: string): void
 }
 
 export interface Found {
@@ -102,6 +104,7 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
 
   return {
     peek,
+    forget: (event, name) => shared.forget(idOf(event, name)),
     destination(event) {
       const known = nameOf(event) ?? peek(event)
       if (typeof known !== 'object') return guess(event, known)
@@ -111,7 +114,7 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
       const name = nameOf(event) ?? peek(event)
       if (typeof name === 'object') return { target: name, isMisplaced: false }
       const guessed = guess(event, name)
-      const id = JSON.stringify([event.outbox, name ?? event.eventId])
+      const id = idOf(event, name)
       const found = await orAbort(ask(event, id, limited), signal).catch((cause: unknown) => lookupFailure(cause, name))
       const target = name === undefined ? found : { ...found, destination: name }
       // Events without an endpoint leave their destination, where an outage would let only one fail after each pause.
@@ -126,8 +129,14 @@ function always(target: Target): Lookup {
   return {
     destination: () => target.destination,
     peek: () => target,
+    forget: () => undefined,
     find: async () => ({ target, isMisplaced: false }),
   }
+}
+
+/** Lookups with the same id are shared. */
+function idOf({ outbox, eventId }: OutboxEvent, name: string | undefined): string {
+  return JSON.stringify([outbox, name ?? eventId])
 }
 
 function subjectOf({ outbox, topic, key, eventId }: OutboxEvent, name: string | undefined): string {

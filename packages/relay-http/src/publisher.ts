@@ -134,6 +134,9 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
       gateways.accepted(destination)
       return { destination }
     }
+    // For `onFailed`. Not enumerable, because a URL may have a secret, and errors are logged.
+    Object.defineProperty(failure.cause, 'url', { value: target.givenUrl })
+    if (outcome.status === 410) lookup.forget(event, destination)
     if (!isFromGateway(outcome.status)) return failure
     const isAtFault = await gateways.blames(event.eventId, destination, () => works(connection, target, signal))
     return isAtFault ? { ...failure, kind: 'rejected' } : failure

@@ -1,5 +1,9 @@
 /** Runs the work, unless the result for this name is known or a call with this name is in progress. */
-export type Shared<Result> = (name: string, work: () => Promise<Result>) => Promise<Result>
+export interface Shared<Result> {
+  (name: string, work: () => Promise<Result>): Promise<Result>
+  /** The next call with this name runs its work. */
+  forget(name: string): void
+}
 
 /** `keepMs` says how long a result is used again. A rejection is never kept. */
 export function createShared<Result>(keepMs: (result: Result) => number = () => 0): Shared<Result> {
@@ -17,9 +21,11 @@ export function createShared<Result>(keepMs: (result: Result) => number = () => 
     }
   }
 
-  return (name, work) => {
+  function share(name: string, work: () => Promise<Result>): Promise<Result> {
     const result = results.get(name) ?? run(name, work())
     results.set(name, result)
     return result
   }
+
+  return Object.assign(share, { forget: (name: string) => void results.delete(name) })
 }

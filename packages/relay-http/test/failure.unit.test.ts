@@ -30,6 +30,7 @@ describe('an answer', () => {
   it('names the shortest wait, also for an event that is too large only now', () => {
     expect(failureOfAnswer({ status: 429, retryAfter: '120', text: '' }, place)).toMatchObject({
       waitAtLeastMs: 120_000,
+      cause: { message: expect.stringContaining('it asks for a wait of 120 s') as string },
     })
     expect(failureOfAnswer({ status: 413, retryAfter: '1', text: '' }, place)).toMatchObject({ kind: 'rejected' })
   })

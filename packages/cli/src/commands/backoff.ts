@@ -1,4 +1,4 @@
-import type { RetryRules, RetryWait } from '@inorder/core'
+import type { Publisher, RetryRules, RetryWait } from '@inorder/core'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { LocalContext, LocalRunner, Own } from '../command.ts'
 import { readConfiguration } from '../relay/environment-config.ts'
@@ -41,7 +41,7 @@ async function backoff({ io, output }: LocalContext, _: readonly string[], own: 
   }
   const publisher = config.relay?.publisher
   // Only `relay run` and `doctor` call the function, which may need the broker.
-  const suggested = typeof publisher === 'object' ? publisher.capabilities.defaults : undefined
+  const suggested = (publisher as Partial<Publisher> | undefined)?.capabilities?.defaults
   const { waits, more, lastsMs } = retrySchedule(given, suggested)
   if (output.json) {
     for (const wait of waits) output.object(wait)

@@ -41,7 +41,10 @@ async function status({ client, schema, output, reading }: Context): Promise<num
   for (const each of pauses.slice(0, 10)) output.line(`paused          ${pauseText(each)}`)
   if (pauses.length > 10) output.line(`paused          and ${pauses.length - 10} more: inorder blocked`)
   const shortError = await loadShortError()
-  for (const { destination, forMs, cause } of unavailable)
+  const destinations = new Map(
+    unavailable.toSorted((a, b) => a.forMs - b.forMs).map((each) => [each.destination, each]),
+  )
+  for (const { destination, forMs, cause } of destinations.values())
     output.line(`unavailable     ${destination} for ${age(forMs)}: ${shortError(cause, 100)}`)
   output.line('')
   for (const line of verdictLines(verdict, atMs)) output.line(line)

@@ -188,7 +188,7 @@ function inLine(
   if (availableAtMs !== null && (retried !== undefined || availableAtMs > nowMs))
     return {
       state: 'retrying',
-      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The relay retries it ${inSpan(availableAtMs - nowMs)}. Last error: ${lastError(retried ?? event, failures)}`,
+      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The relay retries it ${retried === undefined ? inSpan(availableAtMs - nowMs) : 'after its next pause'}. Last error: ${lastError(retried ?? event, failures)}`,
       action:
         retried === undefined
           ? 'Wait, or fix the cause and reschedule it to now.'
