@@ -378,7 +378,7 @@ describe('the functions in the API reports', () => {
     .join('\n')
     .matchAll(/^ +(?:readonly )?(\w+)\??(?:\(|: .*(?:=>|\b(?:Serialize|Parse|Handler|Made)\b))/gm)
   const names = [...new Set([...members].map(([, name = '']) => name))].filter(
-    (name) => !['send', 'sizeOf'].includes(name),
+    (name) => !['send', 'sizeOf', 'passed'].includes(name),
   )
 
   const rows = [ofAnEvent, ofEnqueue, unwaited, awaitedOnes].flatMap(Object.keys).map((row) => row.split(' ')[1])
