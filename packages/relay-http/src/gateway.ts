@@ -1,5 +1,5 @@
 import { createRecent } from './recent.ts'
-import { createShared } from './shared.ts'
+import { createShared } from './shared-results.ts'
 
 /**
  * Decides what a 502 or 504 is about. A gateway answers them when its receiver is down, and also when one event crashes it.

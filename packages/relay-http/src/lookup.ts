@@ -3,7 +3,7 @@ import { type Failure, orAbort, type OutboxEvent, textOption } from '@inorder/co
 import { endpointProblems, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
 import type { Settings } from './options.ts'
 import { createRecent } from './recent.ts'
-import { createShared } from './shared.ts'
+import { createShared } from './shared-results.ts'
 
 /** Runs work with a signal that aborts at its deadline. */
 export type Limited = <T>(work: (limit: AbortSignal) => Promise<T>) => Promise<T>

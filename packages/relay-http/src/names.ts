@@ -1,6 +1,6 @@
 import { lookup, Resolver } from 'node:dns/promises'
 import { readFile } from 'node:fs/promises'
-import { createShared } from './shared.ts'
+import { createShared } from './shared-results.ts'
 
 /** The IP addresses of a host name, at least one. */
 export type Resolve = (hostname: string) => Promise<string[]>
