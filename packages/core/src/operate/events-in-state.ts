@@ -6,9 +6,9 @@ import {
   required,
   textOption,
 } from '../contract/option-table.ts'
-import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
+import type { EventFacts } from '../storage/operate/event-facts.ts'
 import { type ListedState, listInStateStatement, searchedInState } from '../storage/operate/list-in-state.ts'
-import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 /** Which events are listed. All given fields must match. */
@@ -50,7 +50,7 @@ export async function eventsInState(parts: ReadingParts, options: InStateOptions
   const { state, topic = null, key = null, type = null, cause = null, skip = 0, limit = 50 } = options
   const statement = listInStateStatement(parts.names, { state, topic, key, type, cause }, skip, limit)
   return withReading(parts, options, async (session) => {
-    const [page] = readFacts<EventsInState>((await session.run(statement)).rows) as [EventsInState]
+    const [page] = (await queryFacts<EventsInState>(session, statement)) as [EventsInState]
     return page
   })
 }

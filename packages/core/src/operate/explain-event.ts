@@ -11,12 +11,11 @@ import {
   type FailureFacts,
   type LineFacts,
   lineFactsStatement,
-  readFacts,
 } from '../storage/operate/event-facts.ts'
 import { type EventContent, eventContentStatement, readEventContent } from '../storage/operate/event-content.ts'
 import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
 import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
-import { type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
+import { queryFacts, type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
 import { decideWhy, type Why } from './why.ts'
 
@@ -29,17 +28,17 @@ export async function why(parts: OperatorParts, reference: EventReference, optio
   const { names } = parts
   const named = withoutUndefined(reference)
   return withReading(parts, options, async (session) => {
-    const all = async <T>(statement: Parameters<typeof session.run>[0]): Promise<T[]> =>
-      readFacts<T>((await session.run(statement)).rows)
     const nowMs = readClock((await session.run(clockStatement)).rows).getTime()
-    const [event] = await all<EventFacts>(eventFactsStatement(names, named))
+    const [event] = await queryFacts<EventFacts>(session, eventFactsStatement(names, named))
     if (event === undefined) {
-      const [discarded] = 'key' in named ? [] : await all<DiscardFacts>(discardedStatement(names, named))
+      const [discarded] =
+        'key' in named ? [] : await queryFacts<DiscardFacts>(session, discardedStatement(names, named))
       return decideWhy({ nowMs, event, failures: [], line: undefined, discarded })
     }
-    const failures = await all<FailureFacts>(eventFailuresStatement(names, event.id))
+    const failures = await queryFacts<FailureFacts>(session, eventFailuresStatement(names, event.id))
     const isDue = event.status === 'scheduled' && (event.availableAtMs ?? Infinity) <= nowMs
-    const [line] = event.status === 'pending' || isDue ? await all<LineFacts>(lineFactsStatement(names)(event)) : []
+    const [line] =
+      event.status === 'pending' || isDue ? await queryFacts<LineFacts>(session, lineFactsStatement(names)(event)) : []
     const facts = { nowMs, event, failures, line, discarded: undefined }
     const risk = duplicateRiskAt(nowMs - event.createdAtMs)
     if (event.status === 'failed') {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Problem } from '../contract/errors.ts'
-import { flagOption, optionProblems, refuseProblems, required, textOption } from '../contract/option-table.ts'
+import { flagOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
 import {
   heldStatement,
   holdStatement,
@@ -13,6 +13,7 @@ import type { AuditEntry } from '../storage/operate/record-audit.ts'
 import { laneTable, problemsOf, withoutUndefined } from './filter.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { stampLanes } from './stamp.ts'
+import { reasonRule } from './verb-options.ts'
 
 export interface PauseOptions {
   /** The reason, shown to other operators: at most 1,024 bytes. */
@@ -31,12 +32,12 @@ export interface PauseReport {
   readonly changed: boolean
 }
 
-const reasonRule = { ...required(textOption({ maxBytes: 1024 })), example: "'a wrong price'" }
+const requiredReason = { ...required(reasonRule), example: "'a wrong price'" }
 
 export async function pause(parts: OperatorParts, given: PauseTarget, options: PauseOptions): Promise<PauseReport> {
   refuseProblems('pause', [
     ...targetProblems(given),
-    ...optionProblems(options, { reason: reasonRule, dryRun: flagOption() }),
+    ...optionProblems(options, { reason: requiredReason, dryRun: flagOption() }),
   ])
   const { dryRun = false, reason } = options
   const target = withoutUndefined(given)

@@ -13,7 +13,7 @@ import { listEventsStatement } from '../storage/operate/list-events.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import { readBlockedKeys, type BlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
 import { type ListFilter, listRules, readFilter, rowIdRule } from './filter.ts'
-import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
 
 export interface PageOptions extends ReadingOptions {
@@ -65,8 +65,8 @@ export async function find(
   options: ReadingOptions,
 ): Promise<readonly EventFacts[]> {
   refuseProblems('find', optionProblems({ ...options, text }, { ...readingTable, text: required(textRule) }))
-  return withReading(parts, options, async (session) =>
-    readFacts<EventFacts>((await session.run(findEventsStatement(parts.names)(text, defaultPage))).rows),
+  return withReading(parts, options, (session) =>
+    queryFacts<EventFacts>(session, findEventsStatement(parts.names)(text, defaultPage)),
   )
 }
 
@@ -80,16 +80,14 @@ export async function blockedKeys(parts: OperatorParts, options: BlockedKeysOpti
 
 export async function relays(parts: OperatorParts, options: ReadingOptions): Promise<RelayFacts[]> {
   refuseProblems('relays', optionProblems(options, readingTable))
-  return withReading(parts, options, async (session) =>
-    readFacts<RelayFacts>((await session.run(listRelaysStatement(parts.names))).rows),
-  )
+  return withReading(parts, options, (session) => queryFacts<RelayFacts>(session, listRelaysStatement(parts.names)))
 }
 
 export async function audit(parts: OperatorParts, options: PageOptions): Promise<Page<AuditFacts>> {
   refuseProblems('audit', optionProblems(options, pageTable))
   const { limit = defaultPage, before = null } = options
   return withReading(parts, options, async (session) => {
-    const rows = readFacts<AuditFacts>((await session.run(listAuditStatement(parts.names)(before, limit))).rows)
+    const rows = await queryFacts<AuditFacts>(session, listAuditStatement(parts.names)(before, limit))
     return { rows, nextBefore: rows.length < limit ? null : (rows.at(-1)?.id ?? null) }
   })
 }

@@ -1,9 +1,8 @@
 import { numberOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
 import { countHistoryStatement, type History } from '../storage/operate/count-history.ts'
-import { readFacts } from '../storage/operate/event-facts.ts'
 import { countRecentStatement, readRecent, recentRows } from '../storage/operate/count-recent.ts'
 import type { Count } from './counts.ts'
-import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 export interface RecentOptions extends ReadingOptions {
@@ -47,7 +46,7 @@ export async function history(parts: ReadingParts, options: HistoryOptions): Pro
   refuseProblems('history', optionProblems(options, { ...readingTable, fromMs: rule, toMs: rule }))
   const statement = countHistoryStatement(parts.names, options.fromMs, options.toMs)
   return withReading(parts, options, async (session) => {
-    const [read] = readFacts<History>((await session.run(statement)).rows) as [History]
+    const [read] = (await queryFacts<History>(session, statement)) as [History]
     return read
   })
 }

@@ -11,10 +11,12 @@ export function stoppedFlow(facts: VerdictFacts): Judged[] {
   const isExplained = stops.some((stop) => stop !== undefined) || facts.blocked.uncounted.length > 0
   const found = [...stops, isExplained ? undefined : slow(facts)].filter((each) => each !== undefined)
   const { lock } = facts
-  return found.map((each) =>
-    lock === undefined || each.cause === 'unavailable' ? each : { ...each, ...lockPhrases(lock) },
-  )
+  return found.map((each) => (lock !== undefined && mayComeFromLock(each) ? { ...each, ...lockPhrases(lock) } : each))
 }
+
+/** Whether a lock on a table of the outbox could be the cause of a problem. */
+export const mayComeFromLock = ({ cause }: Pick<Judged, 'cause'>): boolean =>
+  cause === 'no-relay' || cause === 'between-owners' || cause === 'slow'
 
 /** A new event is no problem yet: `relayMany` starts the relay of an outbox when it has work. */
 function noRelay(facts: VerdictFacts): Judged | undefined {
