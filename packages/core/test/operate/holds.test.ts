@@ -53,6 +53,7 @@ describe('hold and release', () => {
     await relay.start()
     await inside.opened
     await fixture.operator.pause({ topic: 'orders', key: 'k' }, { reason: 'the test' })
+    await fixture.polled()
     leave.open()
     await fixture.deliveries(1)
     await relay.drain()
