@@ -88,8 +88,8 @@ export interface RelayOptions {
   /** Payload bytes of one call. Default 1 MiB, minimum 1. A larger event is published alone. */
   readonly batchBytes?: number
   /**
-   * Events in flight in this relay. Default 10,000, minimum 1. While slow calls take all room, each destination with nothing
-   * in flight may still send one event.
+   * Events in flight in this relay. Default 10,000, or what the publisher suggests: 10 for handlers. Minimum 1. While slow
+   * calls take all room, each destination with nothing in flight may still send one event.
    */
   readonly maxInFlight?: number
   /**
@@ -98,8 +98,9 @@ export interface RelayOptions {
    */
   readonly maxInFlightBytes?: number
   /**
-   * Events in flight to one destination. Default a quarter of `maxInFlight`. Next to other destinations, one gets at most
-   * half of what they leave. Those whose calls take over a second share this limit while other calls are quicker.
+   * Events in flight to one destination. Default a quarter of `maxInFlight`, or all of a suggested one. Next to other
+   * destinations, one gets at most half of what they leave. Those whose calls take over a second share this limit while
+   * other calls are quicker.
    */
   readonly maxInFlightPerDestination?: number
   /**
@@ -218,6 +219,8 @@ const rateRule: OptionRule = {
   },
 }
 
+const inFlightRule = numberOption({ min: 1, max: 1_000_000 })
+
 const relayTable: OptionTable = {
   publisher: required(objectOption('name', 'capabilities', 'connect', 'destination', 'publish', 'check', 'close')),
   group: textOption({ maxBytes: 255 }),
@@ -227,7 +230,7 @@ const relayTable: OptionTable = {
   pollLimit: { ...numberOption({ min: 1, max: 1000 }), oldName: 'findLimit' },
   batchSize: { ...numberOption({ min: 1, max: 100 }), oldName: 'maxRun' },
   batchBytes: { ...numberOption({ min: 1 }), oldName: 'maxRunBytes' },
-  maxInFlight: numberOption({ min: 1, max: 1_000_000 }),
+  maxInFlight: inFlightRule,
   maxInFlightBytes: numberOption({ min: 1 }),
   maxInFlightPerDestination: numberOption({ min: 1 }),
   maxPerSecond: rateRule,
@@ -249,7 +252,7 @@ const relayTable: OptionTable = {
   random: functionOption(),
 }
 
-const suggestionTable: OptionTable = { ...retryTable, breakerMaxMs: ms(1) }
+const suggestionTable: OptionTable = { ...retryTable, breakerMaxMs: ms(1), maxInFlight: inFlightRule }
 
 /** Capabilities that a relay calculates with: invalid values would stop it silently. */
 const capabilityTable: OptionTable = {
@@ -295,7 +298,6 @@ export function readRelayOptions(options: RelayOptions): RelaySettings {
   if (problems.length === 0) problems.push(...capabilityProblems(options.publisher))
   // A copy, because a value that is not an object has no members to read and is refused with the rest below.
   const given = underCurrentNames(options, relayTable)
-  const maxInFlight = given.maxInFlight ?? 10_000
   const needed = (given.publisher as Partial<Publisher> | undefined)?.capabilities
   const settings: RelaySettings = {
     publisher: given.publisher,
@@ -306,9 +308,8 @@ export function readRelayOptions(options: RelayOptions): RelaySettings {
     pollLimit: given.pollLimit ?? 1000,
     batchSize: given.batchSize ?? 100,
     batchBytes: given.batchBytes ?? mebibyte,
-    maxInFlight,
+    ...inFlightSettings(given, needed?.defaults?.maxInFlight),
     maxInFlightBytes: given.maxInFlightBytes ?? 64 * mebibyte,
-    maxInFlightPerDestination: given.maxInFlightPerDestination ?? Math.ceil(atLeast(1, maxInFlight) / 4),
     maxPerSecond: given.maxPerSecond,
     publishTimeoutMs: given.publishTimeoutMs ?? atLeast(5000, needed?.publishTimeoutMs),
     publishGraceMs: given.publishGraceMs ?? 1000,
@@ -333,6 +334,16 @@ export function readRelayOptions(options: RelayOptions): RelaySettings {
   )
   refuseProblems('createRelay', problems)
   return settings
+}
+
+function inFlightSettings(
+  { maxInFlight: all, maxInFlightPerDestination: each }: RelayOptions,
+  suggested: number | undefined,
+): Pick<RelaySettings, 'maxInFlight' | 'maxInFlightPerDestination'> {
+  if (suggested !== undefined && all === undefined && each === undefined)
+    return { maxInFlight: suggested, maxInFlightPerDestination: suggested }
+  const maxInFlight = all ?? 10_000
+  return { maxInFlight, maxInFlightPerDestination: each ?? Math.ceil(atLeast(1, maxInFlight) / 4) }
 }
 
 /** Options of a relay that decide when a rejected event is retried. */

@@ -146,7 +146,7 @@ export interface PublisherCapabilities {
    * `publishTimeoutMs` waits at least this long. Default: 0.
    */
   readonly publishTimeoutMs?: number
-  /** Retries that suit its destinations. A relay uses them for the options that the user did not set. Default: none. */
+  /** Retries and limits that suit its destinations. A relay uses them for options that the user did not set. Default: none. */
   readonly defaults?: PublisherDefaults
 }
 
@@ -156,4 +156,6 @@ export interface PublisherDefaults {
   readonly backoffMinMs?: number
   readonly backoffMaxMs?: number
   readonly breakerMaxMs?: number
+  /** Also the limit of one destination. It applies only if the user has set neither limit. */
+  readonly maxInFlight?: number
 }

@@ -60,6 +60,8 @@ const capabilities: PublisherCapabilities = {
   headers: true,
   // As durable as the handler's own writes before it resolved.
   confirms: 'durable',
+  // Handlers often use the pool. Thousands of them wait for it until they time out, and then run again.
+  defaults: { maxInFlight: 10 },
 }
 
 /**
@@ -67,8 +69,7 @@ const capabilities: PublisherCapabilities = {
  * background work, and for events that an inbox has stored.
  *
  * An event goes to the handler of its type, or else of its topic. The events of one key run one at a time, different
- * keys in parallel, up to the relay's `maxInFlight` and `maxInFlightPerDestination`: set both to what your connection
- * pool can serve.
+ * keys in parallel: up to 10, unless the relay has `maxInFlight` or `maxInFlightPerDestination`.
  *
  * A handler has the relay's `publishTimeoutMs` (5,000 ms by default). Nothing can end a handler that ignores its
  * signal. Its later effects still happen, except in a transaction that it does not commit, so check the signal before

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import { permanent, retryAt, retryIn, transient } from '../../src/handlers/handler-answer.ts'
 import { type Handler, handlerPublisher } from '../../src/handlers/handler-publisher.ts'
@@ -39,6 +40,32 @@ describe('handlers of a relay', () => {
     for (const key of keys)
       expect(handled.filter((each) => each.startsWith(key))).toEqual([1, 2, 3, 4, 5].map((n) => `${key}${String(n)}`))
     expect(begun).toHaveLength(15 + 3 + 2)
+  })
+
+  it.each([
+    [{}, 10],
+    [{ maxInFlight: 80 }, 20],
+    [{ maxInFlightPerDestination: 30 }, 30],
+  ])('with the options %j run %i at a time after a backlog', async (options, expected) => {
+    await using fixture = await outboxFixture()
+    await fixture.enqueue(...Array.from({ length: 100 }, (_, n) => ({ key: String(n), payload: 'x' })))
+    let running = 0
+    await using relay = fixture.relay({
+      publisher: handlerPublisher({
+        async orders(_, { signal }) {
+          running += 1
+          await once(signal, 'abort')
+        },
+      }),
+      publishTimeoutMs: 60_000,
+      ...options,
+    })
+    await relay.start()
+    await fixture.when(() => running > 0)
+    await fixture.polled()
+    const most = running
+    await relay.stop({ graceMs: 0 })
+    expect(most).toBe(expected)
   })
 
   it.each([
