@@ -9,6 +9,7 @@ const storageFolders = {
   consume: ['consume'],
   operate: ['operate'],
   many: ['many', 'relay'],
+  consumer: ['consumer', 'consume', 'relay'],
 }
 const kafka = '^packages/relay-kafka/src/'
 const adapter = '^packages/(relay-[^/]+)/'
@@ -112,9 +113,10 @@ module.exports = {
     },
     {
       name: 'use-cases-are-wired-in-one-place',
-      comment: 'Only outbox.ts, watch.ts and many wire the use cases together and only index.ts publishes them.',
+      comment:
+        'Only outbox.ts, watch.ts, many and consumer wire the use cases together and only index.ts publishes them.',
       severity: 'error',
-      from: { path: core, pathNot: `${core}((outbox|watch|index)\\.ts$|(many|${useCases.join('|')})/)` },
+      from: { path: core, pathNot: `${core}((outbox|watch|index)\\.ts$|(many|consumer|${useCases.join('|')})/)` },
       to: { path: `${core}(${useCases.join('|')})/` },
     },
     {
@@ -146,6 +148,20 @@ module.exports = {
       to: { path: `${core}many/` },
     },
     {
+      name: 'the-consumer-is-an-entry-point-of-its-own',
+      comment: 'A program that only writes or relays events does not load the consumer.',
+      severity: 'error',
+      from: { path: core, pathNot: `${core}consumer/` },
+      to: { path: `${core}consumer/` },
+    },
+    {
+      name: 'the-consumer-has-its-own-inbox',
+      comment: 'A consumer runs a relay and an operator. It neither enqueues events nor uses processOnce.',
+      severity: 'error',
+      from: { path: `${core}consumer/` },
+      to: { path: `${core}(write|consume|cloudevents)/` },
+    },
+    {
       name: 'adapter-parts-import-the-contract-only',
       comment: 'A CloudEvents envelope needs only an event, and handlers are a publisher.',
       severity: 'error',
@@ -156,7 +172,7 @@ module.exports = {
       name: 'adapter-parts-have-their-own-entry-points',
       comment: 'The outbox works without CloudEvents and handlers, so only programs that use them load them.',
       severity: 'error',
-      from: { path: core, pathNot: `${core}(cloudevents|handlers)/` },
+      from: { path: core, pathNot: `${core}(cloudevents|handlers|consumer)/` },
       to: { path: `${core}(cloudevents|handlers)/` },
     },
     {
@@ -171,7 +187,7 @@ module.exports = {
       comment: 'An index is for other packages. Import the file that defines the name.',
       severity: 'error',
       from: { path: core },
-      to: { path: `${core}((diagnose|many|cloudevents|handlers)/)?index\\.ts$` },
+      to: { path: `${core}((diagnose|many|cloudevents|handlers|consumer)/)?index\\.ts$` },
     },
     {
       name: 'core-only-through-its-index',
@@ -179,7 +195,7 @@ module.exports = {
       severity: 'error',
       // Core's own tests may look inside.
       from: { pathNot: '^packages/core/' },
-      to: { path: core, pathNot: `${core}(((diagnose|many|cloudevents|handlers)/)?index|watch)\\.ts$` },
+      to: { path: core, pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch)\\.ts$` },
     },
     {
       name: 'adapters-are-islands',

@@ -55,6 +55,12 @@ export const described: readonly Described[] = [
     interface: 'MigrateOptions',
   },
   {
+    title: 'createConsumer',
+    text: 'From `@inorder/core/consumer`: applies each event once, in the order of its key.',
+    file: `${core}/consumer/consumer-options.ts`,
+    interface: 'ConsumerOptions',
+  },
+  {
     title: 'handlerPublisher',
     text: 'From `@inorder/core/handlers`, the second argument: handlers inside the process.',
     file: `${core}/handlers/handler-publisher.ts`,

@@ -68,6 +68,10 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
       'Rows of the outbox are not on the server that the relay is connected to, so the relay could skip events. The message names the cause: a table that Citus manages, a foreign table, or a server that is not PostgreSQL.',
     fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../how-to/several-servers.md).',
   },
+  QUEUE_UNSAFE: {
+    happened: 'A consumer did not start, because a setting of its queue or stream could lose or reorder events.',
+    fix: 'Change the setting that the message names. The README of each adapter lists them under "Receiving".',
+  },
   TOPICS_OVERLAP: {
     happened:
       'Another live relay group publishes one of these topics, and each event must have one publisher. Or you asked for total order while several groups publish.',

@@ -123,7 +123,13 @@ export type { BlockedKeysOptions, Page, PageOptions } from './operate/lists.ts'
 export type { ReadingOptions } from './operate/reading.ts'
 export type { RecoverEnd, RecoverOptions, RecoverProgress, RecoverReport, RecoverTarget } from './operate/recover.ts'
 export type { Why, WhyFacts, WhyState, WhyVerdict } from './operate/why.ts'
-export type { RelayState, UnavailableDestination, UncountedTries } from './contract/relay-state.ts'
+export type {
+  ReceiverState,
+  ReceiverStatus,
+  RelayState,
+  UnavailableDestination,
+  UncountedTries,
+} from './contract/relay-state.ts'
 export type {
   DiscardFacts,
   EventFacts,
@@ -159,6 +165,7 @@ export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce
 export { type FirstAbort, firstAbort, orAbort } from './contract/first-abort.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
+export type { ReceivedMessage, Receiver, ReceiverContext } from './contract/receiver.ts'
 export { urlProblem } from './contract/url-problem.ts'
 export {
   awaited,

@@ -221,7 +221,7 @@ const rateRule: OptionRule = {
 
 const inFlightRule = numberOption({ min: 1, max: 1_000_000 })
 
-const relayTable: OptionTable = {
+export const relayTable: OptionTable = {
   publisher: required(objectOption('name', 'capabilities', 'connect', 'destination', 'publish', 'check', 'close')),
   group: textOption({ maxBytes: 255 }),
   topics: listOption(textOption({ maxBytes: 255 })),
@@ -293,7 +293,7 @@ export interface RelaySettings
   readonly onSignal: RelayOptions['onSignal'] | undefined
 }
 
-export function readRelayOptions(options: RelayOptions): RelaySettings {
+export function readRelayOptions(options: RelayOptions, owner = 'createRelay'): RelaySettings {
   const problems: Problem[] = optionProblems(options, relayTable)
   if (problems.length === 0) problems.push(...capabilityProblems(options.publisher))
   // A copy, because a value that is not an object has no members to read and is refused with the rest below.
@@ -332,7 +332,7 @@ export function readRelayOptions(options: RelayOptions): RelaySettings {
     ...backoffProblems(settings, given),
     ...tooSmall('breakerMaxMs', settings.breakerMaxMs, 'breakerMinMs', settings.breakerMinMs),
   )
-  refuseProblems('createRelay', problems)
+  refuseProblems(owner, problems)
   return settings
 }
 

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events'
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlClient, SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
@@ -59,6 +60,7 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
     pool,
     ...(pool.options.max === undefined ? {} : { maxSessions: pool.options.max }),
     isEnding: () => pool.ending === true,
+    tolerateBreaks: () => tolerateBreaks(pool),
     session(tx) {
       refuseNoClient(tx)
       if (ending.has(tx)) throw notInTransaction(calls)
@@ -106,6 +108,22 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
 function takesIdleClients(pool: PgPool & { idleCount?: number; listenerCount?(event: 'error'): number }): boolean {
   return (pool.idleCount ?? 0) + (pool.listenerCount?.('error') ?? 0) > 0
 }
+
+/**
+ * pg reports a broken connection as an event, which ends the process without a listener. An idle client reports it on the pool. One
+ * that Kysely or Drizzle has taken reports it on itself, and they do not listen.
+ */
+function tolerateBreaks(given: PgPool): () => void {
+  const pool = given as Partial<Pick<EventEmitter, 'on' | 'removeListener'>>
+  function listen(client: PgPoolClient): void {
+    client.removeListener('error', tolerate)
+    client.on('error', tolerate)
+  }
+  pool.on?.('error', tolerate).on('acquire', listen)
+  return () => void pool.removeListener?.('error', tolerate).removeListener('acquire', listen)
+}
+
+function tolerate(): void {}
 
 type TakeClient = (error: Error | undefined, client: PgPoolClient | undefined) => void
 

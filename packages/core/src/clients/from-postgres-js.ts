@@ -60,12 +60,31 @@ export function fromPostgresJs<S extends PostgresJs>(
     transaction(db, work) {
       // A savepoint, inside a transaction of the caller.
       const begin = beginner<PostgresJsTransactionOf<S>>(db, 'savepoint' in db ? 'savepoint' : 'begin')
-      return libraryTransaction(begin, { work, check, onOver: (tx) => over.add(tx) })
+      const guarded: typeof begin = (run) => begin((tx) => run(refusingWhen(over, tx)))
+      return libraryTransaction(guarded, { work, check, onOver: (tx) => over.add(tx) })
     },
     ...(typeof postgres === 'function'
       ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),
   }
+}
+
+/** A handle whose late statements fail. They would commit alone, run in a foreign transaction, or end the process. */
+function refusingWhen<Tx extends object>(over: WeakSet<object>, tx: Tx): Tx {
+  function refuseLate(): void {
+    if (over.has(handle)) throw notInTransaction(calls)
+  }
+  const handle = new Proxy(tx, {
+    apply(target, self, given) {
+      refuseLate()
+      return Reflect.apply(target as () => unknown, self, given) as unknown
+    },
+    get(target, name) {
+      if (name === 'unsafe' || name === 'file' || name === 'savepoint') refuseLate()
+      return Reflect.get(target, name)
+    },
+  })
+  return handle
 }
 
 function isSession(value: unknown): value is PostgresJsSession {

@@ -11,6 +11,7 @@ export function lentSessions(connector: SqlConnector | undefined, library: strin
       ...(maxSessions === undefined ? {} : { maxSessions }),
       ...(pool === undefined ? {} : { pool }),
       isEnding: () => connector.isEnding?.() ?? false,
+      ...(connector.tolerateBreaks && { tolerateBreaks: connector.tolerateBreaks.bind(connector) }),
       connect: () => connector.connect(),
     }
   }

@@ -15,6 +15,7 @@ export type OutboxErrorCode =
   | 'SCHEMA_HIDDEN'
   | 'SCHEMA_REMOTE'
   | 'TOPICS_OVERLAP'
+  | 'QUEUE_UNSAFE'
   | 'NOT_DRAINED'
   | 'TABLE_BUSY'
   | 'DATABASE_UNREACHABLE'

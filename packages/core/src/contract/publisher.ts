@@ -66,6 +66,11 @@ export interface RunResult {
   readonly acknowledged: number
   readonly failure?: Failure
   readonly receipts?: readonly Receipt[]
+  /**
+   * The publisher has itself marked the acknowledged events as published, so the relay stores nothing for them. A consumer does
+   * that in the transaction of its handler. Default: false.
+   */
+  readonly settled?: boolean
 }
 
 /**

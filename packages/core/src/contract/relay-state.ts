@@ -33,6 +33,26 @@ export interface RelayState {
   readonly notices: readonly Finding[]
   readonly lanesInFlight: number
   readonly eventsInFlight: number
+  /** Only for the relay of a consumer. */
+  readonly receiver?: ReceiverState
+}
+
+/**
+ * - `connecting`: it has no working connection to the broker, and retries.
+ * - `refused`: a setting of the queue would lose or reorder events. It checks again every 5 s.
+ * - `receiving`: it stores messages, or waits for some.
+ * - `full`: the inbox has `maxBacklog` events, so messages wait at the broker.
+ * - `not-storing`: the database does not accept a batch. It keeps the batch, and retries.
+ * - `stopped`: the consumer does not run.
+ */
+export type ReceiverStatus = 'connecting' | 'refused' | 'receiving' | 'full' | 'not-storing' | 'stopped'
+
+export interface ReceiverState {
+  readonly name: string
+  readonly status: ReceiverStatus
+  /** How long it has had this status. */
+  readonly forMs: number
+  readonly cause: string | null
 }
 
 /** An event without an answer about itself, or whose outcome the database refuses. It blocks its key. */

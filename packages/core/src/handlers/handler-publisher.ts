@@ -1,16 +1,10 @@
 import type { OutboxEvent } from '../contract/event.ts'
-import {
-  type DecodedEvent,
-  type EventRegistry,
-  type EventSchemas,
-  nameIn,
-  type Reading,
-  readPayload,
-} from '../contract/event-registry.ts'
+import { type DecodedEvent, type EventRegistry, type EventSchemas, readPayload } from '../contract/event-registry.ts'
 import { functionOption, objectOption, optionProblems, refuseProblems, textOption } from '../contract/option-table.ts'
 import type { Failure, Finding, Publisher, PublisherCapabilities, Rejection, RunResult } from '../contract/publisher.ts'
 import { answerOf, failureOf } from './handler-answer.ts'
 import { createLateCalls } from './late-calls.ts'
+import { handlerName, handlerProblems, undecoded } from './named-handlers.ts'
 
 /** What a handler receives next to its event. */
 export interface HandlerContext {
@@ -104,11 +98,7 @@ export function handlerPublisher(
   /** The publish calls in flight; undefined without a connection. */
   let open: Map<AbortController, Promise<RunResult>> | undefined
 
-  /** The name of the handler for an event. */
-  function nameOf({ type, topic }: Pick<OutboxEvent, 'type' | 'topic'>): string | undefined {
-    if (registry !== undefined) return nameIn(registry, type, topic)
-    return [type, topic].find((each): each is string => each !== null && named.has(each))
-  }
+  const nameOf = (event: Pick<OutboxEvent, 'type' | 'topic'>): string | undefined => handlerName(event, named, registry)
 
   function handlerOf(event: OutboxEvent): Handler<never> | undefined {
     const found = nameOf(event)
@@ -207,15 +197,6 @@ async function outcomeOf(handle: () => Promise<unknown>, signal: AbortSignal): P
   }
 }
 
-/** A payload that its schema refuses never changes; a schema that throws may succeed later. */
-function undecoded({ problems, ...thrown }: Extract<Reading, { problems: unknown }>): Failure {
-  const what = problems.map(({ path, message }) => `${path} ${message}`).join('; ')
-  return {
-    kind: 'cause' in thrown ? 'rejected' : 'permanent',
-    cause: new Error(`The event could not be decoded: ${what}`, thrown),
-  }
-}
-
 function refuseBadHandlers(handlers: AnyHandlers, options: HandlerPublisherOptions<EventSchemas>): void {
   const problems = optionProblems(options, {
     name: textOption({ maxBytes: 255 }),
@@ -224,13 +205,6 @@ function refuseBadHandlers(handlers: AnyHandlers, options: HandlerPublisherOptio
   })
   const wrong = objectOption().check(handlers)
   if (wrong !== undefined) problems.push({ path: 'handlers', message: wrong })
-  const names = Object.keys({ ...handlers })
-  for (const name of names) {
-    if (typeof handlers[name] !== 'function') problems.push({ path: name, message: 'must be a function' })
-    if (problems.length === 0 && options.events !== undefined && !Object.hasOwn(options.events.definitions, name))
-      problems.push({ path: name, message: 'is not an event of the registry' })
-  }
-  if (names.length === 0 && options.otherwise === undefined && problems.length === 0)
-    problems.push({ path: 'handlers', message: 'must name at least one handler' })
+  else problems.push(...handlerProblems(handlers, problems.length === 0 ? options : { otherwise: true }))
   refuseProblems('handlerPublisher', problems)
 }

@@ -5,6 +5,7 @@ import { statistics } from './0004-statistics.ts'
 import { replicaIdentity } from './0005-replica-identity.ts'
 import { retentions } from './0006-retentions.ts'
 import { oneCheck } from './0007-one-check.ts'
+import { inbox } from './inbox.ts'
 import type { Migration } from './migration.ts'
 
 /** Every step, in the order in which they run. */
@@ -17,3 +18,6 @@ export const history: readonly Migration[] = [
   retentions,
   oneCheck,
 ]
+
+/** The steps of a consumer's inbox. */
+export const inboxHistory: readonly Migration[] = [...history, inbox]

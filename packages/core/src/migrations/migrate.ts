@@ -55,6 +55,7 @@ export async function migrate(
   names: Names,
   options: MigrateOptions,
   afterwards: readonly Statement[] = [],
+  steps: readonly Migration[] = history,
 ): Promise<MigrationResult> {
   checkOptions('migrate', options, optionsTable)
   const { timeoutMs = 20_000, signal } = options
@@ -64,8 +65,8 @@ export async function migrate(
     const brief = <T>(work: () => Promise<T>): Promise<T> => attempt(() => run(connection, limitLockWaits).then(work))
     const applied: string[] = []
     try {
-      const state = await brief(() => schemaStateOf(connection, names))
-      for (const step of state?.missing.length === 0 ? [] : history)
+      const state = await brief(() => schemaStateOf(connection, names, steps))
+      for (const step of state?.missing.length === 0 ? [] : steps)
         if (await attempt(() => applyStep(connection, names, step))) applied.push(step.name)
       for (const statement of afterwards) await brief(() => connection.run(statement))
     } catch (error) {
@@ -103,13 +104,13 @@ async function retryWhileBusy<T>(
  * The same steps as text, for people who own their schema and run it with another tool. It contains no transaction, so
  * that a tool may run it in one.
  */
-export function migrationSql(names: Names): string {
+export function migrationSql(names: Names, steps: readonly Migration[] = history): string {
   // As JSON, because a line break in a name would end the comment.
   const parts = [
     `-- Inorder schema ${JSON.stringify(names.schema)}: run each part once, in this order, in a transaction.`,
   ]
   for (const statement of foundationSql(names)) parts.push(`${statement};`)
-  for (const step of history) {
+  for (const step of steps) {
     const statements = [...step.statements(names), recordSql(names, step)].map((statement) => `${statement};`)
     parts.push([`-- ${step.name}`, ...statements].join('\n'))
   }

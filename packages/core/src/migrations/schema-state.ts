@@ -3,10 +3,15 @@ import { sqlFault } from '../contract/sql-state.ts'
 import type { Names } from '../storage/names.ts'
 import { readSchemaState, type SchemaState, schemaStateStatement } from '../storage/schema-state.ts'
 import { history } from './history.ts'
+import type { Migration } from './migration.ts'
 
 /** The state of an outbox's schema; undefined when its tables or its settings are missing. Changes nothing. */
-export async function schemaStateOf(session: SqlSession, names: Names): Promise<SchemaState | undefined> {
-  const steps = history.map(({ name }) => name)
+export async function schemaStateOf(
+  session: SqlSession,
+  names: Names,
+  wanted: readonly Migration[] = history,
+): Promise<SchemaState | undefined> {
+  const steps = wanted.map(({ name }) => name)
   try {
     return readSchemaState((await session.run(schemaStateStatement(names, steps))).rows)
   } catch (error) {

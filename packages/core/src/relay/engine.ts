@@ -1,4 +1,4 @@
-import type { RelayState } from '../contract/relay-state.ts'
+import type { ReceiverState, RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { withFallback, withoutPromise } from '../contract/user-functions.ts'
@@ -67,6 +67,7 @@ export interface EngineOptions {
   readonly settings: RelaySettings
   readonly budget: RateBudget
   readonly limits: Limits
+  readonly receiver: (() => ReceiverState) | undefined
   readonly emit: (signal: RelaySignal) => void
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
   readonly wake: () => void
@@ -140,10 +141,8 @@ export function createEngine(options: EngineOptions): Engine {
     for (const { what, fix } of budget.newNotices()) emit({ kind: 'notice', what, fix })
     const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
     const samples = sampler.hasSubscribers
-    return relayState(
-      { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted },
-      now,
-    )
+    const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted }
+    return { ...relayState(parts, now), ...(options.receiver && { receiver: options.receiver() }) }
   }
   const ownership = createOwnership({
     session: sessions.ownership,
@@ -270,7 +269,7 @@ export function createEngine(options: EngineOptions): Engine {
     onBacklog: () => sessions.settle.open(),
     onFound: options.onFound,
     isSlow: () => inFlight.isSlow(),
-    checkServer: () => requireSchema(sessions.find, names, settings),
+    checkServer: () => requireSchema(sessions.find, names, settings, options.receiver && 'inbox'),
     isBusy: () => runs.running > 0 || inFlight.events > 0,
     emit,
   })

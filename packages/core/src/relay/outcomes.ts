@@ -105,6 +105,12 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     })
   }
 
+  function settled(run: Run, rows: readonly EventRow[]): void {
+    leaveFlight(run, rows)
+    finish(run)
+    emit({ kind: 'settled', published: rows.length, failedAttempts: 0, failed: 0, durationMs: 0, counted: 0 })
+  }
+
   function judgementOf({ key, destination }: Run): Judgement {
     return {
       policy,
@@ -174,6 +180,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       leaveFlight(run, rows.slice(stored))
       if (outcome.failure !== undefined) options.onFailure()
       if (decision.entries.length === 0) finish(run)
+      else if (outcome.isSettled === true) settled(run, rows.slice(written))
       else save(run, rows.slice(written, stored), decision.entries, decision.ended)
     },
   }

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { relayChannel } from './diagnostics.ts'
 import { OutboxError } from '../contract/errors.ts'
+import type { ReceiverState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { notify } from '../contract/user-functions.ts'
@@ -60,6 +61,8 @@ export interface RelayParts {
   readonly limits?: Limits
   /** In `relayMany`: the name of its outbox, and the rate limit that it shares with the others. */
   readonly listed?: { readonly name: string; readonly budget: RateBudget }
+  /** In a consumer, whose schema is an inbox: the state of its receiver, for the heartbeat. */
+  readonly receiver?: () => ReceiverState
 }
 
 /** After the grace period, how long each of these may still take, in ms: to store outcomes, close the publisher, release the slots. */
@@ -231,6 +234,7 @@ export function createRelay(parts: RelayParts): Relay {
       settings,
       budget,
       limits,
+      receiver: parts.receiver,
       emit,
       onFailed,
       wake,
@@ -244,7 +248,7 @@ export function createRelay(parts: RelayParts): Relay {
     abortStart = () => closeSessions(current)
     name = () => current.ownership.relay
     try {
-      await requireSchema(current.sessions.ownership, names, settings)
+      await requireSchema(current.sessions.ownership, names, settings, parts.receiver && 'inbox')
       await current.ownership.start()
     } catch (error) {
       halt.abort()

@@ -6,7 +6,12 @@ export interface SchemaState {
   readonly hashMatches: boolean
   /** Migration steps of this release that have not run, in order. */
   readonly missing: readonly string[]
+  /** Whether it is the inbox of a consumer. */
+  readonly isInbox: boolean
 }
+
+/** The migration step whose record marks an inbox. */
+export const inboxStep = 'inbox-0001'
 
 /**
  * Reads the version of the schema, whether the hash function still returns the same value, and which migration steps have not
@@ -18,7 +23,8 @@ export function schemaStateStatement(names: Names, steps: readonly string[]): St
   return {
     text: `select version, hash_check = hashtextextended('inorder', 0),
   (select string_agg(step, ',' order by number) from unnest($1::text[]) with ordinality steps(step, number)
-   where not exists (select 1 from ${names.table('migrations')} m where m.name = steps.step))
+   where not exists (select 1 from ${names.table('migrations')} m where m.name = steps.step)),
+  exists (select 1 from ${names.table('migrations')} m where m.name = '${inboxStep}')
 from ${names.table('settings')}`,
     values: [steps],
   }
@@ -31,5 +37,6 @@ export function readSchemaState(rows: readonly Row[]): SchemaState | undefined {
     version: Number(row[0]),
     hashMatches: row[1] === 't',
     missing: typeof row[2] === 'string' ? row[2].split(',') : [],
+    isInbox: row[3] === 't',
   }
 }

@@ -12,6 +12,8 @@ export interface Outcome {
   readonly isEventAtFault?: boolean
   /** The failure arose before the publish call, so it says nothing about the broker. */
   readonly isUnsent?: boolean
+  /** The publisher has stored the outcomes of its last call itself. */
+  readonly isSettled?: boolean
   /** How the adapter broke the contract; reported as a fault of the adapter. */
   readonly fault?: string
 }
@@ -22,13 +24,14 @@ const kinds: ReadonlySet<string> = new Set(['rejected', 'permanent', 'transient'
 export function readOutcome(result: unknown, length: number): Outcome {
   if (typeof result !== 'object' || result === null)
     return outside(`resolved with ${result === null ? 'null' : typeof result} instead of a result`)
-  const { acknowledged, failure } = result as Partial<RunResult>
+  const { acknowledged, failure, settled } = result as Partial<RunResult>
   if (typeof acknowledged !== 'number' || !Number.isInteger(acknowledged) || acknowledged < 0) {
     return outside(`acknowledged ${String(acknowledged)} events`)
   }
   if (acknowledged > length) return outside(`acknowledged ${String(acknowledged)} events of a run of ${String(length)}`)
-  if (acknowledged === length)
-    return failure === undefined ? { acknowledged } : outside('acknowledged the whole run and reported a failure')
+  if (acknowledged === length && failure !== undefined)
+    return outside('acknowledged the whole run and reported a failure')
+  if (acknowledged === length) return settled === true ? { acknowledged, isSettled: true } : { acknowledged }
   if (failure === undefined)
     return outside(`acknowledged ${String(acknowledged)} of ${String(length)} events without a failure`)
   if (typeof failure !== 'object' || (failure as unknown) === null || !kinds.has(failure.kind))

@@ -1,6 +1,7 @@
 import { OutboxError, type OutboxErrorCode } from '../../contract/errors.ts'
 import type { Row, SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault } from '../../contract/sql-state.ts'
+import { history, inboxHistory } from '../../migrations/history.ts'
 import { schemaStateOf } from '../../migrations/schema-state.ts'
 import { isBehind, sequencePlaceStatement } from '../../storage/relay/id-sequence.ts'
 import type { Names } from '../../storage/names.ts'
@@ -29,7 +30,12 @@ const neededVersion = 1
  * Also refuses a role without the rights of a relay, or one from which row-level security hides rows.
  * Also refuses an outbox whose rows are on another server.
  */
-export async function requireSchema(session: SqlSession, names: Names, needs: RelayNeeds): Promise<void> {
+export async function requireSchema(
+  session: SqlSession,
+  names: Names,
+  needs: RelayNeeds,
+  use: 'outbox' | 'inbox' = 'outbox',
+): Promise<void> {
   const rows = await readCatalog(session, names, needs)
   refuseRemoteRows(names, rows)
   const obstacles = readObstacles(names, obstacleRows(rows))
@@ -37,7 +43,7 @@ export async function requireSchema(session: SqlSession, names: Names, needs: Re
   if (denied.length > 0) throw deniedError(names, denied)
   const hidden = obstacles.filter((obstacle) => obstacle.hidden.length > 0)
   if (hidden.length > 0) throw hiddenError(hidden)
-  refuseState(names, await schemaStateOf(session, names))
+  refuseState(names, await schemaStateOf(session, names, use === 'inbox' ? inboxHistory : history), use)
   if (isBehind((await session.run(sequencePlaceStatement(names, 'events'))).rows) !== true) return
   throw new OutboxError(
     'SCHEMA_CHANGED',
@@ -67,15 +73,22 @@ function refuseRemoteRows(names: Names, rows: readonly Row[]): void {
   )
 }
 
-function refuseState({ schema }: Names, state: SchemaState | undefined): void {
-  const remedy = 'Run outbox.migrate() once, or the statements of outbox.migrationSql() with your own migration tool.'
+function refuseState({ schema }: Names, state: SchemaState | undefined, use: 'outbox' | 'inbox'): void {
+  const owner = use === 'inbox' ? 'consumer' : 'outbox'
+  const remedy = `Run ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
   if (state === undefined) {
-    throw new OutboxError('SCHEMA_MISSING', `There is no outbox in schema "${schema}" of this database. ${remedy}`)
+    throw new OutboxError('SCHEMA_MISSING', `There is no ${use} in schema "${schema}" of this database. ${remedy}`)
+  }
+  if (state.isInbox && use === 'outbox') {
+    throw new OutboxError(
+      'SCHEMA_TAKEN',
+      `The schema "${schema}" is the inbox of a consumer. A relay would take its events away from the handlers. Start the consumer, or give the relay the schema of an outbox.`,
+    )
   }
   if (state.missing.length > 0) {
     throw new OutboxError(
       'SCHEMA_BEHIND',
-      `The outbox in schema "${schema}" lacks migrations that this code needs: ${state.missing.join(', ')}. ${remedy}`,
+      `The ${use} in schema "${schema}" lacks migrations that this code needs: ${state.missing.join(', ')}. ${remedy}`,
     )
   }
   if (state.version < neededVersion) {

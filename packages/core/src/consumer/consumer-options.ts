@@ -1,0 +1,200 @@
+import { sessionsOfARelay } from '../connection/pool-budget.ts'
+import type { Problem } from '../contract/errors.ts'
+import type { OutboxEvent } from '../contract/event.ts'
+import type { DecodedEvent, EventRegistry, EventSchemas } from '../contract/event-registry.ts'
+import {
+  clientOption,
+  functionOption,
+  numberOption,
+  objectOption,
+  type OptionTable,
+  optionProblems,
+  refuseProblems,
+  required,
+} from '../contract/option-table.ts'
+import type { Receiver } from '../contract/receiver.ts'
+import { retainOption } from '../contract/retention.ts'
+import type { SignalEvent } from '../contract/signals.ts'
+import type { SqlClient } from '../contract/sql-client.ts'
+import { handlerProblems } from '../handlers/named-handlers.ts'
+import { relayTable } from '../options.ts'
+import type { ConsumerSignal } from './signals.ts'
+
+/** What a handler of a consumer receives next to its event. */
+export interface ConsumerContext<Tx> {
+  /** A transaction of your database library. Its writes commit once for each event. Do not commit or roll back yourself. */
+  readonly tx: Tx
+  /** Aborts at `handlerTimeoutMs`, or when the grace of a stop ends. Pass it on to every call that waits. */
+  readonly signal: AbortSignal
+}
+
+/**
+ * Applies an event. When it resolves, its transaction commits. When it throws, the transaction rolls back, and the error decides
+ * what happens: `retryIn(ms)`, `retryAt(date)`, `transient(error)`, `permanent(error)`, or anything else, which is a failed
+ * attempt. Effects outside `tx` happen at least once.
+ */
+export type ConsumerHandler<Tx, Event = OutboxEvent> = (event: Event, context: ConsumerContext<Tx>) => unknown
+
+/** With a registry, each handler receives its own payload, decoded. Without one, payloads are bytes. */
+export type ConsumerHandlers<Tx, Schemas extends EventSchemas = never> = [Schemas] extends [never]
+  ? Readonly<Record<string, ConsumerHandler<Tx>>>
+  : {
+      readonly [Name in keyof Schemas & string]?: ConsumerHandler<
+        Tx,
+        Extract<DecodedEvent<Schemas, OutboxEvent>, { readonly name: Name }>
+      >
+    }
+
+export interface HandlerCall {
+  readonly consumer: string
+  /** The name of the handler, or the topic for `otherwise`. */
+  readonly handler: string
+  readonly event: OutboxEvent
+}
+
+/** Calls `run`, which rejects with the cause if the event took no effect. Its own result and errors change no outcome. */
+export type TraceHandler = (call: HandlerCall, run: () => Promise<void>) => unknown
+
+export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
+  /**
+   * The name that all replicas share: up to 57 lower-case letters, digits, underscores or hyphens. It is their group at the
+   * broker, and their inbox is the schema `inbox_` with this name.
+   */
+  readonly name: string
+  /** The PostgreSQL client: `fromPg(pool)`. */
+  readonly client: SqlClient<Tx, Db, Given>
+  /** What begins the transactions of handlers: the pool, or your ORM. It must reach the same database as `client`. */
+  readonly db: NoInfer<Db>
+  /** The broker side: a receiver of an adapter. */
+  readonly receiver: Receiver
+  /** An event goes to the handler of its type, or else of its topic. */
+  readonly handlers: NoInfer<ConsumerHandlers<Given, Schemas>>
+  /** For events without a named handler. Default: they are skipped, and stay in the inbox for a replay. */
+  readonly otherwise?: NoInfer<ConsumerHandler<Given>>
+  /** Decodes and types payloads, from `defineEvents`. A payload that its schema refuses is held immediately. Default: bytes. */
+  readonly events?: EventRegistry<Schemas>
+  /**
+   * Handlers that run at the same time in this replica, each with a connection. Default 10, or the size of the pool less 6.
+   * Minimum 1. While slow handlers take all room, each other handler may still run once.
+   */
+  readonly concurrency?: number
+  /**
+   * How long a handler may take with its transaction, in ms. Default 5,000, minimum 1, at most a day. Then the transaction
+   * rolls back, and the attempt counts.
+   */
+  readonly handlerTimeoutMs?: number
+  /**
+   * Unhandled events in the inbox at which a replica stops receiving, as long as keys wait for its handlers. Default 100,000,
+   * minimum 1. So the events of a blocked key never stop others, and have no limit.
+   */
+  readonly maxBacklog?: number
+  /** Counted failures until an event is held. Default 10, minimum 1. Infinity retries without a limit. */
+  readonly maxAttempts?: number
+  /** First wait after a counted failure, in ms. Default 1,000. It doubles up to `backoffMaxMs`. */
+  readonly backoffMinMs?: number
+  /** Longest wait after a counted failure, in ms. Default 60,000. */
+  readonly backoffMaxMs?: number
+  /**
+   * What happens to the key of an event whose attempts ran out. Default `block`: the event is held until an operator acts.
+   * With `skip` the event fails and its key continues.
+   */
+  readonly onExhausted?: 'block' | 'skip'
+  /** Events a second over all replicas, for each handler or for the named ones. Default: no limit. */
+  readonly maxPerSecond?: number | Readonly<Record<string, number>>
+  /**
+   * How long a handled event stays in the inbox, in ms. Default 14 days, twice that of an outbox. Must be above 0. A duplicate
+   * that arrives later takes effect again. Infinity keeps everything.
+   */
+  readonly retainPublishedMs?: number
+  /** How long a frozen replica keeps its keys, in ms. Default 10,000, minimum 300. */
+  readonly leaseMs?: number
+  /** Longest wait between two polls of the inbox, in ms. Default 200, minimum 10. */
+  readonly pollMaxMs?: number
+  /** How long a statement of the consumer itself may take, in ms. Default 30,000, minimum 100. */
+  readonly statementTimeoutMs?: number
+  /** Whether to listen for wake-ups of other replicas. Default true. */
+  readonly listen?: boolean
+  /** Runs around each handler and its transaction: `traceHandler` of `@inorder/telemetry`. Default: none. */
+  readonly traceHandler?: TraceHandler
+  /** Called when an event becomes `held` or `failed`: alert someone. Errors it throws are reported, not raised. */
+  readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
+  /** Called with every signal of the consumer. Must be quick and must not throw. */
+  readonly onSignal?: (signal: ConsumerSignal) => void
+}
+
+/** Only the compiler knows the types of the transaction and of each event. */
+export type AnyConsumerOptions = ConsumerOptions<unknown, unknown>
+
+export type ConsumerSettings = AnyConsumerOptions &
+  Required<
+    Pick<AnyConsumerOptions, 'concurrency' | 'handlerTimeoutMs' | 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'>
+  >
+
+/** Options that a consumer passes to its relay. */
+export const relayOptionNames = [
+  'maxAttempts',
+  'backoffMinMs',
+  'backoffMaxMs',
+  'onExhausted',
+  'maxPerSecond',
+  'retainPublishedMs',
+  'leaseMs',
+  'pollMaxMs',
+  'statementTimeoutMs',
+  'listen',
+  'onFailed',
+] as const
+
+/** Those of the relay, one that stores messages, and one for the application. */
+export const otherConnections: number = sessionsOfARelay + 2
+
+const dayMs = 24 * 3600 * 1000
+
+const table: OptionTable = {
+  ...Object.fromEntries(Object.entries(relayTable).filter(([name]) => relayOptionNames.some((each) => each === name))),
+  name: required({
+    // Lower case, so that the schema has the same name in SQL without quotes as on the command line.
+    check: (value) =>
+      typeof value === 'string' && /^[a-z0-9_-]{1,57}$/.test(value)
+        ? undefined
+        : 'must be 1 to 57 lower-case letters, digits, underscores or hyphens',
+  }),
+  client: required(clientOption()),
+  db: required({
+    check: (value) => (value === Object(value) ? undefined : 'must be your pool, or the database object of your ORM'),
+  }),
+  receiver: required({
+    check: (value) =>
+      objectOption('receive').check(value) && 'must be the receiver of an adapter, as in redisStreamsReceiver(…)',
+  }),
+  handlers: required(objectOption()),
+  otherwise: functionOption(),
+  events: objectOption('definitions', 'parse', 'decode'),
+  concurrency: numberOption({ min: 1, max: 1000 }),
+  handlerTimeoutMs: numberOption({ min: 1, max: dayMs, integer: false }),
+  maxBacklog: numberOption({ min: 1, max: 100_000_000 }),
+  retainPublishedMs: {
+    check: (value) =>
+      value === 0 ? 'must be above 0, because the inbox recognises duplicates that long' : retainOption().check(value),
+  },
+  pollMaxMs: numberOption({ min: 10, max: dayMs, integer: false }),
+  traceHandler: functionOption(),
+  onSignal: functionOption(),
+}
+
+/** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
+export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings {
+  const problems: Problem[] = optionProblems(given, table)
+  const isValid = (name: string): boolean => !problems.some(({ path }) => path === name || path === 'options')
+  if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
+  refuseProblems('createConsumer', problems)
+  const free = (given.client.maxSessions ?? Infinity) - otherConnections
+  return {
+    ...given,
+    concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),
+    handlerTimeoutMs: given.handlerTimeoutMs ?? 5000,
+    maxBacklog: given.maxBacklog ?? 100_000,
+    retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,
+    onExhausted: given.onExhausted ?? 'block',
+  }
+}

@@ -1,0 +1,285 @@
+import { randomUUID } from 'node:crypto'
+import { within } from '../connection/pace.ts'
+import { shareOf } from '../connection/shared-pool.ts'
+import { OutboxError } from '../contract/errors.ts'
+import type { OutboxEvent } from '../contract/event.ts'
+import type { EventSchemas } from '../contract/event-registry.ts'
+import type { ReceiverState } from '../contract/relay-state.ts'
+import { notify, warnOnce } from '../contract/user-functions.ts'
+import { inboxHistory } from '../migrations/history.ts'
+import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
+import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
+import { readRelayOptions, type RelayOptions } from '../options.ts'
+import { errorText } from '../relay/publish/error-text.ts'
+import { createRelay, leftToStop } from '../relay/relay.ts'
+import type { RelayHealth } from '../relay/relay-health.ts'
+import { createSession } from '../relay/sessions/session.ts'
+import { createWaker, type Waker } from '../relay/sessions/waker.ts'
+import { namesOf } from '../storage/names.ts'
+import {
+  type AnyConsumerOptions,
+  type ConsumerOptions,
+  type ConsumerSettings,
+  otherConnections,
+  readConsumerOptions,
+  relayOptionNames,
+} from './consumer-options.ts'
+import { effectsPublisher } from './effects.ts'
+import { createInboxWriter } from './inbox-writer.ts'
+import { createReceiving, type ReceiverHealth, type Receiving } from './receiving.ts'
+import { consumerChannel, type ConsumerSignal, type ReceiverSignal } from './signals.ts'
+
+/** One replica of a consumer. */
+export interface Consumer extends AsyncDisposable {
+  readonly name: string
+  /** The schema of its inbox, for the command line and the dashboard. */
+  readonly schema: string
+  /** Creates the inbox, or brings it up to date. Safe at every start and from many replicas at the same time. */
+  migrate(options?: MigrateOptions): Promise<MigrationResult>
+  /** The same as text, for your own migration tool. */
+  migrationSql(): string
+  /**
+   * Checks the settings of the broker, and begins to receive and to run handlers. It also starts while the broker is down,
+   * after at most 10 s: see `health().receiver`.
+   *
+   * @throws OutboxError QUEUE_UNSAFE, and what `start` of a relay throws.
+   */
+  start(): Promise<void>
+  /**
+   * Stops receiving, and resolves when no handler runs and other replicas can take its keys. After `graceMs` (default 10,000)
+   * handlers are aborted and rolled back. The pool stays open.
+   */
+  stop(options?: { readonly graceMs?: number }): Promise<void>
+  /** Resolves when the inbox has no event that is due, or when `signal` aborts. It does not wait for messages at the broker. */
+  drain(options?: { readonly signal?: AbortSignal }): Promise<ConsumerCounts>
+  counts(): ConsumerCounts
+  health(): ConsumerHealth
+  /** Operator actions for the inbox: `why`, `requeue`, `discard`, `replay`, `erase` and the others. */
+  operator(options: OperatorOptions): Operator
+}
+
+/** What this replica has done since it was created. */
+export interface ConsumerCounts {
+  /** Messages from the broker, including duplicates and unreadable ones. */
+  readonly received: number
+  readonly duplicates: number
+  readonly unreadable: number
+  /** Events whose transaction committed. */
+  readonly handled: number
+  /** Events without a handler. */
+  readonly skipped: number
+  readonly failedAttempts: number
+  /** Events that became held or failed. */
+  readonly failed: number
+}
+
+/** The health of the relay that runs the handlers, and of the receiver. A broker that is down changes only `receiver`. */
+export interface ConsumerHealth extends RelayHealth {
+  readonly receiver: ReceiverHealth
+}
+
+/** What exists from a start to its stop. */
+interface Running {
+  readonly receiving: Receiving
+  readonly waker: Waker
+  /** Resolves when the start has succeeded or failed. */
+  started: Promise<unknown>
+  received: Promise<void>
+  readonly halt: AbortController
+  close(): Promise<void>
+}
+
+/** Types without a handler that get a notice. Producers choose the names, so they may be countless. */
+const mostNotices = 100
+
+/**
+ * Each event takes effect once in your database, in the order of its key, with any number of replicas. A failing event blocks
+ * only its key. A receiver stores messages in an inbox, and a relay of that inbox runs each handler in a transaction.
+ *
+ * @example
+ * const billing = createConsumer({
+ *   name: 'billing',
+ *   client: fromPg(pool),
+ *   db: pool,
+ *   receiver,
+ *   handlers: {
+ *     'order.placed': (event, { tx }) => tx.query('insert into invoices values ($1)', [event.key]),
+ *   },
+ * })
+ * await billing.migrate()
+ * await billing.start()
+ * process.once('SIGTERM', () => void billing.stop())
+ *
+ * @throws OutboxError OPTIONS_INVALID with every problem in one error.
+ */
+export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never>(
+  options: ConsumerOptions<Tx, Db, Given, Schemas>,
+): Consumer {
+  const settings = readConsumerOptions(options as unknown as AnyConsumerOptions)
+  const { name, client, receiver } = settings
+  const names = namesOf(`inbox_${name}`)
+  const sender = randomUUID().slice(0, 13)
+  const own = { received: 0, duplicates: 0, unreadable: 0, handled: 0, skipped: 0 }
+  const noticed = new Set<string>()
+  const tell = observerOf(settings)
+  let running: Running | undefined
+  let stopping: Promise<void> | undefined
+  let stoppedAt = performance.now()
+  let endTolerance: (() => void) | undefined
+
+  const publisher = effectsPublisher(settings, names, { handled: () => void (own.handled += 1), skipped })
+  const relaySettings = readRelayOptions({ ...relayOptionsOf(settings), publisher }, 'createConsumer')
+  const relay = createRelay({
+    client,
+    names,
+    settings: relaySettings,
+    sender,
+    receiver: receiverState,
+    onRunning() {
+      endTolerance ??= client.tolerateBreaks?.()
+    },
+  })
+
+  function skipped({ type, topic }: OutboxEvent, isKnown: boolean): void {
+    own.skipped += 1
+    const kind = type === null ? `topic ${topic}` : `type ${type}`
+    if (isKnown || noticed.has(kind) || noticed.size >= mostNotices) return
+    noticed.add(kind)
+    const fix = 'If they matter, add one and replay them in the inbox. `otherwise` ends this notice.'
+    tell({ kind: 'notice', what: `The consumer ${name} skips events of ${kind}: it has no handler for them.`, fix })
+  }
+
+  function emit(signal: ReceiverSignal): void {
+    if (signal.kind === 'received') {
+      own.received += signal.messages
+      own.duplicates += signal.duplicates
+      own.unreadable += signal.unreadable
+    }
+    tell(signal)
+    if (consumerChannel.hasSubscribers) consumerChannel.publish({ consumer: name, schema: names.schema, signal })
+  }
+
+  function receiverHealth(): ReceiverHealth {
+    if (running !== undefined && !running.halt.signal.aborted) return running.receiving.health()
+    return { status: 'stopped', forMs: performance.now() - stoppedAt, cause: undefined }
+  }
+
+  function receiverState(): ReceiverState {
+    const { status, forMs, cause } = receiverHealth()
+    const text = cause === undefined ? null : errorText(cause, 500)
+    return { name: receiver.name ?? 'receiver', status, forMs: Math.round(forMs), cause: text }
+  }
+
+  function wake(): void {
+    relay.wake()
+    running?.waker.wake(undefined)
+  }
+
+  function prepare(): Running {
+    const halt = new AbortController()
+    const waker = createWaker(client, names, sender)
+    const session = createSession(shareOf(client, 'work'), { timeoutMs: relaySettings.statementTimeoutMs })
+    const receiving = createReceiving({
+      name,
+      receiver,
+      writer: createInboxWriter(session, names, settings),
+      isBusy: () => relay.health().waitingKeys.destination > 0,
+      onAdded: wake,
+      emit,
+      stopped: halt.signal,
+    })
+    const close = async (): Promise<void> => void (await Promise.all([session.close(), waker.close()]))
+    return { receiving, waker, halt, close, started: Promise.resolve(), received: Promise.resolve() }
+  }
+
+  async function begin(current: Running): Promise<void> {
+    await current.receiving.check()
+    if (current.halt.signal.aborted) return
+    await relay.start()
+    current.received = current.receiving.run()
+    const { concurrency } = settings
+    const { maxSessions = Infinity } = client
+    if (concurrency === 1 || concurrency + otherConnections <= maxSessions) return
+    tell({
+      kind: 'notice',
+      what: `The consumer ${name} may run ${String(concurrency)} handlers, but its pool has only ${String(maxSessions)} connections.`,
+      fix: `Raise max of the pool to ${String(concurrency + otherConnections)}, or lower concurrency.`,
+    })
+  }
+
+  async function stopNow(graceMs: number): Promise<void> {
+    const current = running
+    const graceEndsAt = performance.now() + graceMs
+    stoppedAt = performance.now()
+    current?.halt.abort(new OutboxError('RELAY_STATE', `The consumer ${name} stops.`))
+    await relay.stop({ graceMs })
+    await current?.started
+    if (current !== undefined) await within(current.received, leftToStop(graceEndsAt))
+    await current?.close()
+    endTolerance?.()
+    running = endTolerance = undefined
+  }
+
+  function stop({ graceMs = 10_000 } = {}): Promise<void> {
+    return (stopping ??= stopNow(graceMs).finally(() => (stopping = undefined)))
+  }
+
+  function counts(): ConsumerCounts {
+    const { failedAttempts, failed } = relay.counts()
+    return { ...own, failedAttempts, failed }
+  }
+
+  return {
+    name,
+    schema: names.schema,
+    migrate: (given = {}) => migrate(client, names, given, [], inboxHistory),
+    migrationSql: () => migrationSql(names, inboxHistory),
+    async start() {
+      if (running !== undefined || stopping !== undefined)
+        throw new OutboxError('RELAY_STATE', `The consumer ${name} has started already. Stop it first.`)
+      running = prepare()
+      const begun = begin(running)
+      running.started = begun.catch(() => undefined)
+      await begun.catch(async (error: unknown) => {
+        await stop()
+        throw error
+      })
+    },
+    stop,
+    async drain(given) {
+      await running?.started
+      await relay.drain(given)
+      return counts()
+    },
+    counts,
+    health: () => ({ ...relay.health(), receiver: receiverHealth() }),
+    operator: (given) => createOperator({ client, names, wake }, given),
+    [Symbol.asyncDispose]: () => stop(),
+  }
+}
+
+function relayOptionsOf(settings: ConsumerSettings): Omit<RelayOptions, 'publisher'> {
+  return {
+    ...Object.fromEntries([...relayOptionNames, 'onSignal' as const].map((name) => [name, settings[name]])),
+    publishTimeoutMs: settings.handlerTimeoutMs,
+    // The limits count events. With more than one at a time, a key would reserve the room of several handlers.
+    batchSize: 1,
+    maxInFlight: settings.concurrency,
+    maxInFlightPerDestination: settings.concurrency,
+  }
+}
+
+/** Without an observer, a consumer that cannot receive would be silent. */
+function observerOf({ name, onSignal }: ConsumerSettings): (signal: ConsumerSignal) => void {
+  const warn = warnOnce('onSignal')
+  if (onSignal !== undefined) return (signal) => notify(() => onSignal(signal), warn)
+  return (signal) => {
+    if (signal.kind === 'notice') process.emitWarning(`${signal.what} ${signal.fix}`, 'InorderWarning')
+    if (signal.kind !== 'receiver' || signal.cause === undefined) return
+    const what = signal.status === 'not-storing' ? 'store messages' : 'receive'
+    process.emitWarning(
+      `The consumer ${name} cannot ${what}, and retries: ${errorText(signal.cause)}`,
+      'InorderWarning',
+    )
+  }
+}

@@ -1,0 +1,123 @@
+import { late, within } from '../connection/pace.ts'
+import { OutboxError } from '../contract/errors.ts'
+import { orAbort } from '../contract/first-abort.ts'
+import type { Failure } from '../contract/publisher.ts'
+import { withCauses } from '../contract/reason-of.ts'
+import type { SqlClient, Statement } from '../contract/sql-client.ts'
+import { sqlFault, sqlState } from '../contract/sql-state.ts'
+import { answerOf, failureOf } from '../handlers/handler-answer.ts'
+import { DeadlineError } from '../relay/publish/deadlines.ts'
+import { endSessionStatement, probeStatement } from '../storage/consumer/claim-for-handler.ts'
+
+export interface HandlerTransaction {
+  readonly client: SqlClient<unknown, unknown>
+  readonly db: unknown
+  readonly claim: Statement
+  readonly handle: (tx: unknown) => unknown
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+}
+
+/**
+ * - `claiming`: no handler has run, so a failure is not a fault of the event.
+ * - `handling`: the handler runs, or has failed.
+ * - `disconnected`: the handler has failed, and so has its connection.
+ * - `committing`: if the answer is lost, the row tells whether the event took effect.
+ */
+type Step = 'claiming' | 'handling' | 'disconnected' | 'committing'
+
+/** After its signal, a handler has this long to end before its session is ended, in ms. */
+const lastWordMs = 100
+/** After the signal, the relay gets its answer within this time, which is below its `publishGraceMs`. */
+const answerMs = 500
+
+/**
+ * Claims an event and runs its handler in one transaction. Resolves with undefined if that has committed. Never rejects.
+ *
+ * No answer can make an event take effect twice or lose it: the relay stores a failure only for a row that is still pending
+ * once it can lock it, and every retry must win the claim.
+ */
+export async function runHandler(transaction: HandlerTransaction): Promise<Failure | undefined> {
+  const { client, db, claim, handle, timeoutMs, signal } = transaction
+  let step: Step = 'claiming'
+  const run = async (tx: unknown, statement: Statement): Promise<number> =>
+    (await (await client.session(tx)).run(statement)).rows.length
+  const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
+    run(tx, statement).then(() => false, saysSessionEnded)
+
+  async function work(tx: unknown): Promise<void> {
+    signal.throwIfAborted()
+    // Not a success: the next event of the key may not start before the relay has read the key again.
+    if ((await run(tx, claim)) === 0) throw new Error('Another replica or an operator has locked or changed the event')
+    signal.throwIfAborted()
+    step = 'handling'
+    const handling = handleOrThrow(tx)
+    try {
+      await orAbort(handling, signal)
+    } catch (error) {
+      if (signal.aborted) return abandon(tx, handling)
+      if (await endsSession(tx, probeStatement)) step = 'disconnected'
+      throw error
+    }
+    await refuseEnded(client, tx)
+    step = 'committing'
+  }
+
+  /** A handler that returns its error has forgotten to throw it. */
+  async function handleOrThrow(tx: unknown): Promise<void> {
+    const returned = await handle(tx)
+    if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
+  }
+
+  /**
+   * A handler that ignores its signal may still use `tx`. Its connection must not go back to the pool alive, or those statements
+   * would commit without the claim.
+   */
+  async function abandon(tx: unknown, handling: Promise<unknown>): Promise<never> {
+    if ((await within(handling, lastWordMs)) === late && !(await endsSession(tx, endSessionStatement))) await handling
+    throw signal.reason
+  }
+
+  function failureAfter(cause: unknown): Failure {
+    if (step === 'committing')
+      return saysSessionEnded(cause) || cause === signal.reason ? { kind: 'transient', cause } : failureOf(cause)
+    if (step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
+    if (answerOf(cause) !== undefined) return failureOf(cause)
+    if (signal.reason instanceof DeadlineError) return { kind: 'rejected', cause: tooSlow(timeoutMs) }
+    return step === 'disconnected' || signal.aborted ? { kind: 'transient', cause } : failureOf(cause)
+  }
+
+  const ended = (async () => client.transaction(db, work))().then(() => undefined, failureAfter)
+  const outcome = await orAbort(ended, signal).catch(() => within(ended, answerMs))
+  return outcome === late ? failureAfter(signal.reason) : outcome
+}
+
+/** After a ROLLBACK of the handler, our COMMIT would succeed and commit nothing. */
+async function refuseEnded(client: SqlClient<unknown, unknown>, tx: unknown): Promise<void> {
+  try {
+    await client.session(tx)
+  } catch (cause) {
+    const what = 'The handler ended its transaction, or caught the error of a statement in it'
+    throw new Error(`${what}. Let errors reach the consumer, or use a savepoint`, { cause })
+  }
+}
+
+/** An error of this library says that the transaction is unusable, which does not end its session. */
+function saysSessionEnded(error: unknown): boolean {
+  const innermost = withCauses(error).at(-1)
+  if (innermost instanceof OutboxError) return false
+  const known = withCauses(error).find((each) => sqlState(each) !== undefined) ?? innermost
+  return sqlFault(known) === 'connection' || sqlState(known) === idleTooLong
+}
+
+const idleTooLong = '25P03'
+
+function unclaimed(cause: unknown): unknown {
+  if (!(cause instanceof DeadlineError)) return cause
+  const fix = 'Check the database, and that the pool has a connection for each of `concurrency` handlers'
+  return new Error(`The transaction of the handler could not begin. ${fix}`, { cause })
+}
+
+function tooSlow(timeoutMs: number): Error {
+  return new Error(`The handler did not end within ${String(timeoutMs)} ms. Make it quicker, or raise handlerTimeoutMs`)
+}

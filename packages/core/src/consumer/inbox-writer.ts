@@ -1,0 +1,114 @@
+import type { ReceivedMessage } from '../contract/receiver.ts'
+import type { SqlSession } from '../contract/sql-client.ts'
+import { sqlState } from '../contract/sql-state.ts'
+import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/purge-inbox.ts'
+import {
+  countBacklogStatement,
+  readCount,
+  type ReceivedEvent,
+  storeEventsStatement,
+} from '../storage/consumer/store-events.ts'
+import type { Names } from '../storage/names.ts'
+import { maxPurge } from '../storage/purge.ts'
+import { receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
+
+export interface Written {
+  readonly added: number
+  readonly unreadable: number
+}
+
+export interface InboxWriter {
+  /** Stores messages in their order. After a rejection some may be stored: call it again with all. */
+  write(messages: readonly ReceivedMessage[]): Promise<Written>
+  /** Whether the inbox has `maxBacklog` unhandled events. The answer may be a second old. */
+  isFull(): Promise<boolean>
+}
+
+interface Entry {
+  readonly message: ReceivedMessage
+  readonly event: ReceivedEvent
+}
+
+/** Of one statement, apart from a single larger event. */
+const mostEvents = 1000
+const mostBytes = 8 * 1024 * 1024
+
+const countEveryMs = 1000
+const forgetEveryMs = 3_600_000
+
+export function createInboxWriter(
+  session: SqlSession,
+  names: Names,
+  { maxBacklog, retainPublishedMs }: { readonly maxBacklog: number; readonly retainPublishedMs: number },
+): InboxWriter {
+  const storeEvents = storeEventsStatement(names)
+  let backlog = { events: 0, countedAt: -Infinity }
+  let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
+
+  async function insert(entries: readonly Entry[]): Promise<Written> {
+    const events = entries.map(({ event }) => event)
+    const added = readCount((await session.run(storeEvents(events))).rows)
+    backlog.events += added
+    return { added, unreadable: events.filter(({ topic }) => topic === unreadableTopic).length }
+  }
+
+  /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */
+  async function insertOrHalve(entries: readonly Entry[]): Promise<Written> {
+    const [first] = entries
+    try {
+      return await insert(entries)
+    } catch (error) {
+      if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
+      if (entries.length === 1) return insert([{ ...first, event: unreadableEvent(first.message, error) }])
+      const middle = Math.ceil(entries.length / 2)
+      return insertEach([entries.slice(0, middle), entries.slice(middle)])
+    }
+  }
+
+  async function insertEach(batches: readonly (readonly Entry[])[]): Promise<Written> {
+    const sum = { added: 0, unreadable: 0 }
+    for (const batch of batches) {
+      const { added, unreadable } = await insertOrHalve(batch)
+      sum.added += added
+      sum.unreadable += unreadable
+    }
+    return sum
+  }
+
+  /** The relay purges handled events. These are the ids of discarded ones. A failure waits for the next turn. */
+  async function forgetDiscarded(): Promise<void> {
+    forgetAt = performance.now() + forgetEveryMs
+    const parameters = { consumer: names.schema, retentionMs: retainPublishedMs, limit: maxPurge }
+    if (readPurgedInbox((await session.run(purgeInboxStatement(names)(parameters))).rows) === maxPurge) forgetAt = 0
+  }
+
+  return {
+    async write(messages) {
+      if (performance.now() >= forgetAt) await forgetDiscarded()
+      return insertEach(inBatches(messages.map((message) => ({ message, event: receivedEvent(message) }))))
+    },
+    async isFull() {
+      if (performance.now() >= backlog.countedAt + countEveryMs) {
+        const events = readCount((await session.run(countBacklogStatement(names, maxBacklog))).rows)
+        backlog = { events, countedAt: performance.now() }
+      }
+      return backlog.events >= maxBacklog
+    },
+  }
+}
+
+function inBatches(entries: readonly Entry[]): Entry[][] {
+  const batches: Entry[][] = []
+  let bytes = 0
+  for (const entry of entries) {
+    const size = entry.event.payload?.byteLength ?? 0
+    const last = batches.at(-1)
+    bytes += size
+    if (last !== undefined && last.length < mostEvents && bytes <= mostBytes) last.push(entry)
+    else {
+      batches.push([entry])
+      bytes = size
+    }
+  }
+  return batches
+}

@@ -1,0 +1,270 @@
+import { once } from 'node:events'
+import { describe, expect, it } from 'vitest'
+import { z } from 'zod'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { createConsumer } from '../../src/consumer/consumer.ts'
+import type { ConsumerHandler, TraceHandler } from '../../src/consumer/consumer-options.ts'
+import { defineEvents } from '../../src/contract/event-registry.ts'
+import { permanent, retryIn, transient } from '../../src/handlers/handler-answer.ts'
+import { consumerFixture, effect, handReceiver, labelOf, message, type Tx } from '../support/consumer-fixture.ts'
+import { gate } from '../support/gate.ts'
+
+const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
+const never = new Promise<never>(() => undefined)
+
+/** Writes its effect, and then does `more` for the event `a1`. */
+const thenForA1 =
+  (more: ConsumerHandler<Tx>): ConsumerHandler<Tx> =>
+  async (event, context) => {
+    await effect(event, context)
+    return labelOf(event) === 'a1' ? more(event, context) : undefined
+  }
+
+describe('three replicas of a consumer', () => {
+  it('apply each event once and in order, although all store overlapping batches and handlers fail', async () => {
+    await using fixture = await consumerFixture()
+    const failed = new Set<string>()
+    const orders: ConsumerHandler<Tx> = async (event, context) => {
+      await effect(event, context)
+      if (labelOf(event).endsWith('7') && failed.size < failed.add(event.eventId).size) throw retryIn(0)
+    }
+    const replicas = await Promise.all(range(3).map(() => fixture.started({ handlers: { orders } })))
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']
+    const byKey = keys.map((key) => range(30).map((n) => message(`${key}${String(n)}`)))
+    await Promise.all(
+      replicas.map(async ({ store }, index) => {
+        const order = index === 1 ? byKey.toReversed() : byKey
+        for (let from = 0; from < 30; from += 5) await store(order.flatMap((all) => all.slice(from, from + 8 + index)))
+      }),
+    )
+    await fixture.when(() => replicas.reduce((sum, each) => sum + each.counts().handled, 0) === 240)
+    const effects = await fixture.effects()
+    expect(keys.map((key) => effects.filter((label) => label.startsWith(key)))).toEqual(
+      byKey.map((all) => all.map(labelOf)),
+    )
+    expect(fixture.signals.filter((signal) => signal.kind === 'receiver' && signal.cause !== undefined)).toEqual([])
+  })
+})
+
+describe('a handler that fails', () => {
+  it.each<[string, ConsumerHandler<Tx>, RegExp]>([
+    ['throws', () => Promise.reject(new Error('no stock')), /no stock/],
+    ['throws nothing', () => Promise.reject(undefined as unknown as Error), /threw nothing/],
+    ['returns an error', () => new Error('no stock'), /no stock/],
+    ['returns permanent', () => permanent('no such customer'), /no such customer/],
+    ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
+    ['swallows the error of a statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => 0), /statement/],
+    ['rolls back', (_, { tx }) => tx.query('rollback'), /ended its transaction/],
+    [
+      'cannot reach another service',
+      () => Promise.reject(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' })),
+      /ECONNREFUSED/,
+    ],
+    [
+      'breaks a deferred constraint',
+      (_, { tx }) =>
+        tx.query('create table late (n int unique deferrable initially deferred); insert into late values (1), (1)'),
+      /duplicate key/,
+    ],
+    ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 1000 ms/],
+    ['never ends', () => never, /within 1000 ms/],
+    ['runs an endless statement', (_, { tx }) => tx.query('select pg_sleep(600)'), /within 1000 ms/],
+  ])('leaves no effect and blocks only its key, if it %s', async (_, fail, error) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: { orders: thenForA1(fail) },
+      maxAttempts: 1,
+      handlerTimeoutMs: 1000,
+    })
+    await consumer.store(['a1', 'a2', 'b1', 'b2'].map((label) => message(label)))
+    await fixture.when(() => consumer.counts().failed === 1 && consumer.counts().handled === 2)
+    expect(await fixture.effects()).toEqual(['b1', 'b2'])
+    expect(await fixture.rows()).toMatchObject({
+      a1: { status: 'held', attempts: 1, error: expect.stringMatching(error) as string },
+      a2: { status: 'pending', attempts: 0 },
+    })
+    await consumer.stop()
+    await expect.poll(() => fixture.pool.totalCount - fixture.pool.idleCount).toBe(0)
+  })
+
+  it.each<[string, ConsumerHandler<Tx>]>([
+    ['throws transient', () => Promise.reject(transient('the tax service is down'))],
+    ['throws transient at its timeout', (_, { signal }) => once(signal, 'abort').then(() => transient('too slow'))],
+    ['loses its connection', (_, { tx }) => tx.query('select pg_terminate_backend(pg_backend_pid())')],
+  ])('spends no attempt if it %s', async (_, fail) => {
+    await using fixture = await consumerFixture()
+    let calls = 0
+    const consumer = await fixture.started({
+      handlers: { orders: thenForA1((...given) => (++calls <= 2 ? fail(...given) : undefined)) },
+      maxAttempts: 1,
+      backoffMinMs: 1,
+      handlerTimeoutMs: 500,
+    })
+    await consumer.store([message('a1'), message('a2')])
+    await fixture.when(() => consumer.counts().handled + consumer.counts().failed * 2 === 2)
+    expect(await fixture.effects()).toEqual(['a1', 'a2'])
+  })
+
+  it('runs again after a requeue, and its key follows in order', async () => {
+    await using fixture = await consumerFixture()
+    let isFixed = false
+    const consumer = await fixture.started({
+      handlers: { orders: thenForA1(() => (isFixed ? undefined : permanent('a bug'))) },
+    })
+    const first = message('a1')
+    await consumer.store([first, message('a2')])
+    await fixture.when(() => consumer.counts().failed === 1)
+    isFixed = true
+    await consumer.operator({ actor: 'jane' }).requeue({ eventIds: [first.eventId] })
+    await fixture.when(() => consumer.counts().handled === 2)
+    expect(await fixture.effects()).toEqual(['a1', 'a2'])
+  })
+
+  it('does not block its key with onExhausted skip', async () => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: { orders: thenForA1(() => permanent('a bug')) },
+      onExhausted: 'skip',
+    })
+    await consumer.store([message('a1'), message('a2')])
+    await fixture.when(() => consumer.counts().handled === 1)
+    expect(await fixture.rows()).toMatchObject({ a1: { status: 'failed' }, a2: { status: 'published' } })
+  })
+})
+
+describe('the claim of an event', () => {
+  it.each([
+    ['locked', 'begin; select from inbox_billing.events where id = 2 for update', ['a1', 'a2', 'a3']],
+    [
+      'handled',
+      `update inbox_billing.events set status = 'published', published_at = now() where id = 2`,
+      ['a1', 'a3'],
+    ],
+  ])('fails when another replica has %s it, and the next event of its key waits', async (_, sql, expected) => {
+    await using fixture = await consumerFixture()
+    const other = await fixture.pool.connect()
+    const consumer = await fixture.started({ handlers: { orders: thenForA1(() => other.query(sql)) }, backoffMinMs: 1 })
+    await consumer.store([message('a1'), message('a2'), message('a3')])
+    await fixture.when(() =>
+      fixture.signals.some((signal) => signal.kind === 'published' && signal.failure?.kind === 'transient'),
+    )
+    other.release(true)
+    await fixture.when(() => consumer.counts().handled === expected.length)
+    expect(await fixture.effects()).toEqual(expected)
+    expect(consumer.counts().failedAttempts).toBe(0)
+  })
+
+  it('gives the server timeouts that end with the transaction', async () => {
+    await using fixture = await consumerFixture()
+    const sql = `select current_setting('statement_timeout') a, current_setting('idle_in_transaction_session_timeout') b`
+    let during: unknown
+    const consumer = await fixture.started({
+      handlers: { orders: async (_, { tx }) => (during = (await tx.query(sql)).rows) },
+    })
+    await consumer.store([message('a1')])
+    await fixture.when(() => consumer.counts().handled === 1)
+    expect(during).toEqual([{ a: '6s', b: '6s' }])
+    const after = await Promise.all(range(8).map(async () => (await fixture.pool.query<object>(sql)).rows))
+    expect(after).toEqual(range(8).map(() => [{ a: '0', b: '0' }]))
+  })
+
+  it('is the only statement that stores the outcome, and the relay counts the event', async () => {
+    await using fixture = await consumerFixture()
+    const client = fromPg(fixture.pool)
+    const names: (string | undefined)[] = []
+    const consumer = await fixture.started({
+      client: {
+        ...client,
+        async connect() {
+          const connection = await client.connect()
+          return { ...connection, run: (statement) => (names.push(statement.name), connection.run(statement)) }
+        },
+      },
+    })
+    await consumer.store(range(5).map((n) => message(`a${String(n)}`)))
+    expect(await consumer.drain()).toMatchObject({ received: 5, handled: 5 })
+    expect(fixture.signals.reduce((sum, each) => sum + (each.kind === 'settled' ? each.published : 0), 0)).toBe(5)
+    expect(names.filter((name) => name?.startsWith('inorder_'))).not.toEqual([])
+    expect(names.filter((name) => /settle|acknowledge/.test(name ?? ''))).toEqual([])
+  })
+})
+
+describe('handlers', () => {
+  it.each([
+    [{}, 40, 10],
+    [{}, 10, 4],
+    [{ concurrency: 20 }, 40, 20],
+  ])('with the options %j and a pool of %i run %i at a time', async (options, maxSessions, expected) => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    let running = 0
+    const consumer = await fixture.started({
+      client: { ...fromPg(fixture.pool), maxSessions },
+      handlers: { orders: () => ((running += 1), release.opened) },
+      handlerTimeoutMs: 60_000,
+      ...options,
+    })
+    await consumer.store(range(150).map((n) => message(String(n), { key: String(n % 30) })))
+    await expect.poll(() => running).toBe(expected)
+    expect(consumer.health().eventsInFlight).toBe(expected)
+    release.open()
+  })
+
+  it('that are missing skip their events with one notice, and a replay runs the one that was added', async () => {
+    await using fixture = await consumerFixture()
+    const before = await fixture.started({ handlers: { placed: effect } })
+    await before.store(['paid', 'placed', 'paid'].map((type, n) => message(`a${String(n)}`, { type })))
+    expect(await before.drain()).toMatchObject({ handled: 1, skipped: 2 })
+    expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toMatchObject([
+      { what: /skips events of type paid/ },
+    ])
+    await before.stop()
+    const after = await fixture.started({ handlers: { placed: effect }, otherwise: effect })
+    await after.operator({ actor: 'jane' }).replay({ type: 'paid' })
+    await after.drain()
+    expect(await fixture.effects()).toEqual(['a1', 'a0', 'a2'])
+  })
+
+  it('receive typed payloads from a registry, and a payload that its schema refuses is held', async () => {
+    await using fixture = await consumerFixture()
+    const events = defineEvents({
+      placed: { topic: 'orders', schema: z.object({ total: z.number() }), key: () => 'a' },
+      paid: { topic: 'orders', schema: z.null(), key: () => 'a' },
+    })
+    const receiver = handReceiver()
+    await using consumer = createConsumer({
+      name: 'billing',
+      client: fromPg(fixture.pool),
+      db: fixture.pool,
+      receiver,
+      events,
+      handlers: {
+        placed: ({ payload }, { tx }) =>
+          tx.query('insert into effects (label) values ($1)', [payload.total.toFixed(2)]),
+      },
+    })
+    await consumer.start()
+    const json = { type: 'placed', key: 'a', contentType: 'application/json' }
+    await receiver.store([
+      message('null', { ...json, type: 'paid' }),
+      message('{"total":3}', json),
+      message('{}', json),
+    ])
+    expect(await consumer.drain()).toMatchObject({ skipped: 1, handled: 1, failed: 1 })
+    expect(await fixture.effects()).toEqual(['3.00'])
+    expect((await fixture.rows())['{}']).toMatchObject({ status: 'held', error: /total/ })
+  })
+
+  it.each<[string, TraceHandler]>([
+    ['swallows their errors', (_, run) => run().catch(() => undefined)],
+    ['does not call them', () => undefined],
+    ['calls them twice', (_, run) => Promise.allSettled([run(), run()])],
+    ['calls them late', (_, run) => Promise.resolve().then(run)],
+  ])('have the same outcomes with a traceHandler that %s', async (_, traceHandler) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({ handlers: { orders: thenForA1(() => permanent('no')) }, traceHandler })
+    await consumer.store([message('a1'), message('b1')])
+    expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1, failedAttempts: 1 })
+    expect(await fixture.effects()).toEqual(['b1'])
+  })
+})

@@ -1,0 +1,134 @@
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { freshDatabase } from '@inorder/harness'
+import pg from 'pg'
+import { type ClientOf, fromPg, type PgClient, type PgPool } from '../../src/clients/from-pg.ts'
+import { type Consumer, createConsumer } from '../../src/consumer/consumer.ts'
+import type { ConsumerHandler, ConsumerOptions } from '../../src/consumer/consumer-options.ts'
+import type { ConsumerSignal } from '../../src/consumer/signals.ts'
+import type { DeliveredEvent } from '../../src/contract/destination-reader.ts'
+import type { ReceivedMessage, Receiver, ReceiverContext } from '../../src/contract/receiver.ts'
+import { inboxHistory } from '../../src/migrations/history.ts'
+import { migrationSql } from '../../src/migrations/migrate.ts'
+import { namesOf } from '../../src/storage/names.ts'
+import { createWatch } from './watch.ts'
+
+export type Tx = ClientOf<pg.Pool>
+export type Options = Partial<ConsumerOptions<PgClient, PgPool | PgClient, Tx>>
+
+/** The message of an event whose payload is its label. The letters of the label are its key: `a1`, `a2`, `b1`. */
+export function message(label: string, more: Partial<DeliveredEvent> = {}): ReceivedMessage & DeliveredEvent {
+  const event: DeliveredEvent = {
+    eventId: randomUUID(),
+    id: '1',
+    topic: 'orders',
+    key: label.replace(/\d+$/, ''),
+    type: null,
+    attempt: 1,
+    requeues: 0,
+    createdAt: new Date(),
+    contentType: 'text/plain',
+    headers: {},
+    payload: Buffer.from(label),
+    ...more,
+  }
+  return { ...event, raw: label, decode: () => event }
+}
+
+export const labelOf = ({ payload }: { payload: Uint8Array | null }): string => Buffer.from(payload ?? []).toString()
+
+/** Writes the label of its event to the table `effects`. */
+export const effect: ConsumerHandler<Tx> = (event, { tx }) =>
+  tx.query('insert into effects (label) values ($1)', [labelOf(event)])
+
+/** A receiver whose batches the test chooses, so that it can overlap and repeat them as any broker may. */
+export function handReceiver(): Receiver & { readonly store: ReceiverContext['store'] } {
+  const { changed, until } = createWatch()
+  let connected: ReceiverContext | undefined
+  return {
+    async receive(context) {
+      connected = context
+      changed()
+      await once(context.signal, 'abort')
+      connected = undefined
+    },
+    store: async (messages) => (await until(() => connected)).store(messages),
+  }
+}
+
+export interface Replica extends Consumer {
+  readonly store: ReceiverContext['store']
+}
+
+/** A database with the inbox of `billing` and a table `effects`. */
+export interface ConsumerFixture extends AsyncDisposable {
+  readonly url: string
+  /** For the test, and the default of its replicas. */
+  readonly pool: pg.Pool
+  readonly signals: ConsumerSignal[]
+  replica(options?: Options): Replica
+  started(options?: Options): Promise<Replica>
+  /** The labels in `effects`, in the order of their inserts. */
+  effects(): Promise<string[]>
+  /** The rows of the inbox by label. */
+  rows(): Promise<Record<string, { status: string; attempts: number; error: string | null }>>
+  /** Resolves when it is so, asked after each signal. */
+  when(condition: () => boolean): Promise<true>
+}
+
+export const consumerSql = `${migrationSql(namesOf('inbox_billing'), inboxHistory)}
+create table public.effects (position bigint generated always as identity, label text not null)`
+
+export async function consumerFixture(given?: string): Promise<ConsumerFixture> {
+  const url = given ?? (await freshDatabase(consumerSql))
+  const pool = new pg.Pool({ connectionString: url, max: 40 }).on('error', () => undefined)
+  const signals: ConsumerSignal[] = []
+  const replicas: Replica[] = []
+  const { changed, until } = createWatch()
+
+  function replica(options: Options = {}): Replica {
+    const receiver = handReceiver()
+    const consumer = createConsumer({
+      name: 'billing',
+      client: fromPg(pool),
+      db: pool,
+      receiver,
+      handlers: { orders: effect },
+      onSignal(signal) {
+        signals.push(signal)
+        changed()
+      },
+      ...options,
+    })
+    const made = { ...consumer, store: receiver.store }
+    replicas.push(made)
+    return made
+  }
+
+  return {
+    url,
+    pool,
+    signals,
+    replica,
+    async started(options) {
+      const made = replica(options)
+      await made.start()
+      return made
+    },
+    async effects() {
+      const { rows } = await pool.query<{ label: string }>('select label from effects order by position')
+      return rows.map(({ label }) => label)
+    },
+    async rows() {
+      const { rows } = await pool.query<{ payload: Buffer; status: string; attempts: number; error: string | null }>(
+        'select payload, status, attempts, last_error error from inbox_billing.events order by id',
+      )
+      return Object.fromEntries(rows.map(({ payload, ...row }) => [labelOf({ payload }), row]))
+    },
+    when: (condition) => until(() => condition() || undefined),
+    async [Symbol.asyncDispose]() {
+      await Promise.all(replicas.map((each) => each.stop({ graceMs: 0 })))
+      await pool.end()
+    },
+  }
+}
