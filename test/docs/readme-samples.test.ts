@@ -28,6 +28,7 @@ declare global {
   const outbox: Outbox<pg.ClientBase, pg.Pool>
   const publisher: Publisher
   const subject: ConformanceSubject
+  const receiverSubject: import('@inorder/conformance').ReceiverSubject
   const lastGoodMoment: Date
   const promotion: Date
 }

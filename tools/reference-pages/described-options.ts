@@ -223,6 +223,12 @@ export const described: readonly Described[] = [
     interface: 'MemoryPublisherOptions',
   },
   {
+    title: 'memoryReceiver',
+    text: 'From `@inorder/relay-memory`.',
+    file: 'packages/relay-memory/src/receiver.ts',
+    interface: 'MemoryReceiverOptions',
+  },
+  {
     title: 'createDashboard',
     text: 'From `@inorder/dashboard`, see [the dashboard](../how-to/use-the-dashboard.md).',
     file: 'packages/dashboard/src/options.ts',

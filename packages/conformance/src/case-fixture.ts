@@ -7,7 +7,7 @@ import { exampleEvent } from './example-event.ts'
 import type { ConformanceSubject, Delivered, Restore } from './subject.ts'
 
 const defaultPatienceMs = 5000
-const defaultQuietMs = 100
+export const defaultQuietMs = 100
 
 /** The parts of one case: a connected publisher, and a topic that no other case uses. */
 export interface CaseFixture {
@@ -41,10 +41,10 @@ export interface CaseFixture {
 }
 
 /** Connects a publisher with its own topic, runs the case, and cleans up. */
-export async function withFixture(
+export async function withFixture<T>(
   subject: ConformanceSubject,
-  play: (fixture: CaseFixture) => Promise<void>,
-): Promise<void> {
+  play: (fixture: CaseFixture) => Promise<T>,
+): Promise<T> {
   const publisher = subject.createPublisher()
   const patienceMs = subject.patienceMs ?? defaultPatienceMs
   const topic = `conformance-${randomUUID()}`
@@ -114,7 +114,7 @@ export async function withFixture(
   await subject.createTopic?.(topic)
   try {
     await publisher.connect(AbortSignal.timeout(patienceMs))
-    await play(fixture)
+    return await play(fixture)
   } finally {
     if (!state.closed) await publisher.close()
   }
@@ -154,6 +154,10 @@ export function expect(condition: boolean, expected: string, seen: unknown): ass
 
 export function idsOf(events: readonly { readonly eventId: string }[]): string[] {
   return events.map(({ eventId }) => eventId)
+}
+
+export function hex(bytes: Uint8Array | null): string | null {
+  return bytes === null ? null : Buffer.from(bytes).toString('hex')
 }
 
 /** The outcome as text, for messages. */

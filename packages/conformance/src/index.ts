@@ -1,5 +1,8 @@
 export { type BrokenPublisher, breakSubject, brokenPublishers } from './broken/broken-publishers.ts'
 export type { ConformanceCase } from './case.ts'
 export { exampleEvent } from './example-event.ts'
+export { type BrokenReceiver, breakReceivers, brokenReceivers } from './receiving/broken-receivers.ts'
+export { receiverCases } from './receiving/receiver-cases.ts'
+export type { ReceiverSubject } from './receiving/receiver-subject.ts'
 export type { ConformanceSubject, Delivered, Hook, Restore } from './subject.ts'
 export { conformanceCases } from './suite.ts'

@@ -5,13 +5,14 @@ import {
   notify,
   numberOption,
   type OutboxEvent,
+  required,
   syncResult,
-  textOption,
   warnOnce,
 } from '@inorder/core'
 import type { Delivery, Match } from './delivery.ts'
 import { type Fault, type FaultList, faultList } from './faults.ts'
-import { match, milliseconds, times } from './options.ts'
+import { type MessageLog, messageLog } from './message-log.ts'
+import { destinationName, match, messageBody, milliseconds, times } from './options.ts'
 
 export interface MemoryBrokerOptions {
   /**
@@ -47,6 +48,15 @@ export interface MemoryBroker {
    */
   until(predicate: (broker: MemoryBroker) => boolean, options: { readonly signal: AbortSignal }): Promise<void>
   /**
+   * Resolves when the consumer of this name has connected, and has stored every message that the broker has for it. Then its
+   * `drain` waits for the handlers.
+   *
+   * @throws the reason of `signal` when it aborts first.
+   */
+  untilReceived(consumer: string, options: { readonly signal: AbortSignal }): Promise<void>
+  /** Adds a message that is not an event, as another producer would. Consumers receive it; it is not one of `deliveries`. */
+  addForeign(destination: string, body: string | Uint8Array): void
+  /**
    * Refuses events. `times` of them, default Infinity; `as` is the kind of the failure, default `rejected`;
    * `retryAfterMs` is passed on.
    */
@@ -56,7 +66,7 @@ export interface MemoryBroker {
   ): Fault
   /**
    * Makes one destination unavailable, or all when none is named. `times` answers, default Infinity; a refused connect
-   * is one.
+   * is one. An outage of all destinations also disconnects receivers.
    */
   unavailable(options?: { readonly destination?: string; readonly times?: number }): Fault
   /**
@@ -80,9 +90,9 @@ export interface MemoryBroker {
   setLatency(latency: Latency): void
   /** Ends every fault and sets the latency to 0. Deliveries stay. */
   heal(): void
-  /** Deletes all recorded deliveries; `seq` continues. */
+  /** Deletes all recorded deliveries, also those that a consumer has not received; `seq` continues. */
   clear(): void
-  /** For `memoryPublisher` only. */
+  /** For `memoryPublisher` and `memoryReceiver` only. */
   readonly [inside]: BrokerInside
 }
 
@@ -90,6 +100,8 @@ export const inside: unique symbol = Symbol.for('inorder.memory-broker') as neve
 
 export interface BrokerInside {
   readonly faults: FaultList
+  /** Undefined with `recording: 'count'`. */
+  readonly log: MessageLog | undefined
   readonly latency: Required<Latency>
   /** True when a publish call can neither fail nor take time. */
   readonly calm: boolean
@@ -118,6 +130,7 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
   const { recording = 'all', onDelivery } = options
   const warnOfOnDelivery = warnOnce('onDelivery')
   const faults = faultList()
+  const log = recording === 'all' ? messageLog() : undefined
   const waiters = new Set<Waiter>()
   const counts = new Map<string, number>()
   const byDestination = new Map<string, Delivery[]>()
@@ -152,6 +165,7 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
     }
     if (recording === 'all') {
       deliveries.push(delivery)
+      log?.append(delivery)
       const list = byDestination.get(destination)
       if (list === undefined) byDestination.set(destination, [delivery])
       else list.push(delivery)
@@ -195,6 +209,16 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
         signal.removeEventListener('abort', giveUp)
       }
     },
+    untilReceived: (consumer, given) => broker.until(() => log?.isReceivedBy(consumer) === true, given),
+    addForeign(destination, body) {
+      checkOptions(
+        'addForeign',
+        { destination, body },
+        { destination: required(destinationName), body: required(messageBody) },
+      )
+      log?.append({ destination, foreign: body })
+      changed()
+    },
     reject(which, given = {}) {
       checkOptions(
         'reject',
@@ -208,8 +232,10 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
       })
     },
     unavailable(given = {}) {
-      checkOptions('unavailable', given, { destination: textOption({ maxBytes: 4096 }), times })
-      return faults.add('unavailable', given.times ?? Infinity, { destination: given.destination })
+      checkOptions('unavailable', given, { destination: destinationName, times })
+      const fault = faults.add('unavailable', given.times ?? Infinity, { destination: given.destination })
+      changed()
+      return fault
     },
     hang(given = {}) {
       checkOptions('hang', given, { match, afterGiveUp: choiceOption('drop', 'deliver') })
@@ -244,9 +270,12 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
       byDestination.clear()
       counts.clear()
       total = 0
+      log?.clear()
+      changed()
     },
     [inside]: {
       faults,
+      log,
       take,
       changed,
       get latency() {

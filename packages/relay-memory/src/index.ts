@@ -2,3 +2,4 @@ export { type Latency, type MemoryBroker, type MemoryBrokerOptions, memoryBroker
 export type { Delivery, Match } from './delivery.ts'
 export type { Fault } from './faults.ts'
 export { type MemoryPublisherOptions, memoryPublisher } from './publisher.ts'
+export { type MemoryReceiverOptions, memoryReceiver } from './receiver.ts'

@@ -1,11 +1,16 @@
-import { numberOption, type OptionRule, syncFunctionOption } from '@inorder/core'
+import { numberOption, type OptionRule, syncFunctionOption, textOption } from '@inorder/core'
 
 // The largest delay of a Node timer.
 const maxTimerMs = 2 ** 31 - 1
 const matchNames: ReadonlySet<string> = new Set(['key', 'topic', 'eventId'])
 
 export const milliseconds: OptionRule = numberOption({ min: 0, max: maxTimerMs, integer: false })
+export const destinationName: OptionRule = textOption({ maxBytes: 4096 })
 export const times: OptionRule = numberOption({ min: 1, infinite: true })
+
+export const messageBody: OptionRule = {
+  check: (value) => (typeof value === 'string' || value instanceof Uint8Array ? undefined : 'must be text or bytes'),
+}
 
 /** Which events a fault affects. */
 export const match: OptionRule = {

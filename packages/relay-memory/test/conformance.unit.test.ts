@@ -1,6 +1,6 @@
-import { conformanceCases } from '@inorder/conformance'
+import { conformanceCases, receiverCases } from '@inorder/conformance'
 import { describe, expect, test } from 'vitest'
-import { memorySubject } from './subject.ts'
+import { memoryReceiverSubject, memorySubject } from './subject.ts'
 
 describe('the in-process broker keeps the publish contract', () => {
   const cases = conformanceCases(memorySubject())
@@ -11,4 +11,8 @@ describe('the in-process broker keeps the publish contract', () => {
     const skipped = cases.flatMap((each) => (each.skipped === undefined ? [] : [`${each.name}: ${each.skipped}`]))
     expect(skipped).toEqual(['a broker with deduplication drops duplicates: the broker drops none'])
   })
+})
+
+describe('the in-process broker keeps the receive contract', () => {
+  for (const { name, run } of receiverCases(memoryReceiverSubject())) test(name, run)
 })

@@ -1,5 +1,6 @@
-import type { ConformanceSubject } from '@inorder/conformance'
-import { memoryBroker, memoryPublisher } from '../src/index.ts'
+import { setImmediate } from 'node:timers/promises'
+import type { ConformanceSubject, ReceiverSubject } from '@inorder/conformance'
+import { memoryBroker, memoryPublisher, memoryReceiver } from '../src/index.ts'
 
 /** The in-process broker as the suite sees it. */
 export function memorySubject(): ConformanceSubject {
@@ -19,5 +20,22 @@ export function memorySubject(): ConformanceSubject {
     withholdTopic: (topic) => broker.unavailable({ destination: topic }).end,
     patienceMs: 1500,
     quietMs: 60,
+  }
+}
+
+export function memoryReceiverSubject(): ReceiverSubject {
+  const broker = memoryBroker()
+  return {
+    createPublisher: () => memoryPublisher(broker),
+    createReceiver: (topic) => memoryReceiver(broker, { destinations: [topic] }),
+    sendForeign: (topic, text) => broker.addForeign(topic, text),
+    async cutConnections() {
+      const outage = broker.unavailable()
+      await setImmediate()
+      outage.end()
+    },
+    patienceMs: 1500,
+    quietMs: 20,
+    holdMs: 500,
   }
 }

@@ -1,6 +1,6 @@
 import type { OutboxEvent } from '@inorder/core'
 import type { CaseDefinition } from '../case.ts'
-import { equal, expect, idsOf, type CaseFixture, why } from '../case-fixture.ts'
+import { equal, expect, hex, idsOf, type CaseFixture, why } from '../case-fixture.ts'
 import type { Delivered } from '../subject.ts'
 
 /** Numbers, spaces and key order that a parser would change, and a text with more bytes than characters. */
@@ -177,8 +177,4 @@ async function deliver(fixture: CaseFixture, event: OutboxEvent): Promise<Delive
   const seen = (await fixture.read([event])).findLast(({ eventId }) => eventId === event.eventId)
   expect(seen !== undefined, 'the event at the broker', 'nothing')
   return seen
-}
-
-function hex(bytes: Uint8Array | null): string | null {
-  return bytes === null ? null : Buffer.from(bytes).toString('hex')
 }

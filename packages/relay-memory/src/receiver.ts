@@ -1,0 +1,56 @@
+import { checkOptions, listOption, OutboxError, type Receiver } from '@inorder/core'
+import { inside, type MemoryBroker } from './broker.ts'
+import type { Group } from './message-log.ts'
+import { destinationName } from './options.ts'
+
+export interface MemoryReceiverOptions {
+  /** The destinations to receive. Default: all. */
+  readonly destinations?: readonly string[]
+}
+
+/**
+ * A receiver for a broker inside this process. Each consumer name receives every message, from the oldest. Its replicas take
+ * turns, and a batch that one of them did not store is delivered again.
+ *
+ * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
+ */
+export function memoryReceiver(broker: MemoryBroker, options: MemoryReceiverOptions = {}): Receiver {
+  checkOptions('memoryReceiver', options, { destinations: listOption(destinationName) })
+  const { faults, log, changed } = broker[inside]
+  if (log === undefined) {
+    const message = "keeps no messages with recording: 'count'. Remove that option"
+    throw new OutboxError('OPTIONS_INVALID', `memoryReceiver: broker ${message}`, {
+      problems: [{ path: 'broker', message }],
+    })
+  }
+
+  const connect = (name: string): Group => {
+    const outage = faults.unavailable(undefined)
+    outage?.hit()
+    if (outage !== undefined) throw new Error('The in-process broker is unavailable')
+    return log.join(name, options.destinations)
+  }
+
+  return {
+    name: 'memory',
+    check: ({ name }) => Promise.resolve(name).then(connect).then(changed),
+    async receive({ name, store, signal }) {
+      for (;;) {
+        signal.throwIfAborted()
+        const group = connect(name)
+        if (!group.canTake()) {
+          await broker.until(() => group.canTake() || faults.unavailable(undefined) !== undefined, { signal })
+          continue
+        }
+        const batch = group.take()
+        try {
+          await store(batch.messages)
+          batch.acknowledge()
+        } finally {
+          batch.release()
+          changed()
+        }
+      }
+    },
+  }
+}
