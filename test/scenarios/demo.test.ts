@@ -7,20 +7,24 @@ import { expect, onTestFinished, test } from 'vitest'
 import { lastJson, startProgram } from './run-program.ts'
 
 const minute = 60_000
-const held = { P1: true, P2: true, P3: true, P4: true, P5: true, P7: true }
+const held = { P1: true, P2: true, P3: true, P4: true, P5: true, P7: true, P9: true }
 
-test('the demo breaks its broker and a relay, and every promise holds', { timeout: 5 * minute }, async () => {
+test('the demo breaks its broker, a relay and a consumer, and every promise holds', {
+  timeout: 5 * minute,
+}, async () => {
   const end = await startProgram('tools/demo/demo.ts', ['--seconds', '4', '--json']).end
   expect(end, end.stderr).toMatchObject({ how: 0 })
   const figures = lastJson(end)
   expect(figures).toMatchObject({ ok: true, lost: 0, outOfOrder: 0, unexplained: 0, promises: held })
   expect(figures.published).toBe(figures.written)
+  expect(figures.effects).toEqual({ applied: figures.written, lost: 0, doubled: 0, outOfOrder: 0 })
   expect(figures.written).toBeGreaterThan(10)
   // The killed relay had a batch that the broker has and the database does not know about.
   expect(figures.duplicates).toBeGreaterThan(0)
   // All events of the demo are printed to the other stream, without colours, because there is no terminal.
   expect(end.stdout.trimEnd().split('\n')).toHaveLength(1)
   expect(end.stderr).toMatch(/fault +the broker is unavailable/)
+  expect(end.stderr).toMatch(/healed +the write of consumer-B was rolled back, and consumer-A applied the event/)
   expect(end.stderr).not.toContain('\u001b[')
 })
 
@@ -32,11 +36,11 @@ test('an interrupted demo leaves no process and no folder', { timeout: 5 * minut
   const demo = startProgram('tools/demo/demo.ts', ['--seconds', '60'], { ...process.env, TMPDIR: folder })
   await new Promise<void>((resolve) => {
     demo.process.stdout?.on('data', (chunk: Buffer) => {
-      if (chunk.toString().includes('delivered')) resolve()
+      if (chunk.toString().includes('consumer-B owns')) resolve()
     })
   })
   const family = descendantsOf(demo.process.pid ?? 0)
-  // PostgreSQL with its children, the watchdog and a relay at least.
+  // PostgreSQL with its children, the watchdog, a relay and a consumer at least.
   expect(family.length).toBeGreaterThan(3)
   expect(serverFolders(folder)).not.toEqual([])
 

@@ -55,8 +55,8 @@ export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
     obeys: [...showing, '--url'],
     tolerates: ['--statement-timeout', '--actor', '--yes'],
     advises: {
-      '--dry-run': 'The demo creates two schemas in the database of --url, and drops them at its end.',
-      '--schema': 'The demo creates its own schemas, inorder_demo and inorder_demo_shop.',
+      '--dry-run': 'The demo creates three schemas in the database of --url, and drops them at its end.',
+      '--schema': 'The demo creates its own schemas, inorder_demo, inorder_demo_shop and inbox_inorder_demo.',
     },
   },
   backoff: {

@@ -7,7 +7,7 @@ export function addDemoCommand(program: Command, runner: LocalRunner): void {
   runner(
     program
       .command('demo')
-      .description('run a small shop while the broker fails and a relay is killed; needs --url')
+      .description('run a small shop while its broker, a relay and a consumer fail; needs --url')
       .option('--seconds <count>', 'how long the shop is open, from 2 to 3600', parseSeconds, 15),
     demo,
   )
@@ -26,7 +26,7 @@ async function demo({ io, output, options }: LocalContext, _: readonly string[],
   // Not from a variable: a demo must not run in the database of the user's service by accident.
   if (url === undefined)
     throw new CliError(
-      'The demo needs a PostgreSQL database. It creates two schemas there and drops them at the end: inorder demo --url postgres://localhost/postgres',
+      'The demo needs a PostgreSQL database. It creates three schemas there and drops them at the end: inorder demo --url postgres://localhost/postgres',
       exitCodes.usage,
     )
   const [{ judge }, { createScreen }, { runShow }, { printTable }] = await Promise.all([

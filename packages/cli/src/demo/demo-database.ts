@@ -2,7 +2,9 @@ import type pg from 'pg'
 
 /** Schemas that the demo creates, and drops when it ends. */
 export const outboxSchema = 'inorder_demo'
-const shopSchema = 'inorder_demo_shop'
+export const consumerName = 'inorder_demo'
+export const inboxSchema: string = `inbox_${consumerName}`
+const schemas = [outboxSchema, 'inorder_demo_shop', inboxSchema]
 
 /** The final state of an event in the outbox. */
 export interface EventState {
@@ -16,12 +18,12 @@ export interface EventState {
 export async function existingSchemas(db: pg.Pool): Promise<string[]> {
   const { rows } = await db.query<{ name: string }>(
     'select nspname::text "name" from pg_namespace where nspname = any($1) order by 1',
-    [[outboxSchema, shopSchema]],
+    [schemas],
   )
   return rows.map(({ name }) => name)
 }
 
-export const dropSql: string = `drop schema if exists ${outboxSchema} cascade; drop schema if exists ${shopSchema} cascade`
+export const dropSql: string = `drop schema if exists ${schemas.join(', ')} cascade`
 
 export async function readEventStates(db: pg.Pool): Promise<EventState[]> {
   const { rows } = await db.query<{ event_id: string; status: string; attempts: number; published_at: string | null }>(

@@ -16,6 +16,8 @@ export interface Evidence {
   readonly rolledBack: number
   readonly deliveries: readonly Delivery[]
   readonly states: readonly EventState[]
+  /** The event id of each row in the consumer's table, oldest first. */
+  readonly effects: readonly string[]
   /** The broker compared with the outbox, as by `inorder verify`. */
   readonly verified: VerifyReport
   readonly departures: readonly Departure[]
@@ -32,6 +34,17 @@ export interface PromiseLine {
   readonly evidence: string
 }
 
+/** The consumer's table, compared with the ledger. */
+export interface Effects {
+  /** Its rows. */
+  readonly applied: number
+  readonly lost: number
+  /** Rows beyond the first of an event. */
+  readonly doubled: number
+  /** Events that took effect after a later event of their key. */
+  readonly outOfOrder: number
+}
+
 export interface Verdict {
   readonly written: number
   /** Committed events that the broker has. */
@@ -42,12 +55,13 @@ export interface Verdict {
   readonly duplicates: number
   /** Those that were not in flight at a killed relay. */
   readonly unexplained: number
+  readonly effects: Effects
   readonly promises: readonly PromiseLine[]
   /** False when a promise did not hold or a duplicate is unexplained. */
   readonly ok: boolean
 }
 
-/** Compares the shop's committed events with the broker's. Pure. */
+/** Compares the shop's committed events with the broker's, and with the consumer's effects. Pure. */
 export function judge(evidence: Evidence): Verdict {
   const { ledger, rolledBack, deliveries, states, verified, late, outage, poison } = evidence
   const delivered = new Set(deliveries.map(({ eventId }) => eventId))
@@ -61,6 +75,7 @@ export function judge(evidence: Evidence): Verdict {
   ).length
   const keys = new Set(ledger.map(({ key }) => key)).size
   const unfinished = states.filter(({ status }) => status !== 'published').length
+  const effects = judgeEffects(ledger, evidence.effects)
   const promises: PromiseLine[] = [
     {
       id: 'P1',
@@ -98,6 +113,12 @@ export function judge(evidence: Evidence): Verdict {
       held: changed === 0,
       evidence: `${deliveries.length} payloads compared, changed ${changed}`,
     },
+    {
+      id: 'P9',
+      promise: 'Each event takes effect once, in the order of its key',
+      held: effects.applied === ledger.length && effects.lost + effects.doubled + effects.outOfOrder === 0,
+      evidence: `${effects.applied} rows for ${ledger.length} events, though a consumer was killed before a commit`,
+    },
   ]
   return {
     written: ledger.length,
@@ -106,9 +127,23 @@ export function judge(evidence: Evidence): Verdict {
     outOfOrder: verified.outOfOrder,
     duplicates: deliveries.length - delivered.size,
     unexplained,
+    effects,
     promises,
     ok: unexplained === 0 && promises.every(({ held }) => held),
   }
+}
+
+function judgeEffects(ledger: readonly LedgerEntry[], effects: readonly string[]): Effects {
+  const entries = new Map(ledger.map((entry) => [entry.eventId, entry]))
+  const applied = new Set(effects)
+  const highest = new Map<string, number>()
+  let outOfOrder = 0
+  for (const { key, position } of [...applied].flatMap((eventId) => entries.get(eventId) ?? [])) {
+    if (position < (highest.get(key) ?? 0)) outOfOrder += 1
+    else highest.set(key, position)
+  }
+  const lost = ledger.filter(({ eventId }) => !applied.has(eventId)).length
+  return { applied: effects.length, lost, doubled: effects.length - applied.size, outOfOrder }
 }
 
 /**

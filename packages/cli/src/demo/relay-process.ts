@@ -1,5 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import pg from 'pg'
+import { joinParent } from './child.ts'
 import { outboxSchema } from './demo-database.ts'
 import { type PublishReply, type PublishRequest, remotePublisher } from './remote-publisher.ts'
 
@@ -16,13 +17,9 @@ export type FromRelay = PublishRequest | { readonly kind: 'slots'; readonly owne
 
 // One relay in a separate process, so that it can be killed at any point.
 
-// It ends with its parent, however that ends, and leaves Ctrl-C, which reaches the whole group, to it.
-process.on('disconnect', () => process.exit(1))
-process.on('SIGINT', () => undefined)
-process.on('SIGTERM', () => undefined)
-const orders = JSON.parse(process.argv[2] ?? 'null') as RelayOrders
-// When the parent has ended, `disconnect` ends this process, so an error here can be ignored.
-const tell = (message: FromRelay): void => void process.send?.(message, undefined, {}, () => undefined)
+const parent = joinParent()
+const tell: (message: FromRelay) => void = parent.tell
+const orders = parent.orders as RelayOrders
 const publisher = remotePublisher(orders.name, tell)
 const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 8, application_name: orders.name })
 pool.on('error', () => undefined)

@@ -1,7 +1,7 @@
-import { type ChildProcess, fork } from 'node:child_process'
 import type { Publisher } from '@inorder/core'
 import { type MemoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import type pg from 'pg'
+import { type Child, startChild } from './child.ts'
 import { databaseTime, sessionsEnded } from './demo-database.ts'
 import type { Departure } from './promises.ts'
 import type { PublishRequest } from './remote-publisher.ts'
@@ -24,9 +24,7 @@ export interface Relays extends AsyncDisposable {
 }
 
 interface Running {
-  readonly child: ChildProcess
-  /** Resolves when it has ended, with its exit: `0` is a clean one. */
-  readonly gone: Promise<string>
+  readonly child: Child<ToRelay>
   readonly publisher: Publisher
   /**
    * Set when the next batch is the last one: called with its length once the broker has stored it and the relay is
@@ -41,9 +39,6 @@ type Options = Omit<RelayOrders, 'name'> & {
   readonly screen: Screen
 }
 
-/** Next to this file, as a source or as a build. */
-const program = new URL(import.meta.url.endsWith('.ts') ? './relay-process.ts' : './relay-process.js', import.meta.url)
-
 /** Relays in separate processes, all of which publish to the one broker in this process. */
 export function createRelays({ db, broker, screen, ...orders }: Options): Relays {
   const all = new Map<string, Running>()
@@ -57,9 +52,9 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
   async function publish(relay: Running, { call, run }: PublishRequest): Promise<void> {
     const result = await relay.publisher.publish(run, signal)
     if (relay.lastRun === undefined || result.acknowledged === 0) {
-      tell(relay, { kind: 'published', call, result })
+      relay.child.tell({ kind: 'published', call, result })
     } else {
-      relay.child.kill('SIGKILL')
+      relay.child.kill()
       relay.lastRun(result.acknowledged)
     }
   }
@@ -68,11 +63,7 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
     const publisher = memoryPublisher(broker, { name })
     await publisher.connect(signal)
     await new Promise<void>((resolve) => {
-      const child = fork(program, [JSON.stringify({ ...orders, name })], {
-        serialization: 'advanced',
-        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-      })
-      child.on('message', (given) => {
+      const child = startChild<ToRelay>('relay-process', { ...orders, name }, (given) => {
         const message = given as FromRelay
         if (message.kind === 'publish') void publish(relay, message)
         else if (message.gained > 0) {
@@ -80,9 +71,9 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
           resolve()
         }
       })
-      const relay: Running = { child, publisher, lastRun: undefined, gone: endOf(child) }
+      const relay: Running = { child, publisher, lastRun: undefined }
       all.set(name, relay)
-      void relay.gone.then((how) => {
+      void child.ended.then((how) => {
         all.delete(name)
         if (!stopping && relay.lastRun === undefined) fail(new Error(`${name} ended with ${how}`))
       })
@@ -97,7 +88,7 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
       const relay = all.get(name)
       if (relay === undefined) throw new Error(`There is no ${name}`)
       const events = await new Promise<number>((resolve) => (relay.lastRun = resolve))
-      await relay.gone
+      await relay.child.ended
       await sessionsEnded(db, name)
       departures.push({ relay: name, at: await databaseTime(db) })
       return events
@@ -105,31 +96,14 @@ export function createRelays({ db, broker, screen, ...orders }: Options): Relays
     async stop() {
       stopping = true
       const rest = [...all.values()]
-      for (const relay of rest) tell(relay, { kind: 'stop' })
-      await Promise.all(rest.map(({ gone }) => gone))
+      for (const { child } of rest) child.tell({ kind: 'stop' })
+      await Promise.all(rest.map(({ child }) => child.ended))
     },
     async [Symbol.asyncDispose]() {
       stopping = true
       const rest = [...all.values()]
-      for (const { child } of rest) child.kill('SIGKILL')
-      await Promise.all(rest.map(({ gone }) => gone))
+      for (const { child } of rest) child.kill()
+      await Promise.all(rest.map(({ child }) => child.ended))
     },
   }
-}
-
-/** A process that is ending has no channel any more; `gone` reports its end. */
-function tell({ child }: Running, message: ToRelay): void {
-  if (child.connected) child.send(message, () => undefined)
-}
-
-function endOf(child: ChildProcess): Promise<string> {
-  return new Promise((resolve) => {
-    // `close` and not `exit`: all its output has been read by then.
-    child.once('close', (code, signal) => {
-      resolve(signal ?? String(code))
-    })
-    child.once('error', (error) => {
-      resolve(error.message)
-    })
-  })
 }

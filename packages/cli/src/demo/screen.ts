@@ -2,7 +2,16 @@ import { createColors } from 'picocolors'
 import type { Stream } from '../io.ts'
 
 /** The type of an event in the demo's output, at the start of each line. */
-export type Happening = 'committed' | 'rolled back' | 'delivered' | 'again' | 'fault' | 'healed' | 'relay' | 'demo'
+export type Happening =
+  | 'committed'
+  | 'rolled back'
+  | 'applied'
+  | 'again'
+  | 'fault'
+  | 'healed'
+  | 'relay'
+  | 'consumer'
+  | 'demo'
 
 export interface Screen {
   /** Prints a line, with the seconds since the start. */
@@ -20,11 +29,12 @@ export function createScreen(out: Stream, colourful: boolean): Screen {
   const paint: Record<Happening, (text: string) => string> = {
     committed: colours.dim,
     'rolled back': colours.dim,
-    delivered: colours.green,
+    applied: colours.green,
     again: colours.yellow,
     fault: colours.red,
     healed: colours.cyan,
     relay: colours.cyan,
+    consumer: colours.cyan,
     demo: colours.bold,
   }
   const line = (text: string): void => {

@@ -3,7 +3,7 @@ import type { EventInput, Outbox, PgClient, PgPool } from '@inorder/core'
 import type pg from 'pg'
 
 // A small shop. Every transaction changes a business row and enqueues events about it. The ledger records the events in
-// the same transaction, to compare them with the broker at the end.
+// the same transaction, to compare them with the broker and the consumer's effects at the end.
 
 const setupSql = `
 create schema inorder_demo_shop;
@@ -11,6 +11,7 @@ create table inorder_demo_shop.orders (id integer primary key, status text not n
 create table inorder_demo_shop.stock (item text primary key, reserved integer not null, sold integer not null, events integer not null);
 create table inorder_demo_shop.ledger (
   event_id uuid primary key, key text not null, position integer not null, payload bytea not null, unique (key, position));
+create table inorder_demo_shop.effects (number serial, event_id uuid not null);
 insert into inorder_demo_shop.stock select unnest(array['teapot', 'kettle', 'cup', 'spoon']), 0, 0, 0;`
 
 const nextStatus: Readonly<Record<string, string>> = { placed: 'paid', paid: 'packed', packed: 'shipped' }

@@ -5,8 +5,17 @@ import { type Delivery, type MemoryBroker, memoryBroker } from '@inorder/relay-m
 import pg from 'pg'
 import { serveDashboard } from '../commands/dashboard.ts'
 import { CliError, exitCodes } from '../io.ts'
+import { readEffects } from './bookkeeping.ts'
 import { brokerReader } from './broker-reader.ts'
-import { countUnpublished, dropSql, existingSchemas, outboxSchema, readEventStates } from './demo-database.ts'
+import { createConsumers } from './consumers.ts'
+import {
+  countUnpublished,
+  dropSql,
+  existingSchemas,
+  inboxSchema,
+  outboxSchema,
+  readEventStates,
+} from './demo-database.ts'
 import type { Evidence } from './promises.ts'
 import { createRelays } from './relays.ts'
 import type { Screen } from './screen.ts'
@@ -28,7 +37,7 @@ export interface ShowOptions {
   readonly interrupted: AbortSignal
 }
 
-/** Runs the shop for `seconds`, breaks the broker and a relay in that time, and cleans up. */
+/** Runs the shop for `seconds`, breaks the broker, a relay and a consumer in that time, and cleans up. */
 export async function runShow({ databaseUrl, seconds, screen, interrupted }: ShowOptions): Promise<Show> {
   const say: Screen['say'] = (what, text) => {
     screen.say(what, text)
@@ -53,7 +62,7 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     await db.query(dropSql)
   })
   await using outbox = createOutbox({ client: fromPg(db), schema: outboxSchema })
-  say('demo', `creates the schema ${outboxSchema}, and drops it at the end`)
+  say('demo', `creates the schemas ${outboxSchema} and ${inboxSchema}, and drops them at the end`)
   await outbox.migrate()
   await openShop(db)
   await using dashboard = await serveDashboard(
@@ -64,24 +73,32 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   interrupted.throwIfAborted()
 
   const committedAt = new Map<string, number>()
-  const seen = new Set<string>()
+  /** The first delivery of each event. */
+  const seen = new Map<string, Delivery>()
+  let uncommitted: string | undefined
   let firstEventSeconds = 0
   let down = false
   const broker = memoryBroker({
-    onDelivery({ eventId, key, type, publisher }) {
+    onDelivery(delivery) {
+      const { eventId, publisher } = delivery
       if (seen.size === 0) firstEventSeconds = performance.now() / 1000
-      const again = seen.has(eventId)
-      seen.add(eventId)
-      const ms = performance.now() - (committedAt.get(eventId) ?? performance.now())
-      const name = `${(key ?? '').padEnd(9)} ${(type ?? '').padEnd(15)}`
-      if (again) say('again', `${name} by ${publisher}: a duplicate, which a consumer drops by its event id`)
-      else
-        say('delivered', screen.faint(`${name} by ${publisher}, ${ms < 1 ? '1' : ms.toFixed(0)} ms after its commit`))
+      if (!seen.has(eventId)) seen.set(eventId, delivery)
+      else say('again', `${nameOf(delivery)} by ${publisher}: a duplicate, which the inbox drops by its event id`)
     },
   })
+  function onApplied(eventId: string, replica: string): void {
+    const delivery = seen.get(eventId)
+    const ms = performance.now() - (committedAt.get(eventId) ?? performance.now())
+    const way = `by ${delivery?.publisher ?? 'a relay'} and ${replica}, ${ms < 1 ? '1' : ms.toFixed(0)} ms after its commit`
+    say('applied', screen.faint(`${nameOf(delivery)} ${way}`))
+    if (eventId === uncommitted)
+      say('healed', `the write of consumer-B was rolled back, and ${replica} applied the event`)
+  }
   const timing = { leaseMs: seconds < 10 ? 1000 : 2000, backoffMs: 400 }
   await using relays = createRelays({ db, databaseUrl, broker, screen, ...timing })
   const starting = [relays.start('relay-A'), relays.start('relay-B')]
+  await using consumers = createConsumers({ databaseUrl, broker, screen, onApplied, ...timing })
+  await consumers.startFirst()
   await race(Promise.race([...starting, relays.failed]), interrupted)
 
   const shop = createShop({
@@ -103,21 +120,25 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     await tills
   })
   const script = play()
-  // A till or a relay that fails ends the demo immediately.
-  await Promise.race([script, tills.then(() => script), relays.failed])
+  // A till, a relay or a consumer that fails ends the demo immediately.
+  await Promise.race([script, tills.then(() => script), relays.failed, consumers.failed])
 
   async function play(): Promise<Pick<Evidence, 'late' | 'outage' | 'poison'>> {
     const total = seconds * 1000
     const opened = performance.now()
     const at = (share: number): Promise<void> => pause(Math.max(0, opened + share * total - performance.now()))
+    const joined = consumers.startSecond(interrupted)
+    joined.catch(() => undefined)
     await at(0.05)
     const late = await delayCommit()
     await at(0.2)
     const outage = await breakBroker(Math.min(2000, total * 0.2))
-    await race(Promise.all(starting), interrupted)
+    await race(Promise.all([...starting, joined]), interrupted)
     await at(0.45)
     await killRelay()
-    await at(0.7)
+    await at(0.62)
+    await killConsumer()
+    await at(0.8)
     const poison = await poisonKey()
     await at(1)
     return { late, outage, poison }
@@ -159,6 +180,13 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     await race(relays.start('relay-C'), interrupted)
   }
 
+  async function killConsumer(): Promise<void> {
+    say('fault', 'consumer-B is killed after its handler wrote the next row, before the commit')
+    uncommitted = await consumers.killSecond(patiently(interrupted))
+    const { key, type } = seen.get(uncommitted) ?? {}
+    say('fault', `consumer-B died in ${key ?? ''} ${type ?? ''}; consumer-A takes over within ${timing.leaseMs} ms`)
+  }
+
   async function poisonKey(): Promise<Evidence['poison']> {
     let poisoned: { key: string; eventId: string; at: number } | undefined
     const fault = broker.reject(
@@ -188,10 +216,12 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   const { late, outage, poison } = await script
   closing.abort()
   await tills
-  say('demo', 'the shop closes, the relays publish the remaining events')
+  say('demo', 'the shop closes, the remaining events take effect')
   const deadline = performance.now() + quietMs
   while ((await countUnpublished(db)) > 0 && performance.now() < deadline) await pause(20)
   await race(relays.stop(), interrupted)
+  await consumers.drain(patiently(interrupted))
+  interrupted.throwIfAborted()
   const verified = await outbox.operator({ actor: 'demo' }).verify(brokerReader(broker))
   return {
     firstEventSeconds,
@@ -200,6 +230,7 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
       rolledBack: shop.rolledBack,
       deliveries: broker.deliveries,
       states: await readEventStates(db),
+      effects: await readEffects(db),
       verified,
       departures: relays.departures,
       late,
@@ -214,7 +245,7 @@ async function refuseExisting(db: pg.Pool): Promise<void> {
   const existing = await existingSchemas(db)
   if (existing.length > 0)
     throw new CliError(
-      `This database already has ${existing.join(' and ')}. Another demo is running, or one was killed. In that case run: ${dropSql}`,
+      `This database already has ${existing.join(', ')}. Another demo is running, or one was killed. In that case run: ${dropSql}`,
       exitCodes.finding,
     )
 }
@@ -225,7 +256,15 @@ function atEnd(end: () => Promise<void>): AsyncDisposable {
 
 /** Resolves when the broker's deliveries match the predicate. */
 function until(broker: MemoryBroker, predicate: () => boolean, signal: AbortSignal): Promise<void> {
-  return broker.until(predicate, { signal: AbortSignal.any([signal, AbortSignal.timeout(quietMs)]) })
+  return broker.until(predicate, { signal: patiently(signal) })
+}
+
+function patiently(signal: AbortSignal): AbortSignal {
+  return AbortSignal.any([signal, AbortSignal.timeout(quietMs)])
+}
+
+function nameOf(delivery: Delivery | undefined): string {
+  return `${(delivery?.key ?? '').padEnd(9)} ${(delivery?.type ?? '').padEnd(15)}`
 }
 
 /** Waits for the promise, or throws the reason of the signal. */

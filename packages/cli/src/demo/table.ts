@@ -3,7 +3,7 @@ import type { Screen } from './screen.ts'
 
 /** Prints the totals and, for every promise, whether it held. */
 export function printTable(screen: Screen, { deliveries, departures }: Evidence, verdict: Verdict): void {
-  const { promises, duplicates, unexplained } = verdict
+  const { promises, duplicates, unexplained, effects } = verdict
   const zero = (count: number): string => (count === 0 ? screen.good('0') : screen.bad(String(count)))
   const width = Math.max(...promises.map(({ promise }) => promise.length))
   screen.line('')
@@ -16,6 +16,12 @@ export function printTable(screen: Screen, { deliveries, departures }: Evidence,
     screen.line(
       screen.faint(`               ${duplicates - unexplained} because ${relay} was killed with them in flight`),
     )
+  const faults = [
+    `lost ${zero(effects.lost)}`,
+    `doubled ${zero(effects.doubled)}`,
+    `out of order ${zero(effects.outOfOrder)}`,
+  ]
+  screen.line(`effects        ${effects.applied}  ${faults.join(', ')}`)
   screen.line('')
   for (const { id, promise, held, evidence } of promises) {
     const word = held ? screen.good('held    ') : screen.bad('NOT HELD')
