@@ -1,4 +1,6 @@
 export type { RabbitMqPublisherOptions, RabbitMqReaderOptions } from './options.ts'
 export { rabbitMqPublisher } from './publisher.ts'
 export { rabbitMqReader } from './reader.ts'
+export { rabbitMqReceiver } from './receiver.ts'
+export type { RabbitMqReceiverOptions } from './receiver-options.ts'
 export { decodeMessage, type RabbitMqMessage, shardOf } from './record.ts'

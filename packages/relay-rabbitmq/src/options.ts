@@ -6,6 +6,7 @@ import {
   numberOption,
   objectOption,
   optionProblems,
+  type OptionRule,
   type OptionTable,
   type OutboxEvent,
   type Problem,
@@ -95,10 +96,13 @@ export interface RabbitMqReaderOptions {
 
 const maxTimerMs = 2 ** 31 - 1
 const mebibyte = 1024 * 1024
-const connectTimeoutMs = 5000
+export const connectTimeoutMs = 5000
 
 /** Checked separately, so that a message never shows a URL with a password. */
-const address = required({ check: () => undefined })
+export const address: OptionRule = required({ check: () => undefined })
+
+export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
+export const duration: OptionRule = numberOption({ min: 1, max: maxTimerMs })
 
 const table: OptionTable = {
   url: address,
@@ -110,7 +114,7 @@ const table: OptionTable = {
     },
   }),
   routingKey: syncFunctionOption(),
-  shards: numberOption({ min: 1, max: 16_384 }),
+  shards: shardCount,
   oneQueue: flagOption(),
   exchanges: {
     check: (value) => (Array.isArray(value) && value.every(isShortText) ? undefined : 'must be a list of names'),
@@ -124,7 +128,7 @@ const table: OptionTable = {
   maxRun: numberOption({ min: 1, max: 10_000 }),
   maxRunInFlight: numberOption({ min: 1, max: 10_000 }),
   cloudEvents: cloudEventsOption(),
-  connectTimeoutMs: numberOption({ min: 1, max: maxTimerMs }),
+  connectTimeoutMs: duration,
   fence: choiceOption('same-relay', 'none'),
 }
 
@@ -135,7 +139,7 @@ const readerTable: OptionTable = {
   remove: flagOption(),
 }
 
-function isShortText(value: unknown): boolean {
+export function isShortText(value: unknown): boolean {
   return typeof value === 'string' && Buffer.byteLength(value) <= 255
 }
 
@@ -199,7 +203,7 @@ export function readerSettingsOf(options: RabbitMqReaderOptions): ReaderSettings
   return { urls, socket, queues: [...new Set(queues)], remove, name: 'inorder-reader', connectTimeoutMs }
 }
 
-function urlsOf(
+export function urlsOf(
   url: RabbitMqPublisherOptions['url'] | undefined,
   problems: Problem[],
 ): readonly (string | Options.Connect)[] {

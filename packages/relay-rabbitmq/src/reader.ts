@@ -1,8 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Arrival, DestinationReader } from '@inorder/core'
-import type { Channel, ChannelModel, ConsumeMessage } from 'amqplib'
-import { addressOf, atFirstServer, discard, noop, withSignals } from './connection.ts'
+import type { ConsumeMessage } from 'amqplib'
+import { addressOf, discard, noop, withSignals } from './connection.ts'
 import { type RabbitMqReaderOptions, type ReaderSettings, readerSettingsOf } from './options.ts'
+import { ask, openReading, type Reading } from './reading.ts'
 import { decodeMessage } from './record.ts'
 
 const largestPage = 100
@@ -19,14 +20,6 @@ const patience = 3
 const typeInRefusal = /of queue type rabbit_(classic|quorum)_queue/
 const quorumReason =
   'a quorum queue returns read messages in another order, and counts them towards its delivery limit. Use remove: true, or bind an additional classic queue'
-
-/** A channel to read from. `ended` aborts with it or with its connection, with the reason. */
-interface Session {
-  readonly model: ChannelModel
-  readonly channel: Channel
-  readonly ended: AbortSignal
-  readonly signal: AbortSignal
-}
 
 /**
  * Reads the messages of queues. For a classic queue, messages are delivered, held until the end, which uses memory of
@@ -50,7 +43,7 @@ export function rabbitMqReader(options: RabbitMqReaderOptions): DestinationReade
 
   async function* read(signal: AbortSignal): AsyncGenerator<Arrival, void> {
     for (const queue of settings.queues) await mustBeReadable(settings, queue, signal)
-    const session = await openSession(settings, signal)
+    const session = await openReading(settings, signal)
     let usable = true
     let queue = ''
     try {
@@ -70,24 +63,9 @@ export function rabbitMqReader(options: RabbitMqReaderOptions): DestinationReade
   return { name: 'rabbitmq', empties: settings.remove, read }
 }
 
-async function openSession(settings: ReaderSettings, signal: AbortSignal): Promise<Session> {
-  return atFirstServer(settings, [signal], async (model, signals) => {
-    const over = new AbortController()
-    let reason: unknown
-    const remember = (error: unknown): void => void (reason ??= error)
-    const end = (error: unknown): void => over.abort(reason ?? error ?? new Error('RabbitMQ closed the connection'))
-    model.on('error', remember)
-    model.on('close', end)
-    const channel = await withSignals(model.createChannel(), signals)
-    channel.on('error', remember)
-    channel.on('close', end)
-    return { model, channel, ended: over.signal, signal }
-  })
-}
-
 /** Checks a queue on a separate connection, because an error closes it. */
 async function mustBeReadable(settings: ReaderSettings, queue: string, signal: AbortSignal): Promise<void> {
-  const session = await openSession(settings, signal)
+  const session = await openReading(settings, signal)
   const { channel } = session
   try {
     let { consumerCount } = await ask(session, channel.checkQueue(queue))
@@ -113,7 +91,7 @@ async function mustBeReadable(settings: ReaderSettings, queue: string, signal: A
 }
 
 async function* readQueue(
-  session: Session,
+  session: Reading,
   queue: string,
   count: number,
   remove: boolean,
@@ -133,7 +111,7 @@ async function* readQueue(
 }
 
 /** `count` messages from the head of the queue. Each page has its own consumer, whose limit is the page. */
-async function takePage(session: Session, queue: string, wanted: number): Promise<ConsumeMessage[]> {
+async function takePage(session: Reading, queue: string, wanted: number): Promise<ConsumeMessage[]> {
   const { channel, signal, ended } = session
   const page: ConsumeMessage[] = []
   await ask(session, channel.prefetch(wanted))
@@ -170,20 +148,11 @@ function arrivalOf(message: ConsumeMessage, destination: string, position: strin
   }
 }
 
-/** The answer to a request, or the reason why the session ended. */
-async function ask<T>({ signal, ended }: Session, request: PromiseLike<T>): Promise<T> {
-  try {
-    return await withSignals(Promise.resolve(request), [signal, ended])
-  } catch (error) {
-    throw ended.aborted ? ended.reason : error
-  }
-}
-
 /**
  * Ends a session and waits for the server, so that held messages are in their places again. Closing the channel returns
  * them too, but answers before that is done; a recover request would move messages of a quorum queue.
  */
-async function putBack({ model, channel }: Session, { remove, connectTimeoutMs }: ReaderSettings): Promise<void> {
+async function putBack({ model, channel }: Reading, { remove, connectTimeoutMs }: ReaderSettings): Promise<void> {
   const end = async (): Promise<void> => {
     if (!remove) await channel.recover()
     await channel.close()

@@ -9,9 +9,10 @@ import { destroy, openConnection } from './session.ts'
 import { slotCount, slotOf } from './slot.ts'
 
 type At = Required<Address>
+type Asking = Pick<Settings, 'where' | 'name' | 'connectTimeoutMs'>
 
 /** The slots from `first` to `last` and the node that serves them. */
-interface SlotRange {
+export interface SlotRange {
   readonly first: number
   readonly last: number
   readonly at: At
@@ -46,27 +47,18 @@ export function clusterServers(settings: Settings, seeds: readonly At[]): Server
     return node
   }
 
-  /** Asks one node at a time, connected ones first, until one answers that can see the cluster. */
+  /** Asks connected nodes first. */
   async function learn(signals: readonly AbortSignal[]): Promise<void> {
     const known = [...nodes.values()].flatMap((node) => (node.at === undefined ? [] : [{ node, at: node.at }]))
     const connected = known.filter(({ node }) => node.session() !== undefined)
-    const places = [...connected, ...seeds.map((at) => ({ at })), ...known].map(({ at }) => [nameOf(at), at] as const)
-    let doubtful: readonly SlotRange[] = []
-    for (const at of new Map(places).values()) {
+    const places = [...connected.map(({ at }) => at), ...seeds, ...known.map(({ at }) => at)]
+    try {
+      take(await findSlots(settings, places, signals))
+    } catch (error) {
       for (const signal of signals) signal.throwIfAborted()
-      try {
-        const { sound, ranges } = await askSlots(settings, at, signals)
-        if (sound) {
-          take(ranges)
-          return
-        }
-        if (doubtful.length === 0) doubtful = ranges
-      } catch (error) {
-        lastProblem = error
-      }
+      lastProblem = error
+      throw error
     }
-    if (doubtful.length === 0) throw lastProblem
-    take(doubtful)
   }
 
   function take(ranges: readonly SlotRange[]): void {
@@ -122,18 +114,17 @@ export function clusterServers(settings: Settings, seeds: readonly At[]): Server
 
     redirected(reply, from) {
       if (reply.startsWith('CLUSTERDOWN ')) watch()
-      const [, word, slot, place = ''] = /^(MOVED|ASK) (\d+) (\S+)$/.exec(reply) ?? []
-      const colon = place.lastIndexOf(':')
-      const at = addressOf(settings, place.slice(0, colon), Number(place.slice(colon + 1)), from.at)
-      if (word === undefined || at === undefined) return undefined
+      const redirect = redirectOf(settings, reply, from.at)
+      if (redirect === undefined) return undefined
+      const { at, slot, asking } = redirect
       const node = nodeAt(at)
       serving.add(node)
       node.wake()
-      if (word === 'MOVED') {
-        owners[Number(slot)] = node
+      if (!asking) {
+        owners[slot] = node
         watch()
       }
-      return { node, asking: word === 'ASK' }
+      return { node, asking }
     },
   }
 }
@@ -153,9 +144,43 @@ async function withFollower<T>(signal: AbortSignal, work: (follower: AbortSignal
   }
 }
 
+/** Asks one node at a time, until one answers that can see the cluster. */
+export async function findSlots(
+  settings: Asking,
+  places: readonly At[],
+  signals: readonly AbortSignal[],
+): Promise<readonly SlotRange[]> {
+  let doubtful: readonly SlotRange[] = []
+  let problem: unknown = new Error('No node of the cluster serves a slot')
+  for (const at of new Map(places.map((place) => [nameOf(place), place])).values()) {
+    for (const signal of signals) signal.throwIfAborted()
+    try {
+      const { sound, ranges } = await askSlots(settings, at, signals)
+      if (sound) return ranges
+      if (doubtful.length === 0) doubtful = ranges
+    } catch (error) {
+      problem = error
+    }
+  }
+  if (doubtful.length === 0) throw problem
+  return doubtful
+}
+
+/** The node that MOVED or ASK names. Undefined for any other reply. */
+export function redirectOf(
+  settings: Asking,
+  reply: string,
+  from: At | undefined,
+): { readonly at: At; readonly slot: number; readonly asking: boolean } | undefined {
+  const [, word, slot, place = ''] = /^(MOVED|ASK) (\d+) (\S+)$/.exec(reply) ?? []
+  const colon = place.lastIndexOf(':')
+  const at = addressOf(settings, place.slice(0, colon), Number(place.slice(colon + 1)), from)
+  return word === undefined || at === undefined ? undefined : { at, slot: Number(slot), asking: word === 'ASK' }
+}
+
 /** The slots of each node, as this node sees them, and whether it is connected to the cluster. */
 async function askSlots(
-  settings: Settings,
+  settings: Asking,
   at: At,
   signals: readonly AbortSignal[],
 ): Promise<{ sound: boolean; ranges: SlotRange[] }> {
@@ -177,7 +202,7 @@ async function askSlots(
  * The address of a node that another one named. A node that does not know its own host omits it: it is the one that was
  * asked.
  */
-function addressOf(settings: Settings, host: string | null, port: number, asked: At | undefined): At | undefined {
+function addressOf(settings: Asking, host: string | null, port: number, asked: At | undefined): At | undefined {
   if (asked === undefined || !(port > 0)) return undefined
   const known = host === null || host === '' || host === '?' ? asked.host : host
   return reachable(settings.where, { host: known, port })

@@ -45,6 +45,8 @@ export interface Where {
   readonly cluster: readonly Required<Address>[] | undefined
   /** The paths of given options that no client gets. */
   readonly ignored: readonly string[]
+  /** The option that gave it, for messages. Default `connection`. */
+  readonly option?: string
 }
 
 /**

@@ -29,7 +29,7 @@ export interface RedisStreamsOptions {
   readonly stream?: (event: OutboxEvent) => string
   /**
    * Number of streams over which a stream is spread by key. Default 1, minimum 1, maximum 16,384 (the slots of a Redis
-   * cluster). Each needs its own consumer; to change it, first drain the outbox and the streams.
+   * cluster). Receivers need the same number. To change it, first drain the outbox and the streams.
    */
   readonly shards?: number
   /** Removes old entries at each append, read or not. Default: never. */
@@ -133,7 +133,7 @@ function waitOf({ waitReplicas, waitAof }: RedisStreamsOptions): Wait | undefine
 
 // The largest delay of a Node timer.
 const maxTimerMs = 2 ** 31 - 1
-const duration = numberOption({ min: 1, max: maxTimerMs })
+export const duration: OptionRule = numberOption({ min: 1, max: maxTimerMs })
 
 /** At most the number of slots in a cluster. */
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })

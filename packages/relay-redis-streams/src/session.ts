@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { orAbort } from '@inorder/core'
 import { type Redis, ReplyError } from 'ioredis'
-import { type Address, clientOf, describe } from './connection.ts'
+import { type Address, clientOf, describe, type Where } from './connection.ts'
 import { replyCode, type ServerSettings } from './failure.ts'
 import type { Settings, Wait } from './options.ts'
 import { type AppendedRun, appendScript } from './record.ts'
@@ -87,7 +87,7 @@ export async function openConnection<T>(
   for (const signal of signals) signal.throwIfAborted()
   const opening = orAbort(clientOf(where, clientName, at), ...signals)
   const redis = await opening.catch((error: unknown) => {
-    throw connectingError(describe(where, at), error, false)
+    throw connectingError(where, at, error, false)
   })
   let problem: unknown
   redis.on('error', (error) => (problem = error))
@@ -100,7 +100,7 @@ export async function openConnection<T>(
   } catch (error) {
     destroy(redis)
     const reason: unknown = signals.find((signal) => signal.aborted)?.reason
-    throw connectingError(describe(where, at), problem ?? reason ?? error, where.options.tls !== undefined)
+    throw connectingError(where, at, problem ?? reason ?? error, where.options.tls !== undefined)
   } finally {
     for (const signal of signals) signal.removeEventListener('abort', giveUp)
   }
@@ -115,9 +115,10 @@ function isOfSelect(error: unknown): boolean {
   return (error as { command?: { name?: string } } | null | undefined)?.command?.name === 'select'
 }
 
-function connectingError(to: string, cause: unknown, tls: boolean): Error {
+function connectingError(where: Where, at: Required<Address> | undefined, cause: unknown, tls: boolean): Error {
   const why = isLate(cause) ? 'not usable in time (connectTimeoutMs, or the signal given)' : messageOf(cause)
-  return new Error(`Connecting to ${to} (option connection): ${why}${hintAt(cause, tls)}`, { cause })
+  const to = `${describe(where, at)} (option ${where.option ?? 'connection'})`
+  return new Error(`Connecting to ${to}: ${why}${hintAt(cause, tls)}`, { cause })
 }
 
 function isLate(cause: unknown): boolean {

@@ -26,7 +26,7 @@ export async function trimmedUnread(redis: Redis, stream: string): Promise<Findi
 }
 
 /** Parses a reply of alternating names and values. */
-function fieldsOf(reply: unknown): Map<unknown, unknown> {
+export function fieldsOf(reply: unknown): Map<unknown, unknown> {
   const flat = reply as readonly unknown[]
   return new Map(flat.flatMap((name, index) => (index % 2 === 0 ? [[name, flat[index + 1]] as const] : [])))
 }

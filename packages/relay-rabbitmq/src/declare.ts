@@ -1,0 +1,81 @@
+import { OutboxError } from '@inorder/core'
+import type { Channel } from 'amqplib'
+import { preconditionFailed } from './failure.ts'
+import { differenceIn, hazardsOf, type QueueArguments } from './queue-rules.ts'
+import type { Queue } from './receiver-options.ts'
+
+/** Runs a request on its own channel, because a refusal closes the channel. */
+export type Request = (send: (channel: Channel) => Promise<unknown>) => Promise<void>
+
+const accessRefused = 403
+const notFound = 404
+const resourceLocked = 405
+
+const flagHazards: Readonly<Record<string, string>> = {
+  durable: 'durable is false, so a restart of RabbitMQ deletes it (set it to true)',
+  auto_delete: 'auto-delete is true, so RabbitMQ deletes it with its last consumer (set it to false)',
+}
+
+/**
+ * Creates a queue, or learns the arguments of the existing one: each refused declaration names one difference.
+ *
+ * @returns the arguments that the queue has. Policies are not visible.
+ * @throws OutboxError QUEUE_UNSAFE
+ */
+export async function declareQueue(
+  request: Request,
+  queue: string,
+  expected: QueueArguments,
+  circumstances: Parameters<typeof hazardsOf>[1],
+): Promise<QueueArguments> {
+  const args = new Map(Object.entries(expected))
+  const learned = new Set<string>()
+  for (;;) {
+    try {
+      await request((channel) => channel.assertQueue(queue, { durable: true, arguments: Object.fromEntries(args) }))
+      break
+    } catch (cause) {
+      const { code, message } = cause as Error & { code?: number }
+      if (code === resourceLocked)
+        throw unsafe(queue, ['it is exclusive to another connection (set exclusive to false)'])
+      if (code === accessRefused)
+        throw new Error(`${message}. The receiver needs the permission configure to check the queue`, { cause })
+      if (code !== preconditionFailed) throw cause
+      const difference = differenceIn(message)
+      if (difference === undefined || learned.has(difference.name)) {
+        const fix = 'Set queueArguments to valid arguments, or to those of the existing queue'
+        throw new OutboxError('QUEUE_UNSAFE', `Cannot check the queue ${queue}: ${message}. ${fix}.`, { cause })
+      }
+      const { name, value } = difference
+      const hazard = flagHazards[name]
+      if (hazard !== undefined) throw unsafe(queue, [hazard])
+      learned.add(name)
+      if (value === undefined) args.delete(name)
+      else args.set(name, value)
+    }
+  }
+  const found = Object.fromEntries(args)
+  const hazards = hazardsOf(found, circumstances)
+  if (hazards.length > 0) throw unsafe(queue, hazards)
+  return found
+}
+
+export async function bindQueue(request: Request, { name, bindings }: Queue): Promise<void> {
+  for (const { exchange, routingKey } of bindings) {
+    const bind = (): Promise<void> => request((channel) => channel.bindQueue(name, exchange, routingKey))
+    // Binding first accepts an existing exchange of any type, and needs no permission to configure it.
+    await bind().catch(async (error: unknown) => {
+      if ((error as { code?: number }).code !== notFound) throw error
+      await request((channel) => channel.assertExchange(exchange, 'topic', { durable: true }))
+      await bind()
+    })
+  }
+}
+
+function unsafe(queue: string, hazards: readonly string[]): OutboxError {
+  const fix = 'RabbitMQ cannot change the arguments of a queue: use another name, or delete the queue when it is empty'
+  return new OutboxError(
+    'QUEUE_UNSAFE',
+    `The queue ${queue} could lose or reorder events: ${hazards.join('; ')}. ${fix}.`,
+  )
+}

@@ -1,0 +1,67 @@
+/** The arguments of a queue, as `assertQueue` takes them. */
+export type QueueArguments = Readonly<Record<string, unknown>>
+
+/** Each end of a connection with a message in hand counts as a delivery, and so does each `consumer_timeout`. */
+const leastDeliveryLimit = 1000
+/** Not -1, which RabbitMQ 3 refuses. */
+const deliveryLimit = 1_000_000
+
+/** The arguments of a new queue. */
+export function withDefaults(given: QueueArguments): QueueArguments {
+  const { 'x-queue-type': type = 'quorum' } = given
+  const limit = type === 'quorum' ? { 'x-delivery-limit': deliveryLimit } : {}
+  return { 'x-queue-type': type, 'x-single-active-consumer': true, ...limit, ...given }
+}
+
+/** What AMQP does not show about a queue. */
+export interface Circumstances {
+  /** Whether a quorum queue without the argument has the delivery limit 20 of RabbitMQ 4. */
+  readonly hasDefaultLimit: boolean
+}
+
+/** Why a queue with these arguments could lose or reorder events: each with the setting, and what it must be. */
+export function hazardsOf(args: QueueArguments, { hasDefaultLimit }: Circumstances): string[] {
+  const hazards: string[] = []
+  const add = (name: string, harm: string, fix = 'remove it'): void =>
+    void hazards.push(`${name} is ${has(name) ? JSON.stringify(args[name]) : 'not set'}, so ${harm} (${fix})`)
+  const has = (name: string): boolean => args[name] !== undefined
+  const { 'x-queue-type': type = 'classic', 'x-overflow': overflow, 'x-delivery-limit': limit } = args
+
+  if (type !== 'classic' && type !== 'quorum') {
+    add('x-queue-type', 'the queue does not remember what was acknowledged', 'use quorum or classic')
+    return hazards
+  }
+  if (args['x-single-active-consumer'] !== true)
+    add('x-single-active-consumer', 'replicas would receive the events of one key in parallel', 'set it to true')
+  if (has('x-max-priority')) add('x-max-priority', 'a message can overtake earlier ones')
+  if (has('x-message-ttl')) add('x-message-ttl', 'waiting events expire')
+  if (has('x-expires')) add('x-expires', 'RabbitMQ deletes the queue while no replica runs')
+  for (const name of ['x-max-length', 'x-max-length-bytes'])
+    if (has(name) && overflow !== 'reject-publish' && overflow !== 'reject-publish-dlx')
+      add(name, 'a full queue drops its oldest events', 'remove it, or set x-overflow to reject-publish')
+  if (type !== 'quorum') return hazards
+  if (limit !== undefined && Number(limit) >= 0 && Number(limit) < leastDeliveryLimit)
+    add('x-delivery-limit', 'restarts of replicas can drop events', `set it to ${leastDeliveryLimit} or more`)
+  if (limit === undefined && hasDefaultLimit)
+    add(
+      'x-delivery-limit',
+      'RabbitMQ 4 drops an event after 20 deliveries',
+      `set it to ${leastDeliveryLimit} or more, or keep the queue: give it a policy with such a delivery-limit, and set the option hasDeliveryLimitPolicy`,
+    )
+  return hazards
+}
+
+/**
+ * The setting in which an existing queue differs from a declaration, with the queue's value. Undefined for another
+ * error, and for one that RabbitMQ cut at 255 bytes. AMQP shows the settings of a queue only in this text.
+ */
+export function differenceIn(error: string): { readonly name: string; readonly value: unknown } | undefined {
+  const [, name, current] = /inequivalent arg '([\w-]+)' for queue .* but current is (.*?)"?$/s.exec(error) ?? []
+  if (name === undefined || current === undefined) return undefined
+  if (current === 'none') return { name, value: undefined }
+  const [, text, type] = /^(?:the value )?'(.*?)'(?: of type '(\w+)')?$/s.exec(current) ?? []
+  if (text === undefined) return undefined
+  if (type === 'longstr' || (type === undefined && name.startsWith('x-dead-letter'))) return { name, value: text }
+  if (text === 'true' || text === 'false') return { name, value: text === 'true' }
+  return { name, value: /^-?\d+$/.test(text) ? Number(text) : text }
+}

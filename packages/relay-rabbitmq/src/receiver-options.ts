@@ -1,0 +1,120 @@
+import {
+  flagOption,
+  listOption,
+  nameOption,
+  objectOption,
+  optionProblems,
+  type OptionTable,
+  refuseProblems,
+  required,
+  textOption,
+  warnOfIgnored,
+} from '@inorder/core'
+import { heartbeatOf, ignoredOf } from './client-options.ts'
+import type { ConnectionSettings } from './connection.ts'
+import {
+  address,
+  connectTimeoutMs,
+  duration,
+  isShortText,
+  type RabbitMqPublisherOptions,
+  shardCount,
+  urlsOf,
+} from './options.ts'
+import { hazardsOf, type QueueArguments, withDefaults } from './queue-rules.ts'
+
+export interface RabbitMqReceiverOptions {
+  /** Address of RabbitMQ, as for the publisher. Its heartbeat must not be 0. Required. */
+  readonly url: RabbitMqPublisherOptions['url']
+  /** Options of the socket, such as those of TLS. */
+  readonly socket?: Readonly<Record<string, unknown>>
+  /** The queue, which no other consumer may read. The receiver creates it if it does not exist. Required. */
+  readonly queue: string
+  /**
+   * What the queue receives: the publisher's exchange, and a routing key, which by default is a topic. A missing exchange
+   * is created as a durable topic exchange. Default: no binding is added. The receiver never removes one.
+   */
+  readonly bindings?: readonly { readonly exchange: string; readonly routingKey: string }[]
+  /**
+   * Arguments of a new queue. Default: a quorum queue with a single active consumer and a delivery limit of 1,000,000.
+   * `{ 'x-queue-type': 'classic' }` creates a classic queue. An existing queue keeps its arguments.
+   */
+  readonly queueArguments?: Readonly<Record<string, unknown>>
+  /**
+   * The publisher's option `shards`: `.n` is appended to `queue` and to each routing key. Default 1, which appends
+   * nothing. Each shard costs a queue, and up to 200 messages in memory.
+   */
+  readonly shards?: number
+  /**
+   * Declares that a policy raises the delivery limit of an existing quorum queue, which AMQP does not show. Default
+   * false: on RabbitMQ 4 a quorum queue without `x-delivery-limit` is refused.
+   */
+  readonly hasDeliveryLimitPolicy?: boolean
+  /** Name of the receiver in logs, and of its connection. Default `rabbitmq`. */
+  readonly name?: string
+  /** How long opening a connection or one request may take, in milliseconds. Default 5,000, minimum 1. */
+  readonly connectTimeoutMs?: number
+}
+
+export interface Queue {
+  readonly name: string
+  readonly bindings: NonNullable<RabbitMqReceiverOptions['bindings']>
+}
+
+export interface ReceiverSettings extends ConnectionSettings {
+  readonly queues: readonly Queue[]
+  /** As given, without the defaults. */
+  readonly queueArguments: QueueArguments
+  readonly hasDeliveryLimitPolicy: boolean
+}
+
+/** 255 bytes, less the suffix of a shard. */
+const shortName = textOption({ maxBytes: 249 })
+
+const table: OptionTable = {
+  url: address,
+  socket: objectOption(),
+  queue: required({ ...shortName, example: "'billing'" }),
+  bindings: listOption({
+    check(value) {
+      const { exchange, routingKey, ...others } = Object(value) as Record<string, unknown>
+      const fits =
+        shortName.check(exchange) === undefined && isShortText(routingKey) && Object.keys(others).length === 0
+      return fits ? undefined : 'must be { exchange, routingKey }, and the default exchange needs no binding'
+    },
+  }),
+  queueArguments: objectOption(),
+  shards: shardCount,
+  hasDeliveryLimitPolicy: flagOption(),
+  name: nameOption(),
+  connectTimeoutMs: duration,
+}
+
+/** @throws OutboxError OPTIONS_INVALID with one problem per option. */
+export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSettings {
+  const problems = optionProblems(options, table)
+  const { url, socket = {}, queue, bindings = [], shards = 1, ...rest } = Object(options) as RabbitMqReceiverOptions
+  const urls = urlsOf(url, problems)
+  if (url !== undefined && problems.every(({ path }) => path !== 'url') && urls.some((each) => heartbeatOf(each) === 0))
+    problems.push({ path: 'url', message: 'must not have heartbeat 0: a frozen replica would keep the queue' })
+  const queueArguments = Object.fromEntries(
+    Object.entries({ ...rest.queueArguments }).filter(([, value]) => value !== undefined),
+  )
+  for (const hazard of hazardsOf(withDefaults(queueArguments), { hasDefaultLimit: false }))
+    problems.push({ path: 'queueArguments', message: `is unsafe: ${hazard}` })
+  refuseProblems('rabbitMqReceiver', problems)
+  warnOfIgnored('rabbitMqReceiver', ignoredOf(urls, socket))
+  const suffixes = shards === 1 ? [''] : Array.from({ length: shards }, (_, shard) => `.${shard}`)
+  return {
+    urls,
+    socket,
+    queues: suffixes.map((suffix) => ({
+      name: queue + suffix,
+      bindings: bindings.map(({ exchange, routingKey }) => ({ exchange, routingKey: routingKey + suffix })),
+    })),
+    queueArguments,
+    hasDeliveryLimitPolicy: rest.hasDeliveryLimitPolicy ?? false,
+    name: rest.name ?? 'rabbitmq',
+    connectTimeoutMs: rest.connectTimeoutMs ?? connectTimeoutMs,
+  }
+}

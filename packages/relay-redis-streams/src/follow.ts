@@ -1,0 +1,89 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { orAbort, type ReceivedMessage, type ReceiverContext } from '@inorder/core'
+import type { Link } from './link.ts'
+import { decodeEntry } from './record.ts'
+import { type Answer, type Request, take } from './take.ts'
+
+/** One stream between two calls of the script. */
+interface Followed extends Request {
+  /** When to ask for it again, by `performance.now()`. */
+  readonly dueAt: number
+  /** Of an idle stream: an entry after this id makes it due. */
+  readonly end: string | undefined
+}
+
+/**
+ * How long a replica leaves a batch to the replica that took it. Only the number of duplicates depends on it, and the
+ * delay after a crash.
+ */
+const takenMs = 500
+/** A waiting read does not notice a deleted group. */
+const idleMs = 1000
+
+/** Stores and acknowledges the entries of streams that can share a command, until that fails or the signal aborts. */
+export async function follow(link: Link, streams: readonly string[], context: ReceiverContext): Promise<never> {
+  const { name, store, signal } = context
+  const all = new Map<string, Followed>(
+    streams.map((stream) => [stream, { stream, stored: [], mark: '', dueAt: 0, end: undefined }]),
+  )
+  for (;;) {
+    const due = await dueOf(link, [...all.values()], signal)
+    if (due.length === 0) continue
+    const answers = await take(link, name, due)
+    const messages: ReceivedMessage[] = []
+    for (const [index, answer] of answers.entries()) {
+      const before = due[index] as Followed
+      messages.push(...messagesOf(before.stream, name, answer))
+      all.set(before.stream, after(before, answer, performance.now()))
+    }
+    if (messages.length > 0) await orAbort(store(messages), signal)
+  }
+}
+
+/** Waits for streams that are due or have new entries. The longest wait comes first, so a busy stream starves none. */
+async function dueOf(link: Link, all: readonly Followed[], signal: AbortSignal): Promise<Followed[]> {
+  const waitMs = Math.max(0, Math.ceil(Math.min(...all.map(({ dueAt }) => dueAt)) - performance.now()))
+  const idle = all.flatMap(({ stream, end }) => (end === undefined ? [] : [{ stream, end }]))
+  let grown = new Set<string>()
+  if (idle.length > 0) {
+    // XREAD, because XREADGROUP would move the group past a gap.
+    const from = [...idle.map(({ stream }) => stream), ...idle.map(({ end }) => end)]
+    const block = waitMs > 0 ? ['BLOCK', waitMs] : []
+    const reply = (await link.call('XREAD', ['COUNT', 1, ...block, 'STREAMS', ...from], waitMs)) as [Buffer][] | null
+    grown = new Set(reply?.map(([stream]) => String(stream)))
+  } else if (waitMs > 0) await delay(waitMs, undefined, { signal })
+  const now = performance.now()
+  return all.filter(({ stream, dueAt }) => dueAt <= now || grown.has(stream)).sort((a, b) => a.dueAt - b.dueAt)
+}
+
+function after(before: Followed, { state, id, mark, entries }: Answer, now: number): Followed {
+  if (state === 'later') return { ...before, stored: [], dueAt: Math.min(before.dueAt, now - 1), end: undefined }
+  const waitMs = { entries: 0, gap: 0, taken: takenMs, idle: idleMs }[state]
+  const stored = entries.map((entry) => entry.id)
+  return { stream: before.stream, stored, mark, dueAt: now + waitMs, end: state === 'idle' ? id : undefined }
+}
+
+function messagesOf(stream: string, group: string, { state, id, entries, lost }: Answer): ReceivedMessage[] {
+  if (state === 'gap') {
+    const which = `${lost === 0 ? 'Entries' : `${lost} or more entries`} after ${id} of the stream ${stream}`
+    return [loss({ stream, removedAfter: id }, `${which} were removed before the group ${group} read them`)]
+  }
+  return entries.map(({ id: entryId, fields }) =>
+    fields === null
+      ? loss(
+          { stream, removed: entryId },
+          `The entry ${entryId} of the stream ${stream} was removed while it was pending`,
+        )
+      : { raw: { stream, id: entryId, fields }, decode: () => decodeEntry(fields) },
+  )
+}
+
+/** The inbox keeps it as an unreadable message, where an operator sees it. */
+function loss(raw: object, what: string): ReceivedMessage {
+  return {
+    raw,
+    decode() {
+      throw new Error(`${what}. Replay that time from the outbox, and let trim keep more`)
+    },
+  }
+}

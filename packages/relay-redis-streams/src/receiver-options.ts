@@ -1,0 +1,85 @@
+import {
+  listOption,
+  nameOption,
+  optionProblems,
+  type OptionTable,
+  type Problem,
+  refuseProblems,
+  required,
+  textOption,
+  warnOfIgnored,
+} from '@inorder/core'
+import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
+import { duration, shardCount } from './options.ts'
+import { shardsOf } from './record.ts'
+
+export interface RedisStreamsReceiverOptions {
+  /** Address of Redis: `redis://`, `rediss://` or the path of a socket. Required, unless `connection` is set. */
+  readonly url?: string
+  /** Address of Redis in any form that the publisher takes, such as Sentinel or a cluster. Replaces `url`. */
+  readonly connection?: Connection
+  /** The stream or the streams, as the publisher's option `stream` returns them: by default the topics. Required. */
+  readonly stream: string | readonly string[]
+  /**
+   * The publisher's option `shards`. Default 1, maximum 16,384. Every replica reads all shards. In a cluster each shard
+   * costs a connection.
+   */
+  readonly shards?: number
+  /** Name of the receiver in logs and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
+  readonly name?: string
+  /**
+   * How long opening a connection may take, and how long Redis may be silent when an answer is due, in milliseconds.
+   * Default 5,000, minimum 1.
+   */
+  readonly connectTimeoutMs?: number
+}
+
+export interface ReceiverSettings {
+  readonly where: Where
+  readonly name: string
+  /** The names before sharding. */
+  readonly bases: readonly string[]
+  readonly shards: number
+  /** Every shard of every name. */
+  readonly streams: readonly string[]
+  readonly connectTimeoutMs: number
+}
+
+const streamName = textOption({ maxBytes: 1024 })
+const address = { ...anyConnection, required: false }
+
+const table: OptionTable = {
+  url: address,
+  connection: address,
+  stream: required({
+    check: (value) => (Array.isArray(value) ? listOption(streamName) : streamName).check(value),
+    example: "'orders'",
+  }),
+  shards: shardCount,
+  name: nameOption(),
+  connectTimeoutMs: duration,
+}
+
+/** @throws OutboxError OPTIONS_INVALID with one problem per option. */
+export function receiverSettingsOf(options: RedisStreamsReceiverOptions): ReceiverSettings {
+  const problems = optionProblems(options, table)
+  const where = whereOf(Object(options) as RedisStreamsReceiverOptions, problems)
+  refuseProblems('redisStreamsReceiver', problems)
+  warnOfIgnored('redisStreamsReceiver', where.ignored)
+  const { stream, shards = 1, name = 'redis-streams', connectTimeoutMs = 5000 } = options
+  const bases = [...new Set([stream].flat())]
+  return { where, name, bases, shards, streams: bases.flatMap((base) => shardsOf(base, shards)), connectTimeoutMs }
+}
+
+function whereOf({ url, connection }: RedisStreamsReceiverOptions, problems: Problem[]): Where {
+  if ((url === undefined) === (connection === undefined)) {
+    const message = url === undefined ? 'is required, unless connection is set' : 'must be left out with connection'
+    problems.push({ path: 'url', message })
+  }
+  if (connection !== undefined) return checkedConnection(connection, problems)
+  const renamed = (text: string): string => text.replace('connection', 'url')
+  const own: Problem[] = []
+  const where = checkedConnection(url, own)
+  problems.push(...own.map(({ path, message }) => ({ path: renamed(path), message })))
+  return { ...where, option: 'url', ignored: where.ignored.map(renamed) }
+}

@@ -1,0 +1,141 @@
+import { setMaxListeners } from 'node:events'
+import { setTimeout as delay } from 'node:timers/promises'
+import { firstAbort, OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
+import { nameOf } from './connection.ts'
+import { follow } from './follow.ts'
+import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
+import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
+import { messageOf } from './session.ts'
+import { createGroup, mustBeSafe, otherShardsOf } from './stream-check.ts'
+
+/** Redis serves no other client while the script looks at the streams of a connection. */
+const streamsOfConnection = 64
+/** How long the other connections continue after one has failed. So a node that is down does not stop all shards. */
+const outliveMs = 3000
+/** The publisher may create its streams after the start, so the check repeats, with pauses that double up to this. */
+const longestCheckPauseMs = 30_000
+
+/**
+ * The Redis side of `createConsumer`. It reads streams in a consumer group that has the consumer's name and begins at the
+ * first entry. Any number of replicas can run.
+ *
+ * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
+ *
+ * @example
+ * const receiver = redisStreamsReceiver({ url: 'redis://localhost:6379', stream: 'orders' })
+ */
+export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Receiver {
+  const settings = receiverSettingsOf(options)
+  const { streams, shards } = settings
+  const others = otherShardsOf(settings)
+  const locate = createLocator(settings)
+  // A cluster refuses a command with streams of several slots.
+  let together = settings.where.cluster === undefined ? streamsOfConnection : 1
+
+  async function withLink(place: Place, signal: AbortSignal, use: (link: Link) => Promise<void>): Promise<void> {
+    const link = await openLink(settings, place, signal)
+    try {
+      await use(link)
+    } finally {
+      link.close()
+    }
+  }
+
+  /** Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects. */
+  async function check(group: string, created: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
+    const placeOf = await locate(signal)
+    const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
+    const nodes = new Map([...streams, ...others].map((stream) => [nodeOf(stream), placeOf(stream)]))
+    const outcomes = await Promise.allSettled(
+      [...nodes].map(([node, place]) =>
+        withLink(place, signal, async (link) => {
+          const isHere = (stream: string): boolean => nodeOf(stream) === node
+          const own = streams.filter(isHere)
+          await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
+          for (const stream of own)
+            if (created.has(stream))
+              await createGroup(link, group, stream).catch((error: unknown) => {
+                throw explained(error, group, [stream])
+              })
+        }),
+      ),
+    )
+    signal.throwIfAborted()
+    const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
+    const error = errors.find(isRefusal) ?? (errors.length === outcomes.length ? errors[0] : undefined)
+    if (error !== undefined) throw error
+  }
+
+  /** Rejects with a refusal. The connections that read report other faults. */
+  async function keepChecking(group: string, signal: AbortSignal): Promise<never> {
+    for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestCheckPauseMs)) {
+      await delay(pauseMs, undefined, { signal })
+      await check(group, new Set(), signal).catch((error: unknown) => {
+        if (isRefusal(error)) throw error
+      })
+    }
+  }
+
+  async function receive(context: ReceiverContext, end: (reason: unknown) => void): Promise<void> {
+    const { name, signal } = context
+    const placeOf = await locate(signal)
+    const lists = Array.from({ length: Math.ceil(streams.length / together) }, (_, index) =>
+      streams.slice(index * together, (index + 1) * together),
+    )
+    const errors: unknown[] = []
+    const following = lists.map(async (list) => {
+      try {
+        await withLink(placeOf(list[0] ?? ''), signal, (link) => follow(link, list, context))
+      } catch (error) {
+        // One address can hide a cluster, as with ElastiCache Serverless.
+        if (replyOf(error).startsWith('CROSSSLOT')) together = 1
+        if (errors.push(explained(error, name, list)) < lists.length)
+          await delay(outliveMs, undefined, { signal }).catch(() => undefined)
+        end(errors[0])
+      }
+    })
+    await Promise.all([...following, keepChecking(name, signal).catch(end)])
+    signal.throwIfAborted()
+  }
+
+  return {
+    name: settings.name,
+    check: ({ name, signal }) => scoped(signal, (own) => check(name, new Set(streams), own)),
+    receive: (context) =>
+      scoped(context.signal, (signal, end) => receive({ ...context, signal }, end)).catch((error: unknown) => {
+        if (!context.signal.aborted) throw error
+      }),
+  }
+}
+
+/** Runs `work` with a signal that it can abort itself, and on which every shard may listen. */
+async function scoped(
+  outer: AbortSignal,
+  work: (signal: AbortSignal, end: (reason: unknown) => void) => Promise<void>,
+): Promise<void> {
+  const ending = new AbortController()
+  const scope = firstAbort([outer, ending.signal])
+  setMaxListeners(0, scope.signal)
+  try {
+    await work(scope.signal, (reason) => ending.abort(reason))
+  } finally {
+    scope.release()
+  }
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
+}
+
+/** Redis names neither the stream nor the remedy. */
+function explained(cause: unknown, group: string, streams: readonly string[]): unknown {
+  const reply = replyOf(cause)
+  if (reply.includes('WRONGTYPE'))
+    return new Error(`${messageOf(cause)}. Delete the key ${streams.join(' or ')}, or correct the option stream`, {
+      cause,
+    })
+  if (!reply.includes('NOGROUP')) return cause
+  const [, stream = streams.join(' or ')] = /No such key '(.*)' or consumer group/.exec(reply) ?? []
+  const fix = 'The receiver creates both again. If the stream was deleted, replay its unread events from the outbox'
+  return new Error(`The stream ${stream} or its group ${group} no longer exists. ${fix}`, { cause })
+}

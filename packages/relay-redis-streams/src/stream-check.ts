@@ -1,0 +1,80 @@
+import { OutboxError } from '@inorder/core'
+import { type Link, replyOf } from './link.ts'
+import type { ReceiverSettings } from './receiver-options.ts'
+import { shardsOf } from './record.ts'
+import { fieldsOf } from './trimmed.ts'
+
+/** Keys spread evenly, so a publisher with more shards soon writes to one of the next few. */
+const probedShards = 32
+
+/** Streams that the receiver does not read, and that a publisher with another number of shards would write. */
+export function otherShardsOf({ bases, shards, streams }: ReceiverSettings): string[] {
+  const own = new Set(streams)
+  const others = bases.flatMap((base) => [base, ...shardsOf(base, shards + probedShards)])
+  return others.filter((stream) => !own.has(stream))
+}
+
+/**
+ * Checks one server and its streams. What this user may not read counts as safe.
+ *
+ * @throws OutboxError QUEUE_UNSAFE
+ */
+export async function mustBeSafe(
+  link: Link,
+  { group, shards }: { readonly group: string; readonly shards: number },
+  { streams, others }: { readonly streams: readonly string[]; readonly others: readonly string[] },
+): Promise<void> {
+  const ask = (command: string, ...args: string[]): Promise<unknown> =>
+    link.call(command, args).catch((error: unknown) => {
+      if (replyOf(error) === '') throw error
+    })
+  // Managed servers refuse CONFIG, but answer INFO.
+  const memory = streams.length === 0 ? '' : String(await ask('INFO', 'memory'))
+  const policy = /^maxmemory_policy:(allkeys-\S+)/m.exec(memory)?.[1]
+  if (policy !== undefined && !/^maxmemory:0\s/m.test(memory))
+    refuse(
+      `maxmemory-policy is ${policy}, so a full Redis deletes whole streams with their unread entries`,
+      'Run CONFIG SET maxmemory-policy noeviction',
+    )
+  for (const stream of streams) {
+    if (Number(await ask('PTTL', stream)) >= 0)
+      refuse(
+        `The stream ${stream} has a time to live, so Redis will delete its unread entries`,
+        `Run PERSIST ${stream}`,
+      )
+  }
+  for (const stream of others) {
+    if (!(Number(await ask('EXISTS', stream)) > 0)) continue
+    const [newest] = ((await ask('XREVRANGE', stream, '+', '-', 'COUNT', '1')) ?? []) as [Buffer][]
+    if (newest === undefined) continue
+    const groups = (((await ask('XINFO', 'GROUPS', stream)) ?? []) as unknown[][]).map((flat) =>
+      fieldsOf(flat.map(String)),
+    )
+    const own = groups.find((each) => each.get('name') === group)
+    if (own?.get('pending') === '0' && own.get('last-delivered-id') === String(newest[0])) continue
+    refuse(
+      `The stream ${stream} has unread entries, and a receiver with shards: ${shards} does not read it`,
+      'Set shards to the number of the publisher. If the stream is left from an earlier number, read it to its end or delete it',
+    )
+  }
+}
+
+/** A new group begins at the first entry. An existing one stays as it is. */
+export async function createGroup(link: Link, group: string, stream: string): Promise<void> {
+  // A full Redis refuses XGROUP CREATE even for a group that exists.
+  const exists = await link.call('XPENDING', [stream, group, '-', '+', 1]).then(
+    () => true,
+    (error: unknown) => {
+      if (replyOf(error).startsWith('NOGROUP')) return false
+      throw error
+    },
+  )
+  if (exists) return
+  await link.call('XGROUP', ['CREATE', stream, group, '0', 'MKSTREAM']).catch((error: unknown) => {
+    if (!replyOf(error).startsWith('BUSYGROUP')) throw error
+  })
+}
+
+function refuse(what: string, fix: string): never {
+  throw new OutboxError('QUEUE_UNSAFE', `${what}. ${fix}.`)
+}
