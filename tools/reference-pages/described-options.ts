@@ -186,6 +186,12 @@ export const described: readonly Described[] = [
     interface: 'RabbitMqReaderOptions',
   },
   {
+    title: 'rabbitMqReceiver',
+    text: 'From `@inorder/relay-rabbitmq`.',
+    file: 'packages/relay-rabbitmq/src/receiver-options.ts',
+    interface: 'RabbitMqReceiverOptions',
+  },
+  {
     title: 'redisStreamsPublisher',
     text: 'From `@inorder/relay-redis-streams`.',
     file: 'packages/relay-redis-streams/src/options.ts',
@@ -196,6 +202,12 @@ export const described: readonly Described[] = [
     text: 'From `@inorder/relay-redis-streams`.',
     file: 'packages/relay-redis-streams/src/reader.ts',
     interface: 'RedisStreamsReaderOptions',
+  },
+  {
+    title: 'redisStreamsReceiver',
+    text: 'From `@inorder/relay-redis-streams`.',
+    file: 'packages/relay-redis-streams/src/receiver-options.ts',
+    interface: 'RedisStreamsReceiverOptions',
   },
   {
     title: 'httpPublisher',
