@@ -3,6 +3,7 @@ import { fromPg, isPgPool } from './from-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
+import { refusingLate } from './postgres-js-session.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
 
 /** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
@@ -55,13 +56,24 @@ export function fromDrizzle<D extends DrizzleDb>(
       return guardedSession(textQuery(tx), calls)
     },
     transaction: (given, work) =>
-      libraryTransaction(beginner(given, 'transaction'), { work, check, onOver: (tx) => over.add(tx) }),
+      libraryTransaction(beginner(given, 'transaction'), {
+        work: (tx: DrizzleTransactionOf<D>) => work(guarded(tx, () => over.has(tx))),
+        check,
+        onOver: (tx) => over.add(tx),
+      }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),
   }
+}
+
+/** On postgres.js, each transaction of Drizzle has its own session, whose client is the driver's transaction. */
+function guarded<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
+  const { session } = tx as { readonly session?: { client?: unknown } }
+  if (typeof session?.client === 'function') session.client = refusingLate(session.client, isOver, calls)
+  return tx
 }
 
 function check(tx: DrizzleTransaction): Promise<void> {

@@ -6,6 +6,7 @@ import {
   connectPostgresJs,
   type PostgresJsFactory,
   type PostgresJsSession,
+  refusingLate,
   runPostgresJs,
 } from './postgres-js-session.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
@@ -60,31 +61,17 @@ export function fromPostgresJs<S extends PostgresJs>(
     transaction(db, work) {
       // A savepoint, inside a transaction of the caller.
       const begin = beginner<PostgresJsTransactionOf<S>>(db, 'savepoint' in db ? 'savepoint' : 'begin')
-      const guarded: typeof begin = (run) => begin((tx) => run(refusingWhen(over, tx)))
+      const guarded: typeof begin = (run) =>
+        begin((tx) => {
+          const handle: typeof tx = refusingLate(tx, () => over.has(handle), calls)
+          return run(handle)
+        })
       return libraryTransaction(guarded, { work, check, onOver: (tx) => over.add(tx) })
     },
     ...(typeof postgres === 'function'
       ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),
   }
-}
-
-/** A handle whose late statements fail. They would commit alone, run in a foreign transaction, or end the process. */
-function refusingWhen<Tx extends object>(over: WeakSet<object>, tx: Tx): Tx {
-  function refuseLate(): void {
-    if (over.has(handle)) throw notInTransaction(calls)
-  }
-  const handle = new Proxy(tx, {
-    apply(target, self, given) {
-      refuseLate()
-      return Reflect.apply(target as () => unknown, self, given) as unknown
-    },
-    get(target, name) {
-      if (name === 'unsafe' || name === 'file' || name === 'savepoint') refuseLate()
-      return Reflect.get(target, name)
-    },
-  })
-  return handle
 }
 
 function isSession(value: unknown): value is PostgresJsSession {
