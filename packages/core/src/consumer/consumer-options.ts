@@ -52,7 +52,10 @@ export interface HandlerCall {
   readonly event: OutboxEvent
 }
 
-/** Calls `run`, which rejects with the cause if the event took no effect. Its own result and errors change no outcome. */
+/**
+ * Calls `run` before its first `await`. That starts the handler, and rejects with the cause if its transaction does not commit.
+ * Its own result and errors change no outcome.
+ */
 export type TraceHandler = (call: HandlerCall, run: () => Promise<void>) => unknown
 
 export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
@@ -78,6 +81,12 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    * Minimum 1. While slow handlers take all room, each other handler may still run once.
    */
   readonly concurrency?: number
+  /**
+   * Waiting events of one key and one handler that share a transaction. Default 1, at most 100. More are quicker after a
+   * backlog. If one fails or they take longer than `handlerTimeoutMs`, all roll back and run again, one at a time. That repeats
+   * their effects outside `tx`.
+   */
+  readonly eventsPerTransaction?: number
   /**
    * How long a handler may take with its transaction, in ms. Default 5,000, minimum 1, at most a day. Then the transaction
    * rolls back, and the attempt counts.
@@ -114,7 +123,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly statementTimeoutMs?: number
   /** Whether to listen for wake-ups of other replicas. Default true. */
   readonly listen?: boolean
-  /** Runs around each handler and its transaction: `traceHandler` of `@inorder/telemetry`. Default: none. */
+  /** Runs around each handler: `traceHandler` of `@inorder/telemetry`. Default: none. */
   readonly traceHandler?: TraceHandler
   /** Called when an event becomes `held` or `failed`: alert someone. Errors it throws are reported, not raised. */
   readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
@@ -127,7 +136,10 @@ export type AnyConsumerOptions = ConsumerOptions<unknown, unknown>
 
 export type ConsumerSettings = AnyConsumerOptions &
   Required<
-    Pick<AnyConsumerOptions, 'concurrency' | 'handlerTimeoutMs' | 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'>
+    Pick<
+      AnyConsumerOptions,
+      'concurrency' | 'eventsPerTransaction' | 'handlerTimeoutMs' | 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'
+    >
   >
 
 /** Options that a consumer passes to its relay. */
@@ -171,6 +183,7 @@ const table: OptionTable = {
   otherwise: functionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
   concurrency: numberOption({ min: 1, max: 1000 }),
+  eventsPerTransaction: numberOption({ min: 1, max: 100 }),
   handlerTimeoutMs: numberOption({ min: 1, max: dayMs, integer: false }),
   maxBacklog: numberOption({ min: 1, max: 100_000_000 }),
   retainPublishedMs: {
@@ -192,6 +205,7 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
   return {
     ...given,
     concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),
+    eventsPerTransaction: given.eventsPerTransaction ?? 1,
     handlerTimeoutMs: given.handlerTimeoutMs ?? 5000,
     maxBacklog: given.maxBacklog ?? 100_000,
     retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,

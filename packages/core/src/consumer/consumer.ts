@@ -127,7 +127,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   let stoppedAt = performance.now()
   let endTolerance: (() => void) | undefined
 
-  const publisher = effectsPublisher(settings, names, { handled: () => void (own.handled += 1), skipped })
+  const publisher = effectsPublisher(settings, names, { handled: (events) => void (own.handled += events), skipped })
   const relaySettings = readRelayOptions({ ...relayOptionsOf(settings), publisher }, 'createConsumer')
   const relay = createRelay({
     client,
@@ -262,8 +262,7 @@ function relayOptionsOf(settings: ConsumerSettings): Omit<RelayOptions, 'publish
   return {
     ...Object.fromEntries([...relayOptionNames, 'onSignal' as const].map((name) => [name, settings[name]])),
     publishTimeoutMs: settings.handlerTimeoutMs,
-    // The limits count events. With more than one at a time, a key would reserve the room of several handlers.
-    batchSize: 1,
+    batchSize: settings.eventsPerTransaction,
     maxInFlight: settings.concurrency,
     maxInFlightPerDestination: settings.concurrency,
   }

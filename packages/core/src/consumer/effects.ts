@@ -1,19 +1,18 @@
-import { longestTimerMs } from '../connection/pace.ts'
 import type { OutboxEvent } from '../contract/event.ts'
-import { readPayload } from '../contract/event-registry.ts'
+import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
 import { orAbort } from '../contract/first-abort.ts'
 import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../contract/publisher.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import { handlerName, undecoded } from '../handlers/named-handlers.ts'
 import { claimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
-import type { ConsumerHandler, ConsumerSettings, HandlerCall } from './consumer-options.ts'
-import { runHandler } from './handler-transaction.ts'
+import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
+import { runHandlers } from './handler-transaction.ts'
 import { unreadableTopic } from './received-event.ts'
 
 const capabilities: PublisherCapabilities = {
   maxEventBytes: Infinity,
-  maxRun: 1,
+  maxRun: Infinity,
   order: 'key',
   dedupe: { by: 'none', windowMs: 0 },
   // The claim stops a late transaction of any replica.
@@ -26,57 +25,93 @@ const capabilities: PublisherCapabilities = {
 /** The server's timeouts are for a frozen process. One that runs ends its transaction before them. */
 const serverLaterMs = 1000
 
-/** The publisher of an inbox: it runs the handler of each event in a transaction. */
+/** Events of failed transactions that are remembered. A forgotten one only shares a transaction once more. */
+const mostAlone = 100_000
+
+/** The publisher of an inbox: it runs the handler of each event in a transaction. The events of a call have one handler. */
 export function effectsPublisher(
   settings: ConsumerSettings,
   names: Names,
-  on: { readonly handled: () => void; readonly skipped: (event: OutboxEvent, isKnown: boolean) => void },
+  on: { readonly handled: (events: number) => void; readonly skipped: (event: OutboxEvent, isKnown: boolean) => void },
 ): Publisher {
   const { name: consumer, client, db, events: registry, otherwise, handlerTimeoutMs: timeoutMs } = settings
   const handlers = new Map(Object.entries(settings.handlers))
-  const claimOf = claimStatement(names, Math.min(timeoutMs + serverLaterMs, longestTimerMs))
+  const claimOf = claimStatement(names, timeoutMs + serverLaterMs)
   const traced = tracing(settings)
+  /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
+  const alone = new Set<string>()
+  const nameOf = (event: OutboxEvent): string | undefined => handlerName(event, handlers, registry)
 
-  async function apply(
-    event: OutboxEvent,
-    named: ConsumerHandler<unknown> | undefined,
-    signal: AbortSignal,
-  ): Promise<Failure | undefined> {
-    let given = event
-    if (named !== undefined && registry !== undefined) {
-      const read = await orAbort(readPayload(registry, event), signal).catch((cause: unknown) => ({
-        problems: [{ path: '/payload', message: 'took too long' }],
-        cause,
-      }))
-      if ('problems' in read) return undecoded(read)
-      given = { ...event, ...read } as OutboxEvent
-    }
-    const handle = (tx: unknown): unknown => (named ?? otherwise)?.(given, { tx, signal })
-    return runHandler({ client, db, claim: claimOf(event), handle, timeoutMs, signal })
+  function namedHandler(event: OutboxEvent): typeof otherwise {
+    const name = nameOf(event)
+    return name === undefined ? undefined : handlers.get(name)
   }
 
-  async function publishOne(event: OutboxEvent, signal: AbortSignal): Promise<RunResult> {
-    if (event.topic === unreadableTopic) return { acknowledged: 0, failure: unreadable(event) }
-    const name = handlerName(event, handlers, registry)
-    const named = name === undefined ? undefined : handlers.get(name)
-    if (named === undefined && otherwise === undefined) {
-      on.skipped(event, name !== undefined)
-      return { acknowledged: 1 }
+  async function apply(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
+    const calls: ((tx: unknown) => unknown)[] = []
+    for (const event of events) {
+      const named = namedHandler(event)
+      const given = named === undefined || registry === undefined ? event : await decoded(registry, event, signal)
+      if ('kind' in given) return given
+      const call = { consumer, handler: nameOf(event) ?? event.topic, event }
+      calls.push((tx) =>
+        traced(
+          call,
+          () => (named ?? otherwise)?.(given, { tx, signal }),
+          () => outcome,
+        ),
+      )
     }
-    const failure = await traced({ consumer, handler: name ?? event.topic, event }, () => apply(event, named, signal))
-    if (failure !== undefined) return { acknowledged: 0, failure }
-    on.handled()
-    return { acknowledged: 1, settled: true }
+    const outcome = runHandlers({ client, db, claim: claimOf(events), handlers: calls, timeoutMs, signal })
+    return outcome
+  }
+
+  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    const [first] = run
+    if (first === undefined) return { acknowledged: 0 }
+    if (first.topic === unreadableTopic) return { acknowledged: 0, failure: unreadable(first) }
+    if (otherwise === undefined && run.every((event) => namedHandler(event) === undefined)) {
+      for (const event of run) on.skipped(event, nameOf(event) !== undefined)
+      return { acknowledged: run.length }
+    }
+    const events = first.attempt > 1 || alone.has(first.eventId) ? [first] : run
+    const failure = await apply(events, signal)
+    if (failure === undefined) {
+      for (const { eventId } of events) alone.delete(eventId)
+      on.handled(events.length)
+      return { acknowledged: events.length, settled: true }
+    }
+    if (events.length === 1) return { acknowledged: 0, failure }
+    if (alone.size > mostAlone) alone.clear()
+    for (const { eventId } of events) alone.add(eventId)
+    const what = `A transaction of ${String(events.length)} events failed, so they run one at a time`
+    return {
+      acknowledged: 0,
+      failure: { kind: 'transient', retryAfterMs: 0, cause: new Error(what, { cause: failure.cause }) },
+    }
   }
 
   return {
     name: `consumer ${consumer}`,
     capabilities,
-    destination: (event) => handlerName(event, handlers, registry) ?? event.topic,
-    publish: async ([event], signal) => (event === undefined ? { acknowledged: 0 } : publishOne(event, signal)),
+    destination: (event) => nameOf(event) ?? event.topic,
+    publish,
     connect: () => Promise.resolve(),
     check: () => Promise.resolve({ ok: true, findings: [] }),
     close: () => Promise.resolve(),
+  }
+}
+
+async function decoded(
+  registry: EventRegistry,
+  event: OutboxEvent,
+  signal: AbortSignal,
+): Promise<OutboxEvent | Failure> {
+  try {
+    const read = await orAbort(readPayload(registry, event), signal)
+    return 'problems' in read ? undecoded(read) : ({ ...event, ...read } as OutboxEvent)
+  } catch (cause) {
+    return undecoded({ problems: [{ path: '/payload', message: 'was not validated in time' }], cause })
   }
 }
 
@@ -85,17 +120,20 @@ function unreadable({ headers: { problem = 'the reason was erased' } }: OutboxEv
   return { kind: 'permanent', cause: new Error(`A message could not be read: ${problem}. ${advice}`) }
 }
 
-type Apply = () => Promise<Failure | undefined>
+/** Calls `handle` and returns its result. `outcome` is that of its transaction. */
+type Traced = (call: HandlerCall, handle: () => unknown, outcome: () => Promise<Failure | undefined>) => unknown
 
-/** The handler runs exactly once, whatever `traceHandler` does. Only the part before its first `await` can wrap it. */
-function tracing({ traceHandler }: ConsumerSettings): (call: HandlerCall, apply: Apply) => ReturnType<Apply> {
-  if (traceHandler === undefined) return (_, apply) => apply()
+/** The handler runs exactly once, whatever `traceHandler` does. */
+function tracing({ traceHandler }: ConsumerSettings): Traced {
+  if (traceHandler === undefined) return (_, handle) => handle()
   const warn = warnOnce('traceHandler')
-  return (call, apply) => {
-    let outcome: ReturnType<Apply> | undefined
+  return (call, handle, outcome) => {
+    let handling: Promise<unknown> | undefined
     let failure: Failure | undefined
+    const once = (): Promise<unknown> => (handling ??= (async () => handle())())
     function run(): Promise<void> {
-      const ran = (outcome ??= apply()).then((ended) => {
+      void once()
+      const ran = outcome().then((ended) => {
         failure = ended
         if (ended !== undefined) throw ended.cause
       })
@@ -108,6 +146,6 @@ function tracing({ traceHandler }: ConsumerSettings): (call: HandlerCall, apply:
         if (cause !== failure?.cause) warn(cause)
       },
     )
-    return (outcome ??= apply())
+    return once()
   }
 }

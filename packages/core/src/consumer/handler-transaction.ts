@@ -13,7 +13,8 @@ export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
   readonly db: unknown
   readonly claim: Statement
-  readonly handle: (tx: unknown) => unknown
+  /** One for each event of the claim. */
+  readonly handlers: readonly ((tx: unknown) => unknown)[]
   readonly timeoutMs: number
   readonly signal: AbortSignal
 }
@@ -32,26 +33,30 @@ const lastWordMs = 100
 const answerMs = 500
 
 /**
- * Claims an event and runs its handler in one transaction. Resolves with undefined if that has committed. Never rejects.
+ * Claims events and runs their handlers in one transaction. Resolves with undefined if that has committed. Never rejects.
  *
  * No answer can make an event take effect twice or lose it: the relay stores a failure only for a row that is still pending
  * once it can lock it, and every retry must win the claim.
  */
-export async function runHandler(transaction: HandlerTransaction): Promise<Failure | undefined> {
-  const { client, db, claim, handle, timeoutMs, signal } = transaction
+export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
+  const { client, db, claim, handlers, timeoutMs, signal } = transaction
   let step: Step = 'claiming'
-  const run = async (tx: unknown, statement: Statement): Promise<number> =>
-    (await (await client.session(tx)).run(statement)).rows.length
+  async function run(tx: unknown, statement: Statement): Promise<number> {
+    // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
+    const opened = client.session(tx)
+    return (await (opened instanceof Promise ? await opened : opened).run(statement)).rows.length
+  }
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
     run(tx, statement).then(() => false, saysSessionEnded)
 
   async function work(tx: unknown): Promise<void> {
     signal.throwIfAborted()
     // Not a success: the next event of the key may not start before the relay has read the key again.
-    if ((await run(tx, claim)) === 0) throw new Error('Another replica or an operator has locked or changed the event')
+    if ((await run(tx, claim)) < handlers.length)
+      throw new Error('Another replica or an operator has locked or changed the event')
     signal.throwIfAborted()
     step = 'handling'
-    const handling = handleOrThrow(tx)
+    const handling = handleAll(tx)
     try {
       await orAbort(handling, signal)
     } catch (error) {
@@ -63,10 +68,13 @@ export async function runHandler(transaction: HandlerTransaction): Promise<Failu
     step = 'committing'
   }
 
-  /** A handler that returns its error has forgotten to throw it. */
-  async function handleOrThrow(tx: unknown): Promise<void> {
-    const returned = await handle(tx)
-    if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
+  async function handleAll(tx: unknown): Promise<void> {
+    for (const handle of handlers) {
+      signal.throwIfAborted()
+      const returned = await handle(tx)
+      // It has forgotten to throw its error.
+      if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
+    }
   }
 
   /**

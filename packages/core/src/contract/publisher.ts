@@ -68,7 +68,7 @@ export interface RunResult {
   readonly receipts?: readonly Receipt[]
   /**
    * The publisher has itself marked the acknowledged events as published, so the relay stores nothing for them. A consumer does
-   * that in the transaction of its handler. Default: false.
+   * that in the transaction of its handler. It may then leave the rest of the batch without a failure. Default: false.
    */
   readonly settled?: boolean
 }

@@ -119,7 +119,14 @@ export function createEngine(options: EngineOptions): Engine {
   })
   const rates = createRateLimits({ budget, slots: () => slots.size, now: () => performance.now() })
   const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
-  const inFlight = createInFlight({ ...settings, batchSize, slowMs: limits.slowMs }, () => performance.now(), rates)
+  const isConsumer = options.receiver !== undefined
+  const inFlight = createInFlight(
+    { ...settings, batchSize, slowMs: limits.slowMs, countsCalls: isConsumer },
+    () => performance.now(),
+    rates,
+  )
+  // An event that a consumer skips is stored before the next one takes effect, or a new handler could get it out of order.
+  const waitsUntilStored = settings.batchSize === 1 || isConsumer
   const isolation = createIsolation(slots)
   const breakers = createBreakers({ minMs: settings.breakerMinMs, maxMs: settings.breakerMaxMs })
   const deadlines = createDeadlines({ ms: settings.publishTimeoutMs, graceMs: settings.publishGraceMs })
@@ -165,8 +172,8 @@ export function createEngine(options: EngineOptions): Engine {
     owner: () => ownership.relay,
     emit,
     stopped,
-    // With `batchSize` 1 a key waits for each, and with a small `maxInFlight` all keys soon do.
-    enough: settings.batchSize === 1 ? 1 : Math.min(enoughToStore, inFlight.maxUnsaved / 2),
+    // A key may wait for each, and with a small `maxInFlight` all keys soon do.
+    enough: waitsUntilStored ? 1 : Math.min(enoughToStore, inFlight.maxUnsaved / 2),
     isPublishing: (): boolean => runs.running > 0,
     acknowledged: purger.acknowledged,
   })
@@ -181,7 +188,7 @@ export function createEngine(options: EngineOptions): Engine {
     isCurrent: ({ slot, epoch, queue }, now) =>
       epoch !== undefined && epoch === slots.epoch(slot) && keys.isCurrent(queue[0]?.readAt ?? 0, now),
     mayRun({ slot, queue: [first], inFlight: unsaved }, now) {
-      if (settings.batchSize === 1 && unsaved > 0) return false
+      if (waitsUntilStored && unsaved > 0) return false
       return first === undefined || !isolation.applies(slot) || isolation.mayStart(slot, first.eventId, now)
     },
     run(key, destination) {

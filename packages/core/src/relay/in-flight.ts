@@ -9,6 +9,8 @@ export interface InFlightLimits {
   readonly batchSize: number
   readonly batchBytes: number
   readonly slowMs: number
+  /** The limits of events count batches instead, and a batch is one call. For a consumer, where each call takes a connection. */
+  readonly countsCalls?: boolean
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
@@ -100,7 +102,7 @@ export function createInFlight(
   now: () => number,
   rates?: Pick<RateLimits, 'room' | 'take'>,
 ): InFlight {
-  const { maxInFlight, maxInFlightBytes, maxInFlightPerDestination } = limits
+  const { maxInFlight, maxInFlightBytes, maxInFlightPerDestination, countsCalls = false } = limits
   const perDestination = new Map<string, DestinationLoad>()
   const perSlot = new Map<number, number>()
   const perKey = new Map<Key, number>()
@@ -114,6 +116,7 @@ export function createInFlight(
   const lagging = new Set<string>()
   let quickIn = -Infinity
   let events = 0
+  let unanswered = 0
   /**
    * One large event is in flight outside the limits. If it needed room, steady traffic would delay it without a limit.
    * If it used most of the room, a slow one would delay all other keys.
@@ -121,7 +124,7 @@ export function createInFlight(
   let apart: EventRow | undefined
   const large = Math.min(limits.batchBytes * runsOfAKey, maxInFlightBytes / 2)
 
-  const waitsForDatabase = (): boolean => events - sent.events >= maxUnsaved
+  const waitsForDatabase = (): boolean => events - unanswered >= maxUnsaved
 
   function recentLoads(): typeof recent {
     const period = Math.floor((2 * now()) / limits.slowMs)
@@ -170,8 +173,9 @@ export function createInFlight(
     }
     const batch = begun.get(key) ?? { load: current, calledIn: period }
     const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
+    unanswered += sign * rows.length
     for (const load of [sent, own, batch.load]) {
-      load.events += sign * rows.length
+      load.events += sign * (countsCalls ? 1 : rows.length)
       if (rows[0] !== apart || load === batch.load) load.bytes += sign * bytes
     }
     if (sign < 0 && period <= batch.calledIn + periodsToLag) {
@@ -209,8 +213,12 @@ export function createInFlight(
     bytesOf,
     roomFor,
     fitting({ queue }, destination) {
-      const room = roomFor(destination, queue[0]?.topic)
-      const most = Math.min(room, mostOfAKey)
+      const topic = queue[0]?.topic
+      const room = roomFor(destination, topic)
+      const most =
+        countsCalls && room > 0
+          ? Math.min(limits.batchSize, rates?.room(destination, topic) ?? Infinity)
+          : Math.min(room, mostOfAKey)
       const own = bytesOf(destination)
       const share = Math.min(
         halfLeft(maxInFlightBytes, sent.bytes, own),
@@ -224,7 +232,7 @@ export function createInFlight(
         if (taken >= most || size > mostBytes) break
         // Events behind the first call only wait, so they take a part of what is left: many slow keys must leave room too.
         const isInFirstCall = taken < limits.batchSize && size <= limits.batchBytes
-        if (!isInFirstCall && (taken >= room / partOfAKey || size > share / partOfAKey)) break
+        if (!isInFirstCall && (countsCalls || taken >= room / partOfAKey || size > share / partOfAKey)) break
         taken += 1
       }
       if (taken > 0 || most <= 0) return queue.slice(0, taken)

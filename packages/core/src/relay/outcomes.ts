@@ -180,7 +180,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       leaveFlight(run, rows.slice(stored))
       if (outcome.failure !== undefined) options.onFailure()
       if (decision.entries.length === 0) finish(run)
-      else if (outcome.isSettled === true) settled(run, rows.slice(written))
+      else if (outcome.isSettled === true) settled(run, rows.slice(written, stored))
       else save(run, rows.slice(written, stored), decision.entries, decision.ended)
     },
   }

@@ -21,29 +21,35 @@ const thenForA1 =
   }
 
 describe('three replicas of a consumer', () => {
-  it('apply each event once and in order, although all store overlapping batches and handlers fail', async () => {
-    await using fixture = await consumerFixture()
-    const failed = new Set<string>()
-    const orders: ConsumerHandler<Tx> = async (event, context) => {
-      await effect(event, context)
-      if (labelOf(event).endsWith('7') && failed.size < failed.add(event.eventId).size) throw retryIn(0)
-    }
-    const replicas = await Promise.all(range(3).map(() => fixture.started({ handlers: { orders } })))
-    const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']
-    const byKey = keys.map((key) => range(30).map((n) => message(`${key}${String(n)}`)))
-    await Promise.all(
-      replicas.map(async ({ store }, index) => {
-        const order = index === 1 ? byKey.toReversed() : byKey
-        for (let from = 0; from < 30; from += 5) await store(order.flatMap((all) => all.slice(from, from + 8 + index)))
-      }),
-    )
-    await fixture.when(() => replicas.reduce((sum, each) => sum + each.counts().handled, 0) === 240)
-    const effects = await fixture.effects()
-    expect(keys.map((key) => effects.filter((label) => label.startsWith(key)))).toEqual(
-      byKey.map((all) => all.map(labelOf)),
-    )
-    expect(fixture.signals.filter((signal) => signal.kind === 'receiver' && signal.cause !== undefined)).toEqual([])
-  })
+  it.each([1, 10])(
+    'apply each event once and in order, with overlapping batches, failures and %i a transaction',
+    async (eventsPerTransaction) => {
+      await using fixture = await consumerFixture()
+      const failed = new Set<string>()
+      const orders: ConsumerHandler<Tx> = async (event, context) => {
+        await effect(event, context)
+        if (labelOf(event).endsWith('7') && failed.size < failed.add(event.eventId).size) throw retryIn(0)
+      }
+      const replicas = await Promise.all(
+        range(3).map(() => fixture.started({ handlers: { orders }, eventsPerTransaction })),
+      )
+      const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']
+      const byKey = keys.map((key) => range(30).map((n) => message(`${key}${String(n)}`)))
+      await Promise.all(
+        replicas.map(async ({ store }, index) => {
+          const order = index === 1 ? byKey.toReversed() : byKey
+          for (let from = 0; from < 30; from += 5)
+            await store(order.flatMap((all) => all.slice(from, from + 8 + index)))
+        }),
+      )
+      await fixture.when(() => replicas.reduce((sum, each) => sum + each.counts().handled, 0) === 240)
+      const effects = await fixture.effects()
+      expect(keys.map((key) => effects.filter((label) => label.startsWith(key)))).toEqual(
+        byKey.map((all) => all.map(labelOf)),
+      )
+      expect(fixture.signals.filter((signal) => signal.kind === 'receiver' && signal.cause !== undefined)).toEqual([])
+    },
+  )
 })
 
 describe('a handler that fails', () => {
@@ -132,6 +138,38 @@ describe('a handler that fails', () => {
   })
 })
 
+describe('events that share a transaction', () => {
+  const labels = range(12).map((n) => `a${String(n)}`)
+
+  it('are as many as eventsPerTransaction', async () => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({ eventsPerTransaction: 5 })
+    await consumer.store(labels.map((label) => message(label)))
+    await consumer.drain()
+    const { rows } = await fixture.pool.query(
+      'select count(*)::int n from effects group by xmin::text order by min(position)',
+    )
+    expect(rows).toEqual([{ n: 5 }, { n: 5 }, { n: 2 }])
+  })
+
+  it.each<[string, () => unknown]>([
+    ['fails', () => permanent('a bug')],
+    ['hangs', () => never],
+  ])('take effect up to one that %s, and only that one spends an attempt', async (_, fail) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: { orders: (event, context) => (labelOf(event) === 'a4' ? fail() : effect(event, context)) },
+      eventsPerTransaction: 5,
+      maxAttempts: 1,
+      handlerTimeoutMs: 1000,
+    })
+    await consumer.store(labels.map((label) => message(label)))
+    await fixture.when(() => consumer.counts().failed === 1)
+    expect(await fixture.effects()).toEqual(['a1', 'a2', 'a3'])
+    expect(await fixture.rows()).toMatchObject({ a4: { status: 'held' }, a5: { status: 'pending', attempts: 0 } })
+  })
+})
+
 describe('the claim of an event', () => {
   it.each([
     ['locked', 'begin; select from inbox_billing.events where id = 2 for update', ['a1', 'a2', 'a3']],
@@ -194,6 +232,7 @@ describe('handlers', () => {
     [{}, 40, 10],
     [{}, 10, 4],
     [{ concurrency: 20 }, 40, 20],
+    [{ eventsPerTransaction: 5 }, 40, 10],
   ])('with the options %j and a pool of %i run %i at a time', async (options, maxSessions, expected) => {
     await using fixture = await consumerFixture()
     const release = gate()
@@ -206,7 +245,7 @@ describe('handlers', () => {
     })
     await consumer.store(range(150).map((n) => message(String(n), { key: String(n % 30) })))
     await expect.poll(() => running).toBe(expected)
-    expect(consumer.health().eventsInFlight).toBe(expected)
+    expect(consumer.health().lanesInFlight).toBe(expected)
     release.open()
   })
 

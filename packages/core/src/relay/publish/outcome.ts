@@ -29,9 +29,10 @@ export function readOutcome(result: unknown, length: number): Outcome {
     return outside(`acknowledged ${String(acknowledged)} events`)
   }
   if (acknowledged > length) return outside(`acknowledged ${String(acknowledged)} events of a run of ${String(length)}`)
+  if (settled === true && failure === undefined && acknowledged > 0) return { acknowledged, isSettled: true }
   if (acknowledged === length && failure !== undefined)
     return outside('acknowledged the whole run and reported a failure')
-  if (acknowledged === length) return settled === true ? { acknowledged, isSettled: true } : { acknowledged }
+  if (acknowledged === length) return { acknowledged }
   if (failure === undefined)
     return outside(`acknowledged ${String(acknowledged)} of ${String(length)} events without a failure`)
   if (typeof failure !== 'object' || (failure as unknown) === null || !kinds.has(failure.kind))

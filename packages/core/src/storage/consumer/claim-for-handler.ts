@@ -4,28 +4,43 @@ import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
 
 /**
- * Marks an event as published in the transaction of its handler, so that the mark commits with the effect.
+ * Marks events as published in the transaction of their handler, so that the marks commit with the effects.
  *
- * Parameters: $1 id, $2 event id, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms. Index: primary
- * key. Locks: the row, unless another session has locked it. The answer has no row if the event is locked or has changed.
+ * Parameters: $1 ids, $2 event ids, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms. For one event
+ * they are single values, which is cheaper. Index: primary key. Locks: the rows, unless another session has locked them. The
+ * answer has no row for an event that is locked or has changed.
  *
  * - It does not wait for a lock: a frozen replica may hold it, and the wait would take the place of another key's handler.
  * - The timeouts make the server end the transaction of a process that hangs or is frozen. They end with the transaction, so
  *   they work through a pooler.
- * - No partial index can serve this form of the status condition, as in `acknowledge`.
+ * - No other index can serve these forms of the conditions, as in `acknowledge`.
  */
-export function claimStatement(names: Names, timeoutMs: number): (event: OutboxEvent) => Statement {
-  const text = `${publishedSql(names, 'kept')}
-where e.id = (select id from ${names.table('events')} where id = $1::bigint for update skip locked)
-  and e.status in ('pending', '') and (e.event_id = $2::uuid) is true and greatest(e.attempts, 0) = $3::int and e.requeues = $4::int
+export function claimStatement(names: Names, timeoutMs: number): (events: readonly OutboxEvent[]) => Statement {
+  const locked = (ids: string): string =>
+    `select id from ${names.table('events')} where id = ${ids} for update skip locked`
+  function statement(rows: string, expected: string): Omit<Statement, 'values'> {
+    const text = `${publishedSql(names, 'kept')}
+where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true
 returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), pg_backend_pid()`
-  const directName = statementName('claim', text)
+    return { text, directName: statementName('claim', text) }
+  }
+  const one = statement(`(${locked('$1::bigint')})`, '= ($1::bigint, $2::uuid, $3::int, $4::int)')
+  const several = statement(
+    `any(array(${locked('any(array(select unnest($1::bigint[])))')}))`,
+    'in (select * from unnest($1::bigint[], $2::uuid[], $3::int[], $4::int[]))',
+  )
   const timeout = String(Math.ceil(timeoutMs))
-  return ({ id, eventId, attempt, requeues }) => ({
-    directName,
-    text,
-    values: [id, eventId, attempt - 1, requeues, timeout],
-  })
+  return (events) => {
+    const lists = [
+      events.map(({ id }) => id),
+      events.map(({ eventId }) => eventId),
+      events.map(({ attempt }) => attempt - 1),
+      events.map(({ requeues }) => requeues),
+    ]
+    return events.length === 1
+      ? { ...one, values: [...lists.flat(), timeout] }
+      : { ...several, values: [...lists, timeout] }
+  }
 }
 
 /** Succeeds as long as the session and its transaction are usable. */

@@ -1,0 +1,55 @@
+import pg from 'pg'
+import { describe, expect, it } from 'vitest'
+import { z } from 'zod'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { createConsumer } from '../../src/consumer/consumer.ts'
+import { OutboxError } from '../../src/contract/errors.ts'
+import { defineEvents } from '../../src/contract/event-registry.ts'
+import { handReceiver } from '../support/consumer-fixture.ts'
+
+const pool = new pg.Pool()
+const valid = {
+  name: 'billing',
+  client: fromPg(pool),
+  db: pool,
+  receiver: handReceiver(),
+  handlers: { placed: () => 0 },
+}
+const events = defineEvents({ paid: { schema: z.null(), key: () => 'a' } })
+
+function refused(options: unknown): string[] {
+  try {
+    createConsumer(options as typeof valid)
+    return []
+  } catch (error) {
+    if (!(error instanceof OutboxError && error.message.startsWith('createConsumer: '))) throw error
+    return error.problems.map(({ path }) => path)
+  }
+}
+
+describe('the options of a consumer', () => {
+  it.each<[object, string[]]>([
+    [{}, []],
+    [{ name: 'send-mail_2', retainPublishedMs: Infinity, maxAttempts: Infinity }, []],
+    [{ handlers: {}, otherwise: () => 0 }, []],
+    [{ name: 'Billing' }, ['name']],
+    [{ name: 'x'.repeat(58) }, ['name']],
+    [{ client: pool }, ['client']],
+    [{ db: undefined }, ['db']],
+    [{ db: 'postgres://localhost' }, ['db']],
+    [{ receiver: { publish: () => 0 } }, ['receiver']],
+    [{ handlers: {} }, ['handlers']],
+    [{ handlers: null }, ['handlers']],
+    [{ handlers: { placed: 'charge' } }, ['placed']],
+    [{ events }, ['placed']],
+    [{ retainPublishedMs: 0 }, ['retainPublishedMs']],
+    [{ backoffMinMs: 10, backoffMaxMs: 5 }, ['backoffMaxMs']],
+    [{ concurrency: 0, eventsPerTransaction: 101, schema: 'a' }, ['schema', 'concurrency', 'eventsPerTransaction']],
+  ])('number %# have these problems', (options, paths) => {
+    expect(refused({ ...valid, ...options }).toSorted()).toEqual(paths.toSorted())
+  })
+
+  it('must be an object', () => {
+    expect(refused(undefined)).toEqual(['options'])
+  })
+})
