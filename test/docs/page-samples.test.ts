@@ -153,12 +153,15 @@ test('the sample of why explains a waiting event and a missing one', async () =>
   expect(await explain(operator, '0197d3a0-0000-7000-8000-000000000001')).toMatchObject({ state: 'unknown' })
 })
 
-test('the sample of a test runs and passes', async () => {
+test.each([
+  ['place-order', 7],
+  ['billing', 1],
+])('the sample of a test runs and passes: %s', async (name, tests) => {
   const env = { ...process.env, DATABASE_URL: await freshDatabase() }
-  const file = 'docs/samples/how-to/testing/place-order.test.ts'
+  const file = `docs/samples/how-to/testing/${name}.test.ts`
   const { how, stdout } = await startProgram('--test', ['--test-reporter=tap', file], env).end
   expect(how, stdout).toBe(0)
-  expect(stdout).toMatch(/^# pass 7$/m)
+  expect(stdout).toContain(`\n# pass ${String(tests)}\n`)
 })
 
 test('the sample program answers its probes while the broker is down, and stops when asked', async () => {
