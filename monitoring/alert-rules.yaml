@@ -95,6 +95,15 @@ groups:
           summary: A destination of {{ $labels.outbox }} has been unavailable for a minute.
           description: The broker or a part of it is down, or refuses the relay. No attempt is counted, and everything is published in order when it is back. inorder status names the destination and its answer.
           runbook_url: /how-to/alerts#outboxbreakeropen
+      - alert: OutboxConsumerNotReceiving
+        expr: sum by (outbox) (outbox_receiver_status{status=~"connecting|refused|not-storing"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Replicas of the consumer with {{ $labels.outbox }} that have not received for a minute: {{ $value }}."
+          description: The broker is down or refuses them, a setting of the queue is unsafe, or the database accepts no messages. Messages wait at the broker. inorder status with the schema of the inbox shows the cause.
+          runbook_url: /how-to/alerts#outboxconsumernotreceiving
       - alert: OutboxMetricsMissing
         expr: group by (outbox) (outbox_slots_owned or outbox_listed or present_over_time(outbox_events[1d]) unless on (outbox) present_over_time(outbox_listed[1d])) unless on (outbox) outbox_events or group by (job) (present_over_time(outbox_listed[1d])) unless on (job) outbox_listed or on () absent(outbox_events)
         for: 5m

@@ -138,6 +138,16 @@ export const alerts: readonly Alert[] = [
       'The broker or a part of it is down, or refuses the relay. No attempt is counted, and everything is published in order when it is back. inorder status names the destination and its answer.',
   },
   {
+    name: 'OutboxConsumerNotReceiving',
+    severity: 'critical',
+    // Not `full`: slow handlers cause that, and OutboxPendingTooOld reports them.
+    expr: 'sum by (outbox) (outbox_receiver_status{status=~"connecting|refused|not-storing"}) > 0',
+    for: '1m',
+    summary: 'Replicas of the consumer with {{ $labels.outbox }} that have not received for a minute: {{ $value }}.',
+    description:
+      'The broker is down or refuses them, a setting of the queue is unsafe, or the database accepts no messages. Messages wait at the broker. inorder status with the schema of the inbox shows the cause.',
+  },
+  {
     name: 'OutboxMetricsMissing',
     severity: 'critical',
     // A job that lists no outbox any more has lost its processes. `absent` covers a Prometheus that has never seen one.

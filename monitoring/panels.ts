@@ -200,6 +200,30 @@ export const panelRows: readonly PanelRow[] = [
     ],
   },
   {
+    title: 'Consumers',
+    panels: [
+      {
+        title: 'Messages received',
+        meaning: 'Messages per second from the broker. An unreadable one is held until an operator discards it.',
+        kind: 'lines',
+        unit: 'ops',
+        queries: [
+          rate('outbox_inbox_received_total', chosen, 'outbox', '{{outbox}}'),
+          rate('outbox_inbox_unreadable_total', chosen, 'outbox', 'unreadable {{outbox}}'),
+        ],
+      },
+      {
+        title: 'Receivers by status',
+        meaning: 'Replicas of each consumer. All should be receiving. Full means that the handlers are behind.',
+        kind: 'lines',
+        unit: 'short',
+        queries: [
+          { expr: `sum by (outbox, status) (outbox_receiver_status{${chosen}}) > 0`, legend: '{{outbox}} {{status}}' },
+        ],
+      },
+    ],
+  },
+  {
     title: 'Relays and database',
     panels: [
       {

@@ -188,6 +188,19 @@ export const alertCases: readonly AlertCase[] = [
   silent('OutboxBreakerOpen', 'the relay that reported it has stopped', {
     'outbox_breaker_open{relay="b"}': '1x30 stale',
   }),
+  fires(
+    'OutboxConsumerNotReceiving',
+    'a replica is without a connection, and then refused',
+    {
+      'outbox_receiver_status{status="connecting"}': '1x59 0',
+      'outbox_receiver_status{status="refused"}': '0x59 1',
+    },
+    { summary: 'Replicas of the consumer with shop that have not received for a minute: 1.' },
+  ),
+  silent('OutboxConsumerNotReceiving', 'a replica has just lost its connection', {
+    'outbox_receiver_status{status="connecting"}': '0x59 1',
+  }),
+  silent('OutboxConsumerNotReceiving', 'the inbox is full', { 'outbox_receiver_status{status="full"}': '1x60' }),
   fires('OutboxMetricsMissing', 'relays run, but none samples any more', {
     'outbox_events{state="ready"}': '3x20 stale',
     'outbox_events{state="failed"}': '0x20 stale',

@@ -1,6 +1,6 @@
 import type { Backlog } from '@inorder/core/watch'
-import type { BatchObservableCallback, Meter, ObservableGauge } from '@opentelemetry/api'
-import { gaugeOf } from './instruments.ts'
+import type { Meter, ObservableGauge } from '@opentelemetry/api'
+import { gaugeOf, observed } from './instruments.ts'
 import { metricNames } from './metric-names.ts'
 import type { Relays } from './relays.ts'
 
@@ -45,11 +45,4 @@ export function showRelays(meter: Meter, relays: Relays): () => void {
       result.observe(breakers, openBreakers, labels)
     }
   })
-}
-
-function observed(meter: Meter, gauges: ObservableGauge[], callback: BatchObservableCallback): () => void {
-  meter.addBatchObservableCallback(callback, gauges)
-  return () => {
-    meter.removeBatchObservableCallback(callback, gauges)
-  }
 }

@@ -8,7 +8,7 @@ export function guarded<T>(observe: () => T): T | undefined {
   try {
     return observe()
   } catch (error) {
-    diag.error('Inorder could not record telemetry of a relay', error)
+    diag.error('Inorder could not record telemetry of a relay or a consumer', error)
     return undefined
   }
 }

@@ -1,4 +1,5 @@
 import type { OutboxEvent } from '@inorder/core'
+import type { HandlerCall } from '@inorder/core/consumer'
 import type { Attributes, Link, SpanContext } from '@opentelemetry/api'
 import { creationOf } from './trace-context.ts'
 
@@ -32,5 +33,18 @@ export function sendAttributes(run: readonly OutboxEvent[], destination: string)
     ...(run.length === 1 && first !== undefined
       ? { 'messaging.message.id': first.eventId }
       : { 'messaging.batch.message_count': run.length }),
+  }
+}
+
+/** Attributes of a process span. The system is not the broker, because a handler takes its event from the inbox. */
+export function processAttributes({ consumer, handler, event }: HandlerCall): Attributes {
+  return {
+    'messaging.system': 'inorder',
+    'messaging.operation.name': 'process',
+    'messaging.operation.type': 'process',
+    'messaging.destination.name': event.topic,
+    'messaging.consumer.group.name': consumer,
+    'messaging.message.id': event.eventId,
+    'inorder.handler': handler,
   }
 }

@@ -26,6 +26,9 @@ type Metric =
   | 'findDuration'
   | 'publishAttempts'
   | 'inboxDuplicates'
+  | 'inboxReceived'
+  | 'inboxUnreadable'
+  | 'receiverStatus'
   | 'operationDuration'
   | 'sentMessages'
 
@@ -83,6 +86,19 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'Attempts to publish an event, by outcome.',
   ),
   inboxDuplicates: counter('outbox.inbox.duplicates', '{event}', [], 'Duplicates that the inbox dropped.'),
+  inboxReceived: counter(
+    'outbox.inbox.received',
+    '{message}',
+    [],
+    'Messages that a consumer received, including duplicates and unreadable ones.',
+  ),
+  inboxUnreadable: counter('outbox.inbox.unreadable', '{message}', [], 'Received messages that are not events.'),
+  receiverStatus: gauge(
+    'outbox.receiver.status',
+    '{receiver}',
+    ['status'],
+    'Is 1 for the status of the receiver in this process, and 0 for the others.',
+  ),
   operationDuration: {
     name: 'messaging.client.operation.duration',
     prometheus: 'messaging_client_operation_duration_seconds',

@@ -20,7 +20,7 @@ export interface TelemetryOptions {
    * `sampleMs`. Default: none, and no gauges of the backlog.
    */
   readonly client?: SqlConnector
-  /** Schema of the outbox whose relays are observed. Default `outbox`. */
+  /** Schema of the outbox whose relays are observed, or of the inbox of a consumer: its `schema`. Default `outbox`. */
   readonly schema?: string
   /** The label `outbox` of every metric. Default: the schema. */
   readonly outbox?: string

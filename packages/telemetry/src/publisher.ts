@@ -9,7 +9,6 @@ import {
   type Span,
   SpanKind,
   SpanStatusCode,
-  trace,
   type Tracer,
 } from '@opentelemetry/api'
 import { counterOf, histogramOf } from './instruments.ts'
@@ -17,7 +16,7 @@ import { linksOf, sendAttributes, systemOf } from './messaging.ts'
 import { metricNames } from './metric-names.ts'
 import { attemptedOf } from './signal-metrics.ts'
 import { quiet } from './quiet-context.ts'
-import { creationOf } from './trace-context.ts'
+import { enqueuedIn } from './trace-context.ts'
 
 /** How a publisher is observed. */
 export interface WrapOptions {
@@ -129,6 +128,5 @@ export function checkWrapOptions(options: WrapOptions): void {
  */
 function whereToPublish(run: readonly OutboxEvent[], { capabilities }: Publisher): Context {
   if (capabilities.maxRun > 1) return quiet(ROOT_CONTEXT)
-  const creation = run[0] === undefined ? undefined : creationOf(run[0].headers)
-  return creation === undefined ? ROOT_CONTEXT : trace.setSpanContext(ROOT_CONTEXT, creation)
+  return enqueuedIn(run[0]?.headers ?? {})
 }

@@ -7,20 +7,19 @@ import {
   type RelayMessage,
   samplerChannel,
 } from '@inorder/core'
+import type { TraceHandler } from '@inorder/core/consumer'
 import { showBacklog, showListed, showRelays } from './backlog-gauges.ts'
 import { counterOf } from './instruments.ts'
 import { metricNames } from './metric-names.ts'
 import { readTelemetryOptions, type TelemetryOptions } from './options.ts'
 import { checkWrapOptions, observePublisher, type WrapOptions } from './publisher.ts'
+import { observeReceiver } from './receiver-metrics.ts'
 import { createRelays } from './relays.ts'
 import { createSampler, type SampledOutbox } from './sampler.ts'
+import { meterOf, tracerOf } from './scope.ts'
 import { guarded } from './guarded.ts'
 import { createSignalMetrics } from './signal-metrics.ts'
-import { version } from './version.ts'
-
-const scope = '@inorder/telemetry'
-/** The version of the semantic conventions that spans and messaging metrics follow. */
-const schemaUrl = 'https://opentelemetry.io/schemas/1.44.0'
+import { traceWith } from './trace-handler.ts'
 
 /** Observes the relays of one outbox in this process, or those of `relayMany`, from its creation until it is closed. */
 export interface Telemetry extends AsyncDisposable {
@@ -34,6 +33,8 @@ export interface Telemetry extends AsyncDisposable {
    * itself.
    */
   publisher(inner: Publisher, options?: WrapOptions): Publisher
+  /** The export `traceHandler`, with the `tracerProvider` of this telemetry. */
+  readonly traceHandler: TraceHandler
   /** An inbox that counts duplicates. */
   inbox<Tx>(inner: Inbox<Tx>): Inbox<Tx>
   /** Ends all metrics except those of wrapped publishers and inboxes. Resolves when no reading is running. */
@@ -42,7 +43,8 @@ export interface Telemetry extends AsyncDisposable {
 
 /**
  * Create it once for each outbox of a process, after the OpenTelemetry SDK and before the relays. Two outboxes of one
- * process are distinguished by their schemas. For `relayMany`, create it once with `outboxes`.
+ * process are distinguished by their schemas. For `relayMany`, create it once with `outboxes`. For a consumer, create one
+ * with the `schema` of its inbox.
  *
  * @example
  * const telemetry = createTelemetry({ client: fromPg(pool), outbox: 'orders' })
@@ -54,8 +56,8 @@ export interface Telemetry extends AsyncDisposable {
 export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
   const { client, schema, outbox, outboxes, sampleMs, onSampleError, meterProvider, tracerProvider } =
     readTelemetryOptions(options)
-  const meter = meterProvider.getMeter(scope, version, { schemaUrl })
-  const tracer = tracerProvider.getTracer(scope, version, { schemaUrl })
+  const meter = meterOf(meterProvider)
+  const tracer = tracerOf(tracerProvider)
   const relays = createRelays()
   const counters = new Map<string, ReturnType<typeof createSignalMetrics>>()
   const duplicates = counterOf(meter, metricNames.inboxDuplicates)
@@ -70,7 +72,8 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
     sampleMs,
     onError: onSampleError,
   })
-  const ends = [showRelays(meter, relays), showBacklog(meter, () => sampler.samples())]
+  const receiver = observeReceiver(meter, schema, outbox)
+  const ends = [showRelays(meter, relays), showBacklog(meter, () => sampler.samples()), () => receiver.close()]
   if (outboxes !== undefined) ends.push(showListed(meter, outboxes))
 
   /** Undefined for a relay that is not observed. */
@@ -91,6 +94,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
       const { kind } = told.signal
       relays.follow(told, label)
       if (kind === 'started' || kind === 'stopped') sampler.wake(label)
+      if (kind === 'stopped' && relays.running().length === 0) receiver.stopped()
       const count = counters.get(label) ?? createSignalMetrics(meter, label)
       counters.set(label, count)
       count(told.signal, Date.now())
@@ -114,6 +118,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
       checkWrapOptions(given)
       return observePublisher(inner, given, { tracer, meter, outboxOf })
     },
+    traceHandler: (call, run) => traceWith(tracer, call, run),
     inbox: (inner) => ({
       ...inner,
       async processOnce(tx, claim, effect) {

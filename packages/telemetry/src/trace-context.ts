@@ -1,4 +1,12 @@
-import { context, createTraceState, isSpanContextValid, type SpanContext, trace } from '@opentelemetry/api'
+import {
+  context,
+  type Context,
+  createTraceState,
+  isSpanContextValid,
+  ROOT_CONTEXT,
+  type SpanContext,
+  trace,
+} from '@opentelemetry/api'
 
 /** Version 00 of W3C Trace Context; additions of later versions follow a further hyphen. */
 const traceparentForm = /^(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?$/
@@ -41,4 +49,10 @@ export function creationOf(headers: Readonly<Record<string, string>>): SpanConte
     ...(headers.tracestate === undefined ? {} : { traceState: createTraceState(headers.tracestate) }),
   }
   return isSpanContextValid(span) ? span : undefined
+}
+
+/** A context with the span that enqueued an event, and nothing else. */
+export function enqueuedIn(headers: Readonly<Record<string, string>>): Context {
+  const creation = creationOf(headers)
+  return creation === undefined ? ROOT_CONTEXT : trace.setSpanContext(ROOT_CONTEXT, creation)
 }

@@ -17,6 +17,7 @@ export interface TelemetryFixture extends AsyncDisposable {
   readonly telemetry: Telemetry
   readonly spans: InMemorySpanExporter
   readonly tracer: Tracer
+  readonly tracerProvider: BasicTracerProvider
   publisher(): ReturnType<typeof memoryPublisher>
   /** What a Prometheus exporter would answer now. */
   metrics(): Promise<string>
@@ -63,6 +64,7 @@ export async function telemetryFixture(options: TelemetryOptions = {}): Promise<
     broker,
     telemetry,
     spans,
+    tracerProvider,
     tracer: tracerProvider.getTracer('the test'),
     publisher: () => telemetry.publisher(memoryPublisher(broker)),
     metrics: async () => serializer.serialize((await reader.collect()).resourceMetrics),

@@ -1,0 +1,51 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { ReceiverStatus } from '@inorder/core'
+import { consumerChannel, type ConsumerMessage } from '@inorder/core/consumer'
+import type { Meter } from '@opentelemetry/api'
+import { guarded } from './guarded.ts'
+import { counterOf, gaugeOf, observed } from './instruments.ts'
+import { metricNames } from './metric-names.ts'
+
+/** Counts the messages of the consumer whose inbox has this schema, and exports the status of its receiver. */
+export interface ReceiverMetrics {
+  /** A receiver sends no signal when it stops, but the relay of its inbox does. */
+  stopped(): void
+  close(): void
+}
+
+const statuses: readonly ReceiverStatus[] = ['connecting', 'refused', 'receiving', 'full', 'not-storing']
+
+export function observeReceiver(meter: Meter, schema: string, outbox: string): ReceiverMetrics {
+  const received = counterOf(meter, metricNames.inboxReceived)
+  const duplicates = counterOf(meter, metricNames.inboxDuplicates)
+  const unreadable = counterOf(meter, metricNames.inboxUnreadable)
+  const gauge = gaugeOf(meter, metricNames.receiverStatus)
+  const labels = { outbox }
+  let current: ReceiverStatus | undefined
+
+  function observe(message: unknown): void {
+    const { schema: inbox, signal } = message as ConsumerMessage
+    if (inbox !== schema) return
+    if (signal.kind === 'receiver') current = signal.status
+    else
+      guarded(() => {
+        received.add(signal.messages, labels)
+        duplicates.add(signal.duplicates, labels)
+        unreadable.add(signal.unreadable, labels)
+      })
+  }
+
+  subscribe(consumerChannel.name, observe)
+  // With zeros, because a cumulative reader repeats the last value of a series that is left out.
+  const hide = observed(meter, [gauge], (result) => {
+    if (current === undefined) return
+    for (const status of statuses) result.observe(gauge, status === current ? 1 : 0, { outbox, status })
+  })
+  return {
+    stopped: () => void (current = undefined),
+    close() {
+      unsubscribe(consumerChannel.name, observe)
+      hide()
+    },
+  }
+}
