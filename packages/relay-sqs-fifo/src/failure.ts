@@ -73,6 +73,11 @@ function isTimeout(error: unknown): boolean {
   return name === 'TimeoutError' && (code === '' || code === 'ETIMEDOUT')
 }
 
+/** Whether the role lacks the right for a request. */
+export function isDenied(error: unknown, queue: string): boolean {
+  return failureOf(error, queue).kind === 'unavailable' && /denied/i.test(String(error))
+}
+
 /** What a failed lookup means. It never sends a message. */
 export function failureBefore(error: unknown, queue: string): Failure {
   const failure = failureOf(error, queue)

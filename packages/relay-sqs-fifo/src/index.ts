@@ -1,4 +1,5 @@
-export type { SqsFifoPublisherOptions, SqsFifoReaderOptions } from './options.ts'
+export type { SqsFifoPublisherOptions, SqsFifoReaderOptions, SqsFifoReceiverOptions } from './options.ts'
 export { sqsFifoPublisher } from './publisher.ts'
 export { sqsFifoReader } from './reader.ts'
+export { sqsFifoReceiver } from './receiver.ts'
 export { decodeMessage, groupOf, type SqsMessage } from './record.ts'

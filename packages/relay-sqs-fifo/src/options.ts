@@ -12,6 +12,7 @@ import {
   required,
   routing,
   syncFunctionOption,
+  textOption,
 } from '@inorder/core'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
@@ -71,6 +72,28 @@ export interface SqsFifoReaderOptions {
   readonly queues: readonly string[]
 }
 
+export interface SqsFifoReceiverOptions {
+  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  readonly client?: SQSClient
+  /** The configuration of a client that the receiver creates, with finite timeouts. */
+  readonly config?: SQSClientConfig
+  /** The URL of a FIFO queue that no other consumer reads. Its name or ARN works too. Required. */
+  readonly queueUrl: string
+  /** Name of the receiver in logs. Default `sqs-fifo`. */
+  readonly name?: string
+  /**
+   * Most pages of ten messages that a replica receives and stores at the same time. Default 8, minimum 1; the SDK opens
+   * 50 connections at most. An idle replica has one request open.
+   */
+  readonly concurrency?: number
+  /**
+   * How long SQS hides received messages from other replicas, in milliseconds, rounded up to seconds. It replaces the
+   * queue's own setting. Default 10,000, minimum 1,000, maximum 12 hours. The keys of a killed replica wait this long. A
+   * shorter time causes more duplicates while the database is slow.
+   */
+  readonly visibilityTimeoutMs?: number
+}
+
 const largestMessage = 1_048_576
 
 const clientTable: OptionTable = {
@@ -107,6 +130,14 @@ const readerTable: OptionTable = {
       check: (value) => (isFifo(value) ? undefined : 'must be the name, URL or ARN of a queue that ends with .fifo'),
     }),
   ),
+}
+
+const receiverTable: OptionTable = {
+  ...clientTable,
+  queueUrl: required(textOption({ maxBytes: 2048 })),
+  name: nameOption(),
+  concurrency: numberOption({ min: 1, max: 1000 }),
+  visibilityTimeoutMs: numberOption({ min: 1000, max: 43_200_000 }),
 }
 
 /** Whether it names a FIFO queue, by name, URL or ARN. */
@@ -168,6 +199,27 @@ export function settingsOf(options: SqsFifoPublisherOptions): Settings {
  */
 export function readerClientOf(options: SqsFifoReaderOptions): OpenClient {
   return openerOf('sqsFifoReader', options, readerTable)
+}
+
+/** The options of a receiver with their defaults. */
+export interface ReceiverSettings {
+  readonly open: OpenClient
+  readonly name: string
+  /** Name, URL or ARN. */
+  readonly queue: string
+  readonly concurrency: number
+  readonly visibilityS: number
+}
+
+/**
+ * Checks the options of a receiver and fills in the defaults. Opens nothing.
+ *
+ * @throws OutboxError OPTIONS_INVALID with one problem per option.
+ */
+export function receiverSettingsOf(options: SqsFifoReceiverOptions): ReceiverSettings {
+  const open = openerOf('sqsFifoReceiver', options, receiverTable)
+  const { name = 'sqs-fifo', queueUrl: queue, concurrency = 8, visibilityTimeoutMs = 10_000 } = options
+  return { open, name, queue, concurrency, visibilityS: Math.ceil(visibilityTimeoutMs / 1000) }
 }
 
 function openerOf(

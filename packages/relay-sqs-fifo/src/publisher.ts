@@ -21,7 +21,7 @@ import {
   type SQSClient,
 } from '@aws-sdk/client-sqs'
 import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
-import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf } from './failure.ts'
+import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf, isDenied } from './failure.ts'
 import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { type Entry, entryOf } from './record.ts'
@@ -277,10 +277,6 @@ async function sayHello(connection: Connection, queues: readonly string[], abort
     const words = String(failure.cause)
     throw new Error(`SQS at ${await addressOf(connection.client)} cannot be used: ${words}`, { cause: error })
   }
-}
-
-function isDenied(error: unknown, queue: string): boolean {
-  return failureOf(error, queue).kind === 'unavailable' && /denied/i.test(String(error))
 }
 
 function stopped(receipts: readonly Receipt[], failure: Failure): RunResult {

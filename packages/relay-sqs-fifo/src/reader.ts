@@ -1,19 +1,11 @@
-import { randomUUID } from 'node:crypto'
-import {
-  ChangeMessageVisibilityBatchCommand,
-  DeleteMessageBatchCommand,
-  GetQueueAttributesCommand,
-  type Message,
-  ReceiveMessageCommand,
-  type SQSClient,
-} from '@aws-sdk/client-sqs'
+import { GetQueueAttributesCommand, type Message, type SQSClient } from '@aws-sdk/client-sqs'
 import type { Arrival, DestinationReader } from '@inorder/core'
 import { failureOf } from './failure.ts'
 import { readerClientOf, type SqsFifoReaderOptions } from './options.ts'
+import { deletePage, type Page, putBack, receivePage } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { decodeMessage } from './record.ts'
 
-const mostOfAReceive = 10
 /** How long a page belongs to this reader. Its receiver has this time for ten messages. */
 const visibilityS = 300
 /** How long SQS searches for messages before it returns none; a short poll queries only some of its servers. */
@@ -24,13 +16,7 @@ const patience = 5
 const longPatience = 50
 /** How long the counts of a queue may still include deleted messages, in ms. AWS documents at least a minute. */
 const staleCountsMs = 90_000
-
-interface Page {
-  readonly client: SQSClient
-  readonly url: string
-  readonly queue: string
-  readonly signal: AbortSignal
-}
+const putBackMs = 10_000
 
 /**
  * Reads the messages of SQS FIFO queues, and **empties them**: SQS returns no further message of a group before the
@@ -75,7 +61,7 @@ async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal)
 
   signal.throwIfAborted()
   const url = await told(lookUpUrl(client, queue, signal))
-  const page: Page = { client, url, queue, signal }
+  const page: Page = { client, url, signal }
   // The SDK knows the clock of the service from a header in whole seconds.
   const { systemClockOffset: skew } = client.config
   const startedAt = Date.now() + (Math.abs(skew) < 2000 ? 0 : skew)
@@ -91,7 +77,7 @@ async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal)
       const missing = `it delivered ${old} of about ${waiting + delayed} messages`
       await refuse(`${missing}, and then only newer ones. Stop its publishers, and read again`)
     }
-    const messages = await told(receive(page))
+    const messages = await told(receivePage(page, { visibilityS, waitS }))
     if (messages.length === 0) {
       empty += 1
       if (await told(isEmpty(page, empty, given))) return
@@ -111,24 +97,10 @@ async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal)
       }
       taken = true
     } finally {
-      if (!taken) await putBack(page, messages)
+      if (!taken) await putBack({ ...page, signal: AbortSignal.timeout(putBackMs) }, messages)
     }
     await told(remove(page, messages))
   }
-}
-
-async function receive({ client, url, signal }: Page): Promise<Message[]> {
-  const command = new ReceiveMessageCommand({
-    QueueUrl: url,
-    // With it the SDK gets the same messages again when it repeats a request whose answer was lost.
-    ReceiveRequestAttemptId: randomUUID(),
-    MaxNumberOfMessages: mostOfAReceive,
-    MessageAttributeNames: ['All'],
-    MessageSystemAttributeNames: ['All'],
-    VisibilityTimeout: visibilityS,
-    WaitTimeSeconds: waitS,
-  })
-  return (await client.send(command, { abortSignal: signal })).Messages ?? []
 }
 
 interface QueueCounts {
@@ -187,22 +159,7 @@ function arrivalOf(message: Message, queue: string): Arrival {
   }
 }
 
-async function remove({ client, url, signal }: Page, messages: readonly Message[]): Promise<void> {
-  const command = new DeleteMessageBatchCommand({
-    QueueUrl: url,
-    Entries: messages.map(({ ReceiptHandle }, index) => ({ Id: String(index), ReceiptHandle })),
-  })
-  const { Failed: [first] = [] } = await client.send(command, { abortSignal: signal })
-  if (first !== undefined)
-    throw new Error(`a message that was read could not be deleted, ${first.Code ?? ''}: ${first.Message ?? ''}`)
-}
-
-/** Returns messages immediately. They also return when the visibility timeout ends, so a failure loses nothing. */
-async function putBack({ client, url }: Page, messages: readonly Message[]): Promise<void> {
-  const Entries = messages.map(({ ReceiptHandle }, index) => ({
-    Id: String(index),
-    ReceiptHandle,
-    VisibilityTimeout: 0,
-  }))
-  await client.send(new ChangeMessageVisibilityBatchCommand({ QueueUrl: url, Entries })).catch(() => undefined)
+async function remove(page: Page, messages: readonly Message[]): Promise<void> {
+  const [first] = await deletePage(page, messages)
+  if (first !== undefined) throw new Error(`a message that was read could not be deleted, ${first.reason}`)
 }

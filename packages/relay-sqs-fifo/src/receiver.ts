@@ -1,0 +1,195 @@
+import { setMaxListeners } from 'node:events'
+import { setTimeout as delay } from 'node:timers/promises'
+import { GetQueueAttributesCommand, type Message, type SQSClient } from '@aws-sdk/client-sqs'
+import {
+  firstAbort,
+  orAbort,
+  OutboxError,
+  type ReceivedMessage,
+  type Receiver,
+  type ReceiverContext,
+} from '@inorder/core'
+import { failureOf, isDenied } from './failure.ts'
+import { isFifo, type ReceiverSettings, receiverSettingsOf, type SqsFifoReceiverOptions } from './options.ts'
+import { deletePage, type Page, putBack, receivePage } from './page.ts'
+import { addressOf, lookUpUrl } from './queue-url.ts'
+import { decodeMessage } from './record.ts'
+
+/** SQS allows 20. But a poll that a stop has aborted can still take messages until its wait ends, and so hide them. */
+const waitS = 5
+/** For one request with all attempts of the SDK. A client of the user may have no timeout. */
+const deadlineMs = 15_000
+/** After a stop, the time to delete what is stored and to return the rest. */
+const lastRequestsMs = 1000
+const deleteTries = 3
+const deletePauseMs = 100
+/** How a FIFO queue refuses a receipt after its visibility timeout. The message comes again, as a duplicate. */
+const expiredCodes: ReadonlySet<string> = new Set(['ReceiptHandleIsInvalid', 'InvalidParameterValue'])
+
+/**
+ * Receives from an Amazon SQS FIFO queue for `createConsumer`. It deletes a message after the inbox has stored it. The role
+ * needs `sqs:ReceiveMessage`, `sqs:DeleteMessage`, `sqs:ChangeMessageVisibility` and `sqs:GetQueueAttributes`.
+ *
+ * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
+ *
+ * @example
+ * const queueUrl = 'https://sqs.eu-central-1.amazonaws.com/123456789012/billing.fifo'
+ * const receiver = sqsFifoReceiver({ config: { region: 'eu-central-1' }, queueUrl })
+ */
+export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
+  const settings = receiverSettingsOf(options)
+  const { queue } = settings
+  let hasWarned = false
+
+  async function connected<T>(signal: AbortSignal, work: (page: Page) => Promise<T>): Promise<T> {
+    const { client, end } = settings.open()
+    try {
+      const url = await inTime(signal, (limit) => lookUpUrl(client, queue, limit))
+      return await work({ client, url, signal })
+    } catch (error) {
+      signal.throwIfAborted()
+      throw await problemOf(error, client, queue)
+    } finally {
+      end()
+    }
+  }
+
+  async function redrivePolicyOf({ client, url, signal }: Page): Promise<string> {
+    const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['All'] })
+    try {
+      const { Attributes } = await inTime(signal, (abortSignal) => client.send(command, { abortSignal }))
+      return Attributes?.RedrivePolicy ?? ''
+    } catch (error) {
+      if (!isDenied(error, queue)) throw error
+      const what = `sqsFifoReceiver cannot check that the queue ${queue} has no redrive policy. Allow sqs:GetQueueAttributes.`
+      if (!hasWarned) process.emitWarning(what, 'InorderWarning')
+      hasWarned = true
+      return ''
+    }
+  }
+
+  return {
+    name: settings.name,
+    async check({ signal }) {
+      const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)
+      if (!isFifo(queue))
+        throw unsafe('keeps no order. Create a queue with FifoQueue set to true, whose name ends with .fifo.')
+      const policy = await connected(signal, redrivePolicyOf)
+      if (policy === '') return
+      throw unsafe(
+        `has the RedrivePolicy ${policy}. While the database is down, SQS would move messages away and deliver later ones of their keys. Remove RedrivePolicy: the inbox keeps failing events.`,
+      )
+    },
+    async receive(context) {
+      await connected(context.signal, (page) => receiveAll(page, settings, context.store)).catch((error: unknown) => {
+        if (!context.signal.aborted) throw error
+      })
+    },
+  }
+}
+
+/**
+ * Runs loops of receive, store and delete. They cannot cause a gap: SQS delivers a message only with all earlier ones of
+ * its group that are not deleted. A loop that gets messages starts another, and an idle one ends if another polls.
+ *
+ * After a failure the other loops finish their pages, so that none returns to the queue while `store` waits.
+ */
+async function receiveAll(page: Page, settings: ReceiverSettings, store: ReceiverContext['store']): Promise<void> {
+  const { signal: stopped } = page
+  const loops = new Set<Promise<unknown>>()
+  const failures: unknown[] = []
+  const last = abortingAfter(stopped, lastRequestsMs)
+  let polling = 0
+
+  function addLoop(): void {
+    const added: Promise<unknown> = loop()
+      .catch((error: unknown) => failures.push(error))
+      .finally(() => loops.delete(added))
+    loops.add(added)
+  }
+
+  async function loop(): Promise<void> {
+    while (!stopped.aborted && failures.length === 0) {
+      polling += 1
+      const messages = await inTime(stopped, (signal) => receivePage({ ...page, signal }, { ...settings, waitS }))
+      polling -= 1
+      if (messages.length === 0 && polling > 0) return
+      if (messages.length === 0) continue
+      if (loops.size < settings.concurrency) addLoop()
+      try {
+        await store(messages.map((message) => receivedOf(message, page.url)))
+      } catch (error) {
+        await inTime(last.signal, (signal) => putBack({ ...page, signal }, messages))
+        throw error
+      }
+      await deleteStored({ ...page, signal: last.signal }, messages)
+    }
+  }
+
+  addLoop()
+  while (loops.size > 0) await Promise.all(loops)
+  last.release()
+  if (failures.length > 0) throw failures[0]
+}
+
+/** A message that stays would block its group until the visibility timeout ends. */
+async function deleteStored(page: Page, messages: readonly Message[], tries = 1): Promise<void> {
+  const failed = await inTime(page.signal, (signal) => deletePage({ ...page, signal }, messages))
+  const left = failed.filter(({ code }) => !expiredCodes.has(code))
+  const [first] = left
+  if (first === undefined) return
+  if (tries === deleteTries) throw new Error(`a stored message could not be deleted, ${first.reason}`)
+  await delay(deletePauseMs * tries, undefined, { signal: page.signal })
+  const again = left.map(({ message }) => message)
+  await deleteStored(page, again, tries + 1)
+}
+
+function receivedOf(message: Message, url: string): ReceivedMessage {
+  const { MessageId: messageId, Body: body, MessageAttributes = {} } = message
+  return {
+    get raw() {
+      // SQS returns attributes in no fixed order.
+      const attributes = Object.entries(MessageAttributes)
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([name, { StringValue, BinaryValue }]) => [name, StringValue ?? BinaryValue] as const)
+      return { queue: url.split('/').at(-1), messageId, attributes: Object.fromEntries(attributes), body }
+    },
+    decode: () => decodeMessage(message),
+  }
+}
+
+async function problemOf(cause: unknown, client: SQSClient, queue: string): Promise<Error> {
+  const at = await addressOf(client).catch(() => 'an unknown region')
+  const why = String(failureOf(cause, queue).cause)
+  return new Error(`Cannot receive from the queue ${queue} at ${at}: ${why}`, { cause })
+}
+
+/** The SDK does not watch the signal while it waits for credentials or for its next attempt. */
+async function inTime<T>(signal: AbortSignal, request: (limit: AbortSignal) => Promise<T>): Promise<T> {
+  const late = new AbortController()
+  const timer = setTimeout(() => late.abort(new Error(`SQS did not answer within ${deadlineMs} ms`)), deadlineMs)
+  const limit = firstAbort([signal, late.signal])
+  try {
+    return await orAbort(request(limit.signal), limit.signal)
+  } finally {
+    clearTimeout(timer)
+    limit.release()
+  }
+}
+
+/** A signal that aborts `ms` after another. */
+function abortingAfter(signal: AbortSignal, ms: number): { readonly signal: AbortSignal; release(): void } {
+  const later = new AbortController()
+  // Each loop adds a listener, and Node warns of more than ten.
+  setMaxListeners(0, later.signal)
+  let timer: NodeJS.Timeout | undefined
+  const begin = (): void => void (timer = setTimeout(() => later.abort(signal.reason), ms))
+  signal.addEventListener('abort', begin, { once: true })
+  return {
+    signal: later.signal,
+    release() {
+      signal.removeEventListener('abort', begin)
+      clearTimeout(timer)
+    },
+  }
+}
