@@ -55,15 +55,15 @@ const unconnected: ReadonlySet<string> = new Set([
 
 /** The subject of one failed attempt to send a batch. */
 export function verdictOf(error: unknown): Verdict {
-  const { name = '', type, code, message = '' } = rootOf(error)
+  const { name = '', code } = rootOf(error)
   // The reader needs a codec for the whole topic.
   if (name === 'KafkaJSNotImplemented') return 'topic'
   if (unsentErrors.has(name)) return 'session'
   if (unconnected.has(String(code)) || certificateCodes.test(String(code))) return 'session'
   // Without a code it is the connection timeout, or a session that was closed because of another batch.
   if (name === 'KafkaJSConnectionError') return code === undefined ? 'session' : 'unknown'
-  // Only an answer has a type. An abort has a number for its code as well.
-  return type !== undefined ? verdictOfCode(Number(unnamedCode.exec(message)?.[1] ?? code)) : 'unknown'
+  const answer = answerOf(error)
+  return answer === undefined ? 'unknown' : verdictOfCode(answer)
 }
 
 /**
@@ -80,6 +80,13 @@ export function verdictOfTries(tries: readonly unknown[]): Verdict {
 export function isTimeout(error: unknown): boolean {
   const { name, code } = rootOf(error)
   return name === 'KafkaJSRequestTimeoutError' || code === 'ETIMEDOUT'
+}
+
+/** The number of Kafka's answer, if the error is one. */
+export function answerOf(error: unknown): number | undefined {
+  const { type, code, message = '' } = rootOf(error)
+  // Only an answer has a type. An abort has a number for its code as well.
+  return type === undefined ? undefined : Number(unnamedCode.exec(message)?.[1] ?? code)
 }
 
 /** Whether the broker reported a missing topic. It reports the same before it has learned of a new topic. */

@@ -24,7 +24,10 @@ const configNames = [
 ]
 
 /** Reads the settings of a topic from its cluster. */
-export async function readTopic(session: Session, topic: string): Promise<Omit<TopicSettings, 'partitionsBefore'>> {
+export async function readTopic(
+  session: Pick<Session, 'partitions' | 'config'>,
+  topic: string,
+): Promise<Omit<TopicSettings, 'partitionsBefore'>> {
   const partitions = await session.partitions(topic)
   const config = session.config(topic, configNames).catch((error: unknown) => {
     if (verdictOf(error) === 'topic') return undefined

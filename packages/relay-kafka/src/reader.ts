@@ -42,6 +42,19 @@ export interface Range {
   readonly end: bigint
 }
 
+/** Where a fetch of a partition begins. */
+export interface Place {
+  readonly topic: string
+  readonly partition: number
+  readonly from: bigint
+}
+
+/**
+ * Most bytes of one fetch, and of each partition in it. A larger batch still arrives, complete and alone, when its
+ * partition is the first that has records.
+ */
+export const fetchLimits = { maxBytes: 4 * 1024 * 1024, partitionBytes: 1024 * 1024, maxWaitMs: 500 } as const
+
 /** One fetch of a partition. */
 export interface Fetched {
   /** Records for a consumer, from the requested offset on. */
@@ -54,6 +67,7 @@ export interface Fetched {
 
 export interface ReadRecord {
   readonly offset: string
+  readonly key: Buffer | null
   readonly value: Buffer | null
   readonly headers: RecordHeaders
 }

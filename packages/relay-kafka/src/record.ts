@@ -62,6 +62,16 @@ export function decodeRecord(message: {
   return { ...readWireHeaders(Object.fromEntries(headers)), payload: message.value }
 }
 
+/** The names and values of headers, with a repeated header once for each value. */
+export function headerPairs(headers: RecordHeaders): [string, unknown][] {
+  return entriesOf(headers).flatMap(([name, value]) =>
+    [value]
+      .flat()
+      .filter((each) => each === null || Buffer.isBuffer(each))
+      .map((each): [string, unknown] => [String(name), each]),
+  )
+}
+
 function entriesOf(headers: RecordHeaders): (readonly [unknown, unknown])[] {
   if (headers instanceof Map) return [...(headers as ReadonlyMap<unknown, unknown>)]
   return (Array.isArray(headers) ? headers : [headers]).flatMap((each: object) => Object.entries(each))

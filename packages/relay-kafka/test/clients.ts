@@ -4,8 +4,8 @@ import * as platformatic from '../src/platformatic/index.ts'
 
 export type { KafkaPublisherOptions } from '../src/index.ts'
 
-/** The publisher and the reader of one client. */
-type Client = Pick<typeof kafkaJs, 'kafkaPublisher' | 'kafkaReader'>
+/** The publisher, the reader and the receiver of one client. */
+type Client = Pick<typeof kafkaJs, 'kafkaPublisher' | 'kafkaReader' | 'kafkaReceiver'>
 
 /** Both clients, with the configuration of kafkajs, so that a test runs with each. */
 export const clients = {
@@ -15,12 +15,14 @@ export const clients = {
       platformatic.kafkaPublisher({ ...options, config: inPlatformaticTerms(config) }),
     kafkaReader: ({ config, ...options }) =>
       platformatic.kafkaReader({ ...options, config: inPlatformaticTerms(config) }),
+    kafkaReceiver: ({ config, ...options }) =>
+      platformatic.kafkaReceiver({ ...options, config: inPlatformaticTerms(config) }),
   },
 } as const satisfies Record<string, Client>
 
 /** The client for tests that use one: `INORDER_KAFKA_CLIENT=platformatic npm test -- relay-kafka`. */
 export const clientName = process.env.INORDER_KAFKA_CLIENT === 'platformatic' ? 'platformatic' : 'kafkajs'
-export const { kafkaPublisher, kafkaReader }: Client = clients[clientName]
+export const { kafkaPublisher, kafkaReader, kafkaReceiver }: Client = clients[clientName]
 
 function inPlatformaticTerms({ brokers, ssl, sasl }: KafkaConfig): platformatic.KafkaConfig {
   return {

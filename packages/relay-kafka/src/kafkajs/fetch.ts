@@ -1,5 +1,6 @@
-import type { Cluster } from 'kafkajs'
-import type { Fetched, ReadRecord } from '../reader.ts'
+import type { Broker } from 'kafkajs'
+import { type Fetched, fetchLimits, type Place, type ReadRecord } from '../reader.ts'
+import { shuffled } from '../session.ts'
 import { type AbortedTransaction, consumable, type TransactionalRecord } from '../transactions.ts'
 
 /** The fields used of a record that kafkajs fetched; its types do not define the answer. */
@@ -14,7 +15,9 @@ interface FetchAnswer {
   /** How long the broker delays this client for its quota, in milliseconds. It returns no records then. */
   readonly clientSideThrottleTime?: number
   readonly responses: readonly {
+    readonly topicName: string
     readonly partitions: readonly {
+      readonly partition: number
       /** Records behind it are not returned yet, because a transaction is open. */
       readonly lastStableOffset: string
       readonly abortedTransactions?: readonly AbortedTransaction[]
@@ -24,39 +27,51 @@ interface FetchAnswer {
 }
 
 const readCommitted = 1
-/** Most bytes of one fetch. A larger batch still arrives, complete and alone. */
-const maxBytes = 4 * 1024 * 1024
-const maxWaitTime = 500
 
-/** Fetches a partition from an offset on, even if compaction or a transaction left nothing to read there. */
-export async function fetchRecords(
-  cluster: Cluster,
-  topic: string,
-  partition: number,
-  from: bigint,
-): Promise<Fetched | undefined> {
-  const [nodeId] = Object.keys(cluster.findLeaderForPartitions(topic, [partition]))
-  if (nodeId === undefined) throw new Error(`Partition ${partition} no longer exists`)
-  const broker = await cluster.findBroker({ nodeId })
-  const wanted = { partition, fetchOffset: String(from), maxBytes }
+/**
+ * Fetches partitions of one leader, even if compaction or a transaction left nothing to read there. The results have the
+ * order of `places`. Undefined when one of the partitions has no such offset.
+ */
+export async function fetchRecords(broker: Broker, places: readonly Place[]): Promise<Fetched[] | undefined> {
+  const { maxBytes, partitionBytes, maxWaitMs: maxWaitTime } = fetchLimits
+  const topics = places.map(({ topic, partition, from }) => ({
+    topic,
+    partitions: [{ partition, fetchOffset: String(from), maxBytes: places.length === 1 ? maxBytes : partitionBytes }],
+  }))
   let answer: FetchAnswer
   try {
-    answer = (await broker.fetch({
-      isolationLevel: readCommitted,
-      maxWaitTime,
-      minBytes: 1,
-      maxBytes,
-      topics: [{ topic, partitions: [wanted] }],
-    })) as FetchAnswer
+    // kafkajs shuffles the partitions, so each is sometimes the first.
+    const request = { isolationLevel: readCommitted, maxWaitTime, minBytes: 1, maxBytes, topics }
+    answer = (await broker.fetch(request)) as FetchAnswer
   } catch (error) {
     if (error instanceof Error && error.name === 'KafkaJSOffsetOutOfRange') return undefined
     throw error
   }
-  const [found] = answer.responses[0]?.partitions ?? []
   const waitMs = answer.clientSideThrottleTime ?? 0
-  const messages = found?.messages ?? []
-  const records = consumable(messages, found?.abortedTransactions ?? []).filter(({ offset }) => BigInt(offset) >= from)
-  return { records, next: behind(messages, from, waitMs === 0 && from < BigInt(found?.lastStableOffset ?? 0)), waitMs }
+  const answered = new Map(
+    answer.responses.flatMap(({ topicName, partitions }) =>
+      partitions.map((each) => [`${topicName}:${each.partition}`, each] as const),
+    ),
+  )
+  const unserved: Place[] = []
+  const fetched = places.map((place) => {
+    const { topic, partition, from } = place
+    const {
+      messages = [],
+      abortedTransactions = [],
+      lastStableOffset = 0,
+    } = answered.get(`${topic}:${partition}`) ?? {}
+    const hasSome = waitMs === 0 && from < BigInt(lastStableOffset)
+    if (hasSome && messages.length === 0) unserved.push(place)
+    const records = consumable(messages, abortedTransactions).filter(({ offset }) => BigInt(offset) >= from)
+    // Among several, a partition also gets nothing when the others have used up `maxBytes`.
+    return { records, next: behind(messages, from, hasSome && places.length === 1), waitMs }
+  })
+  const [doubtful] = places.length === 1 ? [] : shuffled(unserved)
+  if (doubtful === undefined) return fetched
+  // Only a fetch of this partition alone shows whether its next batch is empty.
+  const [alone] = (await fetchRecords(broker, [doubtful])) ?? []
+  return fetched.map((each, index) => (places[index] === doubtful ? (alone ?? each) : each))
 }
 
 /**

@@ -34,7 +34,8 @@ export async function openKafkaJsSession(settings: KafkaJsSettings, signals: rea
   }
 }
 
-function createSessionClient({ config, compression, idempotent, requestTimeoutMs }: KafkaJsSettings): SessionClient {
+export function createSessionClient(settings: KafkaJsSettings): SessionClient {
+  const { config, compression, idempotent, requestTimeoutMs } = settings
   const client = createClient(config, requestTimeoutMs)
   const { kafka } = client
   const producer = kafka.producer({

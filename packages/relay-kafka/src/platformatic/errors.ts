@@ -50,6 +50,10 @@ export function inKafkaTerms(error: unknown): unknown {
   return error
 }
 
+export function rethrow(error: unknown): never {
+  throw inKafkaTerms(error)
+}
+
 /** Only the client's text says which function of `sasl` has failed. */
 function providerFailureOf({ code, message = '', cause }: ClientError): Error | undefined {
   const [, name, fault] = /^The SASL\S+ (\w+) provider (.+)\.$/.exec(message) ?? []

@@ -2,3 +2,4 @@ export { decodeRecord, type KafkaRecord, murmur2, partitionOf, type RecordHeader
 export type { KafkaConfig } from './config.ts'
 export { kafkaPublisher, type KafkaPublisherOptions } from './publisher.ts'
 export { kafkaReader, type KafkaReaderOptions } from './reader.ts'
+export { kafkaReceiver, type KafkaReceiverOptions } from './receiver.ts'

@@ -5,7 +5,7 @@ import type { KafkaMessage } from '../record.ts'
 import { noop, type SessionClient } from '../session.ts'
 import { addressesOf, clientOptions, type KafkaConfig } from './config.ts'
 import { guardConnections } from './connections.ts'
-import { inKafkaTerms, isRetriable } from './errors.ts'
+import { inKafkaTerms, isRetriable, rethrow } from './errors.ts'
 
 export interface PlatformaticSettings {
   readonly config: KafkaConfig
@@ -104,8 +104,4 @@ function messageOf(topic: string, { key, value, partition, headers }: KafkaMessa
     ...(value === null ? {} : { value }),
     headers: new Map(Object.entries(headers).map(([name, text]) => [Buffer.from(name), Buffer.from(text)])),
   }
-}
-
-function rethrow(error: unknown): never {
-  throw inKafkaTerms(error)
 }

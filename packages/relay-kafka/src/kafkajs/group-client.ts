@@ -1,0 +1,76 @@
+import type { Broker, Cluster, KafkaConfig } from 'kafkajs'
+import { byTopic, type Coordinator, type GroupClient, type Member } from '../receive/group-client.ts'
+import { shuffled } from '../session.ts'
+import { openCluster } from './cluster.ts'
+import { fetchRecords } from './fetch.ts'
+
+/** The requests of a broker that the types of kafkajs leave out. */
+interface GroupBroker extends Broker {
+  findGroupCoordinator(request: object): Promise<{ coordinator: { nodeId: number } }>
+  joinGroup(request: object): Promise<Member & { members: { memberId: string; memberMetadata: Buffer }[] }>
+  syncGroup(request: object): Promise<{ memberAssignment: Buffer }>
+  heartbeat(request: object): Promise<unknown>
+  leaveGroup(request: object): Promise<unknown>
+}
+
+const groupType = 0
+
+/** kafkajs has a separate connection to each broker for fetches, so they delay no heartbeat. */
+export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number): GroupClient {
+  const { knowing, ranges, close } = openCluster(config, requestTimeoutMs)
+  let known: Cluster | undefined
+
+  async function brokerOf(nodeId: number | undefined): Promise<GroupBroker> {
+    if (known === undefined) throw new Error('The brokers are not known before the leaders of a topic')
+    return (await known.findBroker({ nodeId: String(nodeId) })) as GroupBroker
+  }
+
+  return {
+    ranges,
+    close,
+    async leaders(topic) {
+      known = await knowing(topic)
+      await known.refreshMetadata()
+      const partitions = [...known.findTopicPartitionMetadata(topic)]
+      return partitions.sort((a, b) => a.partitionId - b.partitionId).map(({ leader }) => leader)
+    },
+    fetch: async (leader, places) => fetchRecords(await brokerOf(leader), places),
+    async coordinator(groupId) {
+      // The cluster's own lookup hides why it failed, such as a missing right.
+      const any = await brokerOf(shuffled(known?.getNodeIds() ?? [])[0])
+      const { coordinator } = await any.findGroupCoordinator({ groupId, coordinatorType: groupType })
+      return coordinatorOf(await brokerOf(coordinator.nodeId), groupId)
+    },
+  }
+}
+
+function coordinatorOf(broker: GroupBroker, groupId: string): Coordinator {
+  return {
+    async join({ memberId, timeoutMs, protocol }) {
+      const timeouts = { sessionTimeout: timeoutMs, rebalanceTimeout: timeoutMs }
+      const joined = await broker.joinGroup({ groupId, memberId, ...timeouts, groupProtocols: [protocol] })
+      const members = joined.members.map((each) => ({ memberId: each.memberId, bytes: each.memberMetadata }))
+      return { memberId: joined.memberId, generationId: joined.generationId, members }
+    },
+    async sync(member, assignments) {
+      const groupAssignment = assignments.map(({ memberId, bytes }) => ({ memberId, memberAssignment: bytes }))
+      return (await broker.syncGroup({ groupId, ...member, groupAssignment })).memberAssignment
+    },
+    heartbeat: ({ memberId, generationId }) => broker.heartbeat({ groupId, memberId, groupGenerationId: generationId }),
+    leave: (memberId) => broker.leaveGroup({ groupId, memberId }),
+    async committed(topic, partitions) {
+      // The types ask for offsets, which are not sent.
+      const topics = [{ topic, partitions: partitions.map((partition) => ({ partition, offset: '' })) }]
+      const { responses } = await broker.offsetFetch({ groupId, topics })
+      const found = responses.flatMap((each) => each.partitions)
+      return found.map(({ partition, offset }) => ({ topic, partition, from: BigInt(offset) }))
+    },
+    commit({ memberId, generationId }, places) {
+      const topics = byTopic(places).map(([topic, own]) => ({
+        topic,
+        partitions: own.map(({ partition, from }) => ({ partition, offset: String(from) })),
+      }))
+      return broker.offsetCommit({ groupId, memberId, groupGenerationId: generationId, topics })
+    },
+  }
+}

@@ -1,0 +1,121 @@
+import { setMaxListeners } from 'node:events'
+import { setTimeout as delay } from 'node:timers/promises'
+import { firstAbort } from '@inorder/core'
+import { answerOf } from '../failure.ts'
+import { noop } from '../session.ts'
+import { type Assignment, assignmentsFor, protocolName, readAssignment, subscriptionBytes } from './assignment.ts'
+import { answerMs, type Coordinator, inTime, type Member } from './group-client.ts'
+import { type Reading, readPartitions } from './partitions.ts'
+import { asksToRejoin, groupAnswers } from './problems.ts'
+
+export interface MemberSettings {
+  readonly topics: readonly string[]
+  readonly sessionTimeoutMs: number
+}
+
+interface Joined {
+  readonly coordinator: Coordinator
+  readonly member: Member
+  readonly subscription: Buffer
+  readonly assignment: Assignment
+}
+
+/** A member learns of a rebalance from a heartbeat, and the whole group waits for it. */
+const heartbeatMs = 1000
+/** How long a rebalance or a stop waits for `store` and its commit, and a stop for leaving the group. */
+const handOverMs = 1000
+/** A new cluster needs some seconds to create its topic for offsets. */
+const joinTries = 50
+const joinPauseMs = 200
+
+/**
+ * Is a member of the consumer's group and reads its partitions, until `stopped` aborts or a request fails.
+ *
+ * Heartbeats and rebalances do not wait for `store`. If a partition moves during that wait, its next owner reads the same
+ * batch again.
+ */
+export async function runMember(reading: Reading, settings: MemberSettings, stopped: AbortSignal): Promise<void> {
+  const { client, name } = reading
+  const { topics, sessionTimeoutMs } = settings
+  const failed = new AbortController()
+  const { signal, release } = firstAbort([stopped, failed.signal])
+  /** Ends the requests of a hand-over, which continue after `signal` has aborted. */
+  const left = new AbortController()
+  // Each leader has a commit in flight, and Node warns of more than ten listeners.
+  setMaxListeners(0, left.signal)
+  let known: { readonly coordinator: Coordinator; readonly memberId: string } | undefined
+  /** The readings of all generations, in sequence: a waiting `store` also limits the memory of later ones. */
+  let read = Promise.resolve()
+
+  async function subscribe(): Promise<Buffer> {
+    const counts = new Map<string, number>()
+    for (const topic of topics) counts.set(topic, (await inTime(client.leaders(topic), signal)).length)
+    return subscriptionBytes(counts)
+  }
+
+  async function join(tries = 1): Promise<Joined> {
+    const joinMs = sessionTimeoutMs + answerMs
+    try {
+      const subscription = await subscribe()
+      const coordinator = await inTime(client.coordinator(name), signal)
+      const protocol = { name: protocolName, metadata: subscription }
+      const request = { memberId: known?.memberId ?? '', timeoutMs: sessionTimeoutMs, protocol }
+      const { members, ...member } = await inTime(coordinator.join(request), signal, joinMs)
+      known = { coordinator, memberId: member.memberId }
+      const assigned = await inTime(coordinator.sync(member, assignmentsFor(members)), signal, joinMs)
+      return { coordinator, member, subscription, assignment: readAssignment(assigned) }
+    } catch (error) {
+      if (!asksToRejoin(error) || tries === joinTries) throw error
+      if (answerOf(error) === groupAnswers.unknownMember) known = undefined
+      await delay(joinPauseMs, undefined, { signal })
+      return join(tries + 1)
+    }
+  }
+
+  /** Sends heartbeats until the group rebalances, or a topic has more partitions. */
+  async function stay({ coordinator, member, subscription }: Joined, ended: AbortSignal): Promise<void> {
+    for (let countedAt = performance.now(); ; ) {
+      await delay(heartbeatMs, undefined, { signal: ended })
+      await inTime(coordinator.heartbeat(member), ended)
+      if (performance.now() - countedAt < sessionTimeoutMs) continue
+      if (!subscription.equals(await subscribe())) return
+      countedAt = performance.now()
+    }
+  }
+
+  async function runGeneration(joined: Joined): Promise<void> {
+    const { coordinator, member, assignment } = joined
+    const rebalance = new AbortController()
+    const ended = firstAbort([signal, rebalance.signal])
+    let mayCommit = true
+    const end = (error: unknown): void => {
+      if (asksToRejoin(error)) rebalance.abort()
+      else if (!ended.signal.aborted) failed.abort(error)
+    }
+    read = read
+      .then(() =>
+        readPartitions(reading, {
+          assignment,
+          ended: ended.signal,
+          committed: (topic, partitions) => coordinator.committed(topic, partitions),
+          commit: async (places) => (mayCommit ? inTime(coordinator.commit(member, places), left.signal) : undefined),
+        }),
+      )
+      .catch(end)
+    await stay(joined, ended.signal).catch(end)
+    rebalance.abort()
+    ended.release()
+    await inTime(read, left.signal, handOverMs).catch(noop)
+    mayCommit = false
+  }
+
+  try {
+    while (!signal.aborted) await runGeneration(await join())
+    signal.throwIfAborted()
+  } finally {
+    release()
+    // Without this the other replicas would wait for the session timeout.
+    if (known !== undefined) await inTime(known.coordinator.leave(known.memberId), left.signal, handOverMs).catch(noop)
+    left.abort()
+  }
+}

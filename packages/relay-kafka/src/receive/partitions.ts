@@ -1,0 +1,139 @@
+import { setMaxListeners } from 'node:events'
+import { setTimeout as delay } from 'node:timers/promises'
+import { firstAbort, type ReceivedMessage, type ReceiverContext } from '@inorder/core'
+import { verdictOf } from '../failure.ts'
+import type { Place, Range, ReadRecord } from '../reader.ts'
+import { decodeRecord, headerPairs } from '../record.ts'
+import { noop } from '../session.ts'
+import type { Assignment } from './assignment.ts'
+import { type GroupClient, inTime } from './group-client.ts'
+
+/** The partitions of a member, from one rebalance to the next. */
+export interface Generation {
+  readonly assignment: Assignment
+  committed(topic: string, partitions: readonly number[]): Promise<readonly Place[]>
+  commit(places: readonly Place[]): Promise<unknown>
+  /** Aborts when no more is to be fetched. A batch in `store` is still committed. */
+  readonly ended: AbortSignal
+}
+
+export interface Reading extends Pick<ReceiverContext, 'name' | 'store'> {
+  readonly client: GroupClient
+}
+
+/** A leader that moves is found within these attempts. A longer fault ends the connection, so that it is reported. */
+const leaderTries = 5
+const leaderPauseMs = 200
+/** An attempt that has lasted this long has worked, so its failure is a new fault. */
+const workedMs = 5000
+
+/**
+ * Stores the records of a generation's partitions until it ends.
+ *
+ * It starts at the group's offsets and stores one batch of a partition at a time. Every earlier record is therefore
+ * stored, even if another replica reads the same partition too.
+ */
+export async function readPartitions(reading: Reading, generation: Generation): Promise<void> {
+  const { ended } = generation
+  for (let failures = 0; generation.assignment.size > 0 && !ended.aborted; ) {
+    const startedAt = performance.now()
+    try {
+      await readLeaders(reading, generation, await placesByLeader(reading, generation))
+    } catch (error) {
+      if (error === ended.reason) return
+      failures = performance.now() - startedAt > workedMs ? 1 : failures + 1
+      if (verdictOf(error) !== 'partition' || failures === leaderTries) throw error
+    }
+    await delay(leaderPauseMs, undefined, { signal: ended }).catch(noop)
+  }
+}
+
+async function placesByLeader({ client, name }: Reading, generation: Generation): Promise<Map<number, Place[]>> {
+  const byLeader = new Map<number, Place[]>()
+  for (const [topic, partitions] of generation.assignment) {
+    const leaders = await inTime(client.leaders(topic), generation.ended)
+    // The offsets first: a range that was read before them could end before an offset.
+    const committed = await inTime(generation.committed(topic, partitions), generation.ended)
+    const ranges = await inTime(client.ranges(topic), generation.ended)
+    const moved: Place[] = []
+    for (const partition of partitions) {
+      const range = ranges.find((each) => each.partition === partition)
+      const offset = committed.find((each) => each.partition === partition)?.from
+      const leader = leaders[partition]
+      if (range === undefined || offset === undefined || leader === undefined)
+        throw new Error(`Partition ${partition} of the topic ${topic} is not known`)
+      const { from, loss } = startOf(offset, range)
+      if (loss !== undefined) {
+        const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
+        const fix = 'It continues with the oldest record. Replay the events from the outbox.'
+        process.emitWarning(`${what} ${fix}`, 'InorderWarning')
+      }
+      if (from !== offset) moved.push({ topic, partition, from })
+      byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
+    }
+    // With an offset, the group notices records that are deleted before its first batch.
+    if (moved.length > 0) await generation.commit(moved)
+  }
+  return byLeader
+}
+
+/** Where to read a partition, given the group's offset. It never skips a record that exists. */
+export function startOf(offset: bigint, { from, end }: Range): { readonly from: bigint; readonly loss?: string } {
+  if (offset < 0n) return { from }
+  if (offset < from) return { from, loss: `Kafka deleted the offsets ${offset} to ${from - 1n} before they were read` }
+  if (offset > end) return { from, loss: `the group has read up to offset ${offset}, but the partition ends at ${end}` }
+  return { from: offset }
+}
+
+/** Each leader has its own loop, because an idle one delays its answer. The first loop that ends ends the others. */
+async function readLeaders(reading: Reading, generation: Generation, byLeader: Map<number, Place[]>): Promise<void> {
+  const first = new AbortController()
+  const { signal: ended, release } = firstAbort([generation.ended, first.signal])
+  // Each loop adds a listener, and Node warns of more than ten.
+  setMaxListeners(0, ended)
+  const failures: unknown[] = []
+  await Promise.all(
+    [...byLeader].map(async ([leader, places]) => {
+      await readLeader(reading, { ...generation, ended }, leader, places).catch((error: unknown) => {
+        if (!ended.aborted) failures.push(error)
+      })
+      first.abort()
+    }),
+  )
+  release()
+  if (failures.length > 0) throw failures[0]
+}
+
+/** Returns when a partition no longer has the next offset. */
+async function readLeader(
+  { client, store }: Reading,
+  generation: Generation,
+  leader: number,
+  start: readonly Place[],
+): Promise<void> {
+  const { ended } = generation
+  for (let places = start; !ended.aborted; ) {
+    const fetched = await inTime(client.fetch(leader, places), ended)
+    if (fetched === undefined) return
+    const messages = places.flatMap(
+      (place, index) => fetched[index]?.records.map((each) => receivedOf(place, each)) ?? [],
+    )
+    if (messages.length > 0) await store(messages)
+    const before = places
+    places = before.map((place, index) => ({ ...place, from: fetched[index]?.next ?? place.from }))
+    const moved = places.filter(({ from }, index) => from !== before[index]?.from)
+    if (moved.length > 0) await generation.commit(moved)
+    const waitMs = fetched[0]?.waitMs ?? 0
+    if (waitMs > 0) await delay(waitMs, undefined, { signal: ended })
+  }
+}
+
+function receivedOf({ topic, partition }: Place, record: ReadRecord): ReceivedMessage {
+  return {
+    get raw() {
+      const { offset, key, value, headers } = record
+      return { topic, partition, offset, key, headers: headerPairs(headers), value }
+    },
+    decode: () => decodeRecord(record),
+  }
+}

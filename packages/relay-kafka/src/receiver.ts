@@ -1,0 +1,106 @@
+import {
+  listOption,
+  nameOption,
+  numberOption,
+  objectOption,
+  optionProblems,
+  type OptionTable,
+  type Problem,
+  type Receiver,
+  refuseProblems,
+  required,
+  textOption,
+} from '@inorder/core'
+import type { Access } from './failure.ts'
+import { readTopic } from './findings.ts'
+import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
+import { runMember } from './receive/membership.ts'
+import { receivingProblem, refusalOf } from './receive/problems.ts'
+import type { SessionClient } from './session.ts'
+
+/** The options of the receiver. Only the configuration of the client depends on the client. */
+export interface ReceiverOptions<Config> {
+  /** The configuration of the client, as for the publisher. Required. */
+  readonly config: Config
+  /** The Kafka topic, or a list of topics. The receiver never creates one. Required. */
+  readonly topic: string | readonly string[]
+  /** Name of the receiver in logs. Default `kafka`. The group has the name of the consumer. */
+  readonly name?: string
+  /**
+   * How long Kafka waits for a killed or frozen replica before the others get its partitions, in milliseconds. Default
+   * 10,000. Minimum 3,000, but brokers refuse less than their `group.min.session.timeout.ms`, by default 6,000. A shorter
+   * time causes more rebalances when a process pauses.
+   */
+  readonly sessionTimeoutMs?: number
+}
+
+/** How a client library reaches the cluster. Each client connects with its first request. */
+export interface ReceivableCluster {
+  readonly access: Access
+  readonly openAdmin: (requestTimeoutMs: number) => Pick<SessionClient, 'partitions' | 'config' | 'destroy' | 'ended'>
+  readonly open: (requestTimeoutMs: number) => GroupClient
+}
+
+const topicOption = textOption({ maxBytes: 249 })
+
+const table: OptionTable = {
+  config: required(objectOption()),
+  topic: required({ check: (value) => (Array.isArray(value) ? listOption(topicOption) : topicOption).check(value) }),
+  name: nameOption(),
+  sessionTimeoutMs: numberOption({ min: 3000, max: 3_600_000 }),
+}
+
+/**
+ * Refuses wrong options. `clientProblems` is what the client finds wrong.
+ *
+ * @throws OutboxError OPTIONS_INVALID with one problem per option.
+ */
+export function checkReceiverOptions(options: ReceiverOptions<unknown>, clientProblems: readonly Problem[]): void {
+  refuseProblems('kafkaReceiver', [...optionProblems(options, table), ...clientProblems])
+}
+
+/** A receiver over any client library. */
+export function createReceiver(options: ReceiverOptions<unknown>, cluster: ReceivableCluster): Receiver {
+  const { name = 'kafka', sessionTimeoutMs = 10_000 } = options
+  const topics = [...new Set([options.topic].flat())]
+  const unchecked = new Set<string>()
+
+  function warnOfUnchecked(topic: string): void {
+    if (unchecked.has(topic)) return
+    unchecked.add(topic)
+    const what = `kafkaReceiver cannot check the settings of the topic ${topic}. Grant the user DescribeConfigs on it.`
+    process.emitWarning(what, 'InorderWarning')
+  }
+
+  return {
+    name,
+    async check({ name: group, signal }) {
+      const admin = cluster.openAdmin(answerMs)
+      try {
+        for (const topic of topics) {
+          const settings = await inTime(readTopic(admin, topic), signal).catch((error: unknown) => {
+            signal.throwIfAborted()
+            throw receivingProblem(error, cluster.access, group, [topic])
+          })
+          if (settings.config === undefined) warnOfUnchecked(topic)
+          const refusal = refusalOf(settings)
+          if (refusal !== undefined) throw refusal
+        }
+      } finally {
+        admin.destroy(new Error('The check has ended'))
+        await admin.ended
+      }
+    },
+    async receive({ name: group, store, signal }) {
+      // Long enough for a join. Other requests have their own deadline.
+      const client = cluster.open(sessionTimeoutMs + answerMs)
+      try {
+        await runMember({ client, name: group, store }, { topics, sessionTimeoutMs }, signal)
+      } catch (error) {
+        if (!signal.aborted) throw receivingProblem(error, cluster.access, group, topics)
+      } finally {
+        await client.close()
+      }
+    },
+  }
+}
