@@ -162,6 +162,12 @@ export const described: readonly Described[] = [
     interface: 'ReaderOptions',
   },
   {
+    title: 'kafkaReceiver',
+    text: 'From `@inorder/relay-kafka` and `@inorder/relay-kafka/platformatic`.',
+    file: 'packages/relay-kafka/src/receiver.ts',
+    interface: 'ReceiverOptions',
+  },
+  {
     title: 'sqsFifoPublisher',
     text: 'From `@inorder/relay-sqs-fifo`.',
     file: 'packages/relay-sqs-fifo/src/options.ts',
@@ -172,6 +178,12 @@ export const described: readonly Described[] = [
     text: 'From `@inorder/relay-sqs-fifo`.',
     file: 'packages/relay-sqs-fifo/src/options.ts',
     interface: 'SqsFifoReaderOptions',
+  },
+  {
+    title: 'sqsFifoReceiver',
+    text: 'From `@inorder/relay-sqs-fifo`.',
+    file: 'packages/relay-sqs-fifo/src/options.ts',
+    interface: 'SqsFifoReceiverOptions',
   },
   {
     title: 'rabbitMqPublisher',
