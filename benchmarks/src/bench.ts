@@ -3,6 +3,7 @@ import pc from 'picocolors'
 import { currentCommit } from '../../test/chaos/current-commit.ts'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
 import { brokersBenchmark } from './brokers.ts'
+import { consumer } from './consumer.ts'
 import { dashboard } from './dashboard.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
@@ -29,6 +30,7 @@ const benchmarks: readonly Benchmark[] = [
   many,
   neighbours,
   webhooks,
+  consumer,
   regression,
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)

@@ -2,13 +2,14 @@ import { exampleEvent } from '@inorder/conformance'
 import { createOutbox, fromPg, OutboxError } from '@inorder/core'
 import { envelopeFor } from '@inorder/core/cloudevents'
 import { freshDatabase } from '@inorder/harness'
-import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
+import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import { AggregationTemporality, InstrumentType } from '@opentelemetry/sdk-metrics'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { openHandlers } from '../../docs/samples/how-to/background-handlers.ts'
 import { cloudEvents, fromKafka, fromSqs, publisher } from '../../docs/samples/how-to/cloudevents.ts'
 import { openBilling } from '../../docs/samples/how-to/consume.ts'
+import { openConsumer } from '../../docs/samples/how-to/consumer.ts'
 import { whatIsWrong } from '../../docs/samples/how-to/diagnose.ts'
 import { statusOf } from '../../docs/samples/how-to/errors.ts'
 import { openGroups } from '../../docs/samples/how-to/groups.ts'
@@ -49,6 +50,20 @@ async function stand() {
   const operator = outbox.operator({ actor: 'test' })
   return { pool, outbox, operator, broker, publisher: memoryPublisher(broker), enqueue }
 }
+
+test('the consumer sample applies an event once, although the outbox replays it', async () => {
+  const { pool, outbox, operator, broker, publisher, enqueue } = await stand()
+  await using billing = openConsumer(pool, memoryReceiver(broker))
+  await billing.migrate()
+  await billing.start()
+  await enqueue(['order-7', 'order.placed'])
+  await outbox.relay({ publisher }).drain()
+  await operator.replay({ topic: 'orders' })
+  await outbox.relay({ publisher }).drain()
+  await broker.untilReceived('billing')
+  expect(await billing.drain()).toMatchObject({ received: 2, duplicates: 1, handled: 1 })
+  expect((await pool.query('select order_id from invoices')).rows).toEqual([{ order_id: 'order-7' }])
+})
 
 test('the inbox sample runs an effect once, and deletes no recent id', async () => {
   const pool = await database()

@@ -1,5 +1,7 @@
 import { once } from 'node:events'
+import { createOutbox, fromPg } from '@inorder/core'
 import { available, freshDatabase, startRedis } from '@inorder/harness'
+import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { type ProgramEnd, startProgram } from '../scenarios/run-program.ts'
 
@@ -23,23 +25,35 @@ describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
     await run('place-order', 'order-1')
 
     const relay = startProgram(`${folder}relay.ts`, [], env)
-    const published = publishedBy(relay.process)
+    const published = printedBy(relay.process)
     await published(/^order-1: 2 of 2 published$/m)
     await run('place-order', 'order-2')
     await published(/^order-2: 2 of 2 published$/m)
     relay.process.kill('SIGTERM')
     expect(await relay.end).toMatchObject({ how: 0 })
 
-    expect((await run('billing')).stdout).toBe(
-      'order-1 order.placed: done\norder-1 order.paid: done\norder-2 order.placed: done\norder-2 order.paid: done\n',
-    )
-    expect((await run('billing')).stdout.match(/: done before$/gm)).toHaveLength(4)
+    const broken = startProgram(`${folder}billing.ts`, [], { ...env, BROKEN_ORDER: 'order-1' })
+    const printed = printedBy(broken.process)
+    await printed(/^order-1 is held: Error: order-1 has no address$/m)
+    await printed(/^order-2 order.placed$[^]*^order-2 order.paid$/m)
+    broken.process.kill('SIGTERM')
+    expect(await broken.end).toMatchObject({ how: 0 })
+    const fixed = startProgram(`${folder}billing.ts`, [], env)
+    const pool = new pg.Pool({ connectionString: env.DATABASE_URL })
+    onTestFinished(() => pool.end())
+    const inbox = createOutbox({ client: fromPg(pool), schema: 'inbox_billing' })
+    await inbox.operator({ actor: 'test' }).requeue({ topic: 'orders' })
+    await printedBy(fixed.process)(/^order-1 order.placed$[^]*^order-1 order.paid$/m)
+    fixed.process.kill('SIGTERM')
+    expect(await fixed.end).toMatchObject({ how: 0 })
+    await inbox.close()
+    expect((await pool.query('select from invoices')).rowCount).toBe(4)
     expect((await run('prove')).stdout).toBe('in order: true. 4 events of 2 keys, 0 missing, 0 out of order.\n')
   })
 })
 
 /** Resolves when the program's output matches. */
-function publishedBy(child: ReturnType<typeof startProgram>['process']): (expected: RegExp) => Promise<void> {
+function printedBy(child: ReturnType<typeof startProgram>['process']): (expected: RegExp) => Promise<void> {
   const { stdout } = child
   if (stdout === null) throw new Error('The program has no output')
   let text = ''

@@ -1,21 +1,24 @@
-import { createInbox, fromPg } from '@inorder/core'
-import { decodeEntry } from '@inorder/relay-redis-streams'
-import { Redis } from 'ioredis'
-import { outbox, pool } from './outbox.ts'
+import { fromPg } from '@inorder/core'
+import { createConsumer, permanent } from '@inorder/core/consumer'
+import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
+import { pool } from './outbox.ts'
 
-const inbox = createInbox({ client: fromPg(pool) })
-const redis = new Redis(process.env.REDIS_URL ?? 'redis://localhost:6379')
+const billing = createConsumer({
+  name: 'billing',
+  client: fromPg(pool),
+  db: pool,
+  receiver: redisStreamsReceiver({ url: process.env.REDIS_URL ?? 'redis://localhost:6379', stream: 'orders' }),
+  handlers: {
+    async orders({ key, type }, { tx }) {
+      if (key === process.env.BROKEN_ORDER) throw permanent(new Error(`${key} has no address`))
+      await tx.query('insert into invoices (order_id, about) values ($1, $2)', [key, type])
+      console.log(key, type)
+    },
+  },
+  onFailed: ({ key }, cause) => console.log(`${key ?? 'An event'} is held: ${String(cause)}`),
+})
+await billing.migrate()
+await billing.start()
+console.log('Billing runs.')
 
-for (const [, fields] of await redis.xrangeBuffer('orders', '-', '+')) {
-  const { eventId, key, type } = decodeEntry(fields)
-  const { duplicate } = await outbox.transaction(pool, (tx) =>
-    inbox.processOnce(tx, { consumer: 'billing', eventId }, () =>
-      tx.query('insert into invoices (order_id, about) values ($1, $2)', [key, type]),
-    ),
-  )
-  console.log(`${key} ${type}: ${duplicate ? 'done before' : 'done'}`)
-}
-
-redis.disconnect()
-await outbox.close()
-await pool.end()
+for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => void billing.stop().then(() => pool.end()))
