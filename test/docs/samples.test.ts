@@ -60,7 +60,7 @@ test('the consumer sample applies an event once, although the outbox replays it'
   await outbox.relay({ publisher }).drain()
   await operator.replay({ topic: 'orders' })
   await outbox.relay({ publisher }).drain()
-  await broker.untilReceived('billing')
+  await broker.untilReceived('billing', { signal: AbortSignal.timeout(60_000) })
   expect(await billing.drain()).toMatchObject({ received: 2, duplicates: 1, handled: 1 })
   expect((await pool.query('select order_id from invoices')).rows).toEqual([{ order_id: 'order-7' }])
 })

@@ -32,7 +32,7 @@ describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
     relay.process.kill('SIGTERM')
     expect(await relay.end).toMatchObject({ how: 0 })
 
-    const broken = startProgram(`${folder}billing.ts`, [], { ...env, BROKEN_ORDER: 'order-1' })
+    const broken = startProgram(`${folder}billing.ts`, ['order-1'], env)
     const printed = printedBy(broken.process)
     await printed(/^order-1 is held: Error: order-1 has no address$/m)
     await printed(/^order-2 order.placed$[^]*^order-2 order.paid$/m)

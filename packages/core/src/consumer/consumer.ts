@@ -5,7 +5,6 @@ import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { EventSchemas } from '../contract/event-registry.ts'
 import type { ReceiverState } from '../contract/relay-state.ts'
-import { notify, warnOnce } from '../contract/user-functions.ts'
 import { inboxHistory } from '../migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
@@ -26,8 +25,9 @@ import {
 } from './consumer-options.ts'
 import { effectsPublisher } from './effects.ts'
 import { createInboxWriter } from './inbox-writer.ts'
+import { createNotices, observerOf } from './observer.ts'
 import { createReceiving, type ReceiverHealth, type Receiving } from './receiving.ts'
-import { consumerChannel, type ConsumerSignal, type ReceiverSignal } from './signals.ts'
+import { consumerChannel, type ReceiverSignal } from './signals.ts'
 
 /** One replica of a consumer. */
 export interface Consumer extends AsyncDisposable {
@@ -89,9 +89,6 @@ interface Running {
   close(): Promise<void>
 }
 
-/** Types without a handler that get a notice. Producers choose the names, so they may be countless. */
-const mostNotices = 100
-
 /**
  * Each event takes effect once in your database, in the order of its key, with any number of replicas. A failing event blocks
  * only its key. A receiver stores messages in an inbox, and a relay of that inbox runs each handler in a transaction.
@@ -120,15 +117,18 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   const names = namesOf(`inbox_${name}`)
   const sender = randomUUID().slice(0, 13)
   const own = { received: 0, duplicates: 0, unreadable: 0, handled: 0, skipped: 0 }
-  const noticed = new Set<string>()
   const tell = observerOf(settings)
+  const notices = createNotices(tell)
   let running: Running | undefined
   let stopping: Promise<void> | undefined
   let stoppedAt = performance.now()
   let endTolerance: (() => void) | undefined
 
   const publisher = effectsPublisher(settings, names, { handled: (events) => void (own.handled += events), skipped })
-  const relaySettings = readRelayOptions({ ...relayOptionsOf(settings), publisher }, 'createConsumer')
+  const relaySettings = readRelayOptions(
+    { ...relayOptionsOf(settings), publisher: { ...publisher, notices: notices.latest } },
+    'createConsumer',
+  )
   const relay = createRelay({
     client,
     names,
@@ -143,10 +143,9 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   function skipped({ type, topic }: OutboxEvent, isKnown: boolean): void {
     own.skipped += 1
     const kind = type === null ? `topic ${topic}` : `type ${type}`
-    if (isKnown || noticed.has(kind) || noticed.size >= mostNotices) return
-    noticed.add(kind)
+    if (isKnown) return
     const fix = 'If they matter, add one and replay them in the inbox. `otherwise` ends this notice.'
-    tell({ kind: 'notice', what: `The consumer ${name} skips events of ${kind}: it has no handler for them.`, fix })
+    notices.ofSkipped(`The consumer ${name} skips events of ${kind}: it has no handler for them.`, fix)
   }
 
   function emit(signal: ReceiverSignal): void {
@@ -186,6 +185,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       isBusy: () => relay.health().waitingKeys.destination > 0,
       onAdded: wake,
       emit,
+      notice: notices.warn,
       stopped: halt.signal,
     })
     const close = async (): Promise<void> => void (await Promise.all([session.close(), waker.close()]))
@@ -200,11 +200,10 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     const { concurrency } = settings
     const { maxSessions = Infinity } = client
     if (concurrency === 1 || concurrency + otherConnections <= maxSessions) return
-    tell({
-      kind: 'notice',
-      what: `The consumer ${name} may run ${String(concurrency)} handlers, but its pool has only ${String(maxSessions)} connections.`,
-      fix: `Raise max of the pool to ${String(concurrency + otherConnections)}, or lower concurrency.`,
-    })
+    notices.warn(
+      `The consumer ${name} may run ${String(concurrency)} handlers, but its pool has only ${String(maxSessions)} connections.`,
+      `Raise max of the pool to ${String(concurrency + otherConnections)}, or lower concurrency.`,
+    )
   }
 
   async function stopNow(graceMs: number): Promise<void> {
@@ -265,20 +264,5 @@ function relayOptionsOf(settings: ConsumerSettings): Omit<RelayOptions, 'publish
     batchSize: settings.eventsPerTransaction,
     maxInFlight: settings.concurrency,
     maxInFlightPerDestination: settings.concurrency,
-  }
-}
-
-/** Without an observer, a consumer that cannot receive would be silent. */
-function observerOf({ name, onSignal }: ConsumerSettings): (signal: ConsumerSignal) => void {
-  const warn = warnOnce('onSignal')
-  if (onSignal !== undefined) return (signal) => notify(() => onSignal(signal), warn)
-  return (signal) => {
-    if (signal.kind === 'notice') process.emitWarning(`${signal.what} ${signal.fix}`, 'InorderWarning')
-    if (signal.kind !== 'receiver' || signal.cause === undefined) return
-    const what = signal.status === 'not-storing' ? 'store messages' : 'receive'
-    process.emitWarning(
-      `The consumer ${name} cannot ${what}, and retries: ${errorText(signal.cause)}`,
-      'InorderWarning',
-    )
   }
 }

@@ -37,6 +37,7 @@ export interface ReceivingOptions {
   readonly isBusy: () => boolean
   readonly onAdded: () => void
   readonly emit: (signal: ReceiverSignal) => void
+  readonly notice: (what: string, fix: string) => void
   readonly stopped: AbortSignal
 }
 
@@ -52,7 +53,7 @@ const fullPauseMs = 20
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
 export function createReceiving(options: ReceivingOptions): Receiving {
-  const { name, receiver, writer, isBusy, onAdded, emit, stopped } = options
+  const { name, receiver, writer, isBusy, onAdded, emit, notice, stopped } = options
   let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
   let failures = 0
   /** The check of the start, for the first connection. */
@@ -106,7 +107,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
 
   const check = (): Promise<void> =>
     scoped(async (signal) => {
-      const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal })), signal)
+      const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal, notice })), signal)
       if ((await within(checked, checkMs)) === late)
         throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
     })
@@ -116,7 +117,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
       void pause(failures === 0 ? 0 : provenMs, signal).then((hasLasted) => {
         if (hasLasted && (now.status === 'connecting' || now.status === 'refused')) become('receiving')
       })
-      await receiver.receive({ name, signal, store: (messages) => store(messages, signal) })
+      await receiver.receive({ name, signal, notice, store: (messages) => store(messages, signal) })
     })
 
   return {

@@ -14,7 +14,7 @@ export interface Receiver {
    * @throws OutboxError QUEUE_UNSAFE, with the setting to change, if events could be lost or reordered. The consumer then
    * refuses to start. It retries after any other error.
    */
-  check?(context: Pick<ReceiverContext, 'name' | 'signal'>): Promise<void>
+  check?(context: Omit<ReceiverContext, 'store'>): Promise<void>
   /**
    * One connection. It rejects when the connection fails or falls silent, and the consumer calls it again. When `signal`
    * aborts it ends soon, with its sockets closed. Replicas call it at the same time with the same `name`.
@@ -32,6 +32,8 @@ export interface ReceiverContext {
   /** Resolves when the messages are committed to the inbox. Rejects only after `signal` has aborted. */
   readonly store: (messages: readonly ReceivedMessage[]) => Promise<void>
   readonly signal: AbortSignal
+  /** Reports what an operator should know while the receiver continues. The consumer signals the same text once. */
+  readonly notice?: (what: string, fix: string) => void
 }
 
 export interface ReceivedMessage {

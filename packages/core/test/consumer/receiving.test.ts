@@ -211,6 +211,22 @@ describe('a consumer', () => {
       ])
   })
 
+  it('signals a notice of its receiver once, and has it in its heartbeat', async () => {
+    await using fixture = await consumerFixture()
+    const notice = { what: 'Records were deleted unread.', fix: 'Replay them.' }
+    await fixture.started({
+      receiver: {
+        check: async (context) => context.notice?.(notice.what, notice.fix),
+        receive: (context) => (context.notice?.(notice.what, notice.fix), idle(context)),
+      },
+      leaseMs: 900,
+    })
+    await expect
+      .poll(async () => (await fixture.pool.query<object>('select state from inbox_billing.relays')).rows)
+      .toMatchObject([{ state: { notices: [notice] } }])
+    expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toEqual([{ kind: 'notice', ...notice }])
+  })
+
   it('reconnects a receiver that throws, and signals the outage once', async () => {
     await using fixture = await consumerFixture()
     let calls = 0
