@@ -29,7 +29,7 @@ const BUDGETS = {
   '@inorder/relay-http': 7,
   '@inorder/relay-memory': 5,
   '@inorder/telemetry': 8,
-  '@inorder/nestjs': 4,
+  '@inorder/nestjs': 5,
   '@inorder/core/cloudevents': 3,
   '@inorder/core/handlers': 5,
   '@inorder/core/consumer': 90,

@@ -265,6 +265,12 @@ export const described: readonly Described[] = [
     interface: 'InorderModuleOptions',
   },
   {
+    title: 'InorderModule.forConsumer',
+    text: 'A consumer in NestJS. Its `useFactory` returns the options of `createConsumer`.',
+    file: 'packages/nestjs/src/options.ts',
+    interface: 'InorderConsumerOptions',
+  },
+  {
     title: 'createTelemetry',
     text: 'OpenTelemetry for an outbox, `@inorder/telemetry`.',
     file: 'packages/telemetry/src/options.ts',

@@ -9,6 +9,14 @@ export interface CurrentTransaction<Tx> {
   get(): Tx
   /** Runs `work` in the current transaction, or in a new one if there is none. */
   run: Begin<Tx>
+  /** Runs `work` with a transaction that a consumer began as the current one. */
+  readonly adopt: <T>(tx: Tx, work: () => Promise<T>) => Promise<T>
+  /**
+   * Runs an enqueue in the current transaction, which waits for it. Core does that only for transactions that it began.
+   *
+   * @throws OutboxError NOT_IN_TRANSACTION
+   */
+  write<T>(enqueue: (tx: Tx) => Promise<T>): Promise<T>
 }
 
 interface Scope<Tx> {
@@ -17,27 +25,37 @@ interface Scope<Tx> {
   readonly joined: Set<Promise<unknown>>
   /** The errors of joined calls, each with the question whether any code awaits or catches it. */
   readonly failures: { readonly error: unknown; readonly isAwaited: () => boolean }[]
+  readonly begunBy: 'outbox' | 'consumer'
   open: boolean
 }
 
 export function currentTransaction<Tx>(begin: Begin<Tx>): CurrentTransaction<Tx> {
   const scopes = new AsyncLocalStorage<Scope<Tx>>()
 
+  function current(): Scope<Tx> {
+    const scope = scopes.getStore()
+    if (scope === undefined) throw outside()
+    if (!scope.open) throw ended()
+    return scope
+  }
+
+  function enter<T>(tx: Tx, begunBy: Scope<Tx>['begunBy'], work: (tx: Tx) => Promise<T>): Promise<T> {
+    const opened: Scope<Tx> = { tx, joined: new Set(), failures: [], begunBy, open: true }
+    return scopes.run(opened, () => complete(opened, work))
+  }
+
   return {
-    get() {
-      const scope = scopes.getStore()
-      if (scope === undefined) throw outside()
-      if (!scope.open) throw ended()
-      return scope.tx
-    },
+    get: () => current().tx,
     run(work) {
       const scope = scopes.getStore()
       // Code that outlives the transaction keeps its scope. It gets a new transaction.
       if (scope?.open === true) return join(scope, work)
-      return begin((tx) => {
-        const opened: Scope<Tx> = { tx, joined: new Set(), failures: [], open: true }
-        return scopes.run(opened, () => complete(opened, work))
-      })
+      return begin((tx) => enter(tx, 'outbox', work))
+    },
+    adopt: (tx, work) => enter(tx, 'consumer', work),
+    write(enqueue) {
+      const scope = current()
+      return scope.begunBy === 'consumer' ? join(scope, enqueue) : enqueue(scope.tx)
     },
   }
 }

@@ -6,16 +6,22 @@ type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>
 type Provider = NonNullable<ReturnType<NestModule['providers']['get']>>
 
 /**
- * Refuses an outbox whose factory injects something that needs this outbox. Nest reports a cycle of two providers, and
+ * Refuses an outbox or a consumer whose factory injects something that needs it. Nest reports a cycle of two providers, and
  * waits forever in a longer one.
  *
- * @param marker a token that only the module of this outbox provides.
+ * @param marker a token that only the module of `token` provides.
+ * @param describe makes the message from the providers of the cycle.
  * @throws OutboxError OPTIONS_INVALID
  */
-export function refuseCycle(modules: ModulesContainer, marker: symbol, token: InjectionToken): void {
+export function refuseCycle(
+  modules: ModulesContainer,
+  marker: symbol,
+  token: InjectionToken,
+  describe: (path: string) => string,
+): void {
   const home = [...modules.values()].find(({ providers }) => providers.has(marker))
-  const outbox = home?.providers.get(token)
-  if (home === undefined || outbox === undefined)
+  const made = home?.providers.get(token)
+  if (home === undefined || made === undefined)
     throw new OutboxError(
       'OPTIONS_INVALID',
       'InorderModule cannot read the providers of this version of NestJS. Use NestJS 10, 11 or 12, or update @inorder/nestjs.',
@@ -29,12 +35,12 @@ export function refuseCycle(modules: ModulesContainer, marker: symbol, token: In
       const next = owner?.providers.get(needed)
       if (owner === undefined || next === undefined) continue
       const longer = [...path, String(next.name)]
-      if (next === outbox) throw cycle(longer)
+      if (next === made) throw new OutboxError('OPTIONS_INVALID', describe(longer.join(' -> ')))
       if (!seen.has(next)) visit(owner, next, longer)
     }
   }
 
-  visit(home, outbox, [String(outbox.name)])
+  visit(home, made, [String(made.name)])
 }
 
 /** A `forwardRef` is in the result as an object that names no provider. That is right: Nest does not wait for it. */
@@ -56,11 +62,4 @@ function exporterOf(token: InjectionToken, imports: Iterable<NestModule>): NestM
     for (const inner of module.imports) if (module.exports.has(inner.metatype)) visible.add(inner)
   }
   return undefined
-}
-
-function cycle(path: readonly string[]): OutboxError {
-  return new OutboxError(
-    'OPTIONS_INVALID',
-    `InorderModule.forRootAsync injects a provider that needs the outbox: ${path.join(' -> ')}. Move the relay and the services of its handlers to InorderModule.forRelay({ imports, inject, useFactory }).`,
-  )
 }

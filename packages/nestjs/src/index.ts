@@ -1,5 +1,6 @@
+export { consumerToken, type UnnamedConsumerOptions } from './consumer.ts'
 export { type InorderFactory, InorderModule, type InorderModuleAsyncOptions } from './module.ts'
-export type { AnyOutbox, InorderModuleOptions } from './options.ts'
+export type { AnyOutbox, InorderConsumerOptions, InorderModuleOptions } from './options.ts'
 export { InorderOutbox, outboxToken } from './outbox.ts'
 export { type TestOutbox, testOutbox } from './test-outbox.ts'
 export { Transactional } from './transactional.ts'

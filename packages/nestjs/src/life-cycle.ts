@@ -1,17 +1,29 @@
 import { OutboxError, type Relay } from '@inorder/core'
+import type { Consumer } from '@inorder/core/consumer'
 import { Module, type Type } from '@nestjs/common'
 import { ModulesContainer } from '@nestjs/core'
 
 /** An outbox that a module has made. One that a test has overridden is never made. */
 export interface OpenOutbox {
   readonly name: string | undefined
+  readonly db: unknown
   relay: Relay | undefined
+  /** Runs `work` with this transaction as the current one of the outbox. */
+  adopt<T>(tx: unknown, work: () => Promise<T>): Promise<T>
   close(): Promise<void>
 }
 
-/** All outboxes of an application. Their relays start together and stop together. */
+export interface OpenConsumer {
+  readonly consumer: Consumer
+  /** @throws OutboxError OPTIONS_INVALID for a mistake that shows only when all outboxes exist. */
+  check(): void
+}
+
+/** All outboxes and consumers of an application. Relays and consumers start together and stop together. */
 export interface LifeCycle {
   readonly outboxes: Map<symbol, OpenOutbox>
+  /** By name. */
+  readonly consumers: Map<string, OpenConsumer>
   reset(): void
   start(): Promise<void>
   stop(): Promise<void>
@@ -62,16 +74,24 @@ export function createLifeCycle(modules: ModulesContainer): LifeCycle {
   place(modules, InorderFirstModule, Infinity)
   place(modules, InorderLastModule, -Infinity)
   const outboxes = new Map<symbol, OpenOutbox>()
+  const consumers = new Map<string, OpenConsumer>()
   let starting: Promise<void> | undefined
   let stopping: Promise<unknown> | undefined
 
   async function stop(): Promise<void> {
-    await (stopping ??= Promise.all([...outboxes.values()].map((outbox) => outbox.close())))
+    await (stopping ??= Promise.all([
+      ...[...consumers.values()].map(({ consumer }) => consumer.stop()),
+      ...[...outboxes.values()].map((outbox) => outbox.close()),
+    ]))
   }
 
   async function startAll(): Promise<void> {
     try {
-      await Promise.all([...outboxes.values()].map(async ({ relay }) => relay?.start()))
+      for (const consumer of consumers.values()) consumer.check()
+      await Promise.all([
+        ...[...outboxes.values()].map(async ({ relay }) => relay?.start()),
+        ...[...consumers.values()].map(({ consumer }) => consumer.start()),
+      ])
     } catch (error) {
       await stop()
       throw error
@@ -80,6 +100,7 @@ export function createLifeCycle(modules: ModulesContainer): LifeCycle {
 
   return {
     outboxes,
+    consumers,
     // A testing module can run several applications, one at a time.
     reset() {
       if (stopping !== undefined) starting = stopping = undefined

@@ -1,4 +1,4 @@
-import { OutboxError, type RelayOptions } from '@inorder/core'
+import { type EventSchemas, OutboxError, type RelayOptions } from '@inorder/core'
 import {
   type DynamicModule,
   type FactoryProvider,
@@ -8,9 +8,15 @@ import {
   Scope,
 } from '@nestjs/common'
 import { ModuleRef, ModulesContainer } from '@nestjs/core'
+import { consumerToken, openConsumer, refusal, type UnnamedConsumerOptions } from './consumer.ts'
 import { refuseCycle } from './dependency-cycle.ts'
 import { type LifeCycle, lifeCycleModules, lifeCycleToken } from './life-cycle.ts'
-import { checkFactoryOptions, type InorderModuleOptions } from './options.ts'
+import {
+  checkConsumerOptions,
+  checkFactoryOptions,
+  type InorderConsumerOptions,
+  type InorderModuleOptions,
+} from './options.ts'
 import { type InorderOutbox, openOutbox, outboxToken } from './outbox.ts'
 
 /** How Nest makes options from other providers. */
@@ -25,7 +31,7 @@ export interface InorderFactory<Options> extends Pick<ModuleMetadata, 'imports'>
 
 export type InorderModuleAsyncOptions<Db = unknown> = InorderFactory<InorderModuleOptions<Db>>
 
-/** Makes an outbox injectable in the whole application, and runs its relay as long as the application runs. */
+/** Makes an outbox injectable in the whole application, and runs its relay and consumers as long as the application runs. */
 // Nest identifies a module by its class.
 // eslint-disable-next-line @typescript-eslint/no-extraneous-class
 export class InorderModule {
@@ -47,7 +53,7 @@ export class InorderModule {
           provide: id,
           inject: [ModulesContainer, ModuleRef],
           useFactory(modules: ModulesContainer, module: ModuleRef) {
-            refuseCycle(modules, id, token)
+            refuseCycle(modules, id, token, outboxCycle)
             // Only a warning: an outbox for each request can still write events.
             return ifPerRequest(module, token, (problem) => new Logger('InorderModule').warn(problem))
           },
@@ -83,10 +89,7 @@ export class InorderModule {
         {
           provide: Symbol('scope of the relay'),
           inject: [ModuleRef],
-          useFactory: (module: ModuleRef) =>
-            ifPerRequest(module, token, (problem) => {
-              throw new OutboxError('OPTIONS_INVALID', problem)
-            }),
+          useFactory: (module: ModuleRef) => ifPerRequest(module, token, refuse),
         },
         {
           provide: token,
@@ -108,6 +111,63 @@ export class InorderModule {
       ],
     }
   }
+
+  /**
+   * Runs a consumer as long as the application runs, and makes it injectable everywhere as `consumerToken(name)`. `useFactory`
+   * returns the options of `createConsumer`, and may inject any singleton. `InorderOutbox` and `@Transactional()` join the
+   * transaction of a handler. The application needs no outbox.
+   */
+  static forConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never>(
+    factory: InorderConsumerOptions & InorderFactory<UnnamedConsumerOptions<Tx, Db, Given, Schemas>>,
+  ): DynamicModule {
+    checkConsumerOptions(factory)
+    const { name } = factory
+    const make = withDeadline(`InorderModule.forConsumer ${name}`, factory)
+    const token = consumerToken(name)
+    const id = Symbol('consumer of InorderModule')
+    const inputs = 'inject of forConsumer'
+    return {
+      module: InorderModule,
+      global: true,
+      imports: [...(factory.imports ?? []), ...lifeCycleModules],
+      providers: [
+        {
+          provide: id,
+          inject: [ModulesContainer, ModuleRef],
+          useFactory(modules: ModulesContainer, module: ModuleRef) {
+            refuseCycle(modules, id, token, consumerCycle)
+            return ifPerRequest(module, token, refuse)
+          },
+        },
+        { provide: inputs, inject: factory.inject ?? [], useFactory: (...injected: unknown[]) => injected },
+        {
+          provide: token,
+          inject: [lifeCycleToken, inputs],
+          async useFactory({ outboxes, consumers }: LifeCycle, injected: unknown[]) {
+            const options = (await make(injected)) as unknown as UnnamedConsumerOptions<unknown, unknown>
+            if (consumers.has(name)) throw refusal(name, 'another consumer has this name. Rename one of them.')
+            const { open, injectable } = openConsumer(factory, options, () => [...outboxes.values()])
+            consumers.set(name, open)
+            if (factory.migrate === true) await injectable.migrate()
+            return injectable
+          },
+        },
+      ],
+      exports: [token],
+    }
+  }
+}
+
+function outboxCycle(path: string): string {
+  return `InorderModule.forRootAsync injects a provider that needs the outbox: ${path}. Move the relay and the services of its handlers to InorderModule.forRelay({ imports, inject, useFactory }).`
+}
+
+function consumerCycle(path: string): string {
+  return `InorderModule.forConsumer injects a provider that needs the consumer: ${path}. Inject the consumer into a provider that its handlers do not use.`
+}
+
+function refuse(problem: string): never {
+  throw new OutboxError('OPTIONS_INVALID', problem)
 }
 
 /** Nest calls no hook of a provider that injects a request-scoped one, and does not report that. */
@@ -116,7 +176,7 @@ function ifPerRequest(module: ModuleRef, token: InjectionToken, report: (problem
     onModuleInit() {
       if (module.introspect(token as symbol).scope === Scope.REQUEST)
         report(
-          'A factory of InorderModule injects a request-scoped provider, so no relay can start. Inject singletons.',
+          'A factory of InorderModule injects a request-scoped provider, so its relay or consumer cannot start. Inject singletons.',
         )
     },
   }

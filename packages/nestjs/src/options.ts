@@ -1,5 +1,6 @@
 import {
   checkOptions,
+  flagOption,
   functionOption,
   numberOption,
   objectOption,
@@ -7,7 +8,9 @@ import {
   type Outbox,
   type RelayOptions,
   required,
+  textOption,
 } from '@inorder/core'
+import type { Abstract } from '@nestjs/common'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */
 export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'relay' | 'close'> {
@@ -25,11 +28,30 @@ export interface InorderModuleOptions<Db = unknown> {
   readonly relay?: RelayOptions | undefined
 }
 
+/** Options of `forConsumer`, next to `imports`, `inject` and `useFactory`. */
+export interface InorderConsumerOptions {
+  /** The name of the consumer, as for `createConsumer`. `consumerToken(name)` injects it. */
+  readonly name: string
+  /** Whether to create or update the inbox before the hooks of modules run. Default: false. */
+  readonly migrate?: boolean
+  /**
+   * The outboxes that join the transaction of a handler: `InorderOutbox`, or `outboxToken(name)`. They must use the consumer's
+   * database and its library. Default: those with the same `db` object. The start fails if there are only others.
+   */
+  readonly outboxes?: readonly (Abstract<unknown> | string)[]
+}
+
 const table: OptionTable = {
   outbox: required(objectOption('enqueue', 'transaction', 'relay', 'close')),
   // The outbox knows what it needs, and says it.
   db: required({ check: () => undefined }),
   relay: objectOption('publisher'),
+}
+
+const factoryTable: OptionTable = {
+  useFactory: required(functionOption()),
+  // A timer of Node.js fires immediately above this maximum.
+  timeoutMs: numberOption({ min: 1, max: 2 ** 31 - 1 }),
 }
 
 /** @throws OutboxError OPTIONS_INVALID */
@@ -39,10 +61,23 @@ export function checkModuleOptions(given: object): void {
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function checkFactoryOptions(owner: string, given: object): void {
-  // A timer of Node.js fires immediately above this maximum.
-  checkOptions(owner, given, {
-    useFactory: required(functionOption()),
-    timeoutMs: numberOption({ min: 1, max: 2 ** 31 - 1 }),
+  checkOptions(owner, given, factoryTable)
+}
+
+/** @throws OutboxError OPTIONS_INVALID */
+export function checkConsumerOptions(given: object): void {
+  const isToken = (each: unknown): boolean => typeof each === 'string' || typeof each === 'function'
+  checkOptions('InorderModule.forConsumer', given, {
+    // `createConsumer` has the rule for the name.
+    name: required(textOption({ maxBytes: 255 })),
+    migrate: flagOption(),
+    outboxes: {
+      check: (value) =>
+        Array.isArray(value) && value.every(isToken) ? undefined : 'must be a list, as in [InorderOutbox]',
+    },
+    imports: objectOption(),
+    inject: objectOption(),
+    ...factoryTable,
   })
 }
 

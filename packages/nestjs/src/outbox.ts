@@ -66,14 +66,14 @@ export function openOutbox(
   // Not async: the transaction notices a failure that was not awaited by the promise of core.
   const enqueue = (input: EventInput, given?: EnqueueOptions): Promise<Enqueued> => {
     try {
-      return core.enqueue(current.get(), input, given)
+      return current.write((tx) => core.enqueue(tx, input, given))
     } catch (error) {
       // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- it is an OutboxError
       return Promise.reject(error)
     }
   }
   const relay = options.relay === undefined ? undefined : core.relay(options.relay)
-  const open: OpenOutbox = { name, relay, close: () => core.close() }
+  const open: OpenOutbox = { name, db: options.db, relay, adopt: current.adopt, close: () => core.close() }
   const injectable = {
     [tokenKey]: outboxToken(name),
     get tx() {

@@ -60,6 +60,7 @@ async function serveOneOrder(cwd: string, { expect, onTestFinished }: TestContex
   await expect.poll(() => output).toContain('invoice backlog')
   expect((await fetch(`${url}/orders/order-1`, { method: 'POST' })).status).toBe(201)
   await expect.poll(() => output).toContain('invoice order-1')
+  await expect.poll(() => output).toContain('invoice shipped order-1')
 
   child.kill('SIGTERM')
   // After its hooks, Nest ends the process with the signal that it received.
@@ -69,6 +70,7 @@ async function serveOneOrder(cwd: string, { expect, onTestFinished }: TestContex
     'bootstrap, relay new',
     'invoice backlog',
     'invoice order-1',
+    'invoice shipped order-1',
     'destroy, relay stopped',
     'destroy, relay stopped',
   ])
@@ -81,7 +83,7 @@ describe('a project from the CLI of NestJS', () => {
   beforeAll(async () => {
     place = await mkdtemp(join(tmpdir(), 'inorder-nestjs-'))
     await buildPackages()
-    for (const name of ['core', 'nestjs'])
+    for (const name of ['core', 'nestjs', 'relay-memory'])
       tarballs.push(await packFolder(join(root, 'packages', name), join(place, name)))
   }, installMs)
 
