@@ -1,4 +1,13 @@
-import { createOutbox, defineEvents, fromPg, OutboxError, type Receiver, type StandardSchema } from '@inorder/core'
+import {
+  createOutbox,
+  defineEvents,
+  fromPg,
+  OutboxError,
+  type PgClient,
+  type PgPool,
+  type Receiver,
+  type StandardSchema,
+} from '@inorder/core'
 import type { Consumer } from '@inorder/core/consumer'
 import { type MemoryBroker, memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import { type DynamicModule, type INestApplicationContext, Inject, Injectable, Scope } from '@nestjs/common'
@@ -43,7 +52,7 @@ async function drained(application: INestApplicationContext, broker: MemoryBroke
   return application.get<Consumer>(consumerToken(name)).drain()
 }
 
-type Options = UnnamedConsumerOptions<pg.ClientBase, pg.Pool>
+type Options = UnnamedConsumerOptions<PgClient, PgPool | PgClient>
 
 function optionsOf(db: pg.Pool, receiver: Receiver = memoryReceiver(memoryBroker())): Options {
   const handlers = { carts: () => undefined }

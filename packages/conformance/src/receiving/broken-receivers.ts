@@ -37,7 +37,7 @@ export const brokenReceivers: readonly BrokenReceiver[] = [
     name: 'stores the messages of a batch at the same time',
     breaks: [names.gap],
     wrap: given(({ store }) => ({
-      store: async (messages) => void (await Promise.all(messages.map((message) => store([message])))),
+      store: (messages) => Promise.all(messages.map((message) => store([message]))).then(() => undefined),
     })),
   },
   {

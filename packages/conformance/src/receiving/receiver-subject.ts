@@ -8,10 +8,10 @@ export interface ReceiverSubject {
   createReceiver(topic: string): Receiver
   /** Creates the topic, for brokers where it must exist before the first `check` or publish call. */
   createTopic?(topic: string): Promise<void>
-  /** Sends a message with this body and without the headers of an event to the receivers of this topic. */
-  sendForeign?(topic: string, text: string): Promise<unknown> | void
-  /** Breaks the open connections of all receivers, as a network fault does. New connections must work. */
-  cutConnections?(): Promise<unknown> | void
+  /** Sends a message with this body and without the headers of an event to the receivers of this topic. May be async. */
+  sendForeign?(topic: string, text: string): unknown
+  /** Breaks the open connections of all receivers, as a network fault does. New connections must work. May be async. */
+  cutConnections?(): unknown
   /** True if the broker delivers a message again after a fixed time without an acknowledgement, as SQS does. Default false. */
   readonly expires?: boolean
   /** How long the slowest `store` waits, in milliseconds. Default 1,000. Set it above the timeouts of your receiver. */
