@@ -49,15 +49,16 @@ async function dueOf(link: Link, all: readonly Followed[], signal: AbortSignal):
     // XREAD, because XREADGROUP would move the group past a gap.
     const from = [...idle.map(({ stream }) => stream), ...idle.map(({ end }) => end)]
     const block = waitMs > 0 ? ['BLOCK', waitMs] : []
-    const reply = (await link.call('XREAD', ['COUNT', 1, ...block, 'STREAMS', ...from], waitMs)) as [Buffer][] | null
-    grown = new Set(reply?.map(([stream]) => String(stream)))
+    const reply = (await link.call('XREAD', ['COUNT', 1, ...block, 'STREAMS', ...from], waitMs)) as unknown[] | null
+    // Pairs of name and entries in RESP2, and one flat list of them in RESP3.
+    grown = new Set(reply?.flat().flatMap((part) => (Buffer.isBuffer(part) ? [String(part)] : [])))
   } else if (waitMs > 0) await delay(waitMs, undefined, { signal })
   const now = performance.now()
   return all.filter(({ stream, dueAt }) => dueAt <= now || grown.has(stream)).sort((a, b) => a.dueAt - b.dueAt)
 }
 
 function after(before: Followed, { state, id, mark, entries }: Answer, now: number): Followed {
-  if (state === 'later') return { ...before, stored: [], dueAt: Math.min(before.dueAt, now - 1), end: undefined }
+  if (state === 'later') return { ...before, stored: [], mark, dueAt: Math.min(before.dueAt, now - 1), end: undefined }
   const waitMs = { entries: 0, gap: 0, taken: takenMs, idle: idleMs }[state]
   const stored = entries.map((entry) => entry.id)
   return { stream: before.stream, stored, mark, dueAt: now + waitMs, end: state === 'idle' ? id : undefined }

@@ -15,7 +15,7 @@ export interface Request {
  * - `taken`: another replica has the entries from `id`. If it still has them next time, this replica gets them too.
  * - `gap`: entries after `id` were removed unread. The group stays there until the replica has stored that fact.
  * - `idle`: the group has acknowledged everything up to the end, `id`.
- * - `later`: the batch is full.
+ * - `later`: the batch is full. Pending entries from `id`, if any, are left for this replica.
  */
 export interface Answer {
   readonly state: 'entries' | 'taken' | 'gap' | 'idle' | 'later'
@@ -74,25 +74,27 @@ end
 local function takeNew(stream, last)
   local entries = {}
   repeat
-    local reply = redis.call('XREADGROUP', 'GROUP', group, 'inorder', 'COUNT', 10, 'STREAMS', stream, '>')
+    local count = math.min(10, room)
+    local reply = redis.call('XREADGROUP', 'GROUP', group, 'inorder', 'COUNT', count, 'STREAMS', stream, '>')
     local page = reply and reply[1][2] or {}
     for _, entry in ipairs(page) do
       if not isFull() then add(entries, entry[1], entry[2]) end
     end
-  until #page < 10 or isFull()
+  until #page < count or isFull()
   return #entries > 0 and {'entries', '', entries} or {'idle', last}
 end
 
 local function take(stream, mark, stored)
   local acknowledged = 0
   for id in string.gmatch(stored, '%S+') do acknowledged = acknowledged + redis.call('XACK', stream, group, id) end
-  if isFull() then return {'later', ''} end
   local oldest = redis.call('XPENDING', stream, group, '-', '+', 1)[1]
   if oldest then
     -- Of replicas with the same batch, the first to acknowledge it continues.
-    if acknowledged > 0 or mark == 'taken ' .. oldest[1] then return takePending(stream) end
-    return {'taken', oldest[1]}
+    local isOwn = acknowledged > 0 or mark == 'taken ' .. oldest[1] or mark == 'later ' .. oldest[1]
+    if not isOwn then return {'taken', oldest[1]} end
+    return isFull() and {'later', oldest[1]} or takePending(stream)
   end
+  if isFull() then return {'later', ''} end
 
   local about, own = named(redis.call('XINFO', 'STREAM', stream)), nil
   for _, flat in ipairs(redis.call('XINFO', 'GROUPS', stream)) do

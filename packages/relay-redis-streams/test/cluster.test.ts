@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { slotOf } from '../src/slot.ts'
 import { ownCluster, ownerOf } from './own-cluster.ts'
 import { eventually, holdBackAndRetry, idsOf, publish, publishUntilAcknowledged, run } from './fixture.ts'
+import { replica } from './replica.ts'
 
-const { servers, clients, open, connected, topicsOfEach, idsIn } = await ownCluster()
+const { servers, clients, cluster, open, connected, topicsOfEach, idsIn } = await ownCluster()
 
 test('each shard is published to the node that serves it, and read back in order', async () => {
   const publisher = await connected({ shards: 16 })
@@ -47,6 +48,37 @@ async function move(stream: string, from: number, to: number) {
     },
   }
 }
+
+test('a receiver follows its stream while the slot moves, and after it has moved', async () => {
+  const [topic = ''] = await topicsOfEach('followed')
+  const publisher = await connected()
+  const events = run(3, { topic })
+  const { connect, stored } = replica({ connection: { cluster }, stream: topic })
+  void connect()
+  const each = async (index: number): Promise<void> => {
+    await publishUntilAcknowledged(publisher, events.slice(index, index + 1))
+    await eventually('it is stored', () => new Set(stored).size > index)
+  }
+  await each(0)
+  const steps = await move(topic, 0, 1)
+  await steps.migrate()
+  await each(1)
+  await steps.finish()
+  await each(2)
+  expect([...new Set(stored)]).toEqual(idsOf(events))
+})
+
+test('a receiver reads the other nodes while one is down, and reports that one', async () => {
+  const [near = '', far = ''] = await topicsOfEach('partial')
+  const events = run(2, { topic: near })
+  await publishUntilAcknowledged(await connected(), events)
+  await using closed = await startProxy(servers[1]?.port ?? 0)
+  closed.refuse(true)
+  const natMap = { [`127.0.0.1:${servers[1]?.port}`]: { host: '127.0.0.1', port: closed.port } }
+  const { connect, stored } = replica({ connection: { cluster, natMap }, stream: [far, near] })
+  expect(String(await connect())).toContain(`Connecting to Redis at 127.0.0.1:${closed.port}`)
+  expect(stored).toEqual(idsOf(events))
+})
 
 test('while a slot moves, its streams are published to the node that has them', async () => {
   const [topic = ''] = await topicsOfEach('moving')
