@@ -1,11 +1,18 @@
 import { receiverCases } from '@inorder/conformance'
+import type { ReceivedMessage } from '@inorder/core'
 import { available, startProxy } from '@inorder/harness'
-import { afterAll, describe, test } from 'vitest'
-import { rabbitMqPublisher, rabbitMqReceiver } from '../src/index.ts'
-import { setUpBench } from './fixture.ts'
+import type { Options } from 'amqplib'
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
+import { rabbitMqPublisher, rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
+import { eventually, idsOf, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
+
+const saying = (text: string): unknown => expect.stringContaining(text)
+const single = { 'x-single-active-consumer': true }
+const quorum = { ...single, 'x-queue-type': 'quorum' }
 
 describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
-  const { server, observer } = await setUpBench()
+  const { server, observer, connected } = await setUpBench()
   const proxy = await startProxy(server.port)
   const proxied = `amqp://guest:guest@127.0.0.1:${proxy.port}`
   afterAll(() => proxy.close())
@@ -20,4 +27,194 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     })
     for (const { name, run, skipped } of cases) test.skipIf(skipped !== undefined)(name, run, 60_000)
   })
+
+  const major = Number.parseInt(observer.model.connection.serverProperties.version, 10)
+  let queues = 0
+  const newName = (): string => `queue-${++queues}`
+
+  /** A receiver that the test connects by hand. `connect` resolves with the error that ends the connection. */
+  function replica(queue: string, options: Partial<RabbitMqReceiverOptions> = {}) {
+    const receiver = rabbitMqReceiver({ url: server.url, queue, ...options })
+    const offered: string[] = []
+    const check = async (): Promise<void> => receiver.check?.({ name: 'billing', signal: AbortSignal.timeout(20_000) })
+    function connect(wait?: (stop: AbortController) => unknown): Promise<unknown> {
+      const stop = new AbortController()
+      async function store(messages: readonly ReceivedMessage[]): Promise<void> {
+        offered.push(...messages.map((message) => message.decode().eventId))
+        await wait?.(stop)
+      }
+      const ended = receiver.receive({ name: 'billing', store, signal: stop.signal }).catch((error: unknown) => error)
+      onTestFinished(async () => {
+        stop.abort()
+        await ended
+      })
+      return ended
+    }
+    const until = (count: number) => eventually(`${count} messages`, () => offered.length >= count).then(() => offered)
+    return { check, connect, until }
+  }
+
+  async function send(queue: string, count: number): Promise<string[]> {
+    const events = run(count, { topic: queue })
+    await publishUntilAcknowledged(await connected(), events)
+    return idsOf(events)
+  }
+
+  const forever = (): Promise<never> => new Promise(() => undefined)
+
+  test.each<[string, Options.AssertQueue]>([
+    ['x-single-active-consumer is not set', {}],
+    ['x-single-active-consumer is false', { arguments: { ...quorum, 'x-single-active-consumer': false } }],
+    ['x-max-priority is 5', { arguments: single, maxPriority: 5 }],
+    ['x-message-ttl is 60000', { arguments: single, messageTtl: 60_000 }],
+    ['x-expires is 600000', { arguments: quorum, expires: 600_000 }],
+    ['x-max-length is 10', { arguments: single, maxLength: 10 }],
+    ['x-max-length-bytes is 9', { arguments: { ...quorum, 'x-max-length-bytes': 9, 'x-overflow': 'drop-head' } }],
+    ['x-delivery-limit is 20', { arguments: { ...quorum, 'x-delivery-limit': 20 } }],
+    ['x-queue-type is "stream"', { arguments: { 'x-queue-type': 'stream' } }],
+    ['durable is false', { arguments: single, durable: false }],
+    ['auto-delete is true', { arguments: single, autoDelete: true }],
+    ['it is exclusive', { arguments: single, exclusive: true }],
+  ])('refuses a queue of which %s', async (text, options) => {
+    const { queue } = await observer.channel.assertQueue(newName(), options)
+    await expect(replica(queue).check()).rejects.toMatchObject({ code: 'QUEUE_UNSAFE', message: saying(text) })
+  })
+
+  test.each<[string, object]>([
+    ['classic', single],
+    ['limited', { ...single, 'x-max-length': 10, 'x-overflow': 'reject-publish', 'x-queue-mode': 'lazy' }],
+    ['dead-lettering', { ...single, 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': '404' }],
+    ['quorum', { ...quorum, 'x-delivery-limit': major < 4 ? 5000 : -1, 'x-quorum-initial-group-size': 1 }],
+  ])('receives from an existing %s queue with other arguments', async (_, args) => {
+    const { queue } = await observer.channel.assertQueue(newName(), { arguments: args })
+    const events = await send(queue, 2)
+    const { check, connect, until } = replica(queue)
+    await check()
+    void connect()
+    expect(await until(2)).toEqual(events)
+  })
+
+  test('refuses the default delivery limit of RabbitMQ 4, unless a policy raises it', async () => {
+    const { queue } = await observer.channel.assertQueue(newName(), { arguments: quorum })
+    const outcome = await replica(queue).check().catch(String)
+    expect(outcome).toEqual(major < 4 ? undefined : saying('drops an event after 20 deliveries'))
+    await replica(queue, { hasDeliveryLimitPolicy: true }).check()
+  })
+
+  test('warns once that an existing queue keeps its arguments', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    const { queue } = await observer.channel.assertQueue(newName(), { arguments: single })
+    const { check } = replica(queue, { queueArguments: quorum })
+    await check()
+    await check()
+    expect(warn.mock.calls).toEqual([[saying('exists with other values of x-queue-type,'), 'InorderWarning']])
+  })
+
+  test('asks for the arguments of a queue whose long name cuts the answer of RabbitMQ', async () => {
+    const { queue } = await observer.channel.assertQueue('q'.repeat(240), {
+      arguments: { ...quorum, 'x-delivery-limit': 5000 },
+    })
+    await expect(replica(queue).check()).rejects.toThrow('Set queueArguments')
+    await replica(queue, { queueArguments: { 'x-delivery-limit': 5000 } }).check()
+  })
+
+  test('keeps the order of a new queue through more than 20 connections that store nothing', async () => {
+    const queue = newName()
+    const failing = replica(queue)
+    await failing.check()
+    const events = await send(queue, 210)
+    for (let count = 0; count < 22; count++) await failing.connect((stop) => stop.abort())
+    const { connect, until } = replica(queue)
+    void connect()
+    expect(await until(210)).toEqual(events)
+  }, 60_000)
+
+  test('gives the queue of a frozen replica to the next one', async () => {
+    const queue = newName()
+    const [frozen, next] = [replica(queue, { url: `${proxied}?heartbeat=1` }), replica(queue)]
+    await next.check()
+    const events = await send(queue, 3)
+    const ended = frozen.connect(forever)
+    await frozen.until(1)
+    void next.connect()
+    proxy.strand()
+    expect(await next.until(3)).toEqual(events)
+    expect(String(await ended)).toContain('Heartbeat timeout')
+  })
+
+  test('reports a deleted queue, and creates it again', async () => {
+    const queue = newName()
+    const { check, connect, until } = replica(queue)
+    await check()
+    const ended = connect()
+    await send(queue, 1)
+    await until(1)
+    await observer.channel.deleteQueue(queue)
+    expect(String(await ended)).toContain(`RabbitMQ cancelled the consumer of ${queue}`)
+    await check()
+    await observer.channel.checkQueue(queue)
+  })
+
+  test('binds to an existing exchange of any type', async () => {
+    const queue = newName()
+    const { exchange } = await observer.channel.assertExchange('straight', 'direct')
+    const { check, connect, until } = replica(queue, { bindings: [{ exchange, routingKey: 'orders' }] })
+    await check()
+    const events = run(1, { topic: 'orders' })
+    await publishUntilAcknowledged(await connected({ exchange }), events)
+    void connect()
+    expect(await until(1)).toEqual(idsOf(events))
+  })
+
+  test('receives during an alarm, and in order after consumer_timeout has closed its channel', async () => {
+    const queue = newName()
+    const [slow, next] = [replica(queue), replica(queue)]
+    await slow.check()
+    const events = await send(queue, 210)
+    // A channel looks for late acknowledgements at each tick, by default once a minute.
+    const set = (timeoutMs: number, tickMs: number, alarm: string): Promise<string> => {
+      const values = `{consumer_timeout, ${timeoutMs}}, {channel_tick_interval, ${tickMs}}`
+      return server.ctl('eval', `application:set_env([{rabbit, [${values}]}]), rabbit_alarm:${alarm}.`)
+    }
+    await set(2000, 200, 'set_alarm({{resource_limit, disk, node()}, []})')
+    onTestFinished(
+      async () => void (await set(1_800_000, 60_000, 'clear_alarm({resource_limit, disk, node()})')),
+      60_000,
+    )
+    expect(String(await slow.connect(forever))).toMatch(/acknowledgement on channel \d+ timed out|cancelled/)
+    await next.check()
+    void next.connect()
+    expect(await next.until(210)).toEqual(events)
+  }, 120_000)
+
+  // Last, because the restart ends the connection of the observer.
+  test('lets two replicas apply each event once and in order, through a stop and a restart of RabbitMQ', async () => {
+    await using fixture = await consumerFixture()
+    const options = {
+      url: server.url,
+      queue: 'billing',
+      bindings: [{ exchange: 'shop', routingKey: 'orders' }],
+      shards: 2,
+    }
+    const first = await fixture.started({ receiver: rabbitMqReceiver(options) })
+    await fixture.started({ receiver: rabbitMqReceiver(options) })
+    const publisher = await connected({ exchange: 'shop', shards: 2 })
+    const keys = ['a', 'b', 'd', 'e'].map((key) => ({
+      key,
+      labels: Array.from({ length: 15 }, (_, n) => `${key}${n}`),
+    }))
+    for (const [step, disturb] of [() => first.stop(), () => server.restart(), () => undefined].entries()) {
+      for (const { key, labels } of keys) {
+        const events = labels
+          .slice(5 * step, 5 * step + 5)
+          .flatMap((label) => run(1, { topic: 'orders', key, payload: Buffer.from(label) }))
+        await publishUntilAcknowledged(publisher, [...events, ...events], 60_000)
+      }
+      await disturb()
+    }
+    await expect.poll(() => fixture.effects()).toHaveLength(60)
+    const effects = await fixture.effects()
+    for (const { key, labels } of keys) expect(effects.filter((label) => label.startsWith(key))).toEqual(labels)
+  }, 180_000)
 })

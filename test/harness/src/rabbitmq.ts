@@ -101,8 +101,10 @@ export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<Rabb
   }
 }
 
-/** The programs below Debian's folder, or where a server of another origin has them. */
+/** The chosen programs, those below Debian's folder, or where a server of another origin has them. */
 function programsFolder(): string {
+  const chosen = process.env.INORDER_RABBITMQ_PROGRAMS
+  if (chosen !== undefined && chosen !== '') return chosen
   const versions = existsSync(debianFolder) ? readdirSync(debianFolder) : []
   const [version] = versions.filter((entry) => existsSync(join(debianFolder, entry, 'sbin', 'rabbitmq-server')))
   if (version !== undefined) return join(debianFolder, version, 'sbin')
