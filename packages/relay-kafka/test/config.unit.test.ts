@@ -16,6 +16,9 @@ const creators = {
     platformatic.kafkaPublisher({ config: { bootstrapBrokers: brokers, ...more } }),
   'the reader of platformatic': (more: object) =>
     platformatic.kafkaReader({ config: { bootstrapBrokers: brokers, ...more }, topics }),
+  'the receiver of kafkajs': (more: object) => kafkaJs.kafkaReceiver({ config: { brokers, ...more }, topic: topics }),
+  'the receiver of platformatic': (more: object) =>
+    platformatic.kafkaReceiver({ config: { bootstrapBrokers: brokers, ...more }, topic: 'orders' }),
 }
 
 function watchWarnings(): readonly unknown[] {

@@ -16,6 +16,7 @@ interface ClientError {
 
 /** The same error in the terms of Kafka and Node. The innermost part of the client's error has the reason. */
 export function inKafkaTerms(error: unknown): unknown {
+  if (error instanceof KafkaError) return error
   const parts = partsOf(error)
   // First, because the error of the user's function may have the code of a broken connection.
   const unprovided = parts.map(providerFailureOf).findLast((failure) => failure !== undefined)

@@ -1,4 +1,5 @@
 import { type Connection, fetchV12, IS_CONTROL, IS_TRANSACTIONAL, type RecordsBatch } from '@platformatic/kafka'
+import { KafkaError } from '../failure.ts'
 import { type Fetched, fetchLimits, type Place, type ReadRecord } from '../reader.ts'
 import { shuffled } from '../session.ts'
 import { consumable, type TransactionalRecord } from '../transactions.ts'
@@ -45,8 +46,15 @@ export async function fetchRecords(leader: Connection, places: readonly Place[])
     })
   } catch (error) {
     if (Reflect.get(Object(inKafkaTerms(error)), 'type') === 'OFFSET_OUT_OF_RANGE') return undefined
-    throw error
+    throw error instanceof Error && error.name === 'RuntimeError' ? codecFailure(error) : error
   }
+}
+
+/** The codecs are WebAssembly, whose error says only "unreachable". */
+function codecFailure(cause: Error): Error {
+  const what = '@platformatic/kafka cannot decompress its records, as with snappy from Java producers and brokers'
+  const fix = 'Read them with kafkajs and a codec, and compress later ones with gzip or lz4'
+  return new KafkaError(`${what}. ${fix}`, { type: 'UNSUPPORTED_COMPRESSION_TYPE', code: 76, retriable: false, cause })
 }
 
 function recordsOf({

@@ -29,10 +29,12 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
   const fetching = openCluster(config, requestTimeoutMs)
   let brokers: ReadonlyMap<number, Broker> = new Map()
 
-  async function findCoordinator(groupId: string): Promise<Connection> {
+  async function findCoordinator(groupId: string): Promise<Coordinator> {
     const any = await group.connect(shuffled([...brokers.values()])[0])
     const [found] = (await findCoordinatorV4.api.async(any, groupType, [groupId])).coordinators
-    return group.connect(found === undefined ? undefined : { host: found.host, port: found.port })
+    const address = found === undefined ? undefined : { host: found.host, port: found.port }
+    // Each request asks the pool, so that a member can still leave after its connection broke.
+    return coordinatorOf((request) => group.connect(address).then(request).catch(rethrow), groupId)
   }
 
   return {
@@ -47,42 +49,41 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
         .connect(brokers.get(leader))
         .then((connection) => fetchRecords(connection, places))
         .catch(rethrow),
-    coordinator: async (groupId) => coordinatorOf(await findCoordinator(groupId).catch(rethrow), groupId),
+    coordinator: (groupId) => findCoordinator(groupId).catch(rethrow),
     close: async () => void (await Promise.all([group.close(), fetching.close()])),
   }
 }
 
-function coordinatorOf(to: Connection, groupId: string): Coordinator {
+type Ask = <Answer>(request: (coordinator: Connection) => Promise<Answer>) => Promise<Answer>
+
+function coordinatorOf(ask: Ask, groupId: string): Coordinator {
   return {
     async join({ memberId, timeoutMs, protocol }) {
-      const joinAs = (id: string): Promise<joinGroupV7.JoinGroupResponse> =>
+      const joinAs = (to: Connection, id: string): Promise<joinGroupV7.JoinGroupResponse> =>
         joinGroupV7.api.async(to, groupId, timeoutMs, timeoutMs, id, null, protocolType, [protocol])
-      const joined = await joinAs(memberId)
-        .catch((error: unknown) => {
+      const joined = await ask((to) =>
+        joinAs(to, memberId).catch((error: unknown) => {
           if (answerOf(inKafkaTerms(error)) !== groupAnswers.memberIdRequired) throw error
-          return joinAs((error as { response: { memberId: string } }).response.memberId)
-        })
-        .catch(rethrow)
+          return joinAs(to, (error as { response: { memberId: string } }).response.memberId)
+        }),
+      )
       const members = joined.members.map((each) => ({ memberId: each.memberId, bytes: each.metadata ?? Buffer.of() }))
       return { memberId: joined.memberId ?? '', generationId: joined.generationId, members }
     },
     async sync({ memberId, generationId }, assignments) {
       const all = assignments.map((each) => ({ memberId: each.memberId, assignment: each.bytes }))
-      const synced = syncGroupV5.api.async(to, groupId, generationId, memberId, null, protocolType, protocolName, all)
-      return (await synced.catch(rethrow)).assignment
+      const { assignment } = await ask((to) =>
+        syncGroupV5.api.async(to, groupId, generationId, memberId, null, protocolType, protocolName, all),
+      )
+      return assignment
     },
-    heartbeat: ({ memberId, generationId }) =>
-      heartbeatV4.api.async(to, groupId, generationId, memberId, null).catch(rethrow),
-    leave: (memberId) => leaveGroupV4.api.async(to, groupId, [{ memberId }]).catch(rethrow),
+    heartbeat: ({ memberId, generationId }) => ask((to) => heartbeatV4.api.async(to, groupId, generationId, memberId)),
+    leave: (memberId) => ask((to) => leaveGroupV4.api.async(to, groupId, [{ memberId }])),
     async committed(topic, partitions) {
       const wanted = { groupId, memberEpoch: -1, topics: [{ name: topic, partitionIndexes: [...partitions] }] }
-      const { groups } = await offsetFetchV8.api.async(to, [wanted], false).catch(rethrow)
+      const { groups } = await ask((to) => offsetFetchV8.api.async(to, [wanted], false))
       const found = groups.flatMap(({ topics }) => topics).flatMap((each) => each.partitions)
-      return found.map(({ partitionIndex, committedOffset }) => ({
-        topic,
-        partition: partitionIndex,
-        from: committedOffset,
-      }))
+      return found.map((each) => ({ topic, partition: each.partitionIndex, from: each.committedOffset }))
     },
     commit({ memberId, generationId }, places) {
       const topics = byTopic(places).map(([name, own]) => ({
@@ -93,7 +94,7 @@ function coordinatorOf(to: Connection, groupId: string): Coordinator {
           committedLeaderEpoch: -1,
         })),
       }))
-      return offsetCommitV8.api.async(to, groupId, generationId, memberId, null, topics).catch(rethrow)
+      return ask((to) => offsetCommitV8.api.async(to, groupId, generationId, memberId, null, topics))
     },
   }
 }
