@@ -53,7 +53,7 @@ export interface Place {
  * Most bytes of one fetch, and of each partition in it. A larger batch still arrives, complete and alone, when its
  * partition is the first that has records.
  */
-export const fetchLimits = { maxBytes: 4 * 1024 * 1024, partitionBytes: 1024 * 1024, maxWaitMs: 500 } as const
+export const fetchLimits = { maxBytes: 4_194_304, partitionBytes: 1_048_576, maxWaitMs: 500 } as const
 
 /** One fetch of a partition. */
 export interface Fetched {

@@ -63,18 +63,10 @@ export function checkReceiverOptions(options: ReceiverOptions<unknown>, clientPr
 export function createReceiver(options: ReceiverOptions<unknown>, cluster: ReceivableCluster): Receiver {
   const { name = 'kafka', sessionTimeoutMs = 10_000 } = options
   const topics = [...new Set([options.topic].flat())]
-  const unchecked = new Set<string>()
-
-  function warnOfUnchecked(topic: string): void {
-    if (unchecked.has(topic)) return
-    unchecked.add(topic)
-    const what = `kafkaReceiver cannot check the settings of the topic ${topic}. Grant the user DescribeConfigs on it.`
-    process.emitWarning(what, 'InorderWarning')
-  }
 
   return {
     name,
-    async check({ name: group, signal }) {
+    async check({ name: group, signal, notice }) {
       const admin = cluster.openAdmin(answerMs)
       try {
         for (const topic of topics) {
@@ -82,7 +74,8 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
             signal.throwIfAborted()
             throw receivingProblem(error, cluster.access, group, [topic])
           })
-          if (settings.config === undefined) warnOfUnchecked(topic)
+          const unchecked = `The consumer ${group} cannot check the settings of the topic ${topic}.`
+          if (settings.config === undefined) notice?.(unchecked, 'Grant its user DescribeConfigs on the topic.')
           const refusal = refusalOf(settings)
           if (refusal !== undefined) throw refusal
         }
@@ -91,11 +84,12 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
         await admin.ended
       }
     },
-    async receive({ name: group, store, signal }) {
+    async receive(context) {
+      const { name: group, signal } = context
       // Long enough for a join. Other requests have their own deadline.
       const client = cluster.open(sessionTimeoutMs + answerMs)
       try {
-        await runMember({ client, name: group, store }, { topics, sessionTimeoutMs }, signal)
+        await runMember({ ...context, client }, { topics, sessionTimeoutMs }, signal)
       } catch (error) {
         if (!signal.aborted) throw receivingProblem(error, cluster.access, group, topics)
       } finally {

@@ -6,7 +6,7 @@ import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import pg from 'pg'
-import { afterAll, describe, expect, test, type TestContext, vi } from 'vitest'
+import { afterAll, describe, expect, test, type TestContext } from 'vitest'
 import type { KafkaReceiverOptions } from '../src/index.ts'
 import { clients } from './clients.ts'
 import { observe } from './fixture.ts'
@@ -23,6 +23,7 @@ interface Connection {
   /** For each call of `store`: event ids, and the value of other records. */
   readonly batches: string[][]
   readonly ids: () => string[]
+  readonly notices: string[]
   /** Resolves with the error of `receive`. */
   readonly ended: Promise<unknown>
   readonly stop: () => Promise<unknown>
@@ -50,17 +51,27 @@ function connect(
     await wait(signal)
     signal.throwIfAborted()
   }
-  const ended = receiver.receive({ name, store, signal }).catch((error: unknown) => error)
+  const notices: string[] = []
+  const notice = (what: string): void => void notices.push(what)
+  const ended = receiver.receive({ name, store, signal, notice }).catch((error: unknown) => error)
   const stop = (): Promise<unknown> => {
     stopping.abort(new Error('stopped'))
     return ended
   }
-  onTestFinished(async () => void (await stop()))
-  return { batches, ids: () => batches.flat(), ended, stop }
+  onTestFinished(async () => {
+    await stop()
+  })
+  return { batches, ids: () => batches.flat(), notices, ended, stop }
 }
 
 const untilStop = (signal: AbortSignal): Promise<unknown> => once(signal, 'abort')
-const check = async (receiver: Receiver): Promise<void> => receiver.check?.({ name: 'billing', signal: soon() })
+
+/** Resolves with its notices. */
+async function check(receiver: Receiver): Promise<string[]> {
+  const notices: string[] = []
+  await receiver.check?.({ name: 'billing', signal: soon(), notice: (what, fix) => notices.push(`${what} ${fix}`) })
+  return notices
+}
 
 describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async () => {
   const proxy = await startProxy(1)
@@ -80,12 +91,8 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
   const direct = await observe(config)
   const plainProducer = direct.kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
   await plainProducer.connect()
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  const warningsOf = (topic: string): string[] =>
-    warn.mock.calls.map(([text]) => String(text)).filter((text) => text.includes(topic))
 
   afterAll(async () => {
-    warn.mockRestore()
     await plainProducer.disconnect()
     await direct[Symbol.asyncDispose]()
     await proxy.close()
@@ -126,8 +133,9 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
 
   /** How many partitions each member has, as Kafka's tools see it. */
   async function sharesOf(group: string): Promise<number[]> {
-    const [{ members = [], state = '' } = {}] = (await direct.admin.describeGroups([group])).groups
-    if (state !== 'Stable') return []
+    const [found] = (await direct.admin.describeGroups([group])).groups
+    if (found?.state !== 'Stable') return []
+    const { members } = found
     const decoded = members.map((member) => kafkajs.AssignerProtocol.MemberAssignment.decode(member.memberAssignment))
     return decoded.map((each) => Object.values(each?.assignment ?? {}).flat().length).sort()
   }
@@ -162,7 +170,7 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
           onSignal: () => undefined,
         }),
       )
-      context.onTestFinished(async () => void (await Promise.all(replicas.map((replica) => replica.stop()))))
+      for (const replica of replicas) context.onTestFinished(() => replica.stop())
       const send = (): Promise<string[]> => publish(topic, 10, keys, { type: null })
       const sent = [await send()]
       await replicas[0]?.migrate()
@@ -210,18 +218,18 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       await context.expect.poll(() => offsetsOf(topic)).not.toContain('0')
     })
 
-    test('it warns of records that were deleted unread, and continues with the oldest', async (context) => {
+    test('it reports records that were deleted unread, and continues with the oldest', async (context) => {
       const topic = await newTopic()
       const first = await publish(topic)
       const opened = new AbortController()
       const wait = (): unknown => opened.signal.aborted || once(opened.signal, 'abort')
-      const { ids } = connect(context, receiverOf(client, topic), topic, wait)
+      const { ids, notices } = connect(context, receiverOf(client, topic), topic, wait)
       await context.expect.poll(ids).toEqual(first)
       const later = await publish(topic, 5)
       await direct.admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '4' }] })
       opened.abort()
       await context.expect.poll(ids).toEqual([...first, ...later.slice(3)])
-      expect(warningsOf(topic)).toEqual([expect.stringContaining('deleted the offsets 1 to 3 before they were read')])
+      expect(notices).toEqual([expect.stringContaining('deleted the offsets 1 to 3 before they were read')])
     })
 
     test('it omits aborted transactions, and waits for an open one', async (context) => {
@@ -295,10 +303,10 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       expect(String(await ended)).toContain('Consumers of another library are in the group')
     })
 
-    test('it needs a right to the group, and warns once if it may not read the settings', async (context) => {
+    test('it needs a right to the group, and gives a notice if it may not read the settings', async (context) => {
       const topic = await newTopic()
       const sent = await publish(topic)
-      const allow = (resourceType: number): Promise<unknown> => {
+      const allow = (resourceType: kafkajs.AclResourceTypes): Promise<unknown> => {
         const user = { principal: 'User:shop', host: '*', permissionType: AclPermissionTypes.ALLOW }
         const what = { resourceType, resourceName: topic, resourcePatternType: ResourcePatternTypes.LITERAL }
         return direct.admin.createAcls({ acl: [{ ...user, ...what, operation: AclOperationTypes.READ }] })
@@ -309,8 +317,7 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       expect(await problem()).toContain(`no right to the topic ${topic}`)
       await allow(AclResourceTypes.TOPIC)
       await context.expect.poll(problem).toBe('none')
-      await check(receiver)
-      expect(warningsOf(topic)).toEqual([expect.stringContaining('Grant the user DescribeConfigs')])
+      expect(await check(receiver)).toEqual([expect.stringContaining('Grant its user DescribeConfigs')])
       expect(String(await connect(context, receiver, topic).ended)).toContain(`no right to the group ${topic}`)
       await allow(AclResourceTypes.GROUP)
       // The broker applies changes in order, so the rule is in force when a later topic exists.

@@ -39,7 +39,6 @@ const expiredCodes: ReadonlySet<string> = new Set(['ReceiptHandleIsInvalid', 'In
 export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
   const settings = receiverSettingsOf(options)
   const { queue } = settings
-  let hasWarned = false
 
   async function connected<T>(signal: AbortSignal, work: (page: Page) => Promise<T>): Promise<T> {
     const { client, end } = settings.open()
@@ -54,28 +53,28 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
     }
   }
 
-  async function redrivePolicyOf({ client, url, signal }: Page): Promise<string> {
+  /** Empty without a policy, and undefined if the role may not read it. */
+  async function redrivePolicyOf({ client, url, signal }: Page): Promise<string | undefined> {
     const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['All'] })
     try {
       const { Attributes } = await inTime(signal, (abortSignal) => client.send(command, { abortSignal }))
       return Attributes?.RedrivePolicy ?? ''
     } catch (error) {
       if (!isDenied(error, queue)) throw error
-      const what = `sqsFifoReceiver cannot check that the queue ${queue} has no redrive policy. Allow sqs:GetQueueAttributes.`
-      if (!hasWarned) process.emitWarning(what, 'InorderWarning')
-      hasWarned = true
-      return ''
+      return undefined
     }
   }
 
   return {
     name: settings.name,
-    async check({ signal }) {
+    async check({ name, signal, notice }) {
       const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)
       if (!isFifo(queue))
         throw unsafe('keeps no order. Create a queue with FifoQueue set to true, whose name ends with .fifo.')
       const policy = await connected(signal, redrivePolicyOf)
-      if (policy === '') return
+      const unchecked = `The consumer ${name} cannot check that the queue ${queue} has no redrive policy.`
+      if (policy === undefined) notice?.(unchecked, 'Allow sqs:GetQueueAttributes.')
+      if (policy === undefined || policy === '') return
       throw unsafe(
         `has the RedrivePolicy ${policy}. While the database is down, SQS would move messages away and deliver later ones of their keys. Remove RedrivePolicy: the inbox keeps failing events.`,
       )

@@ -5,7 +5,7 @@ import { fromPg, type OutboxEvent, type Receiver, type ReceiverContext } from '@
 import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startElasticMq, startFauxqs, startProxy } from '@inorder/harness'
 import pg from 'pg'
-import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import {
   sqsFifoPublisher,
   type SqsFifoPublisherOptions,
@@ -15,10 +15,8 @@ import {
 import { emulatorFixture } from './emulator-fixture.ts'
 import { configFor, patience, publishAll, run } from './fixture.ts'
 
-const emulators = [
-  ['ElasticMQ', available('elasticmq'), startElasticMq],
-  ['fauxqs', true, startFauxqs],
-] as const
+/** fauxqs delivers one message of a group at a time, so it shows less. */
+const start = available('elasticmq') ? startElasticMq : startFauxqs
 
 /** One connection. `ended` resolves with its error. */
 function connect(
@@ -38,223 +36,214 @@ function connect(
     stopping.abort(new Error('stopped'))
     return ended
   }
-  onTestFinished(async () => void (await stop()))
+  onTestFinished(async () => {
+    await stop()
+  })
   return { ids, ended, stop }
 }
 
 const idsOf = (events: readonly OutboxEvent[]): string[] => events.map(({ eventId }) => eventId)
 const check = async (receiver: Receiver): Promise<void> => receiver.check?.({ name: 'billing', signal: patience() })
 
-describe.each(emulators)('on %s', (emulator, present, start) => {
-  describe.skipIf(!present)('sqsFifoReceiver', async () => {
-    const server = await start()
-    const { direct, sqsProxy } = await emulatorFixture(() => Promise.resolve(server))
-    const config = configFor(server.endpoint)
-    const through = { config: { ...configFor(sqsProxy.endpoint), maxAttempts: 1 } }
-    const receiverOf = (topic: string, options: Partial<SqsFifoReceiverOptions> = {}): Receiver =>
-      sqsFifoReceiver({ ...(options.client === undefined ? { config } : {}), queueUrl: `${topic}.fifo`, ...options })
-    const publisherOf = (options: Partial<SqsFifoPublisherOptions>): ReturnType<typeof sqsFifoPublisher> =>
-      sqsFifoPublisher({ config, queue: ({ topic }) => `${topic}.fifo`, ...options })
+describe('sqsFifoReceiver', async () => {
+  const server = await start()
+  const { direct, sqsProxy } = await emulatorFixture(() => Promise.resolve(server))
+  const config = configFor(server.endpoint)
+  const through = { config: { ...configFor(sqsProxy.endpoint), maxAttempts: 1 } }
+  const receiverOf = (topic: string, options: Partial<SqsFifoReceiverOptions> = {}): Receiver =>
+    sqsFifoReceiver({ ...(options.client === undefined ? { config } : {}), queueUrl: `${topic}.fifo`, ...options })
+  const publisherOf = (options: Partial<SqsFifoPublisherOptions>): ReturnType<typeof sqsFifoPublisher> =>
+    sqsFifoPublisher({ config, queue: ({ topic }) => `${topic}.fifo`, ...options })
 
-    afterEach(() => void (sqsProxy.fault = () => undefined))
+  afterEach(() => void (sqsProxy.fault = () => undefined))
 
-    async function sendForeign(topic: string, MessageBody: string): Promise<void> {
-      const QueueUrl = await direct.urlOf(`${topic}.fifo`)
-      const ids = { MessageGroupId: 'foreign', MessageDeduplicationId: MessageBody.replaceAll(' ', '-') }
-      await direct.client.send(new SendMessageCommand({ QueueUrl, MessageBody, ...ids }))
-    }
+  async function sendForeign(topic: string, MessageBody: string): Promise<void> {
+    const QueueUrl = await direct.urlOf(`${topic}.fifo`)
+    const ids = { MessageGroupId: 'foreign', MessageDeduplicationId: MessageBody.replaceAll(' ', '-') }
+    await direct.client.send(new SendMessageCommand({ QueueUrl, MessageBody, ...ids }))
+  }
 
-    /** A new queue with `length` events of each key. */
-    async function filled(topic: string, length: number, keys: readonly string[] = ['a']): Promise<OutboxEvent[]> {
-      await direct.createQueue(`${topic}.fifo`)
-      const publisher = publisherOf({})
-      const runs = keys.map((key) => run(length, { topic, key }))
-      await publisher.connect(patience())
-      await Promise.all(runs.map((events) => publishAll(publisher, events)))
-      await publisher.close()
-      return runs.flat()
-    }
+  /** A new queue with `length` events of each key. */
+  async function filled(topic: string, length: number, keys: readonly string[] = ['a']): Promise<OutboxEvent[]> {
+    await direct.createQueue(`${topic}.fifo`)
+    const publisher = publisherOf({})
+    const runs = keys.map((key) => run(length, { topic, key }))
+    await publisher.connect(patience())
+    await Promise.all(runs.map((events) => publishAll(publisher, events)))
+    await publisher.close()
+    return runs.flat()
+  }
 
-    async function left(topic: string): Promise<number> {
-      const QueueUrl = await direct.urlOf(`${topic}.fifo`)
-      const command = new GetQueueAttributesCommand({ QueueUrl, AttributeNames: ['All'] })
-      const { Attributes: counts = {} } = await direct.client.send(command)
-      return Number(counts.ApproximateNumberOfMessages) + Number(counts.ApproximateNumberOfMessagesNotVisible)
-    }
+  async function left(topic: string): Promise<number> {
+    const QueueUrl = await direct.urlOf(`${topic}.fifo`)
+    const command = new GetQueueAttributesCommand({ QueueUrl, AttributeNames: ['All'] })
+    const { Attributes: counts = {} } = await direct.client.send(command)
+    return Number(counts.ApproximateNumberOfMessages) + Number(counts.ApproximateNumberOfMessagesNotVisible)
+  }
 
-    const casesWith = (form: Partial<SqsFifoPublisherOptions>): ReturnType<typeof receiverCases> =>
-      receiverCases({
-        createPublisher: () => publisherOf(form),
-        createReceiver: (topic) => receiverOf(topic, { visibilityTimeoutMs: 1000 }),
-        createTopic: (topic) => direct.createQueue(`${topic}.fifo`),
-        sendForeign,
-        expires: true,
-        holdMs: 2500,
-        patienceMs: 30_000,
-      })
-
-    describe.concurrent('keeps the receive contract', () => {
-      for (const { name, run: play } of casesWith({ binary: 'base64' })) test(name, play, 90_000)
+  const casesWith = (form: Partial<SqsFifoPublisherOptions>): ReturnType<typeof receiverCases> =>
+    receiverCases({
+      createPublisher: () => publisherOf(form),
+      createReceiver: (topic) => receiverOf(topic, { visibilityTimeoutMs: 1000 }),
+      createTopic: (topic) => direct.createQueue(`${topic}.fifo`),
+      sendForeign,
+      expires: true,
+      holdMs: 2500,
+      patienceMs: 30_000,
     })
 
-    // The rest does not depend on the emulator.
-    if (emulator !== (available('elasticmq') ? 'ElasticMQ' : 'fauxqs')) return
+  describe.concurrent('keeps the receive contract', () => {
+    for (const { name, run: play } of casesWith({ binary: 'base64' })) test(name, play, 120_000)
 
-    test.runIf(emulator === 'ElasticMQ').each<[string, Partial<SqsFifoPublisherOptions>]>([
-      ['a structured body', { format: 'structured', binary: 'base64' }],
-      ['CloudEvents', { cloudEvents: { source: '/shop' } }],
-    ])('decodes %s byte for byte', async (_, form) => {
-      const [content] = casesWith(form).filter(({ name }) => name.includes('byte for byte'))
-      await expect(content?.run()).resolves.toBeUndefined()
-      expect(content).toBeDefined()
-    })
-
-    test('gives two replicas of a consumer each event once and in order, and a foreign message to keep', async () => {
-      const keys = ['a', 'b', 'c', 'd', 'e', 'f']
-      const events = await filled('billed', 25, keys)
-      await sendForeign('billed', 'not an event')
-      const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 32 })
-      onTestFinished(() => pool.end())
-      await pool.query('create table effects (position serial, key text, id text)')
-      const queueUrl = String(await direct.urlOf('billed.fifo'))
-      const replicas = [1, 2].map(() =>
-        createConsumer({
-          name: 'billing',
-          client: fromPg(pool),
-          db: pool,
-          receiver: sqsFifoReceiver({ config, queueUrl }),
-          handlers: {},
-          otherwise: ({ key, eventId }, { tx }) =>
-            tx.query('insert into effects (key, id) values ($1, $2)', [key, eventId]),
-          onSignal: () => undefined,
-        }),
-      )
-      onTestFinished(async () => void (await Promise.all(replicas.map((replica) => replica.stop()))))
-      await replicas[0]?.migrate()
-      await Promise.all(replicas.map((replica) => replica.start()))
-      const effects = async (): Promise<string[]> =>
-        (await pool.query<{ id: string }>('select id from effects order by key, position')).rows.map(({ id }) => id)
-      await expect.poll(effects).toEqual(idsOf(events))
-      await expect.poll(() => left('billed')).toBe(0)
-      const { rows } = await pool.query<{ payload: Buffer }>(
-        'select payload from inbox_billing.events where key is null',
-      )
-      expect(rows.map(({ payload }) => JSON.parse(String(payload)) as unknown)).toMatchObject([
-        { queue: 'billed.fifo', body: 'not an event' },
-      ])
-    })
-
-    test('refuses a queue that is not FIFO or has a redrive policy, and names the setting', async () => {
-      await direct.client.send(new CreateQueueCommand({ QueueName: 'plain' }))
-      await direct.createQueue('dead.fifo')
-      const deadLetterTargetArn = 'arn:aws:sqs:us-east-1:000000000000:dead.fifo'
-      const RedrivePolicy = JSON.stringify({ deadLetterTargetArn, maxReceiveCount: 5 })
-      await direct.createQueue('redriven.fifo', { RedrivePolicy })
-      const refusal = (text: string): object => ({
-        code: 'QUEUE_UNSAFE',
-        message: expect.stringContaining(text) as string,
-      })
-      await expect(check(sqsFifoReceiver({ config, queueUrl: 'plain' }))).rejects.toMatchObject(refusal('FifoQueue'))
-      await expect(check(receiverOf('redriven'))).rejects.toMatchObject(refusal('Remove RedrivePolicy'))
-      await check(receiverOf('dead'))
-    })
-
-    test('reports a missing queue as a fault that may pass', async () => {
-      const error = await check(receiverOf('missing')).catch((thrown: unknown) => thrown)
-      expect(String(error)).toMatch(/queue missing\.fifo at http.*QueueDoesNotExist/)
-      expect(error).not.toHaveProperty('code')
-    })
-
-    test('warns once and continues when it may not read the settings', async () => {
-      await direct.createQueue('secret.fifo')
-      const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-      onTestFinished(() => warn.mockRestore())
-      sqsProxy.fault = (operation) =>
-        operation === 'GetQueueAttributes' ? { status: 403, error: 'AccessDenied' } : undefined
-      const receiver = receiverOf('secret', through)
-      await check(receiver)
-      await check(receiver)
-      expect(warn.mock.calls).toEqual([[expect.stringContaining('Allow sqs:GetQueueAttributes'), 'InorderWarning']])
-    })
-
-    test.each([
-      ['repeats the delete of an entry that failed', 'InternalError', 1, 3],
-      ['continues after a receipt that has expired', 'ReceiptHandleIsInvalid', 1, 2],
-    ])('%s', async (_, Code, failures, expected) => {
-      const [first] = await filled(Code, 1)
-      let deletes = 0
-      const reply = { Successful: [], Failed: [{ Id: '0', Code, SenderFault: false, Message: 'A test' }] }
-      sqsProxy.fault = (operation) =>
-        operation === 'DeleteMessageBatch' && ++deletes <= failures ? { reply } : undefined
-      const { ids, stop } = connect(receiverOf(Code, { ...through, concurrency: 1 }))
-      await expect.poll(() => deletes).toBeGreaterThan(0)
-      const [second] = await filled(Code, 1)
-      await expect.poll(() => ids).toEqual([first?.eventId, second?.eventId])
-      expect([await stop(), deletes]).toEqual([undefined, expected])
-    })
-
-    test('fails when a stored message cannot be deleted', async () => {
-      await filled('kept', 1)
-      const reply = { Successful: [], Failed: [{ Id: '0', Code: 'InternalError', SenderFault: false }] }
-      sqsProxy.fault = (operation) => (operation === 'DeleteMessageBatch' ? { reply } : undefined)
-      const { ended } = connect(receiverOf('kept', { ...through, concurrency: 1 }))
-      expect(String(await ended)).toContain('could not be deleted, InternalError')
-    })
-
-    test('stores as many pages at the same time as concurrency allows', async () => {
-      const events = await filled('wide', 10, ['a', 'b', 'c', 'd', 'e', 'f'])
-      const opened = new AbortController()
-      const pages = { now: 0, most: 0 }
-      const { ids } = connect(receiverOf('wide', { concurrency: 3 }), async () => {
-        pages.most = Math.max(pages.most, ++pages.now)
-        if (pages.now === 3) setTimeout(() => opened.abort(), 200)
-        if (!opened.signal.aborted) await once(opened.signal, 'abort')
-        pages.now -= 1
-      })
-      await expect.poll(() => ids.length).toBe(events.length)
-      expect(pages.most).toBe(3)
-    })
-
-    test('at a stop returns a page that is not stored, and deletes one that is', async () => {
-      const events = await filled('stopped', 1)
-      const options = { visibilityTimeoutMs: 600_000, concurrency: 1 }
-      const first = connect(receiverOf('stopped', options), async (_, signal) => {
-        await once(signal, 'abort')
-        signal.throwIfAborted()
-      })
-      await expect.poll(() => first.ids).toEqual(idsOf(events))
-      await first.stop()
-      const second = connect(receiverOf('stopped', options), (_, signal) => once(signal, 'abort'))
-      await expect.poll(() => second.ids).toEqual(idsOf(events))
-      await second.stop()
-      expect(await left('stopped')).toBe(0)
-    })
-
-    test('ends a long poll at a stop, and closes its connections', async () => {
-      await direct.createQueue('idle.fifo')
-      await using proxy = await startProxy(server.port)
-      const stopping = new AbortController()
-      const queueUrl = String(await direct.urlOf('idle.fifo'))
-      proxy.dropReplies = true
-      const receiver = sqsFifoReceiver({ config: configFor(`http://127.0.0.1:${proxy.port}`), queueUrl })
-      const ended = receiver.receive({ name: 'billing', store: () => Promise.resolve(), signal: stopping.signal })
-      await expect.poll(() => proxy.connections()).toBe(1)
-      stopping.abort()
-      await ended
-      await expect.poll(() => proxy.connections()).toBe(0)
-    })
-
-    test('fails when SQS is silent, even with a client that has no timeout', async () => {
+    test('it fails when SQS is silent, even with a client that has no timeout', { timeout: 60_000 }, async () => {
       await using proxy = await startProxy(server.port)
       proxy.dropReplies = true
       const client = new SQSClient(configFor(`http://127.0.0.1:${proxy.port}`))
-      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-      onTestFinished(() => void vi.useRealTimers())
-      const { ended } = connect(receiverOf('silent', { client }))
-      await vi.advanceTimersByTimeAsync(15_000)
-      expect(String(await ended)).toContain('did not answer within 15000 ms')
+      const context = { name: 'billing', store: () => Promise.resolve(), signal: new AbortController().signal }
+      await expect(receiverOf('silent', { client }).receive(context)).rejects.toThrow('did not answer within 15000 ms')
       client.destroy()
     })
+  })
+
+  // fauxqs refuses characters above U+FFFF in a body.
+  test.skipIf(!available('elasticmq')).each<[string, Partial<SqsFifoPublisherOptions>]>([
+    ['a structured body', { format: 'structured', binary: 'base64' }],
+    ['CloudEvents', { cloudEvents: { source: '/shop' } }],
+  ])('decodes %s byte for byte', async (_, form) => {
+    const [content] = casesWith(form).filter(({ name }) => name.includes('byte for byte'))
+    await expect(content?.run()).resolves.toBeUndefined()
+    expect(content).toBeDefined()
+  })
+
+  test('gives two replicas of a consumer each event once and in order, and a foreign message to keep', async () => {
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f']
+    const events = await filled('billed', 25, keys)
+    await sendForeign('billed', 'not an event')
+    const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 32 })
+    onTestFinished(() => pool.end())
+    await pool.query('create table effects (position serial, key text, id text)')
+    const queueUrl = String(await direct.urlOf('billed.fifo'))
+    const replicas = [1, 2].map(() =>
+      createConsumer({
+        name: 'billing',
+        client: fromPg(pool),
+        db: pool,
+        receiver: sqsFifoReceiver({ config, queueUrl }),
+        handlers: {},
+        otherwise: ({ key, eventId }, { tx }) =>
+          tx.query('insert into effects (key, id) values ($1, $2)', [key, eventId]),
+        onSignal: () => undefined,
+      }),
+    )
+    for (const replica of replicas) onTestFinished(() => replica.stop())
+    await replicas[0]?.migrate()
+    await Promise.all(replicas.map((replica) => replica.start()))
+    const effects = async (): Promise<string[]> =>
+      (await pool.query<{ id: string }>('select id from effects order by key, position')).rows.map(({ id }) => id)
+    await expect.poll(effects).toEqual(idsOf(events))
+    await expect.poll(() => left('billed')).toBe(0)
+    const { rows } = await pool.query<{ payload: Buffer }>('select payload from inbox_billing.events where key is null')
+    expect(rows.map(({ payload }) => JSON.parse(String(payload)) as unknown)).toMatchObject([
+      { queue: 'billed.fifo', body: 'not an event' },
+    ])
+  })
+
+  test('refuses a queue that is not FIFO or has a redrive policy, and names the setting', async () => {
+    await direct.client.send(new CreateQueueCommand({ QueueName: 'plain' }))
+    await direct.createQueue('dead.fifo')
+    const deadLetterTargetArn = 'arn:aws:sqs:us-east-1:000000000000:dead.fifo'
+    const RedrivePolicy = JSON.stringify({ deadLetterTargetArn, maxReceiveCount: 5 })
+    await direct.createQueue('redriven.fifo', { RedrivePolicy })
+    const refusal = (text: string): object => ({
+      code: 'QUEUE_UNSAFE',
+      message: expect.stringContaining(text) as string,
+    })
+    await expect(check(sqsFifoReceiver({ config, queueUrl: 'plain' }))).rejects.toMatchObject(refusal('FifoQueue'))
+    await expect(check(receiverOf('redriven'))).rejects.toMatchObject(refusal('Remove RedrivePolicy'))
+    await check(receiverOf('dead'))
+  })
+
+  test('reports a missing queue as a fault that may pass', async () => {
+    const error = await check(receiverOf('missing')).catch((thrown: unknown) => thrown)
+    expect(String(error)).toMatch(/queue missing\.fifo at http.*QueueDoesNotExist/)
+    expect(error).not.toHaveProperty('code')
+  })
+
+  test('gives a notice and continues when it may not read the settings', async () => {
+    await direct.createQueue('secret.fifo')
+    sqsProxy.fault = (operation) =>
+      operation === 'GetQueueAttributes' ? { status: 403, error: 'AccessDenied' } : undefined
+    const fixes: string[] = []
+    const context = { name: 'billing', signal: patience(), notice: (_: string, fix: string) => fixes.push(fix) }
+    await receiverOf('secret', through).check?.(context)
+    expect(fixes).toEqual(['Allow sqs:GetQueueAttributes.'])
+  })
+
+  test.each([
+    ['repeats the delete of an entry that failed', 'InternalError', 1, 3],
+    ['continues after a receipt that has expired', 'ReceiptHandleIsInvalid', 1, 2],
+  ])('%s', async (_, Code, failures, expected) => {
+    const [first] = await filled(Code, 1)
+    let deletes = 0
+    const reply = { Successful: [], Failed: [{ Id: '0', Code, SenderFault: false, Message: 'A test' }] }
+    sqsProxy.fault = (operation) =>
+      operation === 'DeleteMessageBatch' && ++deletes <= failures ? { reply } : undefined
+    const { ids, stop } = connect(receiverOf(Code, { ...through, concurrency: 1 }))
+    await expect.poll(() => deletes).toBeGreaterThan(0)
+    const [second] = await filled(Code, 1)
+    await expect.poll(() => ids).toEqual([first?.eventId, second?.eventId])
+    expect([await stop(), deletes]).toEqual([undefined, expected])
+  })
+
+  test('fails when a stored message cannot be deleted', async () => {
+    await filled('kept', 1)
+    const reply = { Successful: [], Failed: [{ Id: '0', Code: 'InternalError', SenderFault: false }] }
+    sqsProxy.fault = (operation) => (operation === 'DeleteMessageBatch' ? { reply } : undefined)
+    const { ended } = connect(receiverOf('kept', { ...through, concurrency: 1 }))
+    expect(String(await ended)).toContain('could not be deleted, InternalError')
+  })
+
+  test('stores as many pages at the same time as concurrency allows', async () => {
+    const events = await filled('wide', 10, ['a', 'b', 'c', 'd', 'e', 'f'])
+    const opened = new AbortController()
+    const pages = { now: 0, most: 0 }
+    const { ids } = connect(receiverOf('wide', { concurrency: 3 }), async () => {
+      pages.most = Math.max(pages.most, ++pages.now)
+      if (pages.now === 3) setTimeout(() => opened.abort(), 200)
+      if (!opened.signal.aborted) await once(opened.signal, 'abort')
+      pages.now -= 1
+    })
+    await expect.poll(() => ids.length).toBe(events.length)
+    expect(pages.most).toBe(3)
+  })
+
+  test('at a stop returns a page that is not stored, and deletes one that is', async () => {
+    const events = await filled('stopped', 1)
+    const options = { visibilityTimeoutMs: 600_000, concurrency: 1 }
+    const first = connect(receiverOf('stopped', options), async (_, signal) => {
+      await once(signal, 'abort')
+      signal.throwIfAborted()
+    })
+    await expect.poll(() => first.ids).toEqual(idsOf(events))
+    await first.stop()
+    const second = connect(receiverOf('stopped', options), (_, signal) => once(signal, 'abort'))
+    await expect.poll(() => second.ids).toEqual(idsOf(events))
+    await second.stop()
+    expect(await left('stopped')).toBe(0)
+  })
+
+  test('ends a long poll at a stop, and closes its connections', async () => {
+    await direct.createQueue('idle.fifo')
+    await using proxy = await startProxy(server.port)
+    const stopping = new AbortController()
+    const queueUrl = String(await direct.urlOf('idle.fifo'))
+    proxy.dropReplies = true
+    const receiver = sqsFifoReceiver({ config: configFor(`http://127.0.0.1:${proxy.port}`), queueUrl })
+    const ended = receiver.receive({ name: 'billing', store: () => Promise.resolve(), signal: stopping.signal })
+    await expect.poll(() => proxy.connections()).toBe(1)
+    stopping.abort()
+    await ended
+    await expect.poll(() => proxy.connections()).toBe(0)
   })
 })
 

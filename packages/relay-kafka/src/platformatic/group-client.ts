@@ -50,7 +50,9 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
         .then((connection) => fetchRecords(connection, places))
         .catch(rethrow),
     coordinator: (groupId) => findCoordinator(groupId).catch(rethrow),
-    close: async () => void (await Promise.all([group.close(), fetching.close()])),
+    async close() {
+      await Promise.all([group.close(), fetching.close()])
+    },
   }
 }
 

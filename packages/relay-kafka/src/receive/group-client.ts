@@ -49,7 +49,7 @@ export interface MemberBytes {
 export const answerMs = 10_000
 
 /** The answer to a request. Rejects when `signal` aborts, or after `ms`. */
-export async function inTime<T>(request: Promise<T>, signal: AbortSignal, ms = answerMs): Promise<T> {
+export async function inTime<T>(request: Promise<T>, signal: AbortSignal, ms: number = answerMs): Promise<T> {
   const late = new AbortController()
   const timer = setTimeout(() => late.abort(new Error(`no answer within ${ms} ms`)), ms)
   try {

@@ -38,7 +38,8 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
   const { client, name } = reading
   const { topics, sessionTimeoutMs } = settings
   const failed = new AbortController()
-  const { signal, release } = firstAbort([stopped, failed.signal])
+  const scope = firstAbort([stopped, failed.signal])
+  const { signal } = scope
   /** Ends the requests of a hand-over, which continue after `signal` has aborted. */
   const left = new AbortController()
   // Each leader has a commit in flight, and Node warns of more than ten listeners.
@@ -113,7 +114,7 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
     while (!signal.aborted) await runGeneration(await join())
     signal.throwIfAborted()
   } finally {
-    release()
+    scope.release()
     // Without this the other replicas would wait for the session timeout.
     if (known !== undefined) await inTime(known.coordinator.leave(known.memberId), left.signal, handOverMs).catch(noop)
     left.abort()

@@ -17,7 +17,7 @@ export interface Generation {
   readonly ended: AbortSignal
 }
 
-export interface Reading extends Pick<ReceiverContext, 'name' | 'store'> {
+export interface Reading extends Omit<ReceiverContext, 'signal'> {
   readonly client: GroupClient
 }
 
@@ -48,7 +48,10 @@ export async function readPartitions(reading: Reading, generation: Generation): 
   }
 }
 
-async function placesByLeader({ client, name }: Reading, generation: Generation): Promise<Map<number, Place[]>> {
+async function placesByLeader(
+  { client, name, notice }: Reading,
+  generation: Generation,
+): Promise<Map<number, Place[]>> {
   const byLeader = new Map<number, Place[]>()
   for (const [topic, partitions] of generation.assignment) {
     const leaders = await inTime(client.leaders(topic), generation.ended)
@@ -66,7 +69,7 @@ async function placesByLeader({ client, name }: Reading, generation: Generation)
       if (loss !== undefined) {
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
         const fix = 'It continues with the oldest record. Replay the events from the outbox.'
-        process.emitWarning(`${what} ${fix}`, 'InorderWarning')
+        notice?.(what, fix)
       }
       if (from !== offset) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
@@ -88,7 +91,8 @@ export function startOf(offset: bigint, { from, end }: Range): { readonly from: 
 /** Each leader has its own loop, because an idle one delays its answer. The first loop that ends ends the others. */
 async function readLeaders(reading: Reading, generation: Generation, byLeader: Map<number, Place[]>): Promise<void> {
   const first = new AbortController()
-  const { signal: ended, release } = firstAbort([generation.ended, first.signal])
+  const scope = firstAbort([generation.ended, first.signal])
+  const ended = scope.signal
   // Each loop adds a listener, and Node warns of more than ten.
   setMaxListeners(0, ended)
   const failures: unknown[] = []
@@ -100,7 +104,7 @@ async function readLeaders(reading: Reading, generation: Generation, byLeader: M
       first.abort()
     }),
   )
-  release()
+  scope.release()
   if (failures.length > 0) throw failures[0]
 }
 
