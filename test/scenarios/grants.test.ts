@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
+import { exampleEvent } from '@inorder/conformance'
 import { createInbox, createOutbox, fromPg, type Operator } from '@inorder/core'
+import { type Consumer, createConsumer } from '@inorder/core/consumer'
 import { diagnose } from '@inorder/core/doctor'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
-import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
+import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
@@ -37,6 +39,37 @@ beforeAll(async () => {
 afterAll(async () => {
   await Promise.all([...pools.values()].map((pool) => pool.end()))
   await server.stop()
+})
+
+test('the rights listed in SECURITY.md are sufficient for a consumer, and for an operator to discard its events', async () => {
+  const broker = memoryBroker()
+  const consumerAs = (role: string): Consumer =>
+    createConsumer({
+      name: 'billing',
+      client: fromPg(as(role)),
+      db: as(role),
+      receiver: memoryReceiver(broker),
+      handlers: { orders: () => undefined },
+    })
+  await consumerAs('postgres').migrate()
+  const onInbox = grants
+    .replaceAll(/\boutbox\b/g, 'inbox_billing')
+    .replaceAll(/to (shop|consumer);/g, 'to postgres;')
+    .replaceAll(/to (relay|operator);/g, 'to inbox_$1;')
+  await as('postgres').query(`create role inbox_relay login; create role inbox_operator login; ${onInbox}
+    grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay`)
+  await using consumer = consumerAs('inbox_relay')
+  await consumer.migrate()
+  await consumer.start()
+  const publisher = memoryPublisher(broker)
+  const signal = AbortSignal.timeout(60_000)
+  await publisher.connect(signal)
+  await publisher.publish([exampleEvent({ topic: 'orders' })], signal)
+  broker.addForeign('orders', 'hello')
+  await broker.untilReceived('billing', { signal })
+  expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1 })
+  const operator = consumerAs('inbox_operator').operator({ actor: 'jane' })
+  expect(await operator.discard({ topic: 'inorder.unreadable', status: 'held' })).toMatchObject({ changed: 1 })
 })
 
 test('the rights listed in SECURITY.md are sufficient to write, to publish and to consume', async () => {

@@ -88,7 +88,7 @@ export interface RelayOptions {
   /** Payload bytes of one call. Default 1 MiB, minimum 1. A larger event is published alone. */
   readonly batchBytes?: number
   /**
-   * Events in flight in this relay. Default 10,000, or what the publisher suggests: 10 for handlers. Minimum 1. While slow
+   * Events in flight in this relay. Default 10,000, or what the publisher suggests: 16 for handlers. Minimum 1. While slow
    * calls take all room, each destination with nothing in flight may still send one event.
    */
   readonly maxInFlight?: number
@@ -98,9 +98,8 @@ export interface RelayOptions {
    */
   readonly maxInFlightBytes?: number
   /**
-   * Events in flight to one destination. Default a quarter of `maxInFlight`, or all of a suggested one. Next to other
-   * destinations, one gets at most half of what they leave. Those whose calls take over a second share this limit while
-   * other calls are quicker.
+   * Events in flight to one destination. Default a quarter of `maxInFlight`. Next to other destinations, one gets at most
+   * half of what they leave. Those whose calls take over a second share this limit while other calls are quicker.
    */
   readonly maxInFlightPerDestination?: number
   /**
@@ -340,9 +339,7 @@ function inFlightSettings(
   { maxInFlight: all, maxInFlightPerDestination: each }: RelayOptions,
   suggested: number | undefined,
 ): Pick<RelaySettings, 'maxInFlight' | 'maxInFlightPerDestination'> {
-  if (suggested !== undefined && all === undefined && each === undefined)
-    return { maxInFlight: suggested, maxInFlightPerDestination: suggested }
-  const maxInFlight = all ?? 10_000
+  const maxInFlight = all ?? (each === undefined ? suggested : undefined) ?? 10_000
   return { maxInFlight, maxInFlightPerDestination: each ?? Math.ceil(atLeast(1, maxInFlight) / 4) }
 }
 

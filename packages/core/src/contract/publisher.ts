@@ -161,6 +161,6 @@ export interface PublisherDefaults {
   readonly backoffMinMs?: number
   readonly backoffMaxMs?: number
   readonly breakerMaxMs?: number
-  /** Also the limit of one destination. It applies only if the user has set neither limit. */
+  /** It applies only if the user has not set `maxInFlightPerDestination` either. */
   readonly maxInFlight?: number
 }

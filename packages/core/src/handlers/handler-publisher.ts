@@ -54,8 +54,9 @@ const capabilities: PublisherCapabilities = {
   headers: true,
   // As durable as the handler's own writes before it resolved.
   confirms: 'durable',
-  // Handlers often use the pool. Thousands of them wait for it until they time out, and then run again.
-  defaults: { maxInFlight: 10 },
+  // Handlers often use the pool. Thousands of them wait for it until they time out, and then run again. Each handler gets
+  // a quarter, so one that hangs leaves connections in a pool of 10.
+  defaults: { maxInFlight: 16 },
 }
 
 /**
@@ -63,7 +64,7 @@ const capabilities: PublisherCapabilities = {
  * background work, and for events that an inbox has stored.
  *
  * An event goes to the handler of its type, or else of its topic. The events of one key run one at a time, different
- * keys in parallel: up to 10, unless the relay has `maxInFlight` or `maxInFlightPerDestination`.
+ * keys in parallel: up to 16, and 4 of one handler, unless the relay has `maxInFlight` or `maxInFlightPerDestination`.
  *
  * A handler has the relay's `publishTimeoutMs` (5,000 ms by default). Nothing can end a handler that ignores its
  * signal. Its later effects still happen, except in a transaction that it does not commit, so check the signal before
@@ -135,6 +136,14 @@ export function handlerPublisher(
     return { acknowledged }
   }
 
+  function notices(): Finding[] {
+    return late.running().map((event) => ({
+      severity: 'warning',
+      what: `The handler of event ${event.eventId} (${nameOf(event) ?? event.topic}) still runs although its signal aborted`,
+      fix: 'Pass the signal on to what the handler waits for, or give it more time with publishTimeoutMs',
+    }))
+  }
+
   return {
     name,
     capabilities,
@@ -162,12 +171,9 @@ export function handlerPublisher(
     },
     // There is no broker that could be down. A handler reports an outage of what it calls with `transient`.
     answering: () => Promise.resolve(open === undefined ? 'nothing' : 'writes'),
+    notices,
     async check() {
-      const findings: Finding[] = late.running().map((event) => ({
-        severity: 'warning',
-        what: `The handler of event ${event.eventId} (${nameOf(event) ?? event.topic}) still runs although its signal aborted`,
-        fix: 'Pass the signal on to what the handler waits for, or give it more time with publishTimeoutMs',
-      }))
+      const findings = notices()
       if (open !== undefined) return { ok: true, findings }
       const error: Finding = {
         severity: 'error',

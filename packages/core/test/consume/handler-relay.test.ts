@@ -43,7 +43,7 @@ describe('handlers of a relay', () => {
   })
 
   it.each([
-    [{}, 10],
+    [{}, 4],
     [{ maxInFlight: 80 }, 20],
     [{ maxInFlightPerDestination: 30 }, 30],
   ])('with the options %j run %i at a time after a backlog', async (options, expected) => {
