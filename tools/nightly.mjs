@@ -16,6 +16,10 @@ runParts('nightly', {
     run: ['tools/test.mjs', 'packages/relay-kafka/test', 'brokers/kafka-cluster', 'brokers/outage'],
     env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
   },
+  effects: {
+    does: 'the campaign from commit to effect on each broker: -- effects redis',
+    run: ['test/chaos/chaos.ts', 'effects'],
+  },
   mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
   newcomer: {
     does: 'the commands of the README and of one example, in a fresh clone',

@@ -1,34 +1,68 @@
-import type { Publisher } from '@inorder/core'
-import { rabbitMqPublisher } from '@inorder/relay-rabbitmq'
-import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
-import { sqsFifoPublisher } from '@inorder/relay-sqs-fifo'
-import { kafkaPublisher } from '../../packages/relay-kafka/test/clients.ts'
+import type { Publisher, Receiver } from '@inorder/core'
 
-/** A real broker, as a relay process gets it. */
+/** A real broker, as a relay or a consumer process gets it. */
 export type BrokerAddress =
   | { readonly kind: 'redis'; readonly url: string }
   | { readonly kind: 'kafka'; readonly brokers: readonly string[] }
-  | { readonly kind: 'rabbitmq'; readonly url: string }
+  | { readonly kind: 'rabbitmq'; readonly url: string; readonly queueType: 'classic' | 'quorum' }
   | { readonly kind: 'sqs'; readonly endpoint: string }
 
 /** Region and credentials for an emulator of SQS, which ignores them. */
 export const anybody = { region: 'us-east-1', credentials: { accessKeyId: 'x', secretAccessKey: 'x' } } as const
 
+/** A process loads only its own client: all four take seconds on a busy machine. */
+const load = {
+  redis: () => import('@inorder/relay-redis-streams'),
+  kafka: () => import('../../packages/relay-kafka/test/clients.ts'),
+  rabbitmq: () => import('@inorder/relay-rabbitmq'),
+  sqs: () => import('@inorder/relay-sqs-fifo'),
+}
+
 /** A publisher with the options of a typical user. Each topic goes to the destination of the same name. */
-export function publisherFor(address: BrokerAddress, name: string): Publisher {
+export async function publisherFor(address: BrokerAddress, name: string): Promise<Publisher> {
   switch (address.kind) {
     case 'redis':
-      return redisStreamsPublisher({ connection: address.url, name })
+      return (await load.redis()).redisStreamsPublisher({ connection: address.url, name })
     case 'kafka':
-      return kafkaPublisher({ config: { brokers: [...address.brokers] }, name, requestTimeoutMs: 1000 })
+      return (await load.kafka()).kafkaPublisher({
+        config: { brokers: [...address.brokers] },
+        name,
+        requestTimeoutMs: 1000,
+      })
     case 'rabbitmq':
-      return rabbitMqPublisher({ url: `${address.url}?heartbeat=2`, exchange: '', name })
+      return (await load.rabbitmq()).rabbitMqPublisher({ url: `${address.url}?heartbeat=2`, exchange: '', name })
     case 'sqs':
-      return sqsFifoPublisher({
+      return (await load.sqs()).sqsFifoPublisher({
         config: { ...anybody, endpoint: address.endpoint },
         queue: ({ topic }) => `${topic}.fifo`,
         binary: 'base64',
         name,
+      })
+  }
+}
+
+/** Each broker waits at most 6 s for a silent receiver, so that another replica takes over during a freeze. */
+export async function receiverFor(address: BrokerAddress, topic: string): Promise<Receiver> {
+  switch (address.kind) {
+    case 'redis':
+      return (await load.redis()).redisStreamsReceiver({ url: address.url, stream: topic })
+    case 'kafka':
+      return (await load.kafka()).kafkaReceiver({
+        config: { brokers: [...address.brokers] },
+        topic,
+        sessionTimeoutMs: 6000,
+      })
+    case 'rabbitmq':
+      return (await load.rabbitmq()).rabbitMqReceiver({
+        url: `${address.url}?heartbeat=2`,
+        queue: topic,
+        queueArguments: { 'x-queue-type': address.queueType },
+      })
+    case 'sqs':
+      return (await load.sqs()).sqsFifoReceiver({
+        config: { ...anybody, endpoint: address.endpoint },
+        queueUrl: `${topic}.fifo`,
+        visibilityTimeoutMs: 5000,
       })
   }
 }

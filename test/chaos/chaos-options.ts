@@ -24,6 +24,9 @@ type Given = Omit<ChaosOptions, 'name' | 'kill' | 'fixture'> & { readonly kill: 
     >
   > & { readonly publisher?: FixtureOptions['broker'] }
 
+/** The others have no queues until a receiver creates them. */
+const withDestinations = Object.keys(realBrokers).filter((name) => !name.startsWith('rabbitmq-'))
+
 /** Reads the command line. Prints errors in it and ends the process with 2. */
 export function readChaosOptions(args: readonly string[], list: string): ChaosOptions {
   const command = new Command('npm run campaign --')
@@ -43,7 +46,7 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .option('--json', 'print one JSON object as the last line', false)
     .option('--save', 'write the result to test/chaos/results', false)
     .optionsGroup('Override the preset:')
-    .addOption(new Option('--publisher <broker>', 'the broker').choices(['memory', ...Object.keys(realBrokers)]))
+    .addOption(new Option('--publisher <broker>', 'the broker').choices(['memory', ...withDestinations]))
     .option('--relays <n>', 'relay processes', whole(1))
     .option('--writers <n>', 'writer processes', whole(1))
     .option('--keys <n>', 'keys of each topic', whole(1))
@@ -52,7 +55,7 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .option('--unavailable <share>', 'share of attempts that are answered unavailable', share)
     .option('--lease-ms <ms>', 'lease of a relay', whole(300))
     .option('--backoff-ms <ms>', 'first wait after a rejection', whole(0))
-    .addHelpText('after', `\nPresets:\n${list}`)
+    .addHelpText('after', `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help`)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
   const { minutes, events, kill, lostAcks, timeout, seed, json, save, publisher, ...fixture } = command.opts<Given>()
@@ -64,7 +67,7 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
   }
 }
 
-function randomSeed(): number {
+export function randomSeed(): number {
   return Math.floor(Math.random() * 1e9)
 }
 
@@ -74,7 +77,7 @@ function above0(text: string): number {
   return value
 }
 
-function whole(min: number): (text: string) => number {
+export function whole(min: number): (text: string) => number {
   return (text) => {
     const value = Number(text)
     if (text === '' || !Number.isInteger(value) || value < min)

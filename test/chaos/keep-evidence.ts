@@ -1,13 +1,11 @@
 import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Evidence } from './evidence.ts'
-import type { Verdict } from './judge.ts'
 
 /** Writes all evidence and the verdict into a new folder, one file each, and returns its path. */
-export async function keepEvidence(evidence: Evidence, verdict: Verdict): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), `inorder-chaos-${evidence.campaign}-${evidence.seed}-`))
-  const files = Object.entries({ ...evidence, answers: evidence.answers.all(), verdict })
+export async function keepEvidence(evidence: object, verdict: { campaign: string; seed: number }): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), `inorder-chaos-${verdict.campaign}-${verdict.seed}-`))
+  const files = Object.entries({ ...evidence, verdict })
   for (const [name, content] of files) {
     if (typeof content === 'object') await writeFile(join(folder, `${name}.json`), JSON.stringify(content, readable, 1))
   }

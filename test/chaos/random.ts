@@ -27,3 +27,14 @@ export function createRandom(seed: number): Random {
     },
   }
 }
+
+/** Gives out the choices in random order, each once before any comes again, so that a short campaign has most of them. */
+export function deal<T>(random: Random, choices: readonly T[]): () => T {
+  let left: T[] = []
+  return () => {
+    if (left.length === 0) left = [...choices]
+    const choice = random.pick(left)
+    left.splice(left.indexOf(choice), 1)
+    return choice
+  }
+}

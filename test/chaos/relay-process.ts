@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg, OutboxError, type RelaySignal } from '@inorder/core'
 import pg from 'pg'
 import { remotePublisher } from '../../packages/cli/src/demo/remote-publisher.ts'
+import { publisherFor } from './broker-address.ts'
 import { type Answer, faultyPublisher } from './faulty-publisher.ts'
 import { lyingPublisher } from './lying-publisher.ts'
 import { liveWithParent, readOrders, tellParent } from './parent-channel.ts'
@@ -27,9 +28,7 @@ function isLost(answer: Answer): Promise<boolean> {
 }
 
 const remote = remotePublisher('memory', tell)
-// Loaded only where it is used: the clients of all brokers take half a second.
-const honest =
-  orders.broker === undefined ? remote : (await import('./broker-address.ts')).publisherFor(orders.broker, orders.name)
+const honest = orders.broker === undefined ? remote : await publisherFor(orders.broker, orders.name)
 const broker = orders.lies === undefined ? honest : lyingPublisher(honest, orders.seed, orders.lies)
 const die = (): boolean => process.kill(process.pid, 'SIGKILL')
 

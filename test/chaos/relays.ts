@@ -156,7 +156,7 @@ export function createRelays(options: FixtureOptions, parts: RelaysParts): Relay
     else if (news.kind === 'looked') lookers.get(name)?.(news)
     else if (news.kind === 'fault') {
       say(`${name} ${news.what}`)
-      if (!isAboutTheBroker(news.what)) unexpected.push(`${name} ${news.what}`)
+      if (!isReplacedPublisher(news.what)) unexpected.push(`${name} ${news.what}`)
     } else if (news.kind === 'stopped') {
       stopped.set(name, wallTime())
       if (!news.leaseHeld) loseLease(name, 'stopped')
@@ -261,7 +261,7 @@ export function createRelays(options: FixtureOptions, parts: RelaysParts): Relay
   }
 }
 
-/** A publisher that hangs is replaced: not an error of the relay, and the outcome of its batch is unknown. */
-function isAboutTheBroker(what: string): boolean {
+/** A publisher that hangs or was frozen is replaced: not an error of the relay, and the outcome of its batch is unknown. */
+export function isReplacedPublisher(what: string): boolean {
   return what.startsWith('the publisher is replaced')
 }

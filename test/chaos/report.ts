@@ -5,7 +5,6 @@ const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR ===
 
 /** Prints the table and the broken promises of one campaign. */
 export function printVerdict(verdict: Verdict): void {
-  const zero = (count: number): string => (count === 0 ? colours.green('0') : colours.red(String(count)))
   const { transactions, unknownCommits, duplicates, unexplained } = verdict
   const rows: [string, string][] = [
     ['campaign', `${verdict.campaign}, seed ${verdict.seed}, ${verdict.seconds} s`],
@@ -26,11 +25,19 @@ export function printVerdict(verdict: Verdict): void {
     ['errors of writers', listed(verdict.writerErrors)],
     ['all published after', `${verdict.quietMs} ms`],
   ]
-  for (const [name, value] of rows) console.log(`${name.padEnd(24)} ${value}`)
-  for (const what of verdict.broken) console.log(colours.red(`BROKEN ${what}`))
+  printRows(rows, verdict.broken)
 }
 
-function listed(counts: Readonly<Record<string, number>>): string {
+export function printRows(rows: readonly (readonly [string, string])[], broken: readonly string[]): void {
+  for (const [name, value] of rows) console.log(`${name.padEnd(24)} ${value}`)
+  for (const what of broken) console.log(colours.red(`BROKEN ${what}`))
+}
+
+export function zero(count: number): string {
+  return count === 0 ? colours.green('0') : colours.red(String(count))
+}
+
+export function listed(counts: Readonly<Record<string, number>>): string {
   return Object.entries(counts)
     .map(([name, count]) => `${name} ${count}`)
     .join(', ')

@@ -1,6 +1,6 @@
 import { kafkaCluster } from './kafka-cluster.ts'
 import { kafka } from './kafka.ts'
-import { rabbitMq } from './rabbitmq.ts'
+import { rabbitMq, rabbitMqForReceivers } from './rabbitmq.ts'
 import type { BrokerPlan } from './real-broker.ts'
 import { redis } from './redis.ts'
 import { sqs } from './sqs.ts'
@@ -11,5 +11,7 @@ export const realBrokers = {
   kafka,
   'kafka-cluster': kafkaCluster,
   rabbitmq: rabbitMq,
+  'rabbitmq-quorum': rabbitMqForReceivers('quorum'),
+  'rabbitmq-classic': rabbitMqForReceivers('classic'),
   sqs,
 } as const satisfies Record<string, BrokerPlan>

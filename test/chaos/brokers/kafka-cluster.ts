@@ -2,7 +2,7 @@ import { startKafkaCluster } from '@inorder/harness'
 import { kafkaReader } from '@inorder/relay-kafka'
 import { topics } from '../event-mix.ts'
 import { readArrivals } from '../broker.ts'
-import { createTopics } from './kafka.ts'
+import { createTopics, sendForeign } from './kafka.ts'
 import { type BrokerPlan, serverBreakages } from './real-broker.ts'
 
 /** Three nodes and three replicas of each partition. An acknowledged event is on at least two. */
@@ -22,6 +22,7 @@ export const kafkaCluster: BrokerPlan = {
       address: { kind: 'kafka', brokers },
       proxy: undefined,
       read: () => readArrivals(kafkaReader({ config: { brokers }, topics })),
+      sendForeign: (topic, text) => sendForeign(brokers, topic, text),
       breakages: {
         // Each node leads a third of the partitions.
         'leader killed': (wait) => serverBreakages(next()).killed(wait),

@@ -20,6 +20,7 @@ export const kafka: BrokerPlan = {
       address: { kind: 'kafka', brokers },
       proxy,
       read: () => readArrivals(kafkaReader({ config: { brokers }, topics })),
+      sendForeign: (topic, text) => sendForeign(brokers, topic, text),
       breakages: serverBreakages(server),
     }
   },
@@ -32,13 +33,23 @@ export async function createTopics(
   replicationFactor: number,
   config: Readonly<Record<string, string>> = {},
 ): Promise<void> {
-  const retry = { retries: 10, initialRetryTime: 50 }
-  const client = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING, retry })
-  const admin = client.admin()
+  const admin = clientOf(brokers).admin()
   await admin.connect()
   const configEntries = Object.entries(config).map(([name, value]) => ({ name, value }))
   await admin.createTopics({
     topics: topics.map((topic) => ({ topic, numPartitions, replicationFactor, configEntries })),
   })
   await admin.disconnect()
+}
+
+export async function sendForeign(brokers: readonly string[], topic: string, value: string): Promise<void> {
+  const producer = clientOf(brokers).producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
+  await producer.connect()
+  await producer.send({ topic, messages: [{ value }] })
+  await producer.disconnect()
+}
+
+function clientOf(brokers: readonly string[]): kafkajs.Kafka {
+  const retry = { retries: 10, initialRetryTime: 50 }
+  return new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING, retry })
 }

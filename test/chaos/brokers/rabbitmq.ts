@@ -3,7 +3,7 @@ import { rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { connect } from 'amqplib'
 import { topics } from '../event-mix.ts'
 import { readArrivals } from '../broker.ts'
-import { type BrokerPlan, serverBreakages } from './real-broker.ts'
+import { type Breakage, type BrokerPlan, serverBreakages } from './real-broker.ts'
 
 /** One node with durable queues. RabbitMQ 3.10 elects no leader for a quorum queue of one node that was killed. */
 export const rabbitMq: BrokerPlan = {
@@ -24,8 +24,9 @@ export const rabbitMq: BrokerPlan = {
     // Set from the start: if it is set together with a limit, RabbitMQ first drops the excess.
     await limitQueues({ overflow: 'reject-publish' })
     return {
-      address: { kind: 'rabbitmq', url: `amqp://relay:secret@127.0.0.1:${proxy.port}` },
+      address: { kind: 'rabbitmq', url: `amqp://relay:secret@127.0.0.1:${proxy.port}`, queueType: 'classic' },
       proxy,
+      sendForeign: (queue, text) => sendForeign(server.url, queue, text),
       read: () => readArrivals(rabbitMqReader({ url: server.url, queues: topics })),
       breakages: {
         ...serverBreakages(server),
@@ -58,4 +59,32 @@ export const rabbitMq: BrokerPlan = {
       },
     }
   },
+}
+
+/** One node without queues, because receivers create their own. It is stopped cleanly if they are quorum queues. */
+export function rabbitMqForReceivers(queueType: 'classic' | 'quorum'): BrokerPlan {
+  return {
+    needs: ['rabbitmq'],
+    title: `RabbitMQ with ${queueType} queues`,
+    async start(open) {
+      const server = open.use(await startRabbitMq())
+      const { url } = server
+      const restarted: Breakage = (wait) => wait().then(() => server.restart())
+      return {
+        address: { kind: 'rabbitmq', url, queueType },
+        proxy: undefined,
+        read: () => readArrivals(rabbitMqReader({ url, queues: topics })),
+        sendForeign: (queue, text) => sendForeign(url, queue, text),
+        breakages: queueType === 'quorum' ? { restarted } : serverBreakages(server),
+      }
+    },
+  }
+}
+
+async function sendForeign(url: string, queue: string, text: string): Promise<void> {
+  const model = await connect(url)
+  const channel = await model.createConfirmChannel()
+  channel.sendToQueue(queue, Buffer.from(text), { persistent: true })
+  await channel.waitForConfirms()
+  await model.close()
 }

@@ -13,6 +13,8 @@ export interface RealBroker extends Broker {
   /** Between the relays and the broker. */
   readonly proxy: TcpProxy | undefined
   readonly breakages: Readonly<Record<string, Breakage>>
+  /** Adds a message that is not an event to a destination, as another program would. */
+  sendForeign(topic: string, text: string): Promise<void>
 }
 
 export interface BrokerPlan {

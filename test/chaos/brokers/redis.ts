@@ -24,6 +24,7 @@ export const redis: BrokerPlan = {
       address: { kind: 'redis', url: `redis://relay:secret@127.0.0.1:${proxy.port}` },
       proxy,
       read: () => readArrivals(redisStreamsReader({ connection: server.url, streams: topics }), entryTime),
+      sendForeign: (topic, text) => order(['xadd', topic, '*', 'text', text]),
       breakages: {
         ...serverBreakages(server),
         async 'out of memory'(wait) {

@@ -1,4 +1,4 @@
-import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs'
+import { CreateQueueCommand, GetQueueUrlCommand, SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs'
 import { startElasticMq, startProxy } from '@inorder/harness'
 import { sqsFifoReader } from '@inorder/relay-sqs-fifo'
 import { anybody } from '../broker-address.ts'
@@ -16,14 +16,19 @@ export const sqs: BrokerPlan = {
     const queues = topics.map((topic) => `${topic}.fifo`)
     const config = { ...anybody, endpoint: server.endpoint }
     const client = new SQSClient(config)
+    open.defer(async () => client.destroy())
     for (const QueueName of queues)
       await client.send(new CreateQueueCommand({ QueueName, Attributes: { FifoQueue: 'true' } }))
-    client.destroy()
     const { paused } = serverBreakages(server)
     return {
       address: { kind: 'sqs', endpoint: `http://127.0.0.1:${proxy.port}` },
       proxy,
       read: () => readArrivals(sqsFifoReader({ config, queues })),
+      async sendForeign(topic, MessageBody) {
+        const { QueueUrl } = await client.send(new GetQueueUrlCommand({ QueueName: `${topic}.fifo` }))
+        const ids = { MessageGroupId: 'foreign', MessageDeduplicationId: 'foreign' }
+        await client.send(new SendMessageCommand({ QueueUrl, MessageBody, ...ids }))
+      },
       breakages: { paused },
     }
   },

@@ -3,7 +3,7 @@ import { realBrokers } from '../brokers/catalogue.ts'
 import type { RealBroker } from '../brokers/real-broker.ts'
 import type { Fixture } from '../fixture.ts'
 import { lasting, repeatedly } from '../tempo.ts'
-import type { Random } from '../random.ts'
+import { deal } from '../random.ts'
 import { breakConnections, waysOfNetworks } from './network.ts'
 
 export const redis: Preset = brokerCampaign('redis-streams', 'redis')
@@ -35,17 +35,6 @@ function everyWay(fixture: Fixture, until: AbortSignal): (() => Promise<void>)[]
   const cuts =
     proxy === undefined ? [] : waysOfNetworks.map((way) => () => breakConnections(proxy, way, 'broker', fixture, until))
   return [...Object.keys(breakages).map((way) => () => breakIn(way, realBroker, fixture, until)), ...cuts]
-}
-
-/** Gives out the choices in random order, each once before any comes again, so that a short campaign has most of them. */
-function deal<T>(random: Random, choices: readonly T[]): () => T {
-  let left: T[] = []
-  return () => {
-    if (left.length === 0) left = [...choices]
-    const choice = random.pick(left)
-    left.splice(left.indexOf(choice), 1)
-    return choice
-  }
 }
 
 /** Breaks the broker itself in some way, and repairs it. */

@@ -1,13 +1,9 @@
-import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
-import { createOutbox, fromPg } from '@inorder/core'
 import { deadlyHeader } from '../faulty-publisher.ts'
-import { book } from '../business-rows.ts'
 import type { Preset } from '../preset.ts'
-import { monotonicTime } from '../ledger.ts'
 import type { Fixture } from '../fixture.ts'
-import { fingerprintOf } from '../payload.ts'
 import { lasting } from '../tempo.ts'
+import { writeMarked } from '../write-marked.ts'
 
 /** How long it may take: five crashes, each followed by a lease until another relay takes over, on a slow machine. */
 const timeoutMs = 180_000
@@ -33,7 +29,7 @@ export const crashEvent: Preset = {
 async function survive(fixture: Fixture, number: number): Promise<void> {
   const { faults, say, db, unexpected } = fixture
   const end = faults.begin('deadly event')
-  const eventId = await writeDeadly(fixture, `deadly/${number}`)
+  const eventId = await writeMarked(fixture, `deadly/${number}`, deadlyHeader)
   say(`${eventId} ends every relay that publishes it`)
   const deadline = performance.now() + timeoutMs
   for (;;) {
@@ -48,21 +44,4 @@ async function survive(fixture: Fixture, number: number): Promise<void> {
     await delay(50)
   }
   end()
-}
-
-/** Writes it to a key of other writers, whose events must still be published. */
-async function writeDeadly({ db, writers }: Fixture, tx: string): Promise<string> {
-  await using outbox = createOutbox({ client: fromPg(db) })
-  const eventId = randomUUID()
-  const event = { topic: 'a', key: 'k0', eventId, payload: Buffer.from(tx), headers: { [deadlyHeader]: 'yes' } }
-  await outbox.transaction(db, async (session) => {
-    const sentAt = monotonicTime()
-    const { id } = await outbox.enqueue(session, event)
-    await book(session, tx, [eventId])
-    const payload = fingerprintOf(event.payload)
-    const events = [{ id, eventId, payload, lane: 'a/k0', delayed: false, withdrawn: false, deadly: true, sentAt }]
-    writers.ledger.hear({ kind: 'committing', tx, events })
-  })
-  writers.ledger.hear({ kind: 'committed', tx, at: monotonicTime() })
-  return eventId
 }

@@ -1,0 +1,94 @@
+import { setTimeout as delay } from 'node:timers/promises'
+import { fromPg, type Receiver } from '@inorder/core'
+import { type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
+import pg from 'pg'
+import { receiverFor } from '../broker-address.ts'
+import { chance } from '../chance.ts'
+import { liveWithParent, readOrders, tellParent } from '../parent-channel.ts'
+import type { ConsumerOrders, FromConsumer, Place, ToConsumer } from './consumers.ts'
+import { consumerName, poisonHeader } from './tables.ts'
+
+// One replica of the consumer, as an application would run it. On request it waits at a place, for the parent to strike.
+
+liveWithParent()
+const orders = readOrders() as ConsumerOrders
+const tell = (message: FromConsumer): void => void tellParent(message)
+let awaited: Place | undefined
+/** The parent answers in order. */
+const waiting: (() => void)[] = []
+let calls = 0
+
+async function reach(place: Place): Promise<void> {
+  if (place !== awaited) return
+  awaited = undefined
+  await new Promise<void>((resolve) => {
+    waiting.push(resolve)
+    tell({ kind: 'reached', place })
+  })
+}
+
+function watched(receiver: Receiver): Receiver {
+  return {
+    ...receiver,
+    receive: (context) =>
+      receiver.receive({
+        ...context,
+        async store(messages) {
+          await reach('before storing')
+          await context.store(messages)
+          await reach('before acknowledging')
+        },
+      }),
+  }
+}
+
+function report(signal: ConsumerSignal): void {
+  if (signal.kind === 'received' || signal.kind === 'lease-lost') tell(signal)
+  else if (signal.kind === 'fault') tell({ kind: 'fault', what: `${signal.what}: ${String(signal.cause)}` })
+  else if (signal.kind === 'receiver' && signal.cause instanceof Error)
+    tell({ kind: 'note', what: `is ${signal.status}: ${signal.cause.message}` })
+}
+
+const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 16, application_name: orders.name })
+pool.on('error', () => undefined)
+const consumer = createConsumer({
+  name: consumerName,
+  client: fromPg(pool),
+  db: pool,
+  receiver: watched(await receiverFor(orders.broker, orders.topic)),
+  handlers: {
+    async [orders.topic]({ eventId, headers }, { tx }) {
+      // The effect comes first, so that every failure has something to roll back.
+      await tx.query('insert into effects (event_id, replica) values ($1, $2)', [eventId, orders.name])
+      await reach('in a handler')
+      if (poisonHeader in headers && (await tx.query('select from fixes')).rows.length === 0)
+        throw new Error('poison on purpose')
+      const drawn = chance(orders.seed, orders.name, ++calls)
+      if (drawn < 0.01) throw new Error('failed on purpose')
+      // A slow handler lets the next event of its key overtake it, if anything does.
+      if (drawn > 0.95) await delay(20)
+    },
+  },
+  leaseMs: orders.leaseMs,
+  handlerTimeoutMs: orders.handlerTimeoutMs,
+  eventsPerTransaction: orders.eventsPerTransaction,
+  backoffMinMs: 20,
+  backoffMaxMs: 200,
+  onSignal: report,
+})
+
+async function stop(): Promise<void> {
+  await consumer.stop()
+  await pool.end()
+  process.exit(0)
+}
+
+process.on('message', (message: ToConsumer) => {
+  if (message.kind === 'wait') awaited = message.place
+  else if (message.kind === 'continue') waiting.shift()?.()
+  else void stop()
+})
+
+await consumer.migrate()
+await consumer.start()
+await tellParent({ kind: 'started' })

@@ -1,0 +1,47 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { constants } from 'node:os'
+import { currentCommit } from './current-commit.ts'
+
+export interface Program {
+  /** Prints a line of progress. */
+  readonly say: (line: string) => void
+  /** Aborts at Ctrl-C. */
+  readonly signal: AbortSignal
+}
+
+/** Runs campaigns and ends the process. `play` resolves with whether every promise was kept. */
+export async function runProgram(play: (program: Program) => Promise<boolean>): Promise<never> {
+  const interrupted = new AbortController()
+  for (const name of ['SIGINT', 'SIGTERM'] as const) {
+    process.once(name, () => {
+      process.exitCode = 128 + constants.signals[name]
+      interrupted.abort(new Error(`ended by ${name}`))
+    })
+  }
+  const began = performance.now()
+  function say(line: string): void {
+    console.error(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`)
+  }
+  try {
+    process.exitCode = (await play({ say, signal: interrupted.signal })) ? 0 : 1
+  } catch (error) {
+    if (!interrupted.signal.aborted) {
+      console.error(error)
+      process.exitCode = 1
+    } else say('interrupted; everything was stopped and removed')
+  }
+  // Everything was stopped and printed. Without this, Node 20.20 sometimes loops forever in its clean-up of reset
+  // connections: in three of five campaigns behind the pooler.
+  process.exit()
+}
+
+/** Call it before a campaign, so that the result names the commit that ran. The returned function saves the result. */
+export function prepareSaving(name: string): (result: object) => Promise<void> {
+  const commit = currentCommit()
+  const file = new URL(`results/${name}.json`, import.meta.url)
+  return async (result) => {
+    const on = new Date().toISOString().slice(0, 10)
+    await mkdir(new URL('.', file), { recursive: true })
+    await writeFile(file, `${JSON.stringify({ on, commit, ...result }, undefined, 2)}\n`)
+  }
+}
