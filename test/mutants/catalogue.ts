@@ -1,3 +1,4 @@
+import { consuming } from './catalogue/consuming.ts'
 import { failures } from './catalogue/failures.ts'
 import { limitsAndChanges } from './catalogue/limits-and-changes.ts'
 import { operating } from './catalogue/operating.ts'
@@ -16,4 +17,5 @@ export const catalogue: readonly Mutant[] = [
   ...settling,
   ...operating,
   ...limitsAndChanges,
+  ...consuming,
 ]

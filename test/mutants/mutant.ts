@@ -1,4 +1,4 @@
-/** What the project promises: P1 to P8 as the README numbers them, and what follows for copies, consumers and operators. */
+/** What the project promises: P1 to P9 as the README numbers them, and what follows for copies, consumers and operators. */
 export const promises = {
   P1: 'an event exists if and only if its transaction committed',
   P2: 'nothing that was committed is dropped silently',
@@ -8,6 +8,7 @@ export const promises = {
   P6: 'finding work costs what was found',
   P7: 'payloads arrive byte for byte',
   P8: 'enqueuing blocks no other writer',
+  P9: 'each event takes effect once, in the order of its key',
   copies: 'nothing is delivered again without a reason',
   inbox: 'a copy has no effect on its consumer',
   operator: 'an operator changes what was named, once, and nothing else',

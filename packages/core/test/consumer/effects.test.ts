@@ -171,25 +171,45 @@ describe('events that share a transaction', () => {
 })
 
 describe('the claim of an event', () => {
-  it.each([
-    ['locked', 'begin; select from inbox_billing.events where id = 2 for update', ['a1', 'a2', 'a3']],
-    [
-      'handled',
-      `update inbox_billing.events set status = 'published', published_at = now() where id = 2`,
-      ['a1', 'a3'],
-    ],
-  ])('fails when another replica has %s it, and the next event of its key waits', async (_, sql, expected) => {
+  it('fails while another replica has locked it, and the next event of its key waits', async () => {
     await using fixture = await consumerFixture()
     const other = await fixture.pool.connect()
-    const consumer = await fixture.started({ handlers: { orders: thenForA1(() => other.query(sql)) }, backoffMinMs: 1 })
+    const lock = (): unknown => other.query('begin; select from inbox_billing.events where id = 2 for update')
+    const consumer = await fixture.started({ handlers: { orders: thenForA1(lock) }, backoffMinMs: 1 })
     await consumer.store([message('a1'), message('a2'), message('a3')])
     await fixture.when(() =>
       fixture.signals.some((signal) => signal.kind === 'published' && signal.failure?.kind === 'transient'),
     )
     other.release(true)
-    await fixture.when(() => consumer.counts().handled === expected.length)
-    expect(await fixture.effects()).toEqual(expected)
+    await fixture.when(() => consumer.counts().handled === 3)
+    expect(await fixture.effects()).toEqual(['a1', 'a2', 'a3'])
     expect(consumer.counts().failedAttempts).toBe(0)
+  })
+
+  it('runs no handler for an event that another replica has handled since it was read', async () => {
+    await using fixture = await consumerFixture()
+    const sql = `update inbox_billing.events set status = 'published', published_at = now() where id = 2`
+    const consumer = await fixture.started({
+      handlers: { orders: thenForA1(() => fixture.pool.query(sql)) },
+      backoffMinMs: 1,
+    })
+    await consumer.store([message('a1'), message('a2'), message('a3')])
+    await expect.poll(() => fixture.effects()).toContain('a3')
+    expect(await fixture.effects()).toEqual(['a1', 'a3'])
+  })
+
+  it('lets no statement of a handler take effect after its timeout', async () => {
+    await using fixture = await consumerFixture()
+    let kept: Tx | undefined
+    const consumer = await fixture.started({
+      handlers: { orders: (_, { tx }) => ((kept = tx), never) },
+      handlerTimeoutMs: 1000,
+      maxAttempts: 1,
+    })
+    await consumer.store([message('a1')])
+    await fixture.when(() => consumer.counts().failed === 1)
+    await kept?.query(`insert into effects (label) values ('late')`).catch(() => undefined)
+    expect([kept === undefined, await fixture.effects()]).toEqual([false, []])
   })
 
   it('gives the server timeouts that end with the transaction', async () => {

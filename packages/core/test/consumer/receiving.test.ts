@@ -266,6 +266,7 @@ describe('a consumer', () => {
     await fixture.when(() => statuses(fixture).includes('not-storing'))
     proxy.refuse(false)
     await stored
+    expect(await fixture.rows()).toHaveProperty('a2')
     await fixture.when(() => consumer.counts().handled === 2)
     expect(await fixture.effects()).toEqual(['a1', 'a2'])
     await consumer.stop()

@@ -1,0 +1,73 @@
+import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
+
+const transaction = core('consumer/handler-transaction.ts')
+const claim = core('storage/consumer/claim-for-handler.ts')
+const store = core('storage/consumer/store-events.ts')
+const effects = (title: string): NamedTest => at('consumer/effects.test.ts', title)
+const receiving = (title: string): NamedTest => at('consumer/receiving.test.ts', title)
+
+const mutants: readonly Omit<Mutant, 'promise'>[] = [
+  {
+    name: 'claim-of-a-handled-event',
+    breaks: 'An event that another replica has handled takes effect again.',
+    file: claim,
+    text: "and e.status in ('pending', '') and",
+    becomes: 'and',
+    test: effects('runs no handler for an event that another replica has handled since it was read'),
+  },
+  {
+    name: 'handler-without-its-claim',
+    breaks: 'A handler runs although its claim has failed.',
+    file: transaction,
+    text: '(await run(tx, claim)) < handlers.length',
+    becomes: '(await run(tx, claim)) < 0',
+    test: effects('runs no handler for an event that another replica has handled since it was read'),
+  },
+  {
+    name: 'no-timeout-at-the-server',
+    breaks: 'A frozen replica keeps the locks of its handlers.',
+    file: claim,
+    text: "set_config('idle_in_transaction_session_timeout', $5::text, true), ",
+    becomes: '',
+    test: effects('gives the server timeouts that end with the transaction'),
+  },
+  {
+    name: 'late-handler-keeps-its-session',
+    breaks: 'A handler that outlives its timeout writes without a transaction.',
+    file: claim,
+    text: "'select pg_terminate_backend(pg_backend_pid())'",
+    becomes: `"do 'begin raise admin_shutdown; end'"`,
+    test: effects('lets no statement of a handler take effect after its timeout'),
+  },
+  {
+    name: 'stored-in-the-order-of-arrival',
+    breaks: 'Replicas that store the same events deadlock.',
+    file: store,
+    text: 'order by topic collate "C", coalesce(key, event_id::text) collate "C", position',
+    becomes: 'order by position',
+    test: receiving('has no deadlock when replicas store the same keys in opposite orders'),
+  },
+  {
+    name: 'discarded-id-forgotten',
+    breaks: 'A duplicate of a discarded event takes effect, out of order.',
+    file: core('migrations/inbox.ts'),
+    text: "old.status <> 'published'",
+    becomes: 'false',
+    test: receiving('drops a duplicate of a discarded event until the retention ends'),
+  },
+  {
+    name: 'batch-lost-in-an-outage',
+    breaks: 'A batch is acknowledged although the database was away.',
+    file: core('consumer/receiving.ts'),
+    text: 'await pause(retryPauseMs(faults++), signal)',
+    becomes: 'return',
+    test: receiving('keeps a batch while the database is away, and spends no attempt'),
+  },
+]
+
+/** Mutants of the way from a broker to an effect. */
+export const consuming: readonly Mutant[] = mutants.map((mutant) => ({
+  ...mutant,
+  promise: 'P9',
+  control: effects('runs again after a requeue, and its key follows in order'),
+}))
