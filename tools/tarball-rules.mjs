@@ -20,7 +20,7 @@ const BUDGETS = {
   '@inorder/core/doctor': 34,
   '@inorder/core/watch': 20,
   '@inorder/core/many': 59,
-  '@inorder/conformance': 18,
+  '@inorder/conformance': 16,
   '@inorder/relay-kafka': 16,
   '@inorder/relay-kafka/platformatic': 17,
   '@inorder/relay-sqs-fifo': 11,
