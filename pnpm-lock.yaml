@@ -180,9 +180,6 @@ catalogs:
     markdown-it:
       specifier: 14.3.3
       version: 14.3.3
-    nats:
-      specifier: 2.29.3
-      version: 2.29.3
     pg:
       specifier: 8.23.1
       version: 8.23.1
@@ -270,6 +267,8 @@ catalogs:
 
 overrides:
   verdaccio-audit>node-fetch: 2.7.0
+
+packageExtensionsChecksum: sha256-p2FR6a+549ADEYkgb7DYxzMIYOOTgWsCoggkHxCdYDc=
 
 pnpmfileChecksum: sha256-Y+5HWNapigKVdvYAdiugauGe894Oj04DqV07OtKWfYM=
 
@@ -509,337 +508,330 @@ importers:
   examples/background-handlers:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
       zod:
-        specifier: 'catalog:'
+        specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
-        version: 8.23.1
-
-  examples/copied:
-    dependencies:
-      '@inorder/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@inorder/relay-redis-streams':
-        specifier: workspace:*
-        version: link:../../packages/relay-redis-streams
-      ioredis:
-        specifier: 'catalog:'
-        version: 6.0.0(supports-color@8.1.1)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
-    devDependencies:
-      '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/custom-publisher:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       nats:
-        specifier: 'catalog:'
+        specifier: ^2.29.3
         version: 2.29.3
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@inorder/conformance':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/conformance
-      '@inorder/harness':
-        specifier: workspace:*
-        version: link:../../test/harness
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       vitest:
-        specifier: 'catalog:'
+        specifier: ^4.1.12
         version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.4.0(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   examples/database-libraries:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-redis-streams
       drizzle-orm:
-        specifier: 'catalog:'
+        specifier: ^0.45.4
         version: 0.45.4(@electric-sql/pglite@0.4.3)(@opentelemetry/api@1.9.1)(@prisma/client@7.10.0(prisma@7.10.1(@types/node@20.19.43)(@types/react@19.3.3)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3))(typescript@6.0.3))(@types/pg@8.23.1)(knex@3.3.0(mysql2@3.24.4(@types/node@20.19.43))(pg@8.23.1)(supports-color@8.1.1))(kysely@0.28.19)(mysql2@3.24.4(@types/node@20.19.43))(pg@8.23.1)(postgres@3.4.9)(prisma@7.10.1(@types/node@20.19.43)(@types/react@19.3.3)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3))
       ioredis:
-        specifier: 'catalog:'
+        specifier: ^6.0.0
         version: 6.0.0(supports-color@8.1.1)
       knex:
-        specifier: 'catalog:'
+        specifier: ^3.3.0
         version: 3.3.0(mysql2@3.24.4(@types/node@20.19.43))(pg@8.23.1)(supports-color@8.1.1)
       kysely:
-        specifier: 'catalog:'
+        specifier: ^0.28.19
         version: 0.28.19
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       reflect-metadata:
-        specifier: 'catalog:'
+        specifier: ^0.2.2
         version: 0.2.2
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
       typeorm:
-        specifier: 'catalog:'
+        specifier: ^1.1.1
         version: 1.1.1(ioredis@6.0.0(supports-color@8.1.1))(mysql2@3.24.4(@types/node@20.19.43))(pg@8.23.1)(supports-color@8.1.1)
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/kafka:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-kafka
       kafkajs:
-        specifier: 'catalog:'
+        specifier: ^2.2.4
         version: 2.2.4
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/nestjs:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/nestjs':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/nestjs
       '@inorder/relay-redis-streams':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-redis-streams
       '@nestjs/common':
-        specifier: 'catalog:'
+        specifier: ^11.2.14
         version: 11.2.14(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
       '@nestjs/core':
-        specifier: 'catalog:'
+        specifier: ^11.2.14
         version: 11.2.14(@nestjs/common@11.2.14(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/platform-express@11.2.14)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-express':
-        specifier: 'catalog:'
+        specifier: ^11.2.14
         version: 11.2.14(@nestjs/common@11.2.14(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/core@11.2.14)(supports-color@7.2.0)
       ioredis:
-        specifier: 'catalog:'
+        specifier: ^6.0.0
         version: 6.0.0(supports-color@7.2.0)
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       reflect-metadata:
-        specifier: 'catalog:'
+        specifier: ^0.2.2
         version: 0.2.2
       rxjs:
-        specifier: 'catalog:'
+        specifier: ^7.8.2
         version: 7.8.2
+      supports-color:
+        specifier: 7.2.0
+        version: 7.2.0
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/orders:
     dependencies:
       '@aws-sdk/client-sqs':
-        specifier: 'catalog:'
+        specifier: ^3.1175.0
         version: 3.1175.0
       '@hono/node-server':
-        specifier: 'catalog:'
+        specifier: ^2.1.9
         version: 2.1.9(hono@4.13.19)
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-kafka
       '@inorder/relay-rabbitmq':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-rabbitmq
       '@inorder/relay-redis-streams':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-redis-streams
       '@inorder/relay-sqs-fifo':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-sqs-fifo
       amqplib:
-        specifier: 'catalog:'
+        specifier: ^2.3.1
         version: 2.3.1
       hono:
-        specifier: 'catalog:'
+        specifier: ^4.13.19
         version: 4.13.19
       ioredis:
-        specifier: 'catalog:'
-        version: 6.0.0(supports-color@7.2.0)
+        specifier: ^6.0.0
+        version: 6.0.0(supports-color@8.1.1)
       kafkajs:
-        specifier: 'catalog:'
+        specifier: ^2.2.4
         version: 2.2.4
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
       zod:
-        specifier: 'catalog:'
+        specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/prisma:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-redis-streams
       '@prisma/adapter-pg':
-        specifier: 'catalog:'
+        specifier: ^7.10.1
         version: 7.10.1
       '@prisma/client':
-        specifier: 'catalog:'
+        specifier: ^7.10.0
         version: 7.10.0(prisma@7.10.1(@types/node@20.19.43)(@types/react@19.3.3)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3))(typescript@6.0.3)
       ioredis:
-        specifier: 'catalog:'
-        version: 6.0.0(supports-color@7.2.0)
+        specifier: ^6.0.0
+        version: 6.0.0(supports-color@8.1.1)
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       prisma:
-        specifier: 'catalog:'
+        specifier: ^7.10.1
         version: 7.10.1(@types/node@20.19.43)(@types/react@19.3.3)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)(typescript@6.0.3)
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/rabbitmq:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-rabbitmq':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-rabbitmq
       amqplib:
-        specifier: 'catalog:'
+        specifier: ^2.3.1
         version: 2.3.1
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/redis-streams:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-redis-streams
       ioredis:
-        specifier: 'catalog:'
-        version: 6.0.0(supports-color@7.2.0)
+        specifier: ^6.0.0
+        version: 6.0.0(supports-color@8.1.1)
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
-      '@octokit/webhooks-examples':
-        specifier: 'catalog:'
-        version: 7.6.1
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/sqs-fifo:
     dependencies:
       '@aws-sdk/client-sqs':
-        specifier: 'catalog:'
+        specifier: ^3.1175.0
         version: 3.1175.0
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-sqs-fifo':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-sqs-fifo
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   examples/webhooks:
     dependencies:
       '@inorder/core':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/core
       '@inorder/relay-http':
-        specifier: workspace:*
+        specifier: '>=0.1.0 <1.0.0'
         version: link:../../packages/relay-http
       pg:
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
       standardwebhooks:
-        specifier: 'catalog:'
+        specifier: ^1.4.2
         version: 1.4.2
       tsx:
-        specifier: 'catalog:'
+        specifier: ^4.23.15
         version: 4.23.15
     devDependencies:
       '@types/pg':
-        specifier: 'catalog:'
+        specifier: ^8.23.1
         version: 8.23.1
 
   packages/cli:

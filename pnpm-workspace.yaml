@@ -6,6 +6,8 @@ packages:
   - tools/demo
   - benchmarks
   - docs
+# The examples have ordinary version ranges, so that a copy of one installs anywhere. In a clone they get the packages of the clone.
+linkWorkspacePackages: true
 catalog:
   "@arethetypeswrong/cli": 0.18.5
   "@aws-sdk/client-sqs": 3.1175.0
@@ -115,3 +117,8 @@ allowBuilds:
 overrides:
   # It asks for a tag instead of a version, which not every registry keeps.
   "verdaccio-audit>node-fetch": 2.7.0
+packageExtensions:
+  # With the same optional peer as @inorder/nestjs, the example gets the same copy of NestJS.
+  "@inorder/example-nestjs":
+    dependencies:
+      supports-color: 7.2.0

@@ -8,7 +8,7 @@ import { runExample } from './example/run-example.ts'
 const usage = `npm run example -- NAME [--packed] [-- OPTIONS OF THE EXAMPLE]
 
   NAME      one of: ${exampleNames().join(', ')}
-  --packed  packs the packages as they would be published, installs them in an empty folder and runs the example there
+  --packed  packs the packages as they would be published, installs them in a copy of the example and runs it there
 
 A server whose address is in the environment, as in the file .env.example, is not started.`
 

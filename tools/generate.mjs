@@ -10,7 +10,6 @@ runParts('generate', {
     run: ['tools/brokers-page.ts'],
   },
   charts: { does: 'docs/explanation/charts, from the saved run of peers', run: ['tools/charts.ts'] },
-  examples: { does: 'src/copied of each example, from examples/copied', run: ['tools/example-copies.ts'] },
   screenshot: {
     does: 'docs/how-to/dashboard.png; needs chromium',
     run: ['packages/dashboard/test/screenshot.ts'],

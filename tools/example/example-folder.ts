@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { root } from '../run-tool.mjs'
 
 /**
- * The names of all examples of a checkout, by default this one. Skips folders without a README: they have shared files, or the
+ * The names of all examples of a checkout, by default this one. Skips folders without a README: they have only the
  * node_modules of a deleted example.
  */
 export function exampleNames(checkout: string = root): string[] {
@@ -23,11 +23,6 @@ export function exampleFolder(name: string): string {
  */
 export function variablesOf(folder: string, args: readonly string[] = []): string[] {
   return Object.keys(settingsOf(folder, args))
-}
-
-/** The variables with the address of a server that an example needs without arguments. */
-export function addressesOf(folder: string): string[] {
-  return Object.entries(settingsOf(folder, [])).flatMap(([name, value]) => (/:\d|:\/\//.test(value) ? [name] : []))
 }
 
 function settingsOf(folder: string, args: readonly string[]): Record<string, string> {

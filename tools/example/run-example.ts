@@ -18,12 +18,12 @@ export interface ExampleRun {
  */
 export async function runExample(folder: string, { packed, args }: ExampleRun): Promise<number> {
   const say = (line: string): void => console.error(line)
-  await using installed = packed ? await installPacked([folder], say) : undefined
+  using installed = packed ? await installPacked(folder, say) : undefined
   await using servers = await startServers(variablesOf(folder, args), say)
   const sources = packed
     ? {}
     : { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --conditions=@inorder/source`.trim() }
-  return await runNpm(['start', '--silent', '--', ...args], installed?.folderOf(folder) ?? folder, {
+  return await runNpm(['start', '--silent', '--', ...args], installed?.folder ?? folder, {
     ...servers.variables,
     ...sources,
   })

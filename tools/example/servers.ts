@@ -27,10 +27,13 @@ const needs: readonly Need[] = [
   {
     server: 'postgres',
     title: 'PostgreSQL',
-    variables: ['DATABASE_URL'],
+    variables: ['DATABASE_URL', 'BILLING_DATABASE_URL', 'NOTIFICATIONS_DATABASE_URL'],
     async start() {
       const server = await startPostgres()
-      return [server, [server.url()]]
+      return [
+        server,
+        [server.url(), await server.createDatabase('billing'), await server.createDatabase('notifications')],
+      ]
     },
   },
   {

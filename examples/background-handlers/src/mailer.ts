@@ -11,17 +11,18 @@ interface Mail {
 
 /** The publisher whose broker is this process: it sends a mail for each event. */
 export function createMailer(pool: pg.Pool, url: string): Publisher {
-  const inbox = createInbox({ client: fromPg(pool) })
+  const client = fromPg(pool)
+  const inbox = createInbox({ client })
 
   async function handle(
     { eventId, name, payload: { user } }: Mail,
     { signal }: { signal: AbortSignal },
   ): Promise<void> {
     await send(url, { eventId, user, type: name }, signal)
-    await inTransaction(pool, (client) =>
+    await client.transaction(pool, (tx) =>
       // A handler may run again for the same event, and this row is written once.
-      inbox.processOnce(client, { consumer: 'mailer', eventId }, () =>
-        client.query('insert into sent_mails (event_id, about) values ($1, $2)', [eventId, `${name} to ${user}`]),
+      inbox.processOnce(tx, { consumer: 'mailer', eventId }, () =>
+        tx.query('insert into sent_mails (event_id, about) values ($1, $2)', [eventId, `${name} to ${user}`]),
       ),
     )
   }
@@ -49,18 +50,4 @@ async function send(
   if (status === 422) throw permanent(new Error('the mail service refuses this address'))
   // Everything else is retried with growing waits, until no attempts are left.
   if (!ok) throw new Error(`the mail service answered ${status}`)
-}
-
-async function inTransaction(pool: pg.Pool, work: (client: pg.PoolClient) => Promise<unknown>): Promise<void> {
-  const client = await pool.connect()
-  try {
-    await client.query('begin')
-    await work(client)
-    await client.query('commit')
-    client.release()
-  } catch (error) {
-    // Closing the connection instead of releasing it rolls back.
-    client.release(true)
-    throw error
-  }
 }

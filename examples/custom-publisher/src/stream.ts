@@ -1,9 +1,10 @@
-import { DiscardPolicy, type NatsConnection, nanos } from 'nats'
+import { connect, DiscardPolicy, nanos } from 'nats'
 
 const weekMs = 7 * 24 * 3600 * 1000
 
 /** Creates the stream unless it exists. */
-export async function createStream(nats: NatsConnection, name: string): Promise<void> {
+export async function createStream(servers: string, name: string): Promise<void> {
+  const nats = await connect({ servers })
   const { streams } = await nats.jetstreamManager()
   await streams.add({
     name,
@@ -16,4 +17,5 @@ export async function createStream(nats: NatsConnection, name: string): Promise<
     // Longer than a consumer can be down.
     max_age: nanos(weekMs),
   })
+  await nats.close()
 }

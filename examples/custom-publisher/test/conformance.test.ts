@@ -1,12 +1,13 @@
-import { conformanceCases, exampleEvent } from '@inorder/conformance'
+import { conformanceCases, exampleEvent, receiverCases } from '@inorder/conformance'
 import type { DeliveredEvent } from '@inorder/core'
-import { available, startNats, startProxy } from '@inorder/harness'
 import { connect, DiscardPolicy, nanos } from 'nats'
 import { afterAll, describe, expect, test } from 'vitest'
 import { natsPublisher } from '../src/nats-publisher.ts'
 import { natsReader } from '../src/nats-reader.ts'
+import { natsReceiver } from '../src/nats-receiver.ts'
+import { startNats, startProxy } from './servers.ts'
 
-describe.skipIf(!available('nats'))('natsPublisher keeps the publish contract', async () => {
+describe('the adapter for NATS', async () => {
   const server = await startNats()
   const proxy = await startProxy(server.port)
   const nats = await connect({ servers: server.url })
@@ -14,7 +15,7 @@ describe.skipIf(!available('nats'))('natsPublisher keeps the publish contract', 
 
   afterAll(async () => {
     await nats.close()
-    await proxy.close()
+    proxy.close()
     await server.stop()
   })
 
@@ -46,15 +47,29 @@ describe.skipIf(!available('nats'))('natsPublisher keeps the publish contract', 
       }
     },
     stall() {
-      server.pause()
-      return () => server.resume()
+      proxy.pause()
+      return () => proxy.resume()
     },
   })
 
   for (const { name, run, skipped } of cases) if (skipped === undefined) test(name, run, 60_000)
 
+  const receiving = receiverCases({
+    createPublisher: () => natsPublisher({ servers: server.url }),
+    createReceiver: (stream) => natsReceiver({ servers: `nats://127.0.0.1:${proxy.port}`, stream, ackWaitMs: 500 }),
+    createTopic: createStream,
+    sendForeign: (stream, text) => nats.jetstream().publish(`${stream}.foreign`, text),
+    cutConnections: () => proxy.reset(),
+    expires: true,
+    patienceMs: 90_000,
+  })
+
+  for (const { name, run, skipped } of receiving) if (skipped === undefined) test(name, run, 120_000)
+
   test('every case runs except those it does not claim', () => {
-    const skipped = cases.flatMap((each) => (each.skipped === undefined ? [] : [`${each.name}: ${each.skipped}`]))
+    const skipped = [...cases, ...receiving].flatMap((each) =>
+      each.skipped === undefined ? [] : [`${each.name}: ${each.skipped}`],
+    )
     expect(skipped).toEqual([
       'with total order, runs of different keys arrive in one order: its order is that of each key',
     ])

@@ -1,54 +1,80 @@
 import 'reflect-metadata'
-import { createInbox, createOutbox, fromTypeOrm } from '@inorder/core'
-import { Column, DataSource, Entity, PrimaryColumn } from 'typeorm'
-import type { Shop, ShopDatabase } from './copied/library-shop.ts'
+import { randomUUID } from 'node:crypto'
+import { setInterval } from 'node:timers/promises'
+import { createOutbox, fromTypeOrm } from '@inorder/core'
+import { createConsumer } from '@inorder/core/consumer'
+import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
+import { Column, DataSource, Entity, PrimaryColumn, PrimaryGeneratedColumn } from 'typeorm'
+import { setting } from './settings.ts'
+import './tables.ts'
 
 // Each column names its type: tsx, like esbuild and swc without its plugin, writes no metadata of types.
 @Entity('orders')
-export class Order {
+class Order {
   @PrimaryColumn('text') id!: string
   @Column('text') status!: string
 }
 
 @Entity('notices')
-export class Notice {
-  @PrimaryColumn('uuid', { name: 'event_id' }) eventId!: string
+class Notice {
+  @PrimaryGeneratedColumn() n!: number
   @Column('text', { name: 'order_id', nullable: true }) orderId!: string | null
   @Column('text', { nullable: true }) about!: string | null
 }
 
-export async function openTypeOrmShop({ url, topic }: ShopDatabase): Promise<Shop> {
-  const dataSource = new DataSource({ type: 'postgres', url, entities: [Order, Notice], extra: { max: 15 } })
-  await dataSource.initialize()
-  const client = fromTypeOrm(dataSource)
-  const outbox = createOutbox({ client })
-  const inbox = createInbox({ client })
-  return {
-    outbox,
-    placeOrder: (id, pay) =>
-      outbox.transaction(dataSource, async (manager) => {
-        await manager.insert(Order, { id, status: 'placed' })
-        await outbox.enqueue(manager, { topic, key: id, type: 'order.placed', payload: { id } })
-        pay?.()
-      }),
-    async moveOrder(id, status) {
-      await dataSource.transaction(async (manager) => {
-        // The row first: its lock makes a second change of this order wait, so that events are written in order.
-        const order = await manager.findOneOrFail(Order, { where: { id }, lock: { mode: 'pessimistic_write' } })
-        order.status = status
-        await manager.save(order)
-        await outbox.enqueue(manager, { topic, key: id, type: `order.${status}`, payload: { id } })
-      })
-      // Your own transactions work too. `wake` saves the relay the wait for its next poll.
-      outbox.wake()
-    },
-    notify: ({ eventId, key, type }) =>
-      dataSource.transaction(async (manager) => {
-        const { duplicate } = await inbox.processOnce(manager, { consumer: 'billing', eventId }, () =>
-          manager.insert(Notice, { eventId, orderId: key, about: type }),
-        )
-        return !duplicate
-      }),
-    close: () => dataSource.destroy(),
-  }
+// The relay and the consumer need ten connections, and each running handler one more.
+const dataSource = new DataSource({
+  type: 'postgres',
+  url: setting('DATABASE_URL'),
+  entities: [Order, Notice],
+  extra: { max: 20 },
+})
+await dataSource.initialize()
+const client = fromTypeOrm(dataSource)
+const outbox = createOutbox({ client })
+await outbox.migrate()
+
+// The shop: the row and its event commit together, or neither does.
+const topic = 'typeorm-orders'
+const id = randomUUID()
+await outbox.transaction(dataSource, async (manager) => {
+  await manager.insert(Order, { id, status: 'placed' })
+  await outbox.enqueue(manager, { topic, key: id, type: 'order.placed', payload: { id } })
+})
+
+// Your own transactions work too. `wake` saves the relay the wait for its next poll.
+await dataSource.transaction(async (manager) => {
+  // The row first: its lock makes a second change of this order wait, so their events have an order.
+  const order = await manager.findOneOrFail(Order, { where: { id }, lock: { mode: 'pessimistic_write' } })
+  order.status = 'paid'
+  await manager.save(order)
+  await outbox.enqueue(manager, { topic, key: id, type: 'order.paid', payload: { id } })
+})
+outbox.wake()
+
+const url = setting('REDIS_URL')
+await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+
+// The consumer: each handler gets a transaction of TypeORM, which commits once for each event.
+const consumer = createConsumer({
+  name: 'typeorm',
+  client,
+  db: dataSource,
+  receiver: redisStreamsReceiver({ url, stream: topic }),
+  handlers: {
+    [topic]: ({ key, type }, { tx }) => tx.insert(Notice, { orderId: key, about: type }),
+  },
+})
+await consumer.migrate()
+await consumer.start()
+
+// A service would keep running. This program shows the notices of its order and ends.
+for await (const _ of setInterval(100, undefined, { signal: AbortSignal.timeout(60_000) })) {
+  const written = await dataSource.manager.find(Notice, { where: { orderId: id }, order: { n: 'ASC' } })
+  if (written.length < 2) continue
+  console.log(`TypeORM wrote notices of ${written.map(({ about }) => about).join(' and ')}.`)
+  break
 }
+await consumer.stop()
+await outbox.close()
+await dataSource.destroy()

@@ -1,10 +1,10 @@
-import type { Kafka } from 'kafkajs'
+import kafkajs from 'kafkajs'
 
 const weekMs = 7 * 24 * 3600 * 1000
 
 /** Creates the topic unless it exists. Its number of partitions stays: more of them would move keys. */
-export async function createTopic(kafka: Kafka, topic: string): Promise<void> {
-  const admin = kafka.admin()
+export async function createTopic(cluster: kafkajs.KafkaConfig, topic: string): Promise<void> {
+  const admin = new kafkajs.Kafka({ ...cluster, logLevel: kafkajs.logLevel.NOTHING }).admin()
   await admin.connect()
   try {
     const { brokers } = await admin.describeCluster()

@@ -1,11 +1,11 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { InorderModule } from '@inorder/nestjs'
-import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
+import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import { Module } from '@nestjs/common'
 import type pg from 'pg'
 import { DatabaseModule, POOL } from './database.module.ts'
-import { OrdersController } from './orders.controller.ts'
-import { setting } from './copied/settings.ts'
+import { OrdersController, topic } from './orders.controller.ts'
+import { setting } from './settings.ts'
 
 @Module({
   imports: [
@@ -19,6 +19,22 @@ import { setting } from './copied/settings.ts'
         const publisher = redisStreamsPublisher({ connection: setting('REDIS_URL') })
         return { outbox, db: pool, relay: { publisher } }
       },
+    }),
+    // Usually part of another service, with its own database.
+    InorderModule.forConsumer({
+      name: 'billing',
+      migrate: true,
+      imports: [DatabaseModule],
+      inject: [POOL],
+      useFactory: (pool: pg.Pool) => ({
+        client: fromPg(pool),
+        db: pool,
+        receiver: redisStreamsReceiver({ url: setting('REDIS_URL'), stream: topic }),
+        handlers: {
+          [topic]: ({ key, type }, { tx }) =>
+            tx.query('insert into notices (order_id, about) values ($1, $2)', [key, type]),
+        },
+      }),
     }),
   ],
   controllers: [OrdersController],

@@ -1,12 +1,17 @@
 import { Inject, Module, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common'
-import type pg from 'pg'
-import { openPool } from './copied/pool.ts'
-import { setting } from './copied/settings.ts'
+import pg from 'pg'
+import { setting } from './settings.ts'
 
 export const POOL = Symbol('pool')
 
-// The relay keeps up to four connections of this pool; the rest are for requests.
-@Module({ providers: [{ provide: POOL, useFactory: () => openPool(setting('DATABASE_URL'), 15) }], exports: [POOL] })
+/** The relay and the consumer need ten connections. The rest are for requests and handlers. */
+function openPool(): pg.Pool {
+  const pool = new pg.Pool({ connectionString: setting('DATABASE_URL'), max: 30 })
+  // The pool replaces a connection that breaks while it is idle. Without a listener its error would end the process.
+  return pool.on('error', () => undefined)
+}
+
+@Module({ providers: [{ provide: POOL, useFactory: openPool }], exports: [POOL] })
 export class DatabaseModule implements OnModuleInit, OnApplicationShutdown {
   private readonly pool: pg.Pool
 
@@ -14,12 +19,13 @@ export class DatabaseModule implements OnModuleInit, OnApplicationShutdown {
     this.pool = pool
   }
 
-  /** A program of your own leaves this to its migrations. */
+  /** Your own migrations would do this. */
   async onModuleInit(): Promise<void> {
     await this.pool.query('create table if not exists orders (id text primary key, status text not null)')
+    await this.pool.query('create table if not exists notices (n serial primary key, order_id text, about text)')
   }
 
-  /** The relay and the HTTP server have stopped by then. */
+  /** The relay, the consumer and the HTTP server have stopped by then. */
   async onApplicationShutdown(): Promise<void> {
     await this.pool.end()
   }

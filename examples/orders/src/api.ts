@@ -9,7 +9,7 @@ import { runProcess } from './run-process.ts'
 
 await runProcess(async () => {
   const { topics } = chosenBroker()
-  const pool = await openPool('api', 10)
+  const pool = await openPool('orders', 'api', 10)
   const outbox = openOutbox(pool)
   const server = createAdaptorServer({ fetch: createApi({ pool, outbox, topics }).fetch })
   const port = Number(process.env.PORT ?? 0)

@@ -1,59 +1,57 @@
-import { setTimeout as delay } from 'node:timers/promises'
-import { createInbox, fromPg } from '@inorder/core'
-import type { ReceivedEvent, Receiver } from './brokers/broker.ts'
+import { fromPg } from '@inorder/core'
+import { type ConsumerHandlers, type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
+import type { ConsumerName } from './brokers/broker.ts'
 import { chosenBroker } from './brokers/choose.ts'
+import { consumerOptions } from './contract.ts'
 import { openPool, type Tx } from './database.ts'
-import { events } from './events.ts'
+import { events, type Schemas } from './events.ts'
+import { page } from './page.ts'
 import type { Stop } from './run-process.ts'
-import { oneLine } from './copied/settings.ts'
+import { oneLine } from './settings.ts'
 
-const retryMs = 500
+export type Handlers = ConsumerHandlers<Tx, Schemas>
 
-type OrderEvent = Awaited<ReturnType<typeof events.decode<ReceivedEvent>>>
-
-/**
- * Consumes every event once, each order in sequence: the inbox stores the event id in the transaction of the effect,
- * and a duplicate is dropped before the effect.
- *
- * An event whose effect fails is retried, because the next one of the order must not overtake it. It is acknowledged
- * only after the commit.
- */
-export async function startConsumer(
-  receiver: Receiver,
-  effect: (tx: Tx, event: OrderEvent) => Promise<void>,
-): Promise<Stop> {
-  const broker = chosenBroker()
-  const pool = await openPool(receiver, 2)
-  const client = fromPg(pool)
-  const inbox = createInbox({ client })
-  const stopping = new AbortController()
-  const { signal } = stopping
-
-  async function take(received: ReceivedEvent, stayAlive: () => Promise<void>): Promise<void> {
-    for (;;) {
-      try {
-        await processOnce(received)
-        return
-      } catch (error) {
-        console.log(`event ${received.eventId} waits, it could not be processed: ${oneLine(error)}`)
-        await delay(retryMs, undefined, { signal })
-        await stayAlive()
-      }
-    }
-  }
-
-  async function processOnce(received: ReceivedEvent): Promise<void> {
-    const event = await events.decode(received)
-    const claim = { consumer: receiver, eventId: event.eventId }
-    const { duplicate } = await client.transaction(pool, (tx) => inbox.processOnce(tx, claim, () => effect(tx, event)))
-    const what = `${event.name} of ${event.payload.orderId}, event ${event.eventId}`
-    console.log(duplicate ? `dropped a duplicate: ${what}` : `processed ${what}`)
-  }
-
-  const consuming = broker.consume(receiver, take, signal)
+/** A consumer on the database of its service, with the agreed limits. It pages when an event is held, and logs its signals. */
+export async function startConsumer(name: ConsumerName, handlers: Handlers): Promise<Stop> {
+  const receiver = chosenBroker().receiver(name)
+  // Ten connections for handlers, and six for the consumer itself.
+  const pool = await openPool(name, name, 16)
+  const consumer = createConsumer({
+    ...consumerOptions,
+    name,
+    client: fromPg(pool),
+    db: pool,
+    receiver,
+    events,
+    handlers,
+    onFailed({ id, key, attempts }, cause) {
+      page(`row ${id} of ${name} (order ${key ?? ''}) is held after ${attempts} attempts: ${oneLine(cause)}`)
+    },
+    onSignal(signal) {
+      const line = lineOf(signal)
+      if (line !== undefined) console.log(line)
+    },
+  })
+  await consumer.migrate()
+  await consumer.start()
   return async () => {
-    stopping.abort()
-    await consuming
+    await consumer.stop()
     await pool.end()
   }
+}
+
+/** The log lines for the consumer's operator. */
+function lineOf(signal: ConsumerSignal): string | undefined {
+  if (signal.kind === 'notice') return `${signal.what} ${signal.fix}`
+  if (signal.kind === 'received') return signal.duplicates > 0 ? `dropped duplicates: ${signal.duplicates}` : undefined
+  if (signal.kind === 'receiver')
+    return `the receiver is ${signal.status}${signal.cause === undefined ? '' : `: ${oneLine(signal.cause)}`}`
+  if (signal.kind === 'database')
+    return signal.ok ? 'the database is back' : `the database is away: ${oneLine(signal.cause)}`
+  if (signal.kind !== 'published') return undefined
+  // A consumer "publishes" one event at a time, to the handler that `destination` names.
+  const what = `${signal.destination} of ${signal.events[0]?.key ?? ''}`
+  return signal.failure === undefined
+    ? `processed ${what}`
+    : `could not process ${what}: ${oneLine(signal.failure.cause)}`
 }

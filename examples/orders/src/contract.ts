@@ -39,3 +39,12 @@ export const relayOptions = {
   leaseMs: contract.takeoverMs,
   retainPublishedMs: contract.retentionMs,
 } satisfies Partial<RelayOptions>
+
+/** A handler that fails is retried like a publish, and a consumer remembers events as long as the outbox keeps them. */
+export const consumerOptions = {
+  backoffMinMs: contract.firstBackoffMs,
+  backoffMaxMs: contract.longestBackoffMs,
+  maxAttempts: contract.attempts,
+  leaseMs: contract.takeoverMs,
+  retainPublishedMs: contract.retentionMs,
+}

@@ -1,52 +1,78 @@
 import { OutboxError } from '@inorder/core'
 import pg from 'pg'
-import { firstUse, setting } from './copied/settings.ts'
+import { firstUse, setting } from './settings.ts'
 
 /** The part of a transaction that business code uses. */
 export type Tx = Pick<pg.ClientBase, 'query'>
 
-/** The state of an order, a bill for each, and the notices to customers. Each service would have its own database. */
-const tables = [
-  `create table if not exists orders (
+export const services = ['orders', 'billing', 'notifications'] as const
+export type Service = (typeof services)[number]
+export type Pools = Readonly<Record<Service, pg.Pool>>
+
+/** Each service has its own database: the variable with its address, and its table. */
+const databases = {
+  orders: {
+    variable: 'DATABASE_URL',
+    table: `orders (
   id uuid primary key,
   customer text not null,
   status text not null check (status in ('PAID', 'CANCELLED')),
   total_cents integer not null,
   lines jsonb not null
 )`,
-  `create table if not exists invoices (
+  },
+  billing: {
+    variable: 'BILLING_DATABASE_URL',
+    table: `invoices (
   order_id uuid primary key,
   status text not null check (status in ('PAID', 'CANCELLED')),
   total_cents integer not null
 )`,
-  // No unique event id here: the inbox prevents duplicates, and the check counts those that it missed.
-  `create table if not exists notices (
+  },
+  notifications: {
+    variable: 'NOTIFICATIONS_DATABASE_URL',
+    // No unique constraint here: the consumer prevents duplicates, and the check would count any that it missed.
+    table: `notices (
   n bigint generated always as identity primary key,
-  event_id uuid not null,
   order_id uuid not null,
   about text not null
 )`,
-]
+  },
+}
 
 /**
- * Connections of one process. A database that is missing at the start is reported immediately. During a later outage
- * the process waits, and an unanswered request fails after 3 s.
+ * Connections of one program to the database of a service. A database that is missing at the start is reported
+ * immediately. During a later outage the program waits, and an unanswered request fails after 3 s.
  */
-export async function openPool(name: string, max: number): Promise<pg.Pool> {
+export async function openPool(service: Service, program: string, max: number): Promise<pg.Pool> {
+  const { variable } = databases[service]
   const pool = new pg.Pool({
-    connectionString: setting('DATABASE_URL'),
+    connectionString: setting(variable),
     max,
-    application_name: `orders-${name}`,
+    application_name: `orders-${program}`,
     connectionTimeoutMillis: 3000,
   })
   // A connection that breaks while it is idle is replaced by the next one.
   pool.on('error', () => undefined)
-  await firstUse('DATABASE_URL', pool.query('select'))
+  await firstUse(variable, pool.query('select'))
   return pool
 }
 
-export async function createTables(pool: pg.Pool): Promise<void> {
-  for (const table of tables) await pool.query(table)
+/** Only for the set-up and the check. No service reads the database of another. */
+export async function openPools(program: string): Promise<Pools> {
+  return {
+    orders: await openPool('orders', program, 2),
+    billing: await openPool('billing', program, 2),
+    notifications: await openPool('notifications', program, 2),
+  }
+}
+
+export async function closePools(pools: Pools): Promise<void> {
+  await Promise.all(services.map((service) => pools[service].end()))
+}
+
+export async function createTables(service: Service, pool: pg.Pool): Promise<void> {
+  await pool.query(`create table if not exists ${databases[service].table}`)
 }
 
 /**

@@ -24,6 +24,9 @@ export function totalOf({ lines }: { readonly lines: readonly z.infer<typeof lin
 const placed = z.object({ orderId: z.uuid(), customer: z.string(), totalCents: z.int(), lines: z.array(line) })
 const cancelled = z.object({ orderId: z.uuid() })
 
+/** The payload of each event, by its name. */
+export type Schemas = { 'order.placed': typeof placed; 'order.cancelled': typeof cancelled }
+
 /** Every event of the system. The key is the order id, so the events of an order arrive in sequence. */
 export const events = defineEvents({
   'order.placed': { schema: placed, key: ({ orderId }) => orderId },

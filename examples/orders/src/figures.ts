@@ -1,4 +1,5 @@
 import type pg from 'pg'
+import type { Pools } from './database.ts'
 
 /**
  * The time from the begin of an event's transaction to the note of its acknowledgement, in ms, for 99 of 100 events that
@@ -26,21 +27,25 @@ export interface Proof {
 /**
  * Compares the work of Billing and Notifications with the orders: each was placed, and cancelled if it is marked so.
  */
-export async function prove(pool: pg.Pool): Promise<Proof> {
-  const { rows } = await pool.query<Proof>(`with wanted as (
-  select id order_id, 'order.placed' step from orders
-  union all select id, 'order.cancelled' from orders where status = 'CANCELLED'
-), wrong_invoices as (
-  select from orders o left join invoices i on i.order_id = o.id and i.status = o.status where i.order_id is null
-), untold as (
-  select from wanted w where not exists (select from notices n where n.order_id = w.order_id and n.about = w.step)
-), swapped as (
-  select from notices placed join notices cancelled using (order_id)
-  where placed.about = 'order.placed' and cancelled.about = 'order.cancelled' and cancelled.n < placed.n
-), doubled as (select from notices group by event_id having count(*) > 1)
-select (select count(*)::int from orders) orders, (select count(*)::int from wanted) events,
-  (select count(*)::int from wrong_invoices) + (select count(*)::int from untold) missing,
-  (select count(*)::int from swapped) "outOfOrder", (select count(*)::int from doubled) doubled`)
-  if (rows[0] === undefined) throw new Error('The proof has no row.')
-  return rows[0]
+export async function prove({ orders, billing, notifications }: Pools): Promise<Proof> {
+  const states = await byOrder<string>(orders, 'select id, status from orders')
+  const invoices = await byOrder<string>(billing, 'select order_id, status from invoices')
+  const notices = await byOrder<string[]>(
+    notifications,
+    'select order_id, array_agg(about order by n) from notices group by order_id',
+  )
+  const proof = { orders: states.size, events: 0, missing: 0, outOfOrder: 0, doubled: 0 }
+  for (const [id, status] of states) {
+    const wanted = status === 'CANCELLED' ? ['order.placed', 'order.cancelled'] : ['order.placed']
+    const noticed = notices.get(id) ?? []
+    proof.events += wanted.length
+    proof.missing += Number(invoices.get(id) !== status) + wanted.filter((step) => !noticed.includes(step)).length
+    proof.outOfOrder += Number(noticed.indexOf('order.placed') > 0)
+    proof.doubled += noticed.length - new Set(noticed).size
+  }
+  return proof
+}
+
+async function byOrder<T>(pool: pg.Pool, text: string): Promise<Map<string, T>> {
+  return new Map((await pool.query<[string, T]>({ text, rowMode: 'array' })).rows)
 }

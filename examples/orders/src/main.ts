@@ -5,9 +5,9 @@ import { chosenName } from './brokers/choose.ts'
 import { type Child, ChildEnded, startChild } from './children.ts'
 import { contract } from './contract.ts'
 import { placeOrders } from './customers.ts'
-import { openPool } from './database.ts'
+import { closePools, openPools } from './database.ts'
 import { p99Ms, type Proof, prove } from './figures.ts'
-import { oneLine } from './copied/settings.ts'
+import { oneLine } from './settings.ts'
 
 const arriveWithinMs = 60_000
 const routine = /^(processed|the broker has) /
@@ -26,7 +26,7 @@ async function run(): Promise<boolean> {
     throw new Error(`--orders must be a number from 1 on, not '${values.orders}'.`)
   const args = ['--broker', chosenName()]
   const children: Child[] = []
-  const pool = await openPool('main', 2)
+  const pools = await openPools('main')
   try {
     // A process reports a missing server itself.
     if (!(await startChild('set-up', args, say).endedWell)) return false
@@ -37,10 +37,10 @@ async function run(): Promise<boolean> {
     for (const name of ['relay', 'billing', 'notifications', 'watch']) children.push(startChild(name, args, say))
     const failed = Promise.race(children.map((child) => child.failed))
     await Promise.race([failed, Promise.all(children.map((child) => child.heard(/^ready$/)))])
-    const before = await prove(pool)
+    const before = await prove(pools)
     await Promise.race([failed, placeOrders(url, orders)])
-    const proof = await Promise.race([failed, arrival(() => prove(pool))])
-    const lag = await p99Ms(pool, 5)
+    const proof = await Promise.race([failed, arrival(() => prove(pools))])
+    const lag = await p99Ms(pools.orders, 5)
     const placed = { orders: proof.orders - before.orders, events: proof.events - before.events }
     console.table([{ ...placed, missing: proof.missing, 'out of order': proof.outOfOrder, doubled: proof.doubled }])
     console.log(
@@ -59,7 +59,7 @@ async function run(): Promise<boolean> {
     return proven
   } finally {
     await Promise.all(children.map((child) => child.stop()))
-    await pool.end()
+    await closePools(pools)
   }
 }
 
@@ -90,5 +90,5 @@ try {
 } catch (error) {
   // A process that could not start has reported why.
   if (!(error instanceof ChildEnded)) console.error(oneLine(error))
-  process.exitCode = 1
+  process.exit(1)
 }

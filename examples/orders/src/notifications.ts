@@ -1,13 +1,12 @@
 import { startConsumer } from './consumer.ts'
 import { runProcess } from './run-process.ts'
 
-/** Customers get a notice of each step. */
+const notify = 'insert into notices (order_id, about) values ($1, $2)'
+
+// Customers get a notice of each step.
 await runProcess(() =>
-  startConsumer('notifications', async (tx, { eventId, name, payload }) => {
-    await tx.query('insert into notices (event_id, order_id, about) values ($1, $2, $3)', [
-      eventId,
-      payload.orderId,
-      name,
-    ])
+  startConsumer('notifications', {
+    'order.placed': ({ name, payload }, { tx }) => tx.query(notify, [payload.orderId, name]),
+    'order.cancelled': ({ name, payload }, { tx }) => tx.query(notify, [payload.orderId, name]),
   }),
 )

@@ -2,7 +2,7 @@ import type { Publisher, Relay, RelaySignal } from '@inorder/core'
 import { relayOptions } from './contract.ts'
 import type { OrdersOutbox } from './events.ts'
 import { page } from './page.ts'
-import { oneLine } from './copied/settings.ts'
+import { oneLine } from './settings.ts'
 
 /** The relay with the agreed limits. It pages when a row is FAILED, and logs its signals. */
 export function createOrdersRelay(outbox: Pick<OrdersOutbox, 'relay'>, publisher: Publisher): Relay {

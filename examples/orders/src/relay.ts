@@ -7,7 +7,7 @@ import { runProcess } from './run-process.ts'
 await runProcess(async () => {
   const broker = chosenBroker()
   // A relay keeps up to four connections, and leaves at least one.
-  const pool = await openPool('relay', 5)
+  const pool = await openPool('orders', 'relay', 5)
   const outbox = openOutbox(pool)
   await createOrdersRelay(outbox, broker.publisher()).start()
   return async () => {

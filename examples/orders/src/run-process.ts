@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { oneLine } from './copied/settings.ts'
+import { oneLine } from './settings.ts'
 
 /** Stops the process's work. Resolves when all of it has ended. */
 export type Stop = () => Promise<void>

@@ -1,23 +1,19 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { createInbox, fromPg } from '@inorder/core'
-import { receivers } from './brokers/broker.ts'
 import { contract } from './contract.ts'
 import { openPool } from './database.ts'
 import { openOutbox } from './events.ts'
 import { p99Ms } from './figures.ts'
 import { page } from './page.ts'
 import { runProcess } from './run-process.ts'
-import { oneLine } from './copied/settings.ts'
+import { oneLine } from './settings.ts'
 
 const lookEveryMs = 1000
-const forgetEveryMs = 60 * 60 * 1000
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
 // Separate from the relay, because a dead relay raises no alert. Run one.
 await runProcess(async () => {
-  const pool = await openPool('watch', 2)
+  const pool = await openPool('orders', 'watch', 2)
   const operator = openOutbox(pool).operator({ actor: 'watch' })
-  const inbox = createInbox({ client: fromPg(pool) })
   const stopping = new AbortController()
   const { signal } = stopping
   const alerts = { pending: false, lag: false, database: false }
@@ -38,14 +34,9 @@ await runProcess(async () => {
   }
 
   async function run(): Promise<void> {
-    let forgetAt = 0
     while (!signal.aborted) {
       try {
         await look()
-        if (performance.now() >= forgetAt) {
-          for (const consumer of receivers) await inbox.purge({ consumer, retentionMs: contract.retentionMs, signal })
-          forgetAt = performance.now() + forgetEveryMs
-        }
         alert('database', false, 'the database is away')
       } catch (error) {
         alert('database', true, `the database is away: ${oneLine(error)}`)

@@ -4,7 +4,6 @@ import {
   type MailService,
   startMailService,
 } from '../../../examples/background-handlers/src/mail-server.ts'
-import { inOrder } from '../../../examples/background-handlers/src/report.ts'
 
 async function ask({ url }: MailService, user: string, type: string, eventId: string): Promise<number | undefined> {
   const headers = { 'idempotency-key': eventId }
@@ -23,17 +22,5 @@ describe('the mail service of the example with background handlers', () => {
     for (let turn = 0; turn < 4; turn += 1) answers.push(await ask(service, 'ann', 'mail.welcome', 'a'))
     expect(answers).toEqual([503, undefined, 202, 202])
     expect([...service.sent]).toEqual(['a'])
-  })
-})
-
-describe('the check of the example with background handlers', () => {
-  test('reports tips that were sent before the welcome had ended', async () => {
-    await using service = await startScripted()
-    await ask(service, 'ann', 'mail.welcome', 'a')
-    await ask(service, 'ann', 'mail.tips', 'b')
-    await ask(service, 'ben', 'mail.welcome', 'c')
-    expect(inOrder(service)).toBe(true)
-    await ask(service, 'ann', 'mail.welcome', 'a')
-    expect(inOrder(service)).toBe(false)
   })
 })

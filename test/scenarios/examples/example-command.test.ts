@@ -1,8 +1,9 @@
-import { borrowRedis, freshDatabase } from '@inorder/harness'
+import { borrowRedis } from '@inorder/harness'
 import { afterEach, describe, expect, test } from 'vitest'
 import { exampleNames, exampleFolder, variablesOf } from '../../../tools/example/example-folder.ts'
 import { canStart } from '../../../tools/example/servers.ts'
 import { type Program, startProgram } from '../run-program.ts'
+import { freshDatabases } from './start-example.ts'
 
 let program: Program | undefined
 
@@ -30,17 +31,17 @@ describe('npm run example', { timeout: 60_000 }, () => {
     'stops the servers that it has started when it is interrupted',
     async () => {
       await using redis = await borrowRedis()
-      const addresses = { DATABASE_URL: await freshDatabase(), REDIS_URL: redis.url }
+      const addresses = { ...(await freshDatabases(exampleFolder('redis-streams'))), REDIS_URL: redis.url }
       const args = ['redis-streams', '--', '--orders', '2000']
       const started = startProgram('tools/example.ts', args, { ...process.env, ...addresses })
       program = started
       started.process.stdout?.on('data', (text: Buffer) => {
-        if (text.includes('The shop writes')) started.process.kill('SIGTERM')
+        if (text.includes('The relay runs')) started.process.kill('SIGTERM')
       })
       // The processes that it started hold the other end of its output, so this arrives when all of them have ended.
       const { how, stdout, stderr } = await started.end
       expect(how, stdout + stderr).toBe(143)
-      expect(stdout).not.toContain('crashed')
+      expect(stdout).not.toContain('Billing booked')
     },
   )
 })

@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {
   commandsOf,
@@ -8,10 +8,15 @@ import {
   outputOf,
   variablesOf,
 } from '../../../tools/example/example-folder.ts'
-import { sharedFilesOf } from '../../../tools/example/shared-files.ts'
 import { unknownVariables } from '../../../tools/example/servers.ts'
+import { publicPackages } from '../../../tools/pack-packages.mjs'
 
 const read = (name: string, file: string): string => readFileSync(join(exampleFolder(name), file), 'utf8')
+
+const published = new Set(publicPackages().map((folder) => `@inorder/${basename(folder)}`))
+const workspace = readFileSync(new URL('../../../pnpm-workspace.yaml', import.meta.url), 'utf8')
+const versionOf = (name: string): string =>
+  new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1] ?? 'not in the catalog'
 
 describe.each(exampleNames())('the example %s', (name) => {
   test('runs with the two commands of its README', () => {
@@ -29,15 +34,13 @@ describe.each(exampleNames())('the example %s', (name) => {
     expect(unknownVariables(names)).toEqual([])
   })
 
-  test('checks the Node version first, and names the required one', () => {
-    const { scripts, engines } = JSON.parse(read(name, 'package.json')) as Record<string, Record<string, string>>
-    expect(scripts?.prestart).toBe('node src/copied/check-node.cjs')
-    expect(engines?.node).toBe('>=20.19')
-  })
-
-  test('has the copies of shared files that `npm run generate -- examples` writes', () => {
-    const copies = readdirSync(join(exampleFolder(name), 'src/copied'))
-    expect(copies.toSorted()).toEqual(sharedFilesOf(name))
-    for (const file of copies) expect(read(name, `src/copied/${file}`), file).toBe(read('copied', file))
+  test('has ordinary version ranges: those of the catalog, and one that outlasts releases for published packages', () => {
+    const { dependencies, devDependencies } = JSON.parse(read(name, 'package.json')) as Record<string, object>
+    const ranges: Record<string, string> = { ...dependencies, ...devDependencies }
+    const wanted = Object.keys(ranges).map((each) => [
+      each,
+      published.has(each) ? '>=0.1.0 <1.0.0' : `^${versionOf(each)}`,
+    ])
+    expect(ranges).toEqual(Object.fromEntries(wanted))
   })
 })

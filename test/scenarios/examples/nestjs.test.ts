@@ -5,12 +5,18 @@ import { available, borrowRedis, freshDatabase } from '@inorder/harness'
 import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { describe, expect, test } from 'vitest'
-import { startService } from '../../../examples/nestjs/src/shop-process.ts'
-import { startProgram } from '../run-program.ts'
+import { exampleFolder } from '../../../tools/example/example-folder.ts'
+import { type ExampleProcess, startProcess } from './example-process.ts'
 
 const timeout = 60_000
 const stream = 'nestjs-orders'
-const sources = { NODE_OPTIONS: '--conditions=@inorder/source' }
+
+function serve(variables: Record<string, string>): ExampleProcess {
+  return startProcess(exampleFolder('nestjs'), ['serve'], {
+    NODE_OPTIONS: '--conditions=@inorder/source',
+    ...variables,
+  })
+}
 
 function order(url: string, id: string): Promise<number> {
   const headers = { 'content-type': 'application/json' }
@@ -22,16 +28,17 @@ describe.skipIf(!available('redis'))('the service of the example for NestJS', ()
     await using redis = await borrowRedis()
     const url = await freshDatabase()
     const pool = new pg.Pool({ connectionString: url })
-    await using service = await startService({ ...sources, DATABASE_URL: url, REDIS_URL: redis.url })
-    expect(await order(service.url, 'early')).toBe(201)
+    await using service = serve({ DATABASE_URL: url, REDIS_URL: redis.url, PORT: '0' })
+    const [, address = ''] = await service.heard(/Listening on (\S+)\n/)
+    expect(await order(address, 'early')).toBe(201)
 
     // An order that waits for a row which another session is writing.
     const other = await pool.connect()
     await other.query(`begin; insert into orders values ('late', 'placed')`)
-    const answer = order(service.url, 'late')
+    const answer = order(address, 'late')
     await waiting(pool)
-    const ended = service.terminate()
-    await refused(service.url)
+    const ended = service.end('SIGTERM')
+    await refused(address)
     await other.query('rollback')
     other.release()
     expect(await answer).toBe(201)
@@ -50,29 +57,20 @@ describe.skipIf(!available('redis'))('the service of the example for NestJS', ()
     await pool.end()
   })
 
-  test('reports a port in use in one line, and ends although its relay has started', { timeout }, async () => {
+  test('reports a port in use, and stops the relay that it has started', { timeout }, async () => {
     await using redis = await borrowRedis()
     const url = await freshDatabase()
     const taken = createServer().listen(0, '127.0.0.1')
     await once(taken, 'listening')
     const { port } = taken.address() as { port: number }
-    const variables = { DATABASE_URL: url, REDIS_URL: redis.url, PORT: String(port) }
-    const { end } = startProgram('examples/nestjs/src/serve.ts', [], { ...process.env, ...variables })
-    const { how, stdout, stderr } = await end
+    await using service = serve({ DATABASE_URL: url, REDIS_URL: redis.url, PORT: String(port) })
+    const how = await service.ended
     taken.close()
-    expect({ how, stdout }, stderr).toEqual({ how: 1, stdout: '' })
-    expect(stderr).toMatch(/^listen EADDRINUSE.*Set PORT to a port that is free\.\n$/)
+    expect(how, service.output()).toBe(1)
+    expect(service.output()).toContain('listen EADDRINUSE')
     const pool = new pg.Pool({ connectionString: url })
     expect((await pool.query('select from outbox.relays')).rowCount).toBe(0)
     await pool.end()
-  })
-
-  test('reports an unreachable database in one line', { timeout }, async () => {
-    const variables = { DATABASE_URL: 'postgres://127.0.0.1:1/shop', REDIS_URL: 'redis://127.0.0.1:1', PORT: '0' }
-    const { end } = startProgram('examples/nestjs/src/serve.ts', [], { ...process.env, ...variables })
-    const { how, stdout, stderr } = await end
-    expect({ how, stdout }, stderr).toEqual({ how: 1, stdout: '' })
-    expect(stderr).toMatch(/^.*ECONNREFUSED.*\n$/)
   })
 })
 

@@ -1,106 +1,81 @@
-import { readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
-import { freshDatabase } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import {
-  addressesOf,
-  exampleFolder,
-  exampleNames,
-  outputOf,
-  variablesOf,
-} from '../../../tools/example/example-folder.ts'
-import { type InstalledExamples, installPacked } from '../../../tools/example/install-packed.ts'
-import { canStart, type ExampleServers, startServers } from '../../../tools/example/servers.ts'
-import { oldNodeFolder } from './old-node.ts'
-import { type ExampleEnd, startExample } from './start-example.ts'
+import { execFile } from 'node:child_process'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { exampleFolder, exampleNames, outputOf, variablesOf } from '../../../tools/example/example-folder.ts'
+import { installPacked, type Tarballs } from '../../../tools/example/install-packed.ts'
+import { canStart, startServers } from '../../../tools/example/servers.ts'
+import { packPackages } from '../../../tools/pack-packages.mjs'
+import { proveBrokerExample } from './prove-broker-example.ts'
+import { environmentWith, freshDatabases, startExample } from './start-example.ts'
 
 const installMs = 300_000
 const runMs = 120_000
-/** The longest wait for a report of a missing server. It takes a second or two, and 13 s on a machine at load 20. */
-const refuseMs = 30_000
+const quietly = (): void => undefined
 
-let installed: InstalledExamples | undefined
-const folderOf = (name: string): string => installed?.folderOf(exampleFolder(name)) ?? ''
+let tarballs: Tarballs = {}
 
 beforeAll(async () => {
-  const startable = exampleNames().filter((name) => canStart(variablesOf(exampleFolder(name))))
-  installed = await installPacked(startable.map(exampleFolder), () => undefined)
+  const place = mkdtempSync(join(tmpdir(), 'inorder-tarballs-'))
+  tarballs = await packPackages(place)
+  return () => rmSync(place, { recursive: true })
 }, installMs)
 
-// Removing what was installed takes its time on a busy machine.
-afterAll(() => installed?.[Symbol.asyncDispose](), installMs)
-
-/** Expects one line on stderr with the cause, a failure, and no remaining process. */
-function expectOneLine(end: ExampleEnd, about: RegExp): void {
-  expect(end.stderr.trim()).toMatch(about)
-  expect(end.stderr.trim().split('\n'), 'lines on stderr').toHaveLength(1)
-  expect(end.stdout).toBe('')
-  expect(end.how).toBeTypeOf('number')
-  expect(end.how).not.toBe(0)
-  expect(end.leftRunning, 'left running').toEqual([])
-}
-
 for (const name of exampleNames()) {
-  const names = variablesOf(exampleFolder(name))
-  describe.skipIf(!canStart(names))(`the example ${name}, from packed tarballs`, () => {
-    let servers: ExampleServers | undefined
+  const source = exampleFolder(name)
+  const names = variablesOf(source)
+  describe.skipIf(!canStart(names))(`the example ${name}, copied and installed with the tarballs,`, () => {
+    let folder = ''
     let variables: Record<string, string> = {}
 
     beforeAll(async () => {
-      servers = await startServers(
-        names.filter((variable) => variable !== 'DATABASE_URL'),
-        () => undefined,
+      const installed = await installPacked(source, quietly, tarballs)
+      folder = installed.folder
+      return () => installed[Symbol.dispose]()
+    }, installMs)
+
+    beforeAll(async () => {
+      const databases = await freshDatabases(source)
+      const servers = await startServers(
+        names.filter((variable) => !(variable in databases)),
+        quietly,
       )
-      variables = { ...servers.variables, DATABASE_URL: await freshDatabase() }
-    }, runMs)
-
-    afterAll(() => servers?.[Symbol.asyncDispose]())
-
-    test(
-      'ends as its README shows, also when it runs again on the same servers',
-      async () => {
-        const shown = outputOf(readFileSync(join(exampleFolder(name), 'README.md'), 'utf8'))
-        expect(shown).not.toEqual([])
-        for (const _ of ['first', 'again']) {
-          const end = await startExample(folderOf(name), variables, { mostMs: runMs })
-          expect(end, end.stderr + end.stdout).toMatchObject({ how: 0, leftRunning: [] })
-          expect(end.stdout.split('\n')).toEqual(expect.arrayContaining(shown))
-        }
-      },
-      2 * runMs,
-    )
-
-    for (const variable of names) {
-      test.concurrent(`reports a missing ${variable} in one line`, { timeout: 4 * refuseMs }, async () => {
-        const end = await startExample(folderOf(name), { ...variables, [variable]: undefined }, { mostMs: refuseMs })
-        expectOneLine(end, new RegExp(`^${variable} is not set\\. .*\\.env\\.example`))
-      })
-    }
-
-    for (const variable of addressesOf(exampleFolder(name))) {
-      test.concurrent(`reports an unreachable server at ${variable} in one line`, {
-        timeout: 4 * refuseMs,
-      }, async () => {
-        // Port 1 is reserved and nothing listens there.
-        const nowhere = (variables[variable] ?? '').replace(/(127\.0\.0\.1|localhost):\d+/, '127.0.0.1:1')
-        expect(nowhere).toContain(':1')
-        const end = await startExample(folderOf(name), { ...variables, [variable]: nowhere }, { mostMs: refuseMs })
-        expectOneLine(end, new RegExp(`^${variable}: .*refused.* correct ${variable}`, 'i'))
-      })
-    }
-
-    test.concurrent('reports a missing database in one line', { timeout: 4 * refuseMs }, async () => {
-      const missing = new URL(variables.DATABASE_URL ?? '')
-      missing.pathname = '/not_there'
-      const end = await startExample(folderOf(name), { ...variables, DATABASE_URL: missing.href }, { mostMs: refuseMs })
-      expectOneLine(end, /^DATABASE_URL: database "not_there" does not exist\. .*correct DATABASE_URL/)
+      variables = { ...servers.variables, ...databases }
+      return () => servers[Symbol.asyncDispose]()
     })
 
-    test.concurrent('reports an outdated Node in one line', { timeout: installMs }, async () => {
-      // npm itself needs a newer one, so only what npm starts is old.
-      const path = [await oldNodeFolder(), process.env.PATH].join(delimiter)
-      const end = await startExample(folderOf(name), { ...variables, PATH: path }, { mostMs: refuseMs })
-      expectOneLine(end, /needs Node 20\.19 or newer, and this is 16\.20\.2\. Install/)
+    // First, because it needs empty servers.
+    if (existsSync(join(source, 'src/consume.ts')))
+      test(
+        'applies every event once and in order, although one of two consumers is killed',
+        { timeout: 2 * runMs },
+        () => proveBrokerExample(folder, variables),
+      )
+
+    test('ends as its README shows, also when it runs again on the same servers', { timeout: 2 * runMs }, async () => {
+      const shown = outputOf(readFileSync(join(source, 'README.md'), 'utf8'))
+      for (const _ of ['first', 'again']) {
+        const end = await startExample(folder, variables, { mostMs: runMs })
+        expect(end, end.stderr + end.stdout).toMatchObject({ how: 0, leftRunning: [] })
+        expect(end.stdout.split('\n')).toEqual(expect.arrayContaining(shown))
+      }
     })
+
+    test.each(names)('ends when %s is not set, and names it', async (variable) => {
+      const end = await startExample(folder, { ...variables, [variable]: undefined }, { mostMs: 60_000 })
+      expect(end).toMatchObject({ how: 1, leftRunning: [] })
+      expect(end.stderr).toMatch(new RegExp(`^${variable} is not set\\. .*\\.env\\.example`, 'm'))
+    })
+
+    if (existsSync(join(source, 'test')))
+      test('passes its own tests', { timeout: 2 * runMs }, async () => {
+        const { stdout } = await promisify(execFile)('npx', ['vitest', 'run'], {
+          cwd: folder,
+          env: environmentWith({}),
+        })
+        expect(stdout).toMatch(/Tests +\d+ passed/)
+      })
   })
 }

@@ -1,6 +1,8 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
+import { freshDatabase } from '@inorder/harness'
+import { variablesOf } from '../../../tools/example/example-folder.ts'
 
 export interface ExampleEnd {
   /** The exit code, or the signal that ended it. */
@@ -14,6 +16,26 @@ export interface ExampleEnd {
 /** A busy machine takes seconds for it. The full time passes only if something is left running. */
 const graceMs = 15_000
 
+/** An empty database for each one that an example needs, by its variable. */
+export async function freshDatabases(folder: string): Promise<Record<string, string>> {
+  const urls: Record<string, string> = {}
+  for (const name of variablesOf(folder)) if (name.endsWith('DATABASE_URL')) urls[name] = await freshDatabase()
+  return urls
+}
+
+/** The environment of a user's shell. */
+export function environmentWith(variables: Readonly<Record<string, string | undefined>>): NodeJS.ProcessEnv {
+  return {
+    ...process.env,
+    // Hides the SDK's warning about the end of support for this Node version.
+    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true',
+    NO_COLOR: '1',
+    FORCE_COLOR: undefined,
+    NODE_OPTIONS: undefined,
+    ...variables,
+  }
+}
+
 /** Runs `npm start` in the folder of an example, and ends it when it takes longer than `mostMs`. */
 export async function startExample(
   folder: string,
@@ -25,15 +47,7 @@ export async function startExample(
     cwd: folder,
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: {
-      ...process.env,
-      // Hides the SDK's warning about the end of support for this Node version.
-      AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true',
-      NO_COLOR: '1',
-      FORCE_COLOR: undefined,
-      NODE_OPTIONS: undefined,
-      ...variables,
-    },
+    env: environmentWith(variables),
   })
   const group = child.pid ?? Number.NaN
   const exit = new Promise<number | string>((resolve, reject) => {

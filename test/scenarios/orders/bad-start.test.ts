@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
-import { available, borrowRedis, freshDatabase } from '@inorder/harness'
+import { available, borrowRedis } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
 import { exampleFolder } from '../../../tools/example/example-folder.ts'
-import { type ExampleEnd, startExample } from '../examples/start-example.ts'
+import { type ExampleEnd, freshDatabases, startExample } from '../examples/start-example.ts'
 
 const folder = exampleFolder('orders')
 const mostMs = 30_000
@@ -11,7 +11,7 @@ const mostMs = 30_000
 async function start(args: readonly string[], variables: Record<string, string>): Promise<ExampleEnd> {
   return startExample(
     folder,
-    { NODE_OPTIONS: '--conditions=@inorder/source', DATABASE_URL: await freshDatabase(), ...variables },
+    { NODE_OPTIONS: '--conditions=@inorder/source', ...(await freshDatabases(folder)), ...variables },
     { mostMs, args },
   )
 }

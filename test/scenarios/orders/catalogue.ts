@@ -1,5 +1,6 @@
 import { apiDiesAfterCommit } from './named/api-dies-after-commit.ts'
 import { brokerDown } from './named/broker-down.ts'
+import { handlerFails } from './named/handler-fails.ts'
 import { noFault } from './named/no-fault.ts'
 import { poisonPayload } from './named/poison-payload.ts'
 import { postgresDown } from './named/postgres-down.ts'
@@ -16,4 +17,5 @@ export const catalogue: readonly ScenarioPlan[] = [
   twoRelays,
   postgresDown,
   poisonPayload,
+  handlerFails,
 ]

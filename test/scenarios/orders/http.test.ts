@@ -14,7 +14,7 @@ describe('the Orders API', () => {
   beforeAll(async () => {
     pool = new pg.Pool({ connectionString: await freshOutbox(), max: 4 })
     const outbox = openOutbox(pool)
-    await createTables(pool)
+    await createTables('orders', pool)
     api = createApi({ pool, outbox, topics: ['orders'] })
     return async () => {
       await outbox.close()

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { guardProcess, type PostgresServer, releaseProcess, startPostgres, until } from '@inorder/harness'
 import pg from 'pg'
 import { type Child, startChild } from '../../../examples/orders/src/children.ts'
+import { closePools, type Pools, type Service } from '../../../examples/orders/src/database.ts'
 import type { NewOrder } from '../../../examples/orders/src/events.ts'
 import { prove, type Proof } from '../../../examples/orders/src/figures.ts'
 import type { Account } from './account.ts'
@@ -35,18 +36,20 @@ export interface Answer {
 /** The orders system on private servers, and the actions of a scenario. */
 export interface OrdersFixture {
   readonly account: Account
+  /** The database of the Orders API. */
   readonly pool: pg.Pool
+  readonly pools: Pools
   readonly postgres: PostgresServer
   readonly broker: BrokerServer
-  /** Rows that each event is written as: one, or one for each receiver. */
+  /** Rows that each event is written as: one, or one for each consumer. */
   readonly rowsPerEvent: number
   /** Starts a process of the system and resolves when it is ready. `title` distinguishes several of one kind. */
   start(name: PartName, title?: string): Promise<Part>
   /** Runs a program of the system to its end and resolves with whether it ended well. */
   run(name: 'set-up' | 'requeue', args: readonly string[]): Promise<boolean>
   post(path: string, body: unknown, idempotencyKey?: string): Promise<Answer>
-  /** The first column of the first row. */
-  value<T>(sql: string, values?: readonly unknown[]): Promise<T>
+  /** The first column of the first row, by default in the database of the Orders API. */
+  value<T>(sql: string, values?: readonly unknown[], service?: Service): Promise<T>
   /** Resolves with the first answer that fits, and rejects with what was seen last when the time is up. */
   until<T>(look: () => Promise<T>, fits: (seen: T) => boolean, what: string): Promise<T>
   /** What Billing and Notifications did, held against the orders; waits until they have all of it. */
@@ -68,11 +71,18 @@ export async function withOrdersFixture<T>(
   // Stores the time of each commit.
   await using postgres = await startPostgres({ settings: { track_commit_timestamp: 'on' } })
   await using broker = await startBroker[brokerName]()
-  const databaseUrl = await postgres.createDatabase('orders')
-  const pool = new pg.Pool({ connectionString: databaseUrl, max: 4, application_name: 'scenario' })
-  pool.on('error', () => undefined)
+  const urls = {
+    DATABASE_URL: await postgres.createDatabase('orders'),
+    BILLING_DATABASE_URL: await postgres.createDatabase('billing'),
+    NOTIFICATIONS_DATABASE_URL: await postgres.createDatabase('notifications'),
+  }
+  const pools = {
+    orders: openPool(urls.DATABASE_URL),
+    billing: openPool(urls.BILLING_DATABASE_URL),
+    notifications: openPool(urls.NOTIFICATIONS_DATABASE_URL),
+  }
   const children = new Set<Child>()
-  const env = { ...process.env, ...broker.variables, DATABASE_URL: databaseUrl, PORT: '0' }
+  const env = { ...process.env, ...broker.variables, ...urls, PORT: '0' }
   const toBroker = ['--broker', brokerName]
   let apiUrl = ''
 
@@ -97,7 +107,8 @@ export async function withOrdersFixture<T>(
 
   const fixture: OrdersFixture = {
     account,
-    pool,
+    pool: pools.orders,
+    pools,
     postgres,
     broker,
     rowsPerEvent: brokerName === 'sqs' ? 2 : 1,
@@ -129,8 +140,8 @@ export async function withOrdersFixture<T>(
       })
       return { status: answer.status, body: await answer.json() }
     },
-    async value<T>(sql: string, values: readonly unknown[] = []) {
-      const { rows } = await pool.query<[T]>({ text: sql, values: [...values], rowMode: 'array' })
+    async value<T>(sql: string, values: readonly unknown[] = [], service: Service = 'orders') {
+      const { rows } = await pools[service].query<[T]>({ text: sql, values: [...values], rowMode: 'array' })
       if (rows[0] === undefined) throw new Error(`no row: ${sql}`)
       return rows[0][0]
     },
@@ -145,7 +156,7 @@ export async function withOrdersFixture<T>(
       ),
     proof: () =>
       fixture.until(
-        () => prove(pool),
+        () => prove(pools),
         ({ missing }) => missing === 0,
         'every effect',
       ),
@@ -158,8 +169,12 @@ export async function withOrdersFixture<T>(
     const left = [...children]
     for (const child of left) child.signal('SIGKILL')
     await Promise.all(left.map((child) => child.endedWell))
-    await pool.end()
+    await closePools(pools)
   }
+}
+
+function openPool(connectionString: string): pg.Pool {
+  return new pg.Pool({ connectionString, max: 4, application_name: 'scenario' }).on('error', () => undefined)
 }
 
 async function within<T>(promise: Promise<T>, what: string): Promise<T> {

@@ -1,20 +1,19 @@
-import { once } from 'node:events'
-import { decodeRecord, kafkaPublisher } from '@inorder/relay-kafka'
+import { kafkaPublisher, kafkaReceiver } from '@inorder/relay-kafka'
 import kafkajs from 'kafkajs'
-import { firstUse, setting } from '../copied/settings.ts'
-import { type Broker, type Receiver, type Take, topic } from './broker.ts'
-import { keepConnected } from './keep-connected.ts'
+import { firstUse, setting } from '../settings.ts'
+import { type Broker, topic } from './broker.ts'
 
-/** Orders that are worked on at the same time. More cannot be added without an empty topic: keys would move. */
+/** Replicas of a consumer that receive at the same time. More cannot be added without an empty topic: keys would move. */
 const partitions = 6
 
-/** One topic, a consumer group for each receiver. Kafka gives each partition to one consumer of a group. */
+/** One topic, a consumer group for each consumer. */
 export function kafkaBroker(): Broker {
   const config = { brokers: setting('KAFKA_BROKERS').split(','), clientId: 'orders' }
   const kafka = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING, connectionTimeout: 5000 })
   return {
     topics: [topic],
     publisher: () => kafkaPublisher({ config }),
+    receiver: () => kafkaReceiver({ config, topic }),
     async setUp() {
       const admin = kafka.admin({ retry: { retries: 1 } })
       try {
@@ -34,39 +33,5 @@ export function kafkaBroker(): Broker {
         await admin.disconnect()
       }
     },
-    consume(receiver, take, signal) {
-      // Once for all sessions: each would leave a listener behind.
-      const aborted = once(signal, 'abort')
-      return keepConnected(() => consumeOnce(kafka, receiver, take, aborted), signal)
-    },
-  }
-}
-
-/** Until the client abandons the cluster, or the consumer ends. */
-async function consumeOnce(
-  kafka: kafkajs.Kafka,
-  receiver: Receiver,
-  take: Take,
-  aborted: Promise<unknown>,
-): Promise<void> {
-  const consumer = kafka.consumer({
-    groupId: receiver,
-    // How long a killed process keeps its partitions.
-    sessionTimeout: 10_000,
-    heartbeatInterval: 1000,
-    retry: { restartOnFailure: () => Promise.resolve(false) },
-  })
-  const crashed = new Promise<never>((_, reject) => {
-    consumer.on(consumer.events.CRASH, ({ payload }) => {
-      reject(payload.error)
-    })
-  })
-  try {
-    await consumer.connect()
-    await consumer.subscribe({ topic, fromBeginning: true })
-    await consumer.run({ eachMessage: (each) => take(decodeRecord(each.message), () => each.heartbeat()) })
-    await Promise.race([crashed, aborted])
-  } finally {
-    await consumer.disconnect()
   }
 }

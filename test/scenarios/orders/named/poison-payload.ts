@@ -1,5 +1,6 @@
 import { contract } from '../../../../examples/orders/src/contract.ts'
 import type { NewOrder } from '../../../../examples/orders/src/events.ts'
+import { isBackoff } from '../backoff.ts'
 import type { ScenarioPlan } from '../scenario-plan.ts'
 import { order, type OrdersFixture } from '../orders-fixture.ts'
 
@@ -65,12 +66,8 @@ async function tryAll(fixture: OrdersFixture, attempts: number): Promise<void> {
     await fixture.pool.query('update outbox.events set available_at = now() where attempts = $1', [attempt])
   }
   await whileOthersGoOn(fixture, `select attempts from outbox.events where status = 'failed'`)
-  const right = waits.every((seconds, index) => {
-    const longest = Math.min(contract.longestBackoffMs, contract.firstBackoffMs * 2 ** index) / 1000
-    return seconds <= longest && seconds >= longest / 2
-  })
   const seen = waits.map((seconds) => seconds.toFixed(1)).join(', ')
-  account.find('waits of 1 s, doubled up to 60 s, each cut by up to half', seen, right)
+  account.find('waits of 1 s, doubled up to 60 s, each cut by up to half', seen, isBackoff(waits))
 }
 
 /** The wait after a failure, in seconds, from the row. */

@@ -51,13 +51,13 @@ export const relayDiesAfterAck: ScenarioPlan = {
     if (broker.dropsDuplicates) account.say('the broker drops the duplicate')
     else
       for (const consumer of [billing, notifications]) {
-        const [line] = await consumer.heard(new RegExp(`^dropped a duplicate: order.placed of ${id}.*`))
-        account.find('a consumer drops the copy', line, true)
+        const [line] = await consumer.heard(/^dropped duplicates: \d+$/)
+        account.find('a consumer drops the duplicate', line, true)
       }
-    const noted = await fixture.value<string>(
-      `select string_agg(consumer, ' ' order by consumer) from outbox.processed_events`,
-    )
-    account.find('processed_events has it once for each consumer', noted, noted === 'billing notifications')
+    for (const name of ['billing', 'notifications'] as const) {
+      const noted = await fixture.value<string>(`select string_agg(status, ' ') from inbox_${name}.events`, [], name)
+      account.find(`the inbox of ${name} has it once`, noted, noted === 'published')
+    }
     const { missing, doubled } = await fixture.proof()
     account.find('one invoice, one notice', `${missing} missing, ${doubled} doubled`, missing + doubled === 0)
   },

@@ -38,7 +38,7 @@ export const twoRelays: ScenarioPlan = {
     const all = new Set([...first, ...second])
     const taken = `${all.size} of ${total} rows, in ${first.length + second.length} acknowledgements`
     account.find('all rows, each by one relay', taken, all.size === total && first.length + second.length === total)
-    const dropped = consumers.flatMap(({ said }) => said).filter((line) => line.startsWith('dropped a duplicate'))
+    const dropped = consumers.flatMap(({ said }) => said).filter((line) => line.startsWith('dropped duplicates'))
     account.find('the consumers see no duplicate', dropped.length, dropped.length === 0)
     const seen = `${missing} missing, ${outOfOrder} out of order, ${doubled} doubled`
     account.find('each order in its order, once', seen, missing + outOfOrder + doubled === 0)

@@ -1,0 +1,19 @@
+// The relay: it publishes the shop's events to Kafka. Run as many as you like; they share the keys.
+import { createOutbox, fromPg } from '@inorder/core'
+import { kafkaPublisher } from '@inorder/relay-kafka'
+import pg from 'pg'
+import { setting } from './settings.ts'
+import { createTopic } from './topic.ts'
+
+const pool = new pg.Pool({ connectionString: setting('DATABASE_URL') })
+const outbox = createOutbox({ client: fromPg(pool) })
+await outbox.migrate()
+
+const config = { brokers: setting('KAFKA_BROKERS').split(',') }
+await createTopic(config, 'orders')
+const publisher = kafkaPublisher({ config, topics: ['orders'] })
+await outbox.relay({ publisher }).start()
+console.log('The relay runs.')
+
+// Finishes what is in flight, and hands its keys to the other relays.
+process.once('SIGTERM', () => void outbox.close().then(() => pool.end()))

@@ -1,0 +1,17 @@
+// The relay: it publishes the shop's events to Redis Streams. Run as many as you like; they share the keys.
+import { createOutbox, fromPg } from '@inorder/core'
+import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
+import pg from 'pg'
+import { setting } from './settings.ts'
+
+const pool = new pg.Pool({ connectionString: setting('DATABASE_URL') })
+const outbox = createOutbox({ client: fromPg(pool) })
+await outbox.migrate()
+
+// Each topic is a stream, which Redis creates with its first entry.
+const publisher = redisStreamsPublisher({ connection: setting('REDIS_URL') })
+await outbox.relay({ publisher }).start()
+console.log('The relay runs.')
+
+// Finishes what is in flight, and hands its keys to the other relays.
+process.once('SIGTERM', () => void outbox.close().then(() => pool.end()))
