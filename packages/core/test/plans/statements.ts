@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { firstLane, lastLane, slotCount } from '../../src/contract/lane.ts'
 import type { Statement } from '../../src/contract/sql-client.ts'
+import { claimStatement } from '../../src/storage/consumer/claim-for-handler.ts'
+import { storeEventsStatement } from '../../src/storage/consumer/store-events.ts'
 import { beginSlotsStatement } from '../../src/storage/relay/begin-slots.ts'
 import { dueStatement } from '../../src/storage/relay/due.ts'
 import { firstEventsStatement } from '../../src/storage/relay/first-events.ts'
@@ -53,6 +55,9 @@ export const hotStatements = [
   'settle',
   'load',
   'insert',
+  'claim',
+  'claim_several',
+  'store',
 ] as const
 export type HotStatement = (typeof hotStatements)[number]
 
@@ -79,6 +84,22 @@ function shortPollFrom(situation: Situation, unreadFrom: string): Statement {
 /** Each hot statement with the parameters of a relay in that situation. */
 export function statementsFor(situation: Situation): Record<HotStatement, Statement> {
   const { first, heads, swept } = situation
+  const claim = claimStatement(names, 60_000)
+  const events = [...heads, { id: '0', eventId: randomUUID() }].map(({ id, eventId }) => ({
+    id,
+    eventId,
+    attempt: 1,
+    requeues: 0,
+  }))
+  const received = {
+    topic: 'orders',
+    key: 'k',
+    type: null,
+    payload: null,
+    contentType: 'text/plain',
+    headers: '{}',
+    createdAt: '2026-01-01',
+  }
   return {
     poll: pollFrom(situation, heads.at(-1)?.id ?? '1', 1000),
     idle_poll: pollFrom(situation, String(Number(heads[0]?.id ?? 0) + 1), 1000),
@@ -105,6 +126,9 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
         ...(index % 10 === 0 ? { failure: { outcome: 'rejected', error: 'no', retryInMs: 1000 } } : {}),
       })),
     }),
+    claim: claim(events.slice(0, 1)),
+    claim_several: claim([...events, ...events.slice(-1)]),
+    store: storeEventsStatement(names)(events.map(({ eventId }) => ({ ...received, eventId }))),
     load: load(heads.map(({ id }) => id)),
     insert: insertEventsStatement(
       names,

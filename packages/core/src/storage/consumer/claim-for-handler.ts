@@ -3,6 +3,8 @@ import type { Statement } from '../../contract/sql-client.ts'
 import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
 
+type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
+
 /**
  * Marks events as published in the transaction of their handler, so that the marks commit with the effects.
  *
@@ -15,7 +17,7 @@ import { publishedSql } from '../relay/settle.ts'
  *   they work through a pooler.
  * - No other index can serve these forms of the conditions, as in `acknowledge`.
  */
-export function claimStatement(names: Names, timeoutMs: number): (events: readonly OutboxEvent[]) => Statement {
+export function claimStatement(names: Names, timeoutMs: number): (events: readonly Claimed[]) => Statement {
   const locked = (ids: string): string =>
     `select id from ${names.table('events')} where id = ${ids} for update skip locked`
   function statement(rows: string, expected: string): Omit<Statement, 'values'> {

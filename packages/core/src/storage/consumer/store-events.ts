@@ -60,6 +60,7 @@ export function readCount(rows: readonly Row[]): number {
  * Counts the pending and held events up to a limit.
  *
  * Parameters: $1 the limit. Index: `lane`, which the order asks for: a scan of the table would read the history first. Locks: none.
+ * It also passes row versions that a long transaction keeps, so a replica runs it once a second at most, and only while it is busy.
  */
 export function countBacklogStatement(names: Names, limit: number): Statement {
   return {
