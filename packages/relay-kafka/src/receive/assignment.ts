@@ -13,7 +13,7 @@ export const protocolName = 'inorder'
  * Deals the partitions of each topic to its subscribers in turn. Members can name different topics during a deployment,
  * and one can know of added partitions before the others.
  */
-export function assign(members: ReadonlyMap<string, Subscription>): Map<string, Assignment> {
+function assign(members: ReadonlyMap<string, Subscription>): Map<string, Assignment> {
   const ids = [...members.keys()].sort()
   const assigned = new Map(ids.map((id) => [id, new Map<string, number[]>()]))
   const topics = new Set([...members.values()].flatMap((subscription) => [...subscription.keys()]))
