@@ -7,7 +7,12 @@ export interface Access {
   readonly encrypted: boolean
   readonly brokersSetting: string
   readonly tlsSetting: string
+  /** The setting with the user's function that opens sockets, if there is one. */
+  readonly socketSetting?: string
 }
+
+/** The code of an error that names a failed function of the user. */
+export const functionFailed = 'FUNCTION_FAILED'
 
 /**
  * An error in the terms of Kafka and Node, which kafkajs uses as well: the name and code of an answer, or the code of a
@@ -51,6 +56,7 @@ const unconnected: ReadonlySet<string> = new Set([
   'EHOSTUNREACH',
   'ENETUNREACH',
   'ENOTFOUND',
+  functionFailed,
 ])
 
 /** The subject of one failed attempt to send a batch. */
@@ -59,7 +65,7 @@ export function verdictOf(error: unknown): Verdict {
   // The reader needs a codec for the whole topic.
   if (name === 'KafkaJSNotImplemented') return 'topic'
   if (unsentErrors.has(name)) return 'session'
-  if (unconnected.has(String(code)) || certificateCodes.test(String(code))) return 'session'
+  if (unconnected.has(String(code)) || isAboutCertificate({ code })) return 'session'
   // Without a code it is the connection timeout, or a session that was closed because of another batch.
   if (name === 'KafkaJSConnectionError') return code === undefined ? 'session' : 'unknown'
   const answer = answerOf(error)
@@ -141,12 +147,13 @@ export function recordProblem(error: unknown, topic: string, bytes: number): Rej
 
 /** Why no connection to the cluster is usable, and which setting to check. */
 export function connectProblem(error: unknown, access: Access, timeoutMs?: number): Error {
-  const { addresses, encrypted, brokersSetting, tlsSetting } = access
+  const { addresses, encrypted, brokersSetting, tlsSetting, socketSetting } = access
   const at = `Kafka at ${addresses}`
   const because = (why: string): Error => new Error(`${at} ${why}`, { cause: error })
   const { type, code, name, message = String(error) } = rootOf(error)
   if (name === 'TimeoutError' && timeoutMs !== undefined)
     return because(`gave no usable connection within ${timeoutMs} ms (connectTimeoutMs)`)
+  if (code === functionFailed) return because(`cannot be used: ${message}`)
   if (name === 'CredentialsError') return because(`got no login, because ${message}`)
   if (name === 'KafkaJSSASLAuthenticationError' || userErrors.has(String(type)))
     return because(`refused the user: ${message}. Correct config.sasl`)
@@ -154,13 +161,29 @@ export function connectProblem(error: unknown, access: Access, timeoutMs?: numbe
     return because('asks for no user there. Leave config.sasl out, or use another port')
   if (type === 'CLUSTER_AUTHORIZATION_FAILED')
     return because('lets the user write nowhere. Grant it Write on its topics, before Kafka 2.8 IdempotentWrite too')
-  if (typeof code === 'string' && certificateCodes.test(code))
+  const noTls = `gave no connection with TLS: ${message}. Check ${tlsSetting}`
+  // An error of OpenSSL about our own key or certificate. kafkajs keeps only its text.
+  if (/ routines:.*(certificate|key|decrypt|start line)|DECODER routines/.test(message)) return because(noTls)
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID' || code === 'HOSTNAME_MISMATCH')
+    return because(
+      `shows a certificate for another name: ${message}. Use one of its names in ${brokersSetting} or ${tlsSetting}.servername`,
+    )
+  if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
+    return because(`shows a certificate that is not valid now: ${message}. Renew it, or correct this machine's clock`)
+  if (isAboutCertificate({ code }))
     return because(`shows a certificate that is not trusted: ${message}. Give its authority in ${tlsSetting}.ca`)
+  // Only this text of kafkajs says that the function for sockets threw.
+  if (socketSetting !== undefined && /^Failed to connect: (?!"config|broker)/.test(message))
+    return because(`cannot be used: ${message}. Check ${socketSetting}`)
   if (name !== 'KafkaJSConnectionClosedError' && code !== 'ECONNRESET' && code !== 'EPROTO')
     return because(`cannot be used: ${message}. Check ${brokersSetting}`)
   if (!encrypted)
     return because(`closed the connection. Where it expects TLS or a user, give ${tlsSetting} or config.sasl`)
-  return because(`gave no connection with TLS: ${message}. Check ${tlsSetting}, and that the port is one with TLS`)
+  return because(`${noTls}, and that the port is one with TLS`)
+}
+
+export function isAboutCertificate(error: object): boolean {
+  return certificateCodes.test(String((error as RootCause).code))
 }
 
 /** Codes of Node for certificates: of the chain, of the name and of the time. */

@@ -2,8 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { exampleEvent as event } from '@inorder/conformance'
 import type { Publisher, RunResult } from '@inorder/core'
 import { available, type KafkaServer, startKafka } from '@inorder/harness'
+import type { SASLCustomAuthenticator } from '@platformatic/kafka'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { clients, kafkaPublisher, type KafkaPublisherOptions, kafkaReader } from './clients.ts'
 import { all, observe, type Observer } from './fixture.ts'
 
@@ -139,6 +140,11 @@ describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
       /certificate that is not trusted.*config\.(ssl|tls)\.ca/,
     ],
     [
+      'a certificate for another name',
+      () => ({ brokers: [secured().tls], ssl: { ...ssl(), servername: 'other.invalid' } }),
+      /certificate for another name.*config\.(ssl|tls)\.servername/,
+    ],
+    [
       'a user without write permission',
       () => ({ brokers: [secured().sasl], ...plain('guest') }),
       /lets the user write nowhere.*Write/,
@@ -159,7 +165,15 @@ describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
     throw Object.assign(new Error('the vault is closed'), { code: 'ECONNREFUSED' })
   }
 
+  const rejecting = (): Promise<never> => Promise.resolve().then(noVault)
+  const afterAnswer: SASLCustomAuthenticator = (_, connection, send) => send(connection, Buffer.from('\0a\0b'), noVault)
+
   test.each([
+    ['platformatic', 'authenticate', { authenticate: noVault }],
+    ['platformatic', 'authenticate', { authenticate: rejecting }],
+    ['platformatic', 'authenticate', { authenticate: afterAnswer }],
+    ['platformatic', 'authBytesValidator', { authBytesValidator: noVault }],
+    ['platformatic', 'authBytesValidator', { authBytesValidator: rejecting }],
     ['kafkajs', 'authenticationProvider', { authenticationProvider: () => ({ authenticate: noVault }) }],
     ['platformatic', 'password', { password: noVault }],
     ['platformatic', 'password', { mechanism: 'scram-sha-256', password: () => Promise.resolve().then(noVault) }],
@@ -168,6 +182,64 @@ describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
     const words = new RegExp(`config\\.sasl\\.${name} failed: the vault is closed[^]*Correct`)
     await expect(clients[client].kafkaPublisher({ config }).connect(soon())).rejects.toThrow(words)
     await expect(all(clients[client].kafkaReader({ config, topics: ['orders'] }))).rejects.toThrow(words)
+  })
+
+  describe.each(['kafkajs', 'platformatic'] as const)('with %s', (client) => {
+    test.each([
+      ['checkServerIdentity', noVault, 'the vault is closed'],
+      ['checkServerIdentity', rejecting, 'it returned a promise'],
+      ['checkServerIdentity', () => new Error('not the pinned key'), 'not the pinned key'],
+      ['lookup', noVault, 'the vault is closed'],
+      ['lookup', rejecting, 'the vault is closed'],
+    ])('name the error of a function for TLS: %s, case %#', async (name, call, reason) => {
+      const config = { brokers: [secured().tls.replace('127.0.0.1', 'localhost')], ssl: { ...ssl(), [name]: call } }
+      const words = new RegExp(`config\\.(ssl|tls)\\.${name} failed: ${reason}.*what it calls$`)
+      await expect(clients[client].kafkaPublisher({ config }).connect(soon())).rejects.toThrow(words)
+      await expect(all(clients[client].kafkaReader({ config, topics: ['orders'] }))).rejects.toThrow(words)
+    })
+  })
+
+  test.each<[string, keyof typeof clients, object, RegExp]>([
+    ['socketFactory', 'kafkajs', { socketFactory: noVault }, /the vault is closed\. Check config\.socketFactory$/],
+    ['brokers', 'kafkajs', { brokers: rejecting }, /the vault is closed\. Check config\.brokers$/],
+    [
+      'a user name that is not text',
+      'platformatic',
+      { sasl: { ...scram().sasl, username: () => Promise.resolve({}) } },
+      /config\.sasl\.username failed: it must give text, got object/,
+    ],
+  ])('name another function that fails: %s', async (_, client, more, words) => {
+    const config = { brokers: [secured().sasl], ...more }
+    await expect(clients[client].kafkaPublisher({ config }).connect(soon())).rejects.toThrow(words)
+  })
+
+  test.each<[keyof typeof clients, object]>([
+    ['kafkajs', { ssl: { pskCallback: noVault } }],
+    ['platformatic', { ssl: { pskCallback: rejecting } }],
+    ['kafkajs', { logLevel: 5, logCreator: noVault }],
+    ['kafkajs', { logLevel: 5, logCreator: () => rejecting }],
+  ])('warn of a failing function that a connection does not need, with %s: %o', async (client, more) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    const config = { brokers: [secured().tls], ...more, ssl: { ...ssl(), ...(more as { ssl?: object }).ssl } }
+    const publisher = clients[client].kafkaPublisher({ config })
+    await publisher.connect(soon())
+    await publisher.close()
+    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/config\.(.*pskCallback|logCreator)/), 'InorderWarning')
+  })
+
+  test('log in with functions of @platformatic/kafka that work', async () => {
+    const authenticate: SASLCustomAuthenticator = (_, connection, send, username, password, __, done) =>
+      send(connection, Buffer.from(`\0${String(username)}\0${String(password)}`), done)
+    const authBytesValidator = vi.fn((bytes: Buffer, done: (error: null, bytes: Buffer) => void) => done(null, bytes))
+    const sasl = { ...plain().sasl, authenticate, authBytesValidator }
+    const checkServerIdentity = vi.fn()
+    const config = { brokers: [secured().saslTls], sasl, ssl: { ...ssl(), checkServerIdentity } } as KafkaConfig
+    const publisher = clients.platformatic.kafkaPublisher({ config })
+    await publisher.connect(soon())
+    await publisher.close()
+    expect(authBytesValidator).toHaveBeenCalled()
+    expect(checkServerIdentity).toHaveBeenCalled()
   })
 
   test('stop at a topic that the user may not write, and continue with the others', async () => {

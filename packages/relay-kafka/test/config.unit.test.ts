@@ -1,7 +1,7 @@
 import { stringSerializers } from '@platformatic/kafka'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import * as kafkaJs from '../src/index.ts'
-import { saslOf } from '../src/kafkajs/config.ts'
+import { saslOf, sortedConfig } from '../src/kafkajs/config.ts'
 import { clientOptions } from '../src/platformatic/config.ts'
 import * as platformatic from '../src/platformatic/index.ts'
 
@@ -53,6 +53,80 @@ describe('options of the client', () => {
     const all = { ...reaching, producerId: 7n, transactionalId: 'shop', ofALaterVersion: true }
     expect(clientOptions(all, 1000)).toEqual(clientOptions(reaching, 1000))
     expect(clientOptions(all, 1000)).toMatchObject(reaching)
+  })
+})
+
+describe.each(Object.entries(creators))('a wrong connection setting is refused by %s', (name, create) => {
+  const [list, tls] = name.endsWith('kafkajs') ? ['brokers', 'ssl'] : ['bootstrapBrokers', 'tls']
+  const sasl = { mechanism: 'PLAIN', username: 'shop', password: 'secret' }
+  const ofClient: [object, string][] = name.endsWith('kafkajs')
+    ? [
+        [{ brokers: [{ host: 'kafka.invalid', port: 9092 }] }, 'config.brokers[0] must'],
+        [{ socketFactory: async () => Promise.resolve() }, 'config.socketFactory cannot be async'],
+      ]
+    : [
+        [{ bootstrapBrokers: [{ host: 'kafka.invalid', port: Number.NaN }] }, 'config.bootstrapBrokers[0] must'],
+        [{ sasl: { ...sasl, mechanism: 'plain' } }, 'config.sasl.mechanism must be one of PLAIN'],
+      ]
+
+  it.each<[object, string]>([
+    ...ofClient,
+    [{ [list]: ['a.invalid:9092,b.invalid:9092'] }, `config.${list}[0] must`],
+    [{ [list]: [...brokers, 'SSL://kafka.invalid:9092'] }, `config.${list}[1] must`],
+    [{ sasl: { ...sasl, password: undefined } }, 'config.sasl.password is required'],
+    [{ sasl: { ...sasl, mechanism: 'SCRAM' } }, 'config.sasl.mechanism must'],
+    [{ sasl: { mechanism: 'OAUTHBEARER' } }, 'is required for OAUTHBEARER'],
+    [{ [tls]: { key: './key.pem' } }, `config.${tls}.key must be PEM`],
+    [{ [tls]: { ca: ['./ca.pem'] } }, `config.${tls}.ca must be PEM`],
+    [{ [tls]: { key: '-----BEGIN secret' } }, `config.${tls} cannot be used`],
+  ])('%j', (more, words) => {
+    expect(() => create(more)).toThrow(words)
+    expect(() => create(more)).not.toThrow('secret')
+  })
+
+  it('but not a getter whose password is not loaded yet', () => {
+    const later = Object.defineProperty({ ...sasl }, 'password', { get: () => undefined })
+    expect(() => create({ sasl: later })).not.toThrow()
+  })
+})
+
+describe('a configuration that is an instance of a class', () => {
+  class Tls {
+    readonly #name = 'shop'
+    get servername(): string {
+      return this.#name
+    }
+  }
+  class Base {
+    readonly #id = 'shop'
+    readonly brokers = brokers
+    readonly bootstrapBrokers = brokers
+    get sasl(): never {
+      return { mechanism: 'PLAIN', username: this.#id, password: 'secret' } as never
+    }
+    get ssl(): Tls {
+      return new Tls()
+    }
+    describe(): string {
+      return this.#id
+    }
+  }
+  class Config extends Base {}
+
+  it('gives each client the values of its getters', () => {
+    const expected = { sasl: { mechanism: 'PLAIN' }, ssl: { servername: 'shop' } }
+    expect(structuredClone(sortedConfig(new Config()).passed())).toMatchObject(expected)
+    expect(JSON.parse(JSON.stringify(clientOptions(new Config(), 1000)))).toMatchObject(expected)
+  })
+
+  it('gets no warning for its methods', () => {
+    expect(sortedConfig(new Config()).ignored).toEqual(['config.bootstrapBrokers'])
+  })
+
+  it.each(['retries', 'serializers'])('is refused for a getter of %s', (name) => {
+    class Refused extends Base {}
+    Object.defineProperty(Refused.prototype, name, { get: () => 3 })
+    expect(() => platformatic.kafkaPublisher({ config: new Refused() })).toThrow(`config.${name}`)
   })
 })
 

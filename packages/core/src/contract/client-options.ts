@@ -42,18 +42,36 @@ export function sortClientOptions<Given extends object>(
   const names: string[] = []
   const problems: Problem[] = []
   const ignored: string[] = []
-  for (const name of Object.keys(values ?? {})) {
+  const { all, methods } = namesOf(values)
+  for (const name of all) {
     const rule = (Object.hasOwn(table, name) ? table[name] : undefined) ?? ruleOfOther(name)
     if (rule === 'passed') names.push(name)
-    else if (values?.[name] === undefined) continue
+    else if (methods.has(name) || values?.[name] === undefined) continue
     else if (rule === 'ignored') ignored.push(prefix + name)
     else problems.push({ path: prefix + name, message: rule.refused })
   }
+  const valueOf = (name: string): unknown =>
+    methods.has(name) ? (values?.[name] as () => unknown).bind(values) : values?.[name]
   const passed = (): Partial<Given> =>
     Object.fromEntries(
-      names.map((name) => [name, values?.[name]] as const).filter(([, value]) => value !== undefined),
+      names.map((name) => [name, valueOf(name)] as const).filter(([, value]) => value !== undefined),
     ) as Partial<Given>
   return { passed, problems, ignored }
+}
+
+/** Includes what an object inherits, such as the getters of its class. Most methods of a class are not options. */
+function namesOf(values: object | null | undefined): { all: Set<string>; methods: Set<string> } {
+  const all = new Set(Object.keys(values ?? {}))
+  const methods = new Set<string>()
+  const parentOf = (child: unknown): unknown => Object.getPrototypeOf(child ?? {})
+  for (let parent = parentOf(values); parent !== null; parent = parentOf(parent)) {
+    for (const [name, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(parent))) {
+      if (all.has(name) || name in Object.prototype) continue
+      all.add(name)
+      if (typeof value === 'function' && enumerable !== true) methods.add(name)
+    }
+  }
+  return { all, methods }
 }
 
 /** Names all ignored options in one process warning. */

@@ -1,13 +1,29 @@
 import {
   type ClientOptionTable,
   credentialsError,
+  notify,
   type Problem,
   sortClientOptions,
   type SortedClientOptions,
+  syncFunctionOption,
+  syncResult,
+  warnOnce,
+  withFallback,
 } from '@inorder/core'
-import type { KafkaConfig, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
+import type { KafkaConfig, logCreator, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
 import type { Access } from '../failure.ts'
+import {
+  brokerProblems,
+  copyOf,
+  fixedValues,
+  guardedTls,
+  isAddress,
+  saslProblems,
+  tlsProblems,
+  withPassword,
+} from '../login.ts'
 import { decidedHere } from '../options.ts'
+import { noop } from '../session.ts'
 
 const table: ClientOptionTable<keyof KafkaConfig> = {
   authenticationTimeout: 'passed',
@@ -26,7 +42,24 @@ const table: ClientOptionTable<keyof KafkaConfig> = {
 }
 
 export function sortedConfig(config: KafkaConfig): SortedClientOptions<KafkaConfig> {
-  return sortClientOptions('config.', config, table)
+  const sorted = sortClientOptions('config.', config, table)
+  const passed = (): Partial<KafkaConfig> => {
+    const values = sorted.passed()
+    const { ssl, logCreator } = values
+    if (ssl && ssl !== true) values.ssl = guardedTls('config.ssl', ssl)
+    if (logCreator) values.logCreator = guardedLog(logCreator)
+    return values
+  }
+  return { ...sorted, passed }
+}
+
+/** kafkajs logs from events of its sockets, where an error would end the process. */
+function guardedLog(create: logCreator): logCreator {
+  return (level) => {
+    const log = withFallback('config.logCreator', () => create(level), noop)()
+    const warn = warnOnce('config.logCreator')
+    return (entry) => notify(() => log(entry), warn)
+  }
 }
 
 interface Providers {
@@ -43,9 +76,9 @@ export function saslOf({ sasl }: KafkaConfig): Pick<KafkaConfig, 'sasl'> {
   // kafkajs prefers this one, and adds it to an object that a client of the application has used.
   if (typeof custom === 'function')
     named.authenticationProvider = (args) => ({
-      authenticate: naming(option, () => custom.call(sasl, args).authenticate()),
+      authenticate: naming(option, () => syncResult('it', custom.call(sasl, args)).authenticate()),
     })
-  return sasl === undefined || Object.keys(named).length === 0 ? {} : { sasl: { ...sasl, ...named } }
+  return sasl === undefined || Object.keys(named).length === 0 ? {} : { sasl: { ...copyOf(sasl), ...named } }
 }
 
 function naming<T>(option: string, call: () => Promise<T>): () => Promise<T> {
@@ -67,14 +100,31 @@ export function configProblems(config: KafkaConfig | undefined): Problem[] {
   const { brokers } = config
   if (typeof brokers !== 'function' && !(Array.isArray(brokers) && brokers.length > 0))
     problems.push({ path: 'config.brokers', message: 'must be a list of host:port, or a function that gives one' })
-  return problems
+  const { sasl, ssl, socketFactory } = fixedValues(config)
+  // A function for sockets may give host and port another meaning.
+  const fits = (broker: unknown): boolean =>
+    typeof broker === 'string' &&
+    (Boolean(config.socketFactory) || isAddress(...(broker.split(':') as [string, string])))
+  if (Array.isArray(brokers)) problems.push(...brokerProblems('config.brokers', brokers, fits))
+  const message = socketFactory ? syncFunctionOption().check(socketFactory) : undefined
+  if (typeof message === 'string') problems.push({ path: 'config.socketFactory', message })
+  if (sasl && !('authenticationProvider' in Object(sasl))) {
+    const { mechanism } = fixedValues(sasl)
+    problems.push(
+      ...saslProblems(sasl, typeof mechanism === 'string' ? mechanism.toUpperCase() : mechanism, mechanisms),
+    )
+  }
+  return [...problems, ...tlsProblems('config.ssl', ssl)]
 }
 
-export function accessOf({ brokers, ssl }: KafkaConfig): Access {
+const mechanisms = { ...withPassword, OAUTHBEARER: ['oauthBearerProvider'], AWS: [] }
+
+export function accessOf({ brokers, ssl, socketFactory }: KafkaConfig): Access {
   return {
     addresses: Array.isArray(brokers) ? brokers.join(', ') : 'the addresses that config.brokers gives',
-    encrypted: ssl !== undefined && ssl !== false,
+    encrypted: Boolean(ssl),
     brokersSetting: 'config.brokers',
     tlsSetting: 'config.ssl',
+    ...(socketFactory && { socketSetting: 'config.socketFactory' }),
   }
 }

@@ -3,8 +3,18 @@ import { type ClientOptionTable, type Problem, sortClientOptions, type SortedCli
 // Our declarations are CommonJS, the client is an ES module.
 import type { BaseOptions } from '@platformatic/kafka' with { 'resolution-mode': 'import' }
 import type { Access } from '../failure.ts'
+import {
+  brokerProblems,
+  fixedValues,
+  guardedTls,
+  isAddress,
+  saslProblems,
+  tlsProblems,
+  withPassword,
+} from '../login.ts'
 import { decidedHere } from '../options.ts'
 import { shuffled } from '../session.ts'
+import { guardedSasl } from './sasl.ts'
 
 type OwnSetting =
   | 'autocreateTopics'
@@ -64,23 +74,43 @@ export function configProblems(config: KafkaConfig | undefined): Problem[] {
   const brokers: unknown = config.bootstrapBrokers
   if (!Array.isArray(brokers) || brokers.length === 0)
     problems.push({ path: 'config.bootstrapBrokers', message: 'must be a list of host:port' })
-  return problems
+  else problems.push(...brokerProblems('config.bootstrapBrokers', brokers, isBroker))
+  const { sasl, tls, ssl } = fixedValues(config)
+  if (sasl) {
+    const { mechanism } = fixedValues(sasl)
+    const isCustom = 'authenticate' in Object(sasl)
+    const needs = Object.entries(mechanisms).map(([name, needed]) => [name, isCustom ? [] : needed] as const)
+    problems.push(...saslProblems(sasl, mechanism, Object.fromEntries(needs)))
+  }
+  return [...problems, ...tlsProblems(tlsSettingOf({ tls, ssl }), tls ?? ssl)]
+}
+
+const mechanisms = { ...withPassword, OAUTHBEARER: ['token'], GSSAPI: ['authenticate'] }
+
+function isBroker(broker: unknown): boolean {
+  const { host, port } = Object(broker) as Record<string, unknown>
+  const [name, number = 9092] = typeof broker === 'string' ? broker.split(':') : [host, port ?? 0]
+  return isAddress(name, number)
+}
+
+function tlsSettingOf({ tls, ssl }: { readonly tls?: unknown; readonly ssl?: unknown }): string {
+  return !tls && ssl ? 'config.ssl' : 'config.tls'
 }
 
 /** A publisher that ignored these options would write another format than consumers expect. */
 export function serializerProblems(config: KafkaConfig | undefined): Problem[] {
   const message = 'must be left out, because key and payload are sent unchanged. Serialize the payload before enqueue'
-  return Object.entries<unknown>(config ?? {})
-    .filter(([name, value]) => serializing.includes(name) && value !== undefined && value !== null)
-    .map(([name]) => ({ path: `config.${name}`, message }))
+  return serializing
+    .filter((name) => ((Object(config) as Record<string, unknown>)[name] ?? null) !== null)
+    .map((name) => ({ path: `config.${name}`, message }))
 }
 
 export function accessOf(config: KafkaConfig): Access {
   return {
     addresses: addressesOf(config).join(', '),
-    encrypted: (config.tls ?? config.ssl) !== undefined,
+    encrypted: Boolean(config.tls ?? config.ssl),
     brokersSetting: 'config.bootstrapBrokers',
-    tlsSetting: 'config.tls',
+    tlsSetting: tlsSettingOf(config),
   }
 }
 
@@ -94,14 +124,19 @@ export function clientOptions(config: KafkaConfig, requestTimeoutMs: number): Ba
   const named = brokers.every(
     (broker) => isIP(typeof broker === 'string' ? broker.replace(/:\d+$/, '') : broker.host) === 0,
   )
+  const passed = sortedConfig(config).passed()
+  const { sasl, tls, ssl } = passed
   // Before version 2 the client does not name the host, which shared addresses need. An IP address is not allowed.
   // There `true` also replaces the name in `tls`.
-  const tlsServerName = (config.tls ?? config.ssl)?.servername ?? (named ? true : undefined)
+  const tlsServerName = (tls ?? ssl)?.servername ?? (named ? true : undefined)
   return {
     clientId: 'inorder',
     connectTimeout: 3000,
     ...(tlsServerName === undefined ? {} : { tlsServerName }),
-    ...sortedConfig(config).passed(),
+    ...passed,
+    ...(sasl && { sasl: guardedSasl(sasl) }),
+    ...(tls && { tls: guardedTls('config.tls', tls) }),
+    ...(ssl && { ssl: guardedTls('config.ssl', ssl) }),
     // Objects stay objects: the client cannot read an IPv6 address from text.
     bootstrapBrokers: shuffled(brokers) as BaseOptions['bootstrapBrokers'],
     requestTimeout: requestTimeoutMs,

@@ -1,8 +1,8 @@
-import { credentialsError } from '@inorder/core'
 import { KafkaError } from '../failure.ts'
 
 /** The fields used of an error of the client. Its errors are trees: of several connections, and of causes. */
 interface ClientError {
+  readonly name?: string
   readonly message?: string
   readonly code?: unknown
   /** The name of an answer of Kafka, and its number. */
@@ -19,8 +19,8 @@ export function inKafkaTerms(error: unknown): unknown {
   if (error instanceof KafkaError) return error
   const parts = partsOf(error)
   // First, because the error of the user's function may have the code of a broken connection.
-  const unprovided = parts.map(providerFailureOf).findLast((failure) => failure !== undefined)
-  if (unprovided !== undefined) return unprovided
+  const named = parts.find(({ name }) => name === 'CredentialsError')
+  if (named !== undefined) return named
   // From version 2 on. Version 1 reports a closed connection.
   if (parts.some(({ message }) => message === 'Broker requires TLS.'))
     return new KafkaError('Broker requires TLS', { code: 'EPROTO', retriable: true, cause: error })
@@ -53,16 +53,6 @@ export function inKafkaTerms(error: unknown): unknown {
 
 export function rethrow(error: unknown): never {
   throw inKafkaTerms(error)
-}
-
-/** Only the client's text says which function of `sasl` has failed. */
-function providerFailureOf({ code, message = '', cause }: ClientError): Error | undefined {
-  const [, name, fault] = /^The SASL\S+ (\w+) provider (.+)\.$/.exec(message) ?? []
-  if (code !== 'PLT_KFK_AUTHENTICATION' || name === undefined) return undefined
-  return credentialsError(
-    `config.sasl.${name === 'extensions' ? 'oauthBearerExtensions' : name}`,
-    cause ?? `it ${String(fault)}`,
-  )
 }
 
 /** Whether another attempt may succeed after an error in the terms of Kafka. */
