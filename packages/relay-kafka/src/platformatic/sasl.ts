@@ -55,18 +55,17 @@ function asText(value: unknown): string {
 function answering<Result>(name: string, callback: Done<Result>) {
   const path = `config.sasl.${name}`
   let hasAnswered = false
-  const fail = (cause: unknown): void => {
-    if (hasAnswered) return warnOnce(path)(cause)
-    hasAnswered = true
-    callback(credentialsError(path, cause))
-  }
-  const done: Done<Result> = (error, result) => {
+  const answer: Done<Result> = (error, result) => {
     if (hasAnswered) return
-    // The client's errors are answers of the broker, or a broken connection.
-    if (error && !String((error as { code?: unknown }).code).startsWith('PLT_KFK_')) return fail(error)
-    if (!error && !result && name === 'authenticate') return fail('it called back without the answer of the broker')
     hasAnswered = true
     callback(error, result)
+  }
+  const fail = (cause: unknown): void => (hasAnswered ? warnOnce(path)(cause) : answer(credentialsError(path, cause)))
+  const done: Done<Result> = (error, result) => {
+    // The client's errors are answers of the broker, or a broken connection.
+    if (error && !String((error as { code?: unknown }).code).startsWith('PLT_KFK_')) fail(error)
+    else if (!error && !result && name === 'authenticate') fail('it called back without the answer of the broker')
+    else answer(error, result)
   }
   return { done, guard: (call: () => unknown): void => notify(call, fail) }
 }
