@@ -95,7 +95,8 @@ export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSe
   const problems = optionProblems(options, table)
   const { url, socket = {}, queue, bindings = [], shards = 1, ...rest } = Object(options) as RabbitMqReceiverOptions
   const urls = urlsOf(url, problems)
-  if (url !== undefined && problems.every(({ path }) => path !== 'url') && urls.some((each) => heartbeatOf(each) === 0))
+  const isValid = problems.every(({ path }) => path !== 'url' && path !== 'options')
+  if (isValid && urls.some((each) => heartbeatOf(each) === 0))
     problems.push({ path: 'url', message: 'must not have heartbeat 0: a frozen replica would keep the queue' })
   const queueArguments = Object.fromEntries(
     Object.entries({ ...rest.queueArguments }).filter(([, value]) => value !== undefined),

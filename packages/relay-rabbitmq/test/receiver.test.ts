@@ -178,10 +178,9 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
       return server.ctl('eval', `application:set_env([{rabbit, [${values}]}]), rabbit_alarm:${alarm}.`)
     }
     await set(2000, 200, 'set_alarm({{resource_limit, disk, node()}, []})')
-    onTestFinished(
-      async () => void (await set(1_800_000, 60_000, 'clear_alarm({resource_limit, disk, node()})')),
-      60_000,
-    )
+    onTestFinished(async () => {
+      await set(1_800_000, 60_000, 'clear_alarm({resource_limit, disk, node()})')
+    }, 60_000)
     expect(String(await slow.connect(forever))).toMatch(/acknowledgement on channel \d+ timed out|cancelled/)
     await next.check()
     void next.connect()

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { redisStreamsPublisher } from '../src/index.ts'
 import { eventually, idsOf, publish, publishUntilAcknowledged, run } from './fixture.ts'
 import { type OwnCluster, ownCluster } from './own-cluster.ts'
+import { replica as consumerReplica } from './replica.ts'
 
 /** Gives the first node of a cluster a replica that may take its place, and returns a client of it. */
 async function replicaIn({ clients }: OwnCluster): Promise<Redis> {
@@ -50,6 +51,9 @@ test('the publisher follows a dead node to its replica and back, and nothing con
   const publisher = await connected()
   const [topic = ''] = await topicsOfEach('orders')
   const events = run(20, { topic })
+  // It is given only the node that dies.
+  const receiver = consumerReplica({ connection: { cluster: dying.cluster.slice(0, 1) }, stream: topic })
+  await receiver.check()
   await publishUntilAcknowledged(waiting, events.slice(0, 10))
   await servers[0]?.kill()
   await promoted(heir)
@@ -57,6 +61,8 @@ test('the publisher follows a dead node to its replica and back, and nothing con
   await publishUntilAcknowledged(publisher, events.slice(10))
   expect(performance.now() - answers).toBeLessThan(4000)
   expect((await heir.xrange(topic, '-', '+')).map(([, fields]) => fields[1])).toEqual(idsOf(events))
+  void receiver.connect()
+  expect(await receiver.until(20)).toEqual(idsOf(events))
 
   // Back again, while the publisher was connected again to a cluster in which the old primary had no part.
   await publisher.close()

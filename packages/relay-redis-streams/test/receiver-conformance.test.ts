@@ -30,7 +30,7 @@ describe.each<[string, Connection, number]>([
       await (isCluster ? clients[await nodeOf(stream)] : direct.redis)?.xadd(stream, '*', 'body', text)
     },
     cutConnections: () =>
-      isCluster ? Promise.all(clients.map((client) => client.client('KILL', 'TYPE', 'normal'))) : proxy.reset(),
+      isCluster ? Promise.all(clients.map((client) => client.call('CLIENT', 'KILL', 'TYPE', 'normal'))) : proxy.reset(),
     // Longer than a replica leaves a batch to another.
     quietMs: shards === 1 ? 700 : 100,
     patienceMs: 15_000,

@@ -150,7 +150,9 @@ describe('a receiver', () => {
     await check()
     const events = await send(3)
     await redis.config('SET', 'maxmemory', '1')
-    onTestFinished(async () => void (await redis.config('SET', 'maxmemory', '0')))
+    onTestFinished(async () => {
+      await redis.config('SET', 'maxmemory', '0')
+    })
     void connect()
     expect(await until(3)).toEqual(events)
     await acknowledged()
@@ -193,7 +195,9 @@ describe('the check', () => {
   const unsafe = (text: string): object => ({ code: 'QUEUE_UNSAFE', message: saying(text) })
 
   test('refuses eviction of all keys, but only with a memory limit', async () => {
-    onTestFinished(async () => void (await redis.config('SET', 'maxmemory', '0', 'maxmemory-policy', 'noeviction')))
+    onTestFinished(async () => {
+      await redis.config('SET', 'maxmemory', '0', 'maxmemory-policy', 'noeviction')
+    })
     const { check } = replica({ url, stream })
     await redis.config('SET', 'maxmemory-policy', 'allkeys-lru')
     await check()
