@@ -258,8 +258,9 @@ export function canSend(redis: Redis): boolean {
 /** `disconnect` alone ends the socket gracefully, which first writes the buffered data. */
 export function destroy(redis: Redis): void {
   const socket = redis.stream as Redis['stream'] | undefined
-  // With a closed socket it would start a timer of two seconds that nothing ends.
-  if (socket?.closed !== true) redis.disconnect()
+  // With a closed socket it would start a timer of two seconds that nothing ends. With Sentinel that timer is
+  // short, and only `disconnect` ends the subscription to failovers.
+  if (socket?.closed !== true || redis.options.sentinels != null) redis.disconnect()
   socket?.destroy()
 }
 

@@ -178,6 +178,19 @@ describe('a receiver', () => {
     expect([...new Set(stored)]).toEqual([...before, ...after])
   }, 60_000)
 
+  test('leaves no subscription to Sentinel behind when its connection is lost', async () => {
+    await using sentinel = await startSentinel('main', server.port, 60_000)
+    await using asked = observe(`redis://127.0.0.1:${sentinel.port}`)
+    const subscriptions = (): Promise<unknown> => asked.redis.call('CLIENT', 'LIST', 'TYPE', 'pubsub')
+    const connection = { sentinels: [{ host: '127.0.0.1', port: sentinel.port }], name: 'main' }
+    const ended = replica({ connection, stream }).connect()
+    await eventually('it waits', async () => (await redis.info('clients')).includes('blocked_clients:1\r'))
+    await expect.poll(subscriptions).not.toBe('')
+    await redis.call('CLIENT', 'KILL', 'TYPE', 'normal')
+    await ended
+    await expect.poll(subscriptions).toBe('')
+  })
+
   test('gives each shard a connection if its one address is a cluster', async () => {
     await using node = await startClusterNode()
     await using direct = observe(node.url)
