@@ -15,10 +15,10 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 92,
+  '@inorder/core': 95,
   '@inorder/dashboard': 23,
-  '@inorder/core/doctor': 34,
-  '@inorder/core/watch': 20,
+  '@inorder/core/doctor': 36,
+  '@inorder/core/watch': 22,
   '@inorder/core/many': 59,
   '@inorder/conformance': 16,
   '@inorder/relay-kafka': 18,

@@ -1,4 +1,5 @@
 import type { VerbOptions, VerbProgress, VerbReport } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import type { Context } from './command.ts'
 import { commandLine } from './command-line.ts'
 import { CliError, exitCodes } from './io.ts'
@@ -10,7 +11,7 @@ export interface Change {
   readonly verb: string
   readonly run: (options: VerbOptions) => Promise<VerbReport>
   /** What it does to order, or what cannot be undone: shown before it runs. */
-  readonly consequence?: (preview: VerbReport) => string | undefined
+  readonly consequence?: (preview: VerbReport, terms: Vocabulary) => string | undefined
   /** Whether to change nothing when later events of the same keys are published already. */
   readonly keepsOrder?: boolean
   /** Arguments that continue the command after an interruption. Default: none. */
@@ -38,16 +39,21 @@ export async function change(
     output.note('Interrupted. Nothing was changed.')
     return exitCodes.interrupted
   }
-  const later = laterWarning(preview)
+  const terms = await context.terms()
+  const later = laterWarning(preview, terms)
   if (keepsOrder === true && later !== undefined)
     throw new CliError(`${later} Nothing was changed, because of --keep-order.`, exitCodes.finding)
-  const warning = [...warningsOf(preview), consequence?.(preview)].filter((text) => text !== undefined)
+  const warning = [
+    ...warningsOf(preview, terms),
+    consequence?.(preview, terms),
+    unreadableWarning(preview, terms),
+  ].filter((text) => text !== undefined)
   if (options.dryRun || preview.matched === 0) {
     output.object(preview)
     output.line(
       preview.matched === 0
-        ? `${verb}: no matching events${unmatched(preview, filter)}.`
-        : `${verb} would change ${events(preview.matched)}${unmatched(preview, filter)}.`,
+        ? `${verb}: no matching events${unmatched(preview, filter, terms)}.`
+        : `${verb} would change ${events(preview.matched)}${unmatched(preview, filter, terms)}.`,
     )
     if (preview.matched === 0 && topic !== undefined) await refuseUnknownTopic(context, topic)
     for (const text of warning) output.line(text)
@@ -64,18 +70,19 @@ export async function change(
   const report = await run({ ...why, signal: io.signal, onProgress }).finally(() => progress.end())
   output.object(report)
   output.line(
-    `${verb}: ${events(report.changed)} changed${skipped(report)}${unmatched(report, filter)}. Audit: ${report.action}`,
+    `${verb}: ${events(report.changed)} changed${skipped(report)}${unmatched(report, filter, terms)}. Audit: ${report.action}`,
   )
   if (!report.finished) return interrupted(context, goOnWith?.())
   return report.skipped + report.unmatched > 0 ? exitCodes.finding : exitCodes.fine
 }
 
 /** A script cannot distinguish a mistyped topic from one without failed events, so it gets an exit code. */
-async function refuseUnknownTopic({ operator, reading }: Context, topic: string): Promise<void> {
+async function refuseUnknownTopic({ operator, reading, terms }: Context, topic: string): Promise<void> {
   const { topics } = await operator.counts(reading)
   const known = topics.map((each) => each.topic)
   if (known.includes(topic)) return
-  const names = known.length === 0 ? 'The outbox has no events' : `Topics: ${known.slice(0, 20).join(', ')}`
+  const names =
+    known.length === 0 ? `The ${(await terms()).outbox} has no events` : `Topics: ${known.slice(0, 20).join(', ')}`
   throw new CliError(`The topic ${topic} has no events. ${names}.`, exitCodes.finding)
 }
 
@@ -91,12 +98,16 @@ export function interrupted({ output, words }: Context, more: readonly string[] 
   return exitCodes.interrupted
 }
 
-function unmatched({ unmatched: count, leftOut = 0, notFound = [] }: VerbReport, filter: object): string {
+function unmatched(
+  { unmatched: count, leftOut = 0, notFound = [] }: VerbReport,
+  filter: object,
+  terms: Vocabulary,
+): string {
   const others = count - notFound.length
   const isNarrowed = Object.keys(filter).some((field) => !['ids', 'eventIds', 'status'].includes(field))
   const ids = `${notFound.slice(0, 10).join(', ')}${notFound.length > 10 ? ', …' : ''}`
   const parts = [
-    [leftOut, 'left out, because later events of their keys are published'],
+    [leftOut, `left out, because later events of their keys are ${terms.published}`],
     [notFound.length, `${notFound.length === 1 ? 'does' : 'do'} not exist: ${ids}`],
     [
       others,
@@ -121,17 +132,25 @@ export async function agree({ options, io }: Context, question: string): Promise
 }
 
 /** What publishing these events again does to their order, and to consumers that had them before. */
-export function warningsOf(preview: Pick<VerbReport, 'laterPublished' | 'duplicateRisk'>): string[] {
-  return [laterWarning(preview), preview.duplicateRisk?.sentence].filter((text) => text !== undefined)
+export function warningsOf(preview: Pick<VerbReport, 'laterPublished' | 'duplicateRisk'>, terms: Vocabulary): string[] {
+  return [laterWarning(preview, terms), preview.duplicateRisk?.sentence].filter((text) => text !== undefined)
 }
 
 /** How publishing these events now breaks the order of their keys, or undefined when it does not. */
-function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>): string | undefined {
+function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>, terms: Vocabulary): string | undefined {
   if (laterPublished === undefined || laterPublished.events === 0) return undefined
   const { events: later, keys, atLeast, examples } = laterPublished
   const [first] = examples
   const example = first === undefined ? '' : `, as in ${first.topic}/${first.key ?? '(no key)'}`
-  return `Order: ${atLeast ? 'at least ' : ''}${events(later)} after them, in ${keys} ${keys === 1 ? 'key' : 'keys'}${example}, ${later === 1 ? 'is' : 'are'} published already. Consumers get these events late, and process them again if they have forgotten the event ids.`
+  const effect = terms.isInbox
+    ? 'These events take effect out of order.'
+    : 'Consumers get these events late, and process them again if they have forgotten the event ids.'
+  return `Order: ${atLeast ? 'at least ' : ''}${events(later)} after them, in ${keys} ${keys === 1 ? 'key' : 'keys'}${example}, ${later === 1 ? 'is' : 'are'} ${terms.published} already. ${effect}`
+}
+
+function unreadableWarning({ unreadable }: VerbReport, { command }: Vocabulary): string | undefined {
+  if (unreadable === undefined) return undefined
+  return `Unreadable messages have no key, so this leaves them. The inbox keeps ${unreadable}, which may have the same data. List them, and erase them by id: ${command('inorder failed list --topic inorder.unreadable')}`
 }
 
 function skipped({ skipped: count }: VerbReport): string {

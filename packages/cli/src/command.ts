@@ -1,6 +1,9 @@
+import type { Vocabulary } from '@inorder/core/watch'
 import type { Command } from 'commander'
 import { connect, type Connection } from './connection.ts'
-import type { Io } from './io.ts'
+import { explainError, missingSchemaLines, saysSchemaMissing } from './explain-error.ts'
+import { inboxesText } from './inboxes.ts'
+import { CliError, exitCodes, type Io } from './io.ts'
 import { createOutput, type Output } from './output.ts'
 import { type Configuration, readConfiguration } from './relay/environment-config.ts'
 
@@ -32,6 +35,8 @@ export interface Context extends Connection, LocalContext {
   readonly reading: { readonly statementTimeoutMs?: number }
   /** The configuration of the folder and the variables, read once and on demand. */
   readonly config: () => Promise<Configuration>
+  /** The words for this schema, which is an outbox or the inbox of a consumer. Read once and on demand. */
+  readonly terms: () => Promise<Vocabulary>
 }
 
 /** Options of the command itself, by their commander names. */
@@ -68,9 +73,29 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
       )
       const { statementTimeout } = options
       const reading = statementTimeout === undefined ? {} : { statementTimeoutMs: statementTimeout }
-      ended(await work({ ...connection, ...local, reading, config }, command.args, command.opts()))
+      const { client, schema } = connection
+      let known: Promise<Vocabulary> | undefined
+      const terms = (): Promise<Vocabulary> =>
+        (known ??= loadWatch().then(({ vocabulary }) => vocabulary({ client, schema }, reading)))
+      const context: Context = { ...connection, ...local, reading, config, terms }
+      ended(await work(context, command.args, command.opts()).catch((error: unknown) => explained(context, error)))
     })
   }
+}
+
+const loadWatch = () => import('@inorder/core/watch')
+
+/** The commands in the message of an error name the schema. For a missing one, it lists the inboxes that exist. */
+async function explained(context: Context, error: unknown): Promise<number> {
+  if (error === context.io.signal.reason) throw error
+  const { vocabularyOf } = await loadWatch()
+  const terms = vocabularyOf({ schema: context.schema })
+  if (!saysSchemaMissing(error)) {
+    const { message, exitCode } = explainError(error, terms.command)
+    throw new CliError(message, exitCode)
+  }
+  for (const line of missingSchemaLines(terms, await inboxesText(context))) context.output.note(line)
+  return exitCodes.finding
 }
 
 export function createLocalRunner(io: Io, words: readonly string[], ended: (code: number) => void): LocalRunner {

@@ -23,6 +23,8 @@ export interface Connection extends AsyncDisposable {
   readonly operator: Operator
   readonly client: SqlConnector
   readonly schema: string
+  /** Whether a flag, a variable or the configuration names the schema. */
+  readonly isSchemaNamed: boolean
 }
 
 /** Short, because a person is waiting. */
@@ -50,7 +52,8 @@ export async function connect(
   }
   const [source, url] = Object.entries(addresses).find(([, address]) => isGiven(address)) ?? []
   if (source === undefined || url === undefined) throw new CliError(noDatabase(cwd, options), exitCodes.usage)
-  const schema = options.schema ?? environmentValue(env, 'INORDER_SCHEMA') ?? config.schema ?? 'outbox'
+  const named = namedSchema(options, env, config)
+  const schema = named ?? 'outbox'
   const [{ default: driver }, { createOutbox, fromPg, urlProblem }] = await Promise.all([
     import('pg'),
     import('@inorder/core'),
@@ -77,12 +80,17 @@ export async function connect(
     }),
     client,
     schema,
+    isSchemaNamed: named !== undefined,
     async [Symbol.asyncDispose]() {
       await outbox.close()
       // The pool waits for a login that the server never answers.
       await Promise.race([pool.end(), setTimeout(endMs, undefined, { ref: false })])
     },
   }
+}
+
+export function namedSchema(options: ConnectionOptions, env: Io['env'], config: InorderConfig): string | undefined {
+  return options.schema ?? environmentValue(env, 'INORDER_SCHEMA') ?? config.schema
 }
 
 function noDatabase(cwd: string, { dotenv }: ConnectionOptions): string {

@@ -1,3 +1,4 @@
+import type { Vocabulary } from '@inorder/core/watch'
 import { CliError, exitCodes } from './io.ts'
 import { messageOf } from './message-of.ts'
 
@@ -11,7 +12,7 @@ export interface ErrorEnd {
 const unreachableCode = /^(DATABASE_UNREACHABLE|ECONN|ENOTFOUND|ETIMEDOUT|EAI_)/
 
 /** Decides by the codes of the error and of its causes. */
-export function explainError(error: unknown): ErrorEnd {
+export function explainError(error: unknown, command: Vocabulary['command'] = (line) => line): ErrorEnd {
   const message = messageOf(error)
   if (error instanceof CliError) return { message, exitCode: error.code }
   const codes = codesOf(error)
@@ -22,25 +23,31 @@ export function explainError(error: unknown): ErrorEnd {
       message: 'This server accepts no writes: it is a replica, or read-only. Use the address of the primary.',
       exitCode: exitCodes.unreachable,
     }
-  if (has('SCHEMA_MISSING')) {
-    const [, schema = ''] = /in schema "(.*?)"/.exec(message) ?? []
-    const letters = schema === schema.toLowerCase() ? '' : ' Names of schemas are case-sensitive.'
-    return {
-      message: `There is no outbox in schema "${schema}" of this database. Create it: inorder migrate up.${letters}`,
-      exitCode: exitCodes.finding,
-    }
-  }
   if (has('SCHEMA_BEHIND'))
-    return { message: `${message} On the command line: inorder migrate up.`, exitCode: exitCodes.finding }
+    return { message: `${message} On the command line: ${command('inorder migrate up')}`, exitCode: exitCodes.finding }
   if (has('42501') && !has('SCHEMA_DENIED'))
     return {
-      message: `${message}. The owner of the outbox gets the statements that grant it from: inorder doctor --operator-role ROLE`,
+      message: `${message}. The owner of the outbox gets the statements that grant it from: ${command('inorder doctor --operator-role ROLE')}`,
       exitCode: exitCodes.finding,
     }
   return {
     message,
     exitCode: codes.some((code) => unreachableCode.test(code)) ? exitCodes.unreachable : exitCodes.finding,
   }
+}
+
+export function saysSchemaMissing(error: unknown): boolean {
+  return codesOf(error).includes('SCHEMA_MISSING')
+}
+
+/** The database of a consumer may need no outbox, so its inboxes come before the advice to create one. */
+export function missingSchemaLines({ schema, outbox, command }: Vocabulary, inboxes: string | undefined): string[] {
+  const letters = schema === schema.toLowerCase() ? '' : ' Names of schemas are case-sensitive.'
+  const what = `There is no ${outbox} in schema "${schema}" of this database.${letters}`
+  const create = command('inorder migrate up')
+  return inboxes === undefined
+    ? [`${what} Create it: ${create}`]
+    : [what, inboxes, `For a new ${outbox}, run: ${create}`]
 }
 
 /** The codes of an error and of its causes. */

@@ -78,6 +78,11 @@ export function printable(text: string): string {
   return text.replaceAll(/\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`)
 }
 
+/** A state for people. Flags and JSON say `published` also in an inbox. */
+export function stateName(state: string, { published }: { readonly published: string }): string {
+  return state === 'published' ? published : state
+}
+
 /** A time for people, to the second. */
 export function time(ms: number | null | undefined): string {
   return ms === null || ms === undefined ? '-' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')

@@ -43,7 +43,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
 export function createProgram(io: Io, words: readonly string[], ended: (code: number) => void): Command {
   const program = new Command('inorder')
-    .description('Inspect a transactional outbox, explain why events wait, and fix them.')
+    .description('Inspect a transactional outbox or the inbox of a consumer, explain why events wait, and fix them.')
     .version(version)
     .option(
       '--url <url>',
@@ -52,7 +52,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
     )
     .option(
       '--schema <name>',
-      'schema of the outbox; default: INORDER_SCHEMA, that of inorder.config.ts, or outbox',
+      'schema of the outbox, or inbox_NAME of a consumer; default: INORDER_SCHEMA, that of inorder.config.ts, or outbox',
       parseName,
     )
     // Not --env-file: Node takes that flag for itself, also after the name of a script.

@@ -60,8 +60,8 @@ export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
     },
   },
   backoff: {
-    obeys: [...showing, '--dotenv'],
-    tolerates: ['--url', '--schema', '--statement-timeout', '--actor', ...consent],
+    obeys: [...showing, '--dotenv', '--schema'],
+    tolerates: ['--url', '--statement-timeout', '--actor', ...consent],
   },
   completion: { obeys: [], tolerates: [...showing, ...database, ...consent, '--actor'] },
 }

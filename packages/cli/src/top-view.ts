@@ -1,9 +1,9 @@
 import type { Count, RelayFacts, BlockedKeys } from '@inorder/core'
-import type { Verdict } from '@inorder/core/watch'
+import type { Verdict, Vocabulary } from '@inorder/core/watch'
 import type { Context } from './command.ts'
 import { age, printable, short, time } from './output.ts'
 import type { ShortError } from './short-error.ts'
-import { verdictLines } from './verdict-lines.ts'
+import { brokerState, verdictLines } from './verdict-lines.ts'
 
 /** One sample of an outbox. */
 export interface View {
@@ -62,7 +62,7 @@ export async function takeView({ client, schema, reading }: Context): Promise<Vi
 const count = ({ count: n, more }: Count): string => `${n}${more ? '+' : ''}`
 
 /** A sample as one line, for a pipe. */
-export function viewLine(view: View): string {
+export function viewLine(view: View, terms: Vocabulary): string {
   const { perSecond } = view
   const { level, headline } = view.verdict
   const least = view.atLeast ? '+' : ''
@@ -76,28 +76,29 @@ export function viewLine(view: View): string {
     `retrying ${count(view.retrying)}`,
     `blocked ${count(view.blocked)}`,
     `blocked keys ${view.lanes.length}${view.moreLanes ? '+' : ''}`,
-    `relays ${view.relays.length}`,
+    `${terms.relay}s ${view.relays.length}`,
     view.trouble === undefined ? `${level}: ${headline}` : `NOT CURRENT: ${view.trouble}`,
   ].join('  ')
 }
 
 /** A sample as the lines of a screen. */
-export function viewScreen(view: View, shortError: ShortError): readonly string[] {
+export function viewScreen(view: View, terms: Vocabulary, shortError: ShortError): readonly string[] {
   const { perSecond, lanes, relays } = view
   const least = view.atLeast ? '+' : ''
   const lines = [
     `inorder  ${time(view.atMs)}${view.trouble === undefined ? '' : `  NOT CURRENT: ${view.trouble}`}`,
     '',
-    ...(view.trouble === undefined ? [...verdictLines(view.verdict, view.atMs, 1), ''] : []),
+    ...(view.trouble === undefined ? [...verdictLines(view.verdict, view.atMs, terms, 1), ''] : []),
     `per second   in ${perSecond.enqueued}${least}   out ${perSecond.published}${least}   failed ${perSecond.failed}${least}   (last ${windowMs / 1000} s)`,
     `pending      ready ${count(view.ready)}   retrying ${count(view.retrying)}   blocked ${count(view.blocked)}   oldest ${age(view.oldestPendingAgeMs)}`,
     `others       scheduled ${count(view.scheduled)}   held ${count(view.held)}   failed ${count(view.failed)}   paused ${view.holds}`,
     '',
-    relays.length === 0 ? 'No relay is alive.' : 'relays',
-    ...relays.map(({ relay, group, slots, state }) => {
+    relays.length === 0 ? `No ${terms.relay} is alive.` : `${terms.relay}s`,
+    ...relays.map((each) => {
+      const { relay, group, slots, state } = each
       const unavailable = state.unavailable?.map(({ destination }) => destination).join(',') ?? ''
       const down = unavailable === '' ? '' : `   unavailable ${short(unavailable, 40)}`
-      return `  ${relay}   ${group}   ${slots} slots   ${state.publisher ?? '-'}   ${state.eventsInFlight ?? 0} in flight${down}`
+      return `  ${relay}   ${group}   ${slots} slots   ${brokerState(each) ?? '-'}   ${state.eventsInFlight ?? 0} in flight${down}`
     }),
     '',
     lanes.length === 0 ? 'No blocked keys.' : `blocked keys${view.moreLanes ? ', the first of them' : ''}`,

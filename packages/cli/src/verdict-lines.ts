@@ -1,10 +1,12 @@
-import type { Verdict, VerdictProblem } from '@inorder/core/watch'
+import type { RelayFacts } from '@inorder/core'
+import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
 import { age, short, time } from './output.ts'
 
 /** The verdict for a terminal: each problem, the first `explained` ones with their beginning, their error and what to do. */
 export function verdictLines(
   { level, headline, problems }: Verdict,
   atMs: number,
+  { command }: Vocabulary,
   explained: number = Infinity,
 ): string[] {
   if (problems.length === 0) return [labelled(level, headline)]
@@ -16,7 +18,7 @@ export function verdictLines(
       ...(sinceMs === null ? [] : [labelled('  since', `${time(sinceMs)}, ${age(atMs - sinceMs)} ago`)]),
       ...(error === null ? [] : [labelled('  error', short(error, 300))]),
       labelled('  to do', action),
-      labelled('  see', `inorder ${commandFor(problem)}`),
+      labelled('  see', command(`inorder ${commandFor(problem)}`)),
     ]
   })
 }
@@ -27,4 +29,9 @@ function commandFor({ cause, event }: VerdictProblem): string {
   if (cause === 'failed') return 'failed groups'
   if (cause === 'paused') return 'blocked'
   return event === null ? 'relays' : `why ${event}`
+}
+
+/** What a relay says of its broker: the state of its publisher, or in a consumer that of its receiver. */
+export function brokerState({ state }: RelayFacts): string | undefined {
+  return state.receiver?.status ?? state.publisher
 }

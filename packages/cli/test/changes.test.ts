@@ -245,7 +245,7 @@ describe('a command that changes events', () => {
     expect((await cli('why', '1')).stdout).toContain('paused its topic at')
     expect(await cli('release', '--topic', 'orders', '--yes')).toMatchObject({
       code: 0,
-      stdout: 'orders is published again.\n',
+      stdout: 'orders is resumed.\n',
     })
     expect(await cli('release', '--topic', 'orders', '--yes')).toMatchObject({ code: 1 })
   })

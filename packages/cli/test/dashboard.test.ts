@@ -4,6 +4,7 @@ import { createOutbox, fromPg } from '@inorder/core'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
 import { folderWithConfig } from './program.ts'
 import { type Ended, inorder } from './terminal.ts'
 
@@ -28,7 +29,7 @@ afterAll(() => pool.end())
 async function serve(args: string[], env: Variables = {}): Promise<{ url: string; stop: () => Promise<Ended> }> {
   const interrupt = new AbortController()
   const printed = new EventEmitter()
-  const ended = inorder(['--url', database, ...args], {
+  const ended = inorder(args.includes('--url') ? args : ['--url', database, ...args], {
     env,
     interrupt,
     cwd: folderWithConfig(args.includes('relay') ? config : undefined),
@@ -94,5 +95,21 @@ describe('inorder dashboard --host', () => {
     const { code, stderr } = await inorder(['--url', database, 'dashboard', '--port', '0', '--host', host], { env })
     expect([code, stderr]).toEqual([2, expect.stringContaining(problem)])
     expect(stderr).not.toContain('hunter2')
+  })
+})
+
+describe('inorder dashboard in the database of a consumer', () => {
+  it.each([
+    ['opens the only inbox', false, [], /<title>.* \/ inbox_billing ·/],
+    ['lists the inbox and the outbox', true, [], /~inbox_billing\/now.*~outbox\/now/s],
+    ['shows only the schema that is named', true, ['--schema', 'outbox'], /<title>.* \/ outbox ·/],
+  ])('%s', async (_, hasOutbox, flags, expected) => {
+    await using fixture = await consumerFixture()
+    if (hasOutbox) await createOutbox({ client: fromPg(fixture.pool) }).migrate()
+    const { url, stop } = await serve(['--url', fixture.url, 'dashboard', '--port', '0', ...flags])
+    const entered = await fetch(url, { redirect: 'manual' })
+    const cookie = entered.headers.get('set-cookie')?.split(';')[0] ?? ''
+    expect(await (await fetch(new URL('/', url), { headers: { cookie } })).text()).toMatch(expected)
+    await stop()
   })
 })

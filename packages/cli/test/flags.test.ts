@@ -47,6 +47,7 @@ const unseen: Readonly<Record<string, string>> = {
   '--wait-ms': 'needs a locked table',
   'purge --actor': 'is sent after a write, which the database refuses here',
   'ordering set --actor': 'the same',
+  'backoff --schema': 'matters only for an inbox, as in inbox.test.ts',
   'verify --limit': 'needs more keys with faults than its limit',
 }
 

@@ -8,12 +8,13 @@ import {
   textOption,
 } from './contract/option-table.ts'
 import type { SqlConnector } from './contract/sql-client.ts'
+import { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf } from './contract/vocabulary.ts'
 import { type Backlog, type BacklogState, readBacklogOnce } from './operate/backlog.ts'
 import type { CountsOptions } from './operate/counts.ts'
 import { type EventsInState, eventsInState as listInState, type InStateOptions } from './operate/events-in-state.ts'
 import { type Change, type FollowFilter, type FollowOptions, follow as followChanges } from './operate/follow.ts'
 import { databaseName as readDatabaseName, type Overview, overview as readOverview } from './operate/overview.ts'
-import { type ReadingOptions, readingTable } from './operate/reading.ts'
+import { type ReadingOptions, readingTable, withReading } from './operate/reading.ts'
 import {
   history as countHistory,
   type HistoryOptions,
@@ -21,12 +22,14 @@ import {
   type Recent,
   type RecentOptions,
 } from './operate/recent.ts'
+import { listSchemas, readVocabulary } from './operate/schemas.ts'
 import type { ReadingParts } from './operate/session.ts'
 import { namesOf } from './storage/names.ts'
 import type { History } from './storage/operate/count-history.ts'
 
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
+export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
 export type { VerdictCause, VerdictProblem } from './operate/verdict/problem.ts'
 export type { Verdict } from './operate/verdict/verdict.ts'
 export type { HistoryStep } from './storage/operate/count-history.ts'
@@ -119,6 +122,29 @@ export async function history(outbox: WatchedOutbox, options: HistoryOptions): P
 export async function databaseName(outbox: WatchedOutbox): Promise<string> {
   checkOptions('databaseName', outbox, watchedTable)
   return readDatabaseName(partsOf(outbox))
+}
+
+/** The words for a schema: those of an outbox, or of a consumer's inbox. @throws OutboxError as `databaseName`. */
+export async function vocabulary(outbox: WatchedOutbox, options: ReadingOptions = {}): Promise<Vocabulary> {
+  checkOptions('vocabulary', { ...outbox, ...options }, { ...watchedTable, ...readingTable })
+  const parts = partsOf(outbox)
+  return withReading(parts, options, (session) => readVocabulary(session, parts.names))
+}
+
+export interface FindSchemasOptions extends ReadingOptions, Pick<WatchedOutbox, 'client'> {
+  /** Names of schemas, in which `*` stands for any text: `inbox_*`. */
+  readonly schemas: readonly string[]
+}
+
+/** Finds the outboxes and the inboxes of a database, sorted by name. @throws OutboxError as `databaseName`. */
+export async function findSchemas(options: FindSchemasOptions): Promise<FoundSchema[]> {
+  checkOptions('findSchemas', options, {
+    client: required(objectOption('connect')),
+    schemas: required(listOption(textOption({ maxBytes: 255 }))),
+    ...readingTable,
+  })
+  const { client, schemas, ...reading } = options
+  return withReading(partsOf({ client }), reading, (session) => listSchemas(session, schemas))
 }
 
 function partsOf({ client, schema = 'outbox' }: WatchedOutbox): ReadingParts {

@@ -15,9 +15,9 @@ import {
 export interface DashboardOptions {
   /** The PostgreSQL client, on its own small pool: `fromPg(new pg.Pool({ connectionString, max: 2 }))`. */
   readonly client: SqlConnector
-  /** Schema that holds the tables. Default `outbox`. */
+  /** Schema of an outbox, or of the inbox of a consumer: `consumer.schema`. Default `outbox`. */
   readonly schema?: string
-  /** Instead of `schema`: names or patterns of many outboxes, as in `['tenant_*']`. The visitor chooses one. */
+  /** Instead of `schema`: names or patterns of many outboxes and inboxes, as in `['outbox', 'inbox_*']`. The visitor chooses one. */
   readonly schemas?: readonly string[]
   /**
    * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. An

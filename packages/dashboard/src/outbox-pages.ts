@@ -6,6 +6,7 @@ import {
   type SqlClient,
   syncResult,
 } from '@inorder/core'
+import { unreadableTopic, vocabulary, type Vocabulary } from '@inorder/core/watch'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
@@ -46,11 +47,12 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
   const outbox = createOutbox({ client: client as SqlClient<never>, schema })
   const latest = createLooks({ client, schema })
   const recoveries = createRecoveries()
+  const readTerms = (): Promise<Vocabulary> => vocabulary({ client, schema })
 
   const pages: Readonly<Record<PageName, (operator: Operator, fields: Fields) => Promise<Answer>>> = {
-    now: async () => nowPage(await latest()),
+    now: async () => nowPage(await latest(), schema),
     async events(operator, fields) {
-      const body = await eventsPage({ client, schema }, operator, fields)
+      const body = await eventsPage({ client, schema }, operator, fields, await readTerms())
       return body === undefined ? notFound : { title: 'Events', page: 'events', body }
     },
     async blocked(operator) {
@@ -58,18 +60,25 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
       return { title: 'Blocked keys', page: 'blocked', isLive: true, body }
     },
     async failures(operator) {
-      const body = failuresPage(await operator.failures({ limit: groupedFailures }), recoveries, readOnly)
+      const body = failuresPage(
+        await operator.failures({ limit: groupedFailures }),
+        recoveries,
+        readOnly,
+        await readTerms(),
+      )
       return { title: 'Failures', page: 'failures', isLive: true, body }
     },
     async activity(operator, { before }) {
-      const body = activityPage(await operator.audit(before === undefined ? {} : { before }))
+      const body = activityPage(await operator.audit(before === undefined ? {} : { before }), await readTerms())
       return { title: 'Activity', page: 'activity', body }
     },
     async event(operator, { id = '', content: asked }) {
       const why = await operator.why({ id })
-      const stored = asked === undefined ? undefined : await operator.content({ id })
+      // An unreadable message has nothing else by which to know it.
+      const isShown = asked !== undefined || why.event?.topic === unreadableTopic
+      const stored = isShown ? await operator.content({ id }) : undefined
       const content = stored === undefined || why.event === undefined ? undefined : redacted(redact, stored, why.event)
-      return { title: `Event ${id}`, body: eventPage({ why, readOnly, content }) }
+      return { title: `Event ${id}`, body: eventPage({ why, readOnly, content, terms: await readTerms() }) }
     },
     async key(operator, { topic = '', key = '' }) {
       // The first finds open events however old they are, the second others among the latest of the outbox.
@@ -81,16 +90,22 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
         : pauses.some((pause) => pause.laneTopic === topic && pause.laneKey === key)
           ? 'key'
           : undefined
-      return { title: key, query: key, body: keyPage({ topic, key, open, latest: newest, paused, readOnly }) }
+      return {
+        title: key,
+        query: key,
+        body: keyPage({ topic, key, open, latest: newest, paused, readOnly, terms: await readTerms() }),
+      }
     },
     async search(operator, { q = '' }) {
       const query = q.trim()
       if (query === '') return { to: 'now' }
       const found = await search(operator, query)
-      return 'page' in found ? { to: found.page } : { title: query, query, body: resultsPage(query, found) }
+      return 'page' in found
+        ? { to: found.page }
+        : { title: query, query, body: resultsPage(query, found, await readTerms()) }
     },
     async action(operator, fields) {
-      const asked = await preview(operator, fields)
+      const asked = await preview(operator, fields, await readTerms())
       if (asked === undefined) return notFound
       const form = readOnly || asked.isVoid ? html`<p>${given(asked.text, 1000)}</p>` : actionForm(asked, fields)
       return { title: asked.button, body: html`<h1>${asked.button}</h1>${form}<p><a href="${asked.back}">Back</a></p>` }
@@ -99,9 +114,10 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
 
   async function perform(operator: Operator, request: Request): Promise<Answer> {
     const fields = Object.fromEntries(new URLSearchParams(await request.text()))
-    const asked = await preview(operator, fields)
+    const terms = await readTerms()
+    const asked = await preview(operator, fields, terms)
     if (asked === undefined) return refused(400, 'This form was not sent by the dashboard.')
-    const done = await act(operator, fields, recoveries)
+    const done = await act(operator, fields, recoveries, terms)
     return { title: done, body: html`<h1>${done}</h1><p><a class="button" href="${asked.back}">Continue</a></p>` }
   }
 

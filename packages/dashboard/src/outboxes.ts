@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { SqlConnector } from '@inorder/core'
-import { findOutboxes } from '@inorder/core/many'
-import { overview, type Verdict } from '@inorder/core/watch'
+import { findSchemas, overview, type Verdict } from '@inorder/core/watch'
 
 /** One of many outboxes, with what was last seen of it. Before its first turn it has neither verdict nor error. */
 export interface JudgedOutbox {
@@ -11,7 +10,7 @@ export interface JudgedOutbox {
   readonly readAtMs?: number
 }
 
-/** The outboxes among which a visitor chooses. */
+/** The outboxes and inboxes among which a visitor chooses. */
 export interface Outboxes {
   has(schema: string): Promise<boolean>
   /** All of them. Starts to judge them again, if their verdicts are old. */
@@ -34,7 +33,9 @@ export function createOutboxes(client: SqlConnector, schemas: readonly string[])
   let nextRoundAtMs = 0
 
   async function list(): Promise<readonly string[]> {
-    names = (await findOutboxes({ client, schemas })).flatMap(({ schema }) => schema ?? [])
+    const found = await findSchemas({ client, schemas })
+    // A name without a pattern is listed also if it is missing, so that its row reports that.
+    names = [...new Set([...schemas.filter((name) => !name.includes('*')), ...found.map(({ schema }) => schema)])]
     return names
   }
 

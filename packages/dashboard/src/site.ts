@@ -1,5 +1,5 @@
 import { OutboxError } from '@inorder/core'
-import { databaseName } from '@inorder/core/watch'
+import { databaseName, vocabularyOf } from '@inorder/core/watch'
 import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
 import { layout, type Place } from './layout.ts'
@@ -66,7 +66,9 @@ export function createSite(options: DashboardOptions): Site {
       const served = Object.hasOwn(files, last) ? files[last] : undefined
       if (served !== undefined) return file(...served)
       const schema = outboxes === undefined ? (options.schema ?? 'outbox') : schemaOf(folder)
-      const answer = await route(request, last === '' ? 'now' : last, schema, actor).catch(errorPage)
+      const answer = await route(request, last === '' ? 'now' : last, schema, actor).catch((error: unknown) =>
+        errorPage(error, schema),
+      )
       if ('to' in answer) return redirect(answer.to)
       const place: Place = { database, schema, isOneOfMany: outboxes !== undefined }
       return send(answer.status ?? 200, layout(answer, place))
@@ -84,10 +86,14 @@ function schemaOf(folder: string): string | undefined {
   return name === undefined ? undefined : (new URLSearchParams(`name=${name.replaceAll('+', '%2B')}`).get('name') ?? '')
 }
 
-function errorPage(error: unknown): Answer {
+function errorPage(error: unknown, schema = 'outbox'): Answer {
   // With a cause it is not the request that is wrong, but the connection.
   const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
   return isAsked
     ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', messageOf(error))}` }
-    : { status: 503, title: 'Critical', body: unreadPart(error, 'Reload this page to try again.') }
+    : {
+        status: 503,
+        title: 'Critical',
+        body: unreadPart(error, 'Reload this page to try again.', vocabularyOf({ schema })),
+      }
 }

@@ -1,4 +1,11 @@
 import type { Count, EventFacts, VerbReport } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
+
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** A state as people read it. Addresses say `published` also in an inbox. */
+export const stateName = (state: string, { published }: Vocabulary): string =>
+  state === 'published' ? published : state
 
 /** A duration in one unit. */
 export function span(ms: number): string {
@@ -40,6 +47,7 @@ export type Effect = { readonly matched: number } & {
 export function consequence(
   verb: string,
   { matched, laterPublished: later, released, duplicateRisk }: Effect,
+  { publish, published, consumers }: Vocabulary,
   events: string = many(exactly(matched), 'event'),
 ): string {
   if (verb === 'discard') {
@@ -47,15 +55,15 @@ export function consequence(
       released === undefined || released.events === 0
         ? ''
         : `, and unblock ${many(exactly(released.events, released.atLeast), 'event')} behind ${matched === 1 ? 'it' : 'them'}`
-    return `Delete ${events} permanently${waiting}. ${matched === 1 ? 'It is' : 'They are'} never published, and cannot be restored.`
+    return `Delete ${events} permanently${waiting}. ${matched === 1 ? 'It is' : 'They are'} never ${published}, and cannot be restored.`
   }
   const order =
     later === undefined || later.events === 0
       ? `The later events of ${matched === 1 ? 'its key' : 'each key'} follow in sequence.`
       : matched === 1
-        ? 'Later events of its key are already published: consumers will see this one late.'
-        : `${many(exactly(later.keys, later.atLeast), 'key')} already ${later.keys === 1 ? 'has' : 'have'} later events published: their consumers will see these late.`
-  return `Publish ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}`
+        ? `Later events of its key are already ${published}: ${consumers} will see this one late.`
+        : `${many(exactly(later.keys, later.atLeast), 'key')} already ${later.keys === 1 ? 'has' : 'have'} later events ${published}: their ${consumers} will see these late.`
+  return `${capital(publish)} ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}`
 }
 
 export function messageOf(error: unknown): string {

@@ -137,6 +137,7 @@ describe('a dashboard of many outboxes', () => {
     )
     expect(titles).toEqual([
       ['Critical', 'tenant_a'],
+      ['Event', 'tenant_a'],
       ['Unknown', 'tenant b+ü'],
     ])
   })

@@ -1,6 +1,7 @@
 import type { Publisher, RetryRules, RetryWait } from '@inorder/core'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { LocalContext, LocalRunner, Own } from '../command.ts'
+import { namedSchema } from '../connection.ts'
 import { readConfiguration } from '../relay/environment-config.ts'
 import { exitCodes } from '../io.ts'
 import { age } from '../output.ts'
@@ -28,9 +29,13 @@ function parseNumber(text: string): number {
   return given
 }
 
-async function backoff({ io, output }: LocalContext, _: readonly string[], own: Own): Promise<number> {
+async function backoff({ io, output, options }: LocalContext, _: readonly string[], own: Own): Promise<number> {
   const { base, cap, min = base, max = cap, attempts } = own as Readonly<Record<string, number | undefined>>
-  const config = await readConfiguration(io)
+  const all = await readConfiguration(io)
+  const { vocabularyOf } = await import('@inorder/core/watch')
+  const { isInbox } = vocabularyOf({ schema: namedSchema(options, io.env, all) ?? 'outbox' })
+  // The configured relay belongs to an outbox.
+  const config = isInbox ? { ...all, relay: undefined } : all
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- a configuration may have the old names
   const { backoffBaseMs, backoffCapMs, ...relay }: RetryRules = config.relay ?? {}
   const { retrySchedule } = await import('@inorder/core')
@@ -42,6 +47,8 @@ async function backoff({ io, output }: LocalContext, _: readonly string[], own: 
   const publisher = config.relay?.publisher
   // Only `relay run` and `doctor` call the function, which may need the broker.
   const suggested = (publisher as Partial<Publisher> | undefined)?.capabilities?.defaults
+  if (isInbox && Object.keys(given).length < 3)
+    output.note('A consumer has its options in its code. Give --min, --max and --attempts if it changes the defaults.')
   const { waits, more, lastsMs } = retrySchedule(given, suggested)
   if (output.json) {
     for (const wait of waits) output.object(wait)

@@ -1,4 +1,5 @@
 import type { DiscardFilter, EraseFilter, ReplayFilter, RequeueFilter, VerbReport } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import { type Command, Option } from 'commander'
 import { agree, change, events, interrupted, warningsOf } from '../change.ts'
 import type { Context, Own, Runner } from '../command.ts'
@@ -49,11 +50,12 @@ export function addChangeCommands(program: Command, runner: Runner): void {
     erase,
   )
   runner(
-    addFilterOptions(withEvents(program.command('replay').description('publish published events again')), [
-      ...common,
-      'publishedFrom',
-      'publishedTo',
-    ]),
+    addFilterOptions(
+      withEvents(
+        program.command('replay').description('publish published events again; in an inbox, run their handlers again'),
+      ),
+      [...common, 'publishedFrom', 'publishedTo'],
+    ),
     replay,
   )
   runner(
@@ -147,11 +149,11 @@ export async function discard(context: Context, named: readonly string[], own: O
   })
 }
 
-function lost({ matched, released }: VerbReport): string | undefined {
+function lost({ matched, released }: VerbReport, { published }: Vocabulary): string | undefined {
   if (matched === 0) return undefined
   const { events: behind = 0, atLeast = false } = released ?? {}
   const unblocked = behind === 0 ? '' : ` It unblocks ${atLeast ? 'at least ' : ''}${events(behind)} behind them.`
-  return `Discarded events are never published and cannot be restored.${unblocked}`
+  return `Discarded events are never ${published} and cannot be restored.${unblocked}`
 }
 
 async function erase(context: Context, named: readonly string[], own: Own): Promise<number> {
@@ -161,10 +163,8 @@ async function erase(context: Context, named: readonly string[], own: Own): Prom
   return change(context, {
     verb: 'erase',
     run: (options) => context.operator.erase(filter, options),
-    consequence: ({ matched }) =>
-      matched === 0
-        ? undefined
-        : 'Erased content cannot be restored. Events that are not published yet are published without it.',
+    consequence: ({ matched }, { erasing }) =>
+      matched === 0 ? undefined : `Erased content cannot be restored. ${erasing}`,
     reason: own.reason,
     filter,
   })
@@ -222,7 +222,8 @@ export async function recover(context: Context, own: Own): Promise<number> {
   const target = { fingerprint: group, ...ofTopic }
   const given = { ...reading, canary, growth, signal: io.signal, ...(reason === undefined ? {} : { reason }) }
   const preview = await operator.recover(target, { ...given, dryRun: true })
-  const warnings = warningsOf(preview)
+  const terms = await context.terms()
+  const warnings = warningsOf(preview, terms)
   if (options.dryRun || preview.matched === 0) {
     output.object(preview)
     output.line(
@@ -243,14 +244,14 @@ export async function recover(context: Context, own: Own): Promise<number> {
     .recover(target, {
       ...given,
       onProgress(step) {
-        const text = `step ${step.step}: ${step.requeued} requeued, ${step.published} published`
+        const text = `step ${step.step}: ${step.requeued} requeued, ${step.published} ${terms.published}`
         progress.show(text, step, step.published / preview.matched)
       },
     })
     .finally(() => progress.end())
   output.object(report)
   output.line(
-    `${report.end}: ${events(report.requeued)} requeued, ${report.published} published, ${report.failedAgain} failed again.`,
+    `${report.end}: ${events(report.requeued)} requeued, ${report.published} ${terms.published}, ${report.failedAgain} failed again.`,
   )
   if (report.end === 'aborted') return interrupted(context)
   return report.end === 'done' ? exitCodes.fine : exitCodes.finding

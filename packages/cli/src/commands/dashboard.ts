@@ -35,12 +35,8 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
   const { io, output } = context
   const { port, host, schemas, readOnly } = own as ServedDashboard
-  await using server = await serveDashboard(context, {
-    port,
-    host,
-    readOnly,
-    schemas: await schemasOf(context, schemas),
-  })
+  const { schema, schemas: many } = await shownOf(context, await schemasOf(context, schemas))
+  await using server = await serveDashboard({ ...context, schema }, { port, host, readOnly, schemas: many })
   output.object({ url: server.url })
   // No full stop after the link: terminals take it for a part of the secret.
   output.line(`The dashboard is at ${server.url}`)
@@ -49,6 +45,21 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   output.line(`${asks}Stop it with Ctrl-C.`)
   if (!io.signal.aborted) await once(io.signal, 'abort')
   return exitCodes.fine
+}
+
+/** The dashboard also starts while its database is down, so it waits only this long, in ms. */
+const findMs = 2000
+
+/** Without a named schema: the outbox and the inboxes that the database has now. */
+async function shownOf(
+  { client, schema, isSchemaNamed }: Context,
+  schemas: ServedDashboard['schemas'],
+): Promise<Pick<Context, 'schema'> & Pick<ServedDashboard, 'schemas'>> {
+  if (schemas !== undefined || isSchemaNamed) return { schema, schemas }
+  const { findSchemas } = await import('@inorder/core/watch')
+  const all = await findSchemas({ client, schemas: [schema, 'inbox_*'], statementTimeoutMs: findMs }).catch(() => [])
+  const found = all.flatMap((each) => (each.isInbox || each.schema === schema ? each.schema : []))
+  return found.length > 1 ? { schema, schemas: found } : { schema: found[0] ?? schema }
 }
 
 export interface ServedDashboard {

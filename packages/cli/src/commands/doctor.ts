@@ -1,6 +1,7 @@
 import type { CheckFinding, InboxUse, RoleUse, Severity } from '@inorder/core/doctor'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
+import { isInbox, noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
 import type { Output } from '../output.ts'
 import { dayMs, parseDays } from '../days.ts'
@@ -59,9 +60,12 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
     given[`${use}Role`].map((role) => ({ role, use })),
   )
   const doctor = await import('@inorder/core/doctor')
+  // The configured relay belongs to an outbox.
+  const isOutbox = !(await isInbox(context))
+  const none = { relay: undefined, unused: [] }
   // With --no-broker the doctor also works where the configuration cannot be read.
-  const { relay, unused } = await context.config().catch(() => ({ relay: undefined, unused: [] }))
-  const checked = given.broker ? await configuredRelay(context) : undefined
+  const { relay, unused } = isOutbox ? await context.config().catch(() => none) : none
+  const checked = given.broker && isOutbox ? await configuredRelay(context) : undefined
   for (const sentence of unused) output.note(sentence)
   const { severity, findings } = await doctor.diagnose({
     client,
@@ -74,15 +78,17 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
     ...reading,
   })
   const shown = given.all === true || output.json ? findings : findings.filter((finding) => finding.severity !== 'ok')
-  print(output, shown)
+  const { vocabularyOf } = await import('@inorder/core/watch')
+  print(output, shown, vocabularyOf({ schema }).command('inorder doctor --json'))
   output.line(summary(findings))
+  if (findings.some(({ evidence }) => evidence.state === 'missing')) await noteInboxes(context)
   return severity === 'error' ? exitCodes.finding : exitCodes.fine
 }
 
 /** The worst first. */
 const order: readonly Severity[] = ['error', 'warning', 'info', 'ok']
 
-function print(output: Output, findings: readonly CheckFinding[]): void {
+function print(output: Output, findings: readonly CheckFinding[], asJson: string): void {
   if (output.json) {
     for (const finding of findings) output.object(finding)
     return
@@ -113,16 +119,16 @@ function print(output: Output, findings: readonly CheckFinding[]): void {
     [
       { title: 'check', of: ({ id }) => id },
       { title: 'fix', of: ({ kind }) => kind },
-      { title: 'what to do', of: ({ kind, line }) => whatToDo(kind, line) },
+      { title: 'what to do', of: ({ kind, line }) => whatToDo(kind, line, asJson) },
     ],
     '',
   )
 }
 
 /** A statement of several lines does not fit a table, and different white space would create another function. */
-function whatToDo(kind: string | undefined, line: string): string {
+function whatToDo(kind: string | undefined, line: string, asJson: string): string {
   if (kind !== 'sql') return line
-  return line.includes('\n') ? 'inorder doctor --json shows the full statements' : `${line};`
+  return line.includes('\n') ? `${asJson} shows the full statements` : `${line};`
 }
 
 function summary(findings: readonly CheckFinding[]): string {

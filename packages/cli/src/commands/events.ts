@@ -1,10 +1,13 @@
 import type { Why } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
+import { commandLine } from '../command-line.ts'
 import { addFilterOptions, filterOf } from '../filter-options.ts'
 import { parseRowId, referenceOf } from '../ids.ts'
+import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { age, short, time } from '../output.ts'
+import { age, short, stateName, time } from '../output.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
@@ -62,11 +65,25 @@ export function addEventCommands(program: Command, runner: Runner): void {
   )
 }
 
+/** Of an unreadable message. */
+const shownBytes = 1000
+
 export async function why(context: Context, [given = '']: readonly string[], own: Own): Promise<number> {
-  const { output } = context
+  const { output, operator, reading } = context
   const answer = await answerFor(context, given, (own as { topic?: string }).topic)
   output.object(answer)
-  if (!output.json) explain(answer, (text) => output.line(text), await loadShortError())
+  if (!output.json) {
+    const { unreadableTopic } = await import('@inorder/core/watch')
+    const terms = await context.terms()
+    const { event } = answer
+    explain(answer, terms, (text) => output.line(text), await loadShortError())
+    if (event?.topic === unreadableTopic && event.bytes !== null) {
+      const found = await operator.content({ id: event.id }, { ...reading, maxBytes: shownBytes })
+      output.line(`content: ${new TextDecoder().decode(found?.payload ?? undefined)}`)
+      if (event.bytes > shownBytes) output.line(`all of it: ${terms.command(`inorder event ${event.id} --payload`)}`)
+    }
+  }
+  if (answer.state === 'unknown' && !context.isSchemaNamed) await noteInboxes(context)
   return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
 }
 
@@ -79,14 +96,16 @@ async function answerFor(context: Context, given: string, topic: string | undefi
   const ofKey = found.find(({ key }) => key === given)
   if (topic === undefined && byId !== undefined && (byId.state !== 'unknown' || ofKey === undefined)) {
     if (ofKey !== undefined && ofKey.id !== byId.event?.id)
-      output.note(`${given} is also a key: inorder why ${given} --topic ${ofKey.topic}`)
+      output.note(
+        `${given} is also a key: ${(await context.terms()).command(commandLine(['why', given, '--topic', ofKey.topic]))}`,
+      )
     return byId
   }
   const byKey = await whyKey(context, given, topic === undefined ? found.map((event) => event.topic) : [topic])
   if (byKey !== undefined) return byKey
   if (byId?.event !== undefined && byId.event.topic === topic) return byId
   throw new CliError(
-    `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or held. List the others: inorder events --key ${given}`,
+    `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or held. List the others: ${(await context.terms()).command(commandLine(['events', '--key', given]))}`,
     exitCodes.finding,
   )
 }
@@ -106,16 +125,19 @@ async function whyKey(
 
 function explain(
   { state, sentence, action, event, failures }: Why,
+  terms: Vocabulary,
   line: (text: string) => void,
   shortError: ShortError,
 ): void {
-  line(`${state}: ${sentence}`)
+  line(`${stateName(state, terms)}: ${sentence}`)
   line(`next: ${action}`)
   if (event !== undefined) {
     line('')
     const type = event.type === null ? '' : `  ${event.type}`
     line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
-    line(`${event.status}, ${event.attempts} attempts, ${event.requeues} requeues, written ${time(event.createdAtMs)}`)
+    line(
+      `${stateName(event.status, terms)}, ${event.attempts} attempts, ${event.requeues} requeues, written ${time(event.createdAtMs)}`,
+    )
   }
   for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))
     line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${shortError(error, 120)}`)
@@ -128,13 +150,14 @@ async function events(context: Context, _: readonly string[], own: Record<string
 
 /** Shows a page of events. Resolves with their number. */
 export async function listEvents(
-  { operator, output, reading }: Context,
+  { operator, output, reading, terms }: Context,
   own: Readonly<Record<string, unknown>>,
   empty: string,
 ): Promise<number> {
   const { status, limit, before } = own as { status?: ['pending']; limit: number; before?: string }
   const filter = { ...filterOf(own), ...(status === undefined ? {} : { status }) }
   const page = await operator.events(filter, { ...reading, limit, ...(before === undefined ? {} : { before }) })
+  const named = await terms()
   const now = Date.now()
   const shortError = await loadShortError()
   output.rows(
@@ -144,7 +167,7 @@ export async function listEvents(
       { title: 'topic', of: ({ topic }) => topic },
       { title: 'key', of: ({ key }) => short(key, 40) },
       { title: 'type', of: ({ type }) => type },
-      { title: 'status', of: (row) => row.status },
+      { title: 'status', of: (row) => stateName(row.status, named) },
       { title: 'attempts', of: ({ attempts }) => attempts, right: true },
       { title: 'age', of: ({ createdAtMs }) => age(now - createdAtMs), right: true },
       { title: 'last error', of: ({ lastError }) => shortError(lastError) },
@@ -159,13 +182,16 @@ export async function listEvents(
 const maxBytes = 64 * 1024 * 1024
 
 async function content(
-  { operator, output, io, reading }: Context,
+  { operator, output, io, reading, schema }: Context,
   [given = '']: readonly string[],
   own: Own,
 ): Promise<number> {
   const reference = referenceOf(given)
-  if (reference === undefined)
-    throw new CliError(`${given} is not an event id. To list a key: inorder events --key ${given}`, exitCodes.usage)
+  if (reference === undefined) {
+    const { vocabularyOf } = await import('@inorder/core/watch')
+    const list = vocabularyOf({ schema }).command(commandLine(['events', '--key', given]))
+    throw new CliError(`${given} is not an event id. To list a key: ${list}`, exitCodes.usage)
+  }
   const found = await operator.content(reference, { ...reading, maxBytes: own.payload === true ? maxBytes : 0 })
   if (found === undefined) throw new CliError(`The event ${given} does not exist.`, exitCodes.finding)
   if (own.payload === true) io.stdout.write(found.payload ?? '')

@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
+import { noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
 import { short } from '../output.ts'
 
@@ -18,10 +19,11 @@ export function addHealthCommand(program: Command, runner: Runner): void {
 }
 
 /** A probe may restart the relays. That would never end for a failed event or one sick customer, and stop all the others. */
-async function probe({ client, schema, output, reading }: Context, _: readonly string[], own: object): Promise<number> {
+async function probe(context: Context, _: readonly string[], own: object): Promise<number> {
+  const { client, schema, output, reading } = context
   const { group, strict = false } = own as Own
   const { readMigrationStatus } = await import('@inorder/core/doctor')
-  const { overview } = await import('@inorder/core/watch')
+  const { overview, vocabularyOf } = await import('@inorder/core/watch')
   const { state } = await readMigrationStatus({ client, schema, ...reading })
   const usable = state === 'current' || state === 'ahead'
   const seen = usable ? await overview({ client, schema }, { ...reading, limit: 1000, published: false }) : undefined
@@ -32,8 +34,10 @@ async function probe({ client, schema, output, reading }: Context, _: readonly s
   const healthy = alive.some((relay) => !stopped.includes(relay.group)) && !(strict && isCritical)
   output.object({ healthy, schema: state, relays: alive.length, verdict })
   const word = healthy ? (isCritical ? 'running, but an operator is needed' : 'healthy') : 'not healthy'
-  output.line(`${word}: the schema is ${state}, relays alive: ${alive.length}`)
+  const terms = vocabularyOf({ schema, isInbox: seen?.isInbox })
+  output.line(`${word}: the schema is ${state}, ${terms.relay}s alive: ${alive.length}`)
   for (const { severity, sentence, error } of verdict?.problems ?? [])
     output.line(`${severity}: ${sentence}${error === null ? '' : ` ${short(error, 300)}`}`)
+  if (state === 'missing') await noteInboxes(context)
   return healthy ? exitCodes.fine : exitCodes.finding
 }

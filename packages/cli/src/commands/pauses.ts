@@ -70,7 +70,7 @@ async function resume(context: Context, _: readonly string[], own: object): Prom
   output.object(report)
   output.line(
     report.changed
-      ? `${nameOf(given)} ${options.dryRun ? 'would be' : 'is'} published again.`
+      ? `${nameOf(given)} ${options.dryRun ? 'would be' : 'is'} resumed.`
       : `${nameOf(given)} is not paused.`,
   )
   return report.changed ? exitCodes.fine : exitCodes.finding

@@ -1,8 +1,10 @@
 import type { PurgeOptions, PurgeRetention } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import { type Command, Option } from 'commander'
 import { agree, events, interrupted } from '../change.ts'
 import type { Context, Runner } from '../command.ts'
 import { dayMs, parseDays } from '../days.ts'
+import { isInbox } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { createProgress } from '../progress.ts'
 import { parseCount } from '../times.ts'
@@ -35,7 +37,8 @@ async function purge(context: Context, _: readonly string[], own: object): Promi
   const { retainDays, ...rest } = own as Own
   if (rest.force === true && retainDays === undefined)
     throw new CliError('--force needs --retain-days, the retention to force.', exitCodes.usage)
-  const { relay } = rest.force === true ? {} : await context.config()
+  // The configured relay belongs to an outbox.
+  const { relay } = rest.force === true || (await isInbox(context)) ? {} : await context.config()
   const given: PurgeOptions = {
     ...rest,
     ...(relay === undefined ? {} : { relay }),
@@ -43,15 +46,23 @@ async function purge(context: Context, _: readonly string[], own: object): Promi
     signal: io.signal,
   }
   const preview = await operator.purge({ ...given, dryRun: true })
+  const terms = await context.terms()
   const more = preview.finished ? '' : ', and there may be more'
-  const used = preview.retentions.map((retention) => describe(retention, preview.retentions.length))
+  const used = preview.retentions.map((retention) => describe(retention, preview.retentions.length, terms))
   const isOverruled = retainDays !== undefined && preview.retentions.some(({ source }) => source === 'group')
-  if (isOverruled) output.note('A relay group keeps events longer than --retain-days. Add --force to delete them too.')
+  if (isOverruled)
+    output.note(
+      `${terms.isInbox ? 'The consumer' : 'A relay group'} keeps events longer than --retain-days. Add --force to delete them too.`,
+    )
+  if (terms.isInbox && (isOverruled || preview.deleted > 0))
+    output.note(
+      'An inbox recognises a duplicate only while it keeps the event. If a deleted one arrives again, it takes effect again.',
+    )
   if (options.dryRun || preview.deleted === 0) {
     output.object(preview)
     output.line(
       preview.deleted === 0
-        ? 'No published events are older than the retention.'
+        ? `No ${terms.published} events are older than the retention.`
         : `purge would delete ${events(preview.deleted)}${more}.`,
     )
     for (const line of used) output.line(line)
@@ -69,17 +80,21 @@ async function purge(context: Context, _: readonly string[], own: object): Promi
     .finally(() => progress.end())
   output.object(report)
   output.line(`purge: ${events(report.deleted)} deleted. Audit: ${report.action}`)
-  for (const retention of report.retentions) output.line(describe(retention, report.retentions.length))
+  for (const retention of report.retentions) output.line(describe(retention, report.retentions.length, terms))
   if (report.finished) return exitCodes.fine
   if (io.signal.aborted) return interrupted(context)
   output.note('There may be more: run it again.')
   return exitCodes.fine
 }
 
-function describe({ topic, retainPublishedMs, source, group }: PurgeRetention, rules: number): string {
+function describe(
+  { topic, retainPublishedMs, source, group }: PurgeRetention,
+  rules: number,
+  terms: Vocabulary,
+): string {
   const origins = {
     given: 'from --retain-days',
-    group: `as the relay group ${group ?? ''} asked`,
+    group: `as the ${terms.isInbox ? 'consumer' : `relay group ${group ?? ''}`} asked`,
     default: group === null ? 'the default' : `the default of the relay group ${group}`,
   }
   return `Retention of ${topic ?? (rules === 1 ? 'all topics' : 'other topics')}: ${duration(retainPublishedMs)}, ${origins[source]}.`

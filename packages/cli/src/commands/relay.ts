@@ -3,6 +3,7 @@ import type { Telemetry } from '@inorder/telemetry'
 import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import type { InorderConfig } from '../config.ts'
+import { refuseInbox } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { configuredRelay } from '../relay/configured-relay.ts'
@@ -40,6 +41,12 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   const { io, outbox, options } = context
   const { grace, dashboard, schemas: flag } = own as { grace: number; dashboard?: number; schemas?: string[] }
   const schemas = await schemasOf(context, flag)
+  // Among many outboxes, the relay of an inbox reports this itself, and the others continue.
+  for (const schema of schemas === undefined ? [context.schema] : options.dryRun ? schemas : [])
+    await refuseInbox(
+      { ...context, schema },
+      'A relay would take its events away from the handlers: start the consumer.',
+    )
   const config = await context.config()
   const given = { ...(await relayOptions(context)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)

@@ -1,22 +1,29 @@
 import type { Counts, StateCounts } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import type { Command } from 'commander'
 import type { Context, Runner } from '../command.ts'
+import { noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
 import { pauseText } from './pauses.ts'
 import { age, type Column, short } from '../output.ts'
 import { loadShortError } from '../short-error.ts'
-import { verdictLines } from '../verdict-lines.ts'
+import { brokerState, verdictLines } from '../verdict-lines.ts'
 
 export function addStatusCommands(program: Command, runner: Runner): void {
   runner(program.command('status').description('show events by topic and state, what is wrong, and what to do'), status)
-  runner(program.command('relays').description('list relays with their slots and last heartbeat'), relays)
+  runner(
+    program
+      .command('relays')
+      .description('list relays, or the replicas of a consumer, with their slots and last heartbeat'),
+    relays,
+  )
 }
 
 type Row = StateCounts & { readonly topic: string }
 
 const count = (of: { count: number; more: boolean }): string => `${of.count}${of.more ? '+' : ''}`
 
-const columns: readonly Column<Row>[] = [
+const columnsOf = (terms: Vocabulary): readonly Column<Row>[] => [
   { title: 'topic', of: ({ topic }) => topic },
   { title: 'ready', of: ({ ready }) => count(ready), right: true },
   { title: 'retrying', of: ({ retrying }) => count(retrying), right: true },
@@ -24,22 +31,25 @@ const columns: readonly Column<Row>[] = [
   { title: 'scheduled', of: ({ scheduled }) => count(scheduled), right: true },
   { title: 'held', of: ({ held }) => count(held), right: true },
   { title: 'failed', of: ({ failed }) => count(failed), right: true },
-  { title: 'published', of: ({ published }) => `~${published.about}`, right: true },
+  { title: terms.published, of: ({ published }) => `~${published.about}`, right: true },
 ]
 
-async function status({ client, schema, output, reading }: Context): Promise<number> {
-  const { overview } = await import('@inorder/core/watch')
-  const { atMs, verdict, counts, relays: alive, blocked } = await overview({ client, schema }, reading)
+async function status(context: Context): Promise<number> {
+  const { client, schema, output, reading } = context
+  const { overview, vocabularyOf } = await import('@inorder/core/watch')
+  const { atMs, isInbox, verdict, counts, relays: alive, blocked } = await overview({ client, schema }, reading)
+  const terms = vocabularyOf({ schema, isInbox })
   const { pauses } = blocked
   const unavailable = alive.flatMap(({ state }) => state.unavailable ?? [])
   output.object({ ...counts, relays: alive.length, holds: pauses.length, unavailable, verdict })
   if (output.json) return exitCodes.fine
-  output.rows(withTotal(counts), columns, 'There are no events.')
+  output.rows(withTotal(counts), columnsOf(terms), 'There are no events.')
   output.line('')
   output.line(`oldest pending  ${age(counts.oldestPendingAgeMs)}`)
-  output.line(`relays alive    ${alive.length}`)
+  output.line(`${`${terms.relay}s alive`.padEnd(16)}${alive.length}`)
   for (const each of pauses.slice(0, 10)) output.line(`paused          ${pauseText(each)}`)
-  if (pauses.length > 10) output.line(`paused          and ${pauses.length - 10} more: inorder blocked`)
+  if (pauses.length > 10)
+    output.line(`paused          and ${pauses.length - 10} more: ${terms.command('inorder blocked')}`)
   const shortError = await loadShortError()
   const destinations = new Map(
     unavailable.toSorted((a, b) => a.forMs - b.forMs).map((each) => [each.destination, each]),
@@ -47,7 +57,8 @@ async function status({ client, schema, output, reading }: Context): Promise<num
   for (const { destination, forMs, cause } of destinations.values())
     output.line(`unavailable     ${destination} for ${age(forMs)}: ${shortError(cause, 100)}`)
   output.line('')
-  for (const line of verdictLines(verdict, atMs)) output.line(line)
+  for (const line of verdictLines(verdict, atMs, terms)) output.line(line)
+  if (!context.isSchemaNamed) await noteInboxes(context)
   return exitCodes.fine
 }
 
@@ -55,27 +66,30 @@ function withTotal(counts: Counts): Row[] {
   return counts.topics.length > 1 ? [...counts.topics, { ...counts, topic: 'all' }] : [...counts.topics]
 }
 
-async function relays({ operator, output, reading }: Context): Promise<number> {
+async function relays(context: Context): Promise<number> {
+  const { operator, output, reading } = context
   const rows = await operator.relays(reading)
+  const terms = await context.terms()
   const shortError = await loadShortError()
   output.rows(
     rows,
     [
-      { title: 'relay', of: ({ relay }) => relay },
+      { title: terms.relay, of: ({ relay }) => relay },
       { title: 'group', of: ({ group }) => group },
       { title: 'alive', of: ({ live }) => (live ? 'yes' : 'no') },
       { title: 'slots', of: ({ slots }) => slots, right: true },
       { title: 'topics', of: ({ topics }) => short(topics?.join(',') ?? 'all') },
-      { title: 'publisher', of: ({ state }) => state.publisher },
+      { title: terms.isInbox ? 'receiver' : 'publisher', of: brokerState },
       { title: 'in flight', of: ({ state }) => state.eventsInFlight, right: true },
       { title: 'unavailable', of: ({ state }) => state.unavailable?.map(({ destination }) => destination).join(',') },
       { title: 'version', of: ({ version }) => version },
       {
         title: 'error',
-        of: ({ state }) => shortError(state.publisherCause ?? state.unavailable?.[0]?.cause ?? null, 100),
+        of: ({ state }) =>
+          shortError(state.receiver?.cause ?? state.publisherCause ?? state.unavailable?.[0]?.cause ?? null, 100),
       },
     ],
-    'No relays in the last day.',
+    `No ${terms.relay}s in the last day.`,
   )
   return rows.some(({ live }) => live) ? exitCodes.fine : exitCodes.finding
 }

@@ -1,8 +1,9 @@
-import type { Change } from '@inorder/core/watch'
+import type { Change, Vocabulary } from '@inorder/core/watch'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
+import { stateName } from '../output.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseInterval, parseTime } from '../times.ts'
 
@@ -23,7 +24,8 @@ export function addTailCommand(program: Command, runner: Runner): void {
 }
 
 /** An interrupt is the only way to end it, so it is not a failure. */
-async function tail({ client, schema, output, io, reading }: Context, _: readonly string[], own: Own): Promise<number> {
+async function tail(context: Context, _: readonly string[], own: Own): Promise<number> {
+  const { client, schema, output, io, reading } = context
   const { topic, key, since, interval } = own as { topic?: string; key?: string; since?: Date; interval: number }
   const wanted = own.state as readonly Change['what'][] | undefined
   const filter = { ...(topic === undefined ? {} : { topic }), ...(key === undefined ? {} : { key }) }
@@ -39,11 +41,12 @@ async function tail({ client, schema, output, io, reading }: Context, _: readonl
     ...(since === undefined ? {} : { since }),
   })
   try {
+    const terms = await context.terms()
     for await (const change of changes) {
       if (io.signal.aborted) break
       if (wanted !== undefined && !wanted.includes(change.what)) continue
       output.object(change)
-      output.line(lineOf(change, shortError))
+      output.line(lineOf(change, terms, shortError))
     }
   } catch (error) {
     if (!io.signal.aborted) throw error
@@ -52,9 +55,9 @@ async function tail({ client, schema, output, io, reading }: Context, _: readonl
   return exitCodes.fine
 }
 
-function lineOf({ what, atMs, event }: Change, shortError: ShortError): string {
+function lineOf({ what, atMs, event }: Change, terms: Vocabulary, shortError: ShortError): string {
   const { id, topic, key, type, attempts, lastError } = event
   const words = [`#${id}`, `${topic}/${key ?? '(no key)'}`, ...(type === null ? [] : [type])]
   const failure = what === 'failed' || what === 'held' ? `  attempt ${attempts}: ${shortError(lastError, 100)}` : ''
-  return `${new Date(atMs).toISOString()}  ${what.padEnd(9)}  ${words.join('  ')}${failure}`
+  return `${new Date(atMs).toISOString()}  ${stateName(what, terms).padEnd(9)}  ${words.join('  ')}${failure}`
 }

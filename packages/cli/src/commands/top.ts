@@ -30,14 +30,15 @@ async function top(context: Context, _: readonly string[], own: Own): Promise<nu
   const { interval, once } = own as { interval: number; once: boolean }
   const screen = io.stdout.isTTY === true && !output.json && !once
   const shortError = await loadShortError()
+  const terms = await context.terms()
   const show = (view: View): void => {
     output.object(view)
     if (output.json) return
     if (screen) {
-      const lines = viewScreen(view, shortError).map((line) => `${line}${clearLine}`)
+      const lines = viewScreen(view, terms, shortError).map((line) => `${line}${clearLine}`)
       io.stdout.write(`${home}${lines.join('\n')}\n${clearBelow}`)
-    } else if (once) for (const line of viewScreen(view, shortError)) output.line(line)
-    else output.line(viewLine(view))
+    } else if (once) for (const line of viewScreen(view, terms, shortError)) output.line(line)
+    else output.line(viewLine(view, terms))
   }
   if (once) {
     show(await takeView(context))

@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import { agree, events } from '../change.ts'
 import type { Context, Own, Runner } from '../command.ts'
 import { make } from '../config.ts'
+import { refuseInbox } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { type Column, short } from '../output.ts'
@@ -33,6 +34,7 @@ const columns: readonly Column<KeyProof>[] = [
 async function verify(context: Context, _: readonly string[], own: Own): Promise<number> {
   const { operator, output, io } = context
   const { topic, publishedFrom, limit } = own as { topic?: string[]; publishedFrom?: Date; limit: number }
+  await refuseInbox(context, 'It publishes nothing: verify the outbox of the producer.')
   const reader = await readerOf(context)
   if (reader.empties && context.options.dryRun)
     throw new CliError(

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto'
 import { reasonOf } from '../contract/reason-of.ts'
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import { isUuid } from '../contract/uuid.ts'
+import { unreadableTopic } from '../contract/vocabulary.ts'
 import type { ReceivedEvent } from '../storage/consumer/store-events.ts'
 
-/** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
-export const unreadableTopic = 'inorder.unreadable'
+export { unreadableTopic }
 
 /** The limit of the table. */
 const mostBytes = 64 * 1024 * 1024

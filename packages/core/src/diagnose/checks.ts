@@ -1,4 +1,5 @@
 import { decideRules, explicitWishesOf, type Scope, scopesOf } from '../contract/retention.ts'
+import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
 import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
 import { clockStatement, readClock } from '../storage/operate/clock.ts'
@@ -34,12 +35,12 @@ import { readVacuumStates, vacuumStateStatement } from '../storage/diagnose/vacu
 import { type Ask, isDenied, isUnpublishable } from './ask.ts'
 import type { DiagnoseSettings } from './diagnose-options.ts'
 import type { CheckId, Found } from './finding.ts'
-import { judgeFailed, judgeInbox, judgeStopped } from './judge-events.ts'
+import { judgeFailed, judgeInbox, judgeStopped, judgeUnreadable } from './judge-events.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-horizon.ts'
 import { type HotPlan, judgePlans } from './judge-plans.ts'
 import { judgeAlive, judgeBrokers, judgeOrdering, judgeSettings, judgeTopics, judgeVersions } from './judge-relays.ts'
 import { judgeOverdue, judgeOverridden } from './judge-retention.ts'
-import { judgeDrift } from './judge-schema.ts'
+import { judgeDrift, judgeInboxTrigger } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
 import { judgeVacuum } from './judge-vacuum.ts'
 import { judgeRights, neededRights } from './needed-rights.ts'
@@ -50,13 +51,14 @@ export interface CheckParts {
   readonly ask: Ask
   readonly names: Names
   readonly settings: DiagnoseSettings
+  readonly terms: Vocabulary
 }
 
 /** Checks one thing. Its findings are decided in a separate function, without the database. */
 export interface Check {
   readonly id: CheckId
   /** The text when it found nothing. */
-  readonly well: string
+  readonly well: string | ((terms: Vocabulary) => string)
   readonly look: (parts: CheckParts) => Promise<readonly Found[]>
 }
 
@@ -93,17 +95,20 @@ const oldestOf = once(
 export const checks: readonly Check[] = [
   {
     id: 'remote-rows',
-    well: 'The rows of the outbox are on this server.',
+    well: ({ outbox }) => `The rows of the ${outbox} are on this server.`,
     look: ({ ask, names }) => lookAtRemoteRows(ask, names),
   },
   {
     id: 'schema-drift',
     well: 'Tables, columns, indexes, checks and functions match the migrations.',
-    look: async ({ ask, names }) => judgeDrift(names, readSchemaObjects(await ask(describeSchemaStatement(names)))),
+    look: async ({ ask, names, terms }) => {
+      const objects = readSchemaObjects(await ask(describeSchemaStatement(names)))
+      return [...judgeDrift(names, objects), ...(terms.isInbox ? judgeInboxTrigger(names, objects) : [])]
+    },
   },
   {
     id: 'hot-statements',
-    well: 'The statements of relays use their indexes.',
+    well: ({ relay }) => `The statements of ${relay}s use their indexes.`,
     look: lookAtPlans,
   },
   {
@@ -141,7 +146,7 @@ export const checks: readonly Check[] = [
   {
     id: 'durability',
     well: 'Committed transactions survive a server crash.',
-    look: async ({ ask }) => judgeDurability(readWeakSettings(await ask(weakSettingsStatement))),
+    look: async ({ ask, terms }) => judgeDurability(readWeakSettings(await ask(weakSettingsStatement)), terms),
   },
   {
     id: 'id-sequence',
@@ -160,32 +165,32 @@ export const checks: readonly Check[] = [
   },
   {
     id: 'relays',
-    well: 'A relay is alive.',
-    look: async (parts) => judgeAlive(await relaysOf(parts), await countedOf(parts)),
+    well: ({ relay }) => `A ${relay} is alive.`,
+    look: async (parts) => judgeAlive(await relaysOf(parts), await countedOf(parts), parts.terms),
   },
   {
     id: 'relay-versions',
-    well: 'All live relays have the same version.',
-    look: async (parts) => judgeVersions(await relaysOf(parts)),
+    well: ({ relay }) => `All live ${relay}s have the same version.`,
+    look: async (parts) => judgeVersions(await relaysOf(parts), parts.terms),
   },
   {
     id: 'relay-settings',
-    well: 'The relays of each group have the same maxAttempts.',
-    look: async (parts) => judgeSettings(await relaysOf(parts)),
+    well: ({ relay }) => `The ${relay}s of each group have the same maxAttempts.`,
+    look: async (parts) => judgeSettings(await relaysOf(parts), parts.terms),
   },
   {
     id: 'relay-publishers',
-    well: 'Relays can reach their brokers.',
-    look: async (parts) => judgeBrokers(await relaysOf(parts)),
+    well: ({ relay }) => `${capital(relay)}s can reach their brokers.`,
+    look: async (parts) => judgeBrokers(await relaysOf(parts), parts.terms),
   },
   {
     id: 'topics',
-    well: 'Every topic with pending events has a relay.',
+    well: ({ relay }) => `Every topic with pending events has a ${relay}.`,
     look: async (parts) => judgeTopics(await relaysOf(parts), await countedOf(parts)),
   },
   {
     id: 'ordering',
-    well: 'All writers use the ordering of the outbox.',
+    well: ({ outbox }) => `All writers use the ordering of the ${outbox}.`,
     look: async ({ ask, names }) =>
       judgeOrdering(
         names,
@@ -196,7 +201,7 @@ export const checks: readonly Check[] = [
   {
     id: 'failed-events',
     well: 'No failed events.',
-    look: async (parts) => judgeFailed(await countedOf(parts)),
+    look: async (parts) => [...judgeFailed(await countedOf(parts)), ...judgeUnreadable(await countedOf(parts))],
   },
   {
     id: 'stopped-lanes',
@@ -205,7 +210,7 @@ export const checks: readonly Check[] = [
   },
   {
     id: 'retention',
-    well: 'Published events are deleted when their retention expires.',
+    well: ({ published }) => `${capital(published)} events are deleted when their retention expires.`,
     look: lookAtRetention,
   },
   {
@@ -265,7 +270,8 @@ async function lookAtRetention(parts: CheckParts): Promise<readonly Found[]> {
   ]
   for (const scope of scopes) {
     const overdueMs = await overdueMsOf(parts, scope, known.cursorOf(scope))
-    if (overdueMs > limits.retentionLagMs) found.push(judgeOverdue({ scope, overdueMs }, rules, retainPublishedMs))
+    if (overdueMs > limits.retentionLagMs)
+      found.push(judgeOverdue({ scope, overdueMs }, rules, retainPublishedMs, parts.terms))
   }
   return [...found, ...judgeOverridden(parts.names, decideRules(wishes), wishes)]
 }
@@ -296,12 +302,12 @@ async function lookAtClock({ ask, settings }: CheckParts): Promise<readonly Foun
   return judgeClock({ beforeMs, databaseMs, afterMs }, settings.limits.clockMs)
 }
 
-async function lookAtRights({ ask, names, settings }: CheckParts): Promise<readonly Found[]> {
+async function lookAtRights({ ask, names, settings, terms }: CheckParts): Promise<readonly Found[]> {
   const asked = settings.roles.length > 0
   const roles = asked ? settings.roles : [{ role: null, use: 'operator' as const }]
   const found: Found[] = []
   for (const { role, use } of roles) {
-    const rights = readRoleRights(await ask(roleRightsStatement(names, role, neededRights[use])))
+    const rights = readRoleRights(await ask(roleRightsStatement(names, role, neededRights(use, terms))))
     found.push(...judgeRights(names, use, rights, asked ? 'by name' : 'by default'))
   }
   return found

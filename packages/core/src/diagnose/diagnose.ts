@@ -2,16 +2,17 @@ import { answerMs, type Connection, withConnection } from '../connection/connect
 import { lookAgain } from '../connection/connection-errors.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { sqlFault } from '../contract/sql-state.ts'
-import { history } from '../migrations/history.ts'
+import { type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
+import { history, inboxHistory } from '../migrations/history.ts'
 import { backendPidStatement, readBackendPid } from '../storage/backend-pid.ts'
 import { listMigrationsStatement, readMigrations } from '../storage/diagnose/list-migrations.ts'
 import { namesOf } from '../storage/names.ts'
-import { readSchemaState, schemaStateStatement } from '../storage/schema-state.ts'
+import { inboxStep, readSchemaState, schemaStateStatement } from '../storage/schema-state.ts'
 import { type Ask, couldNotLook, createAsk } from './ask.ts'
 import { askPublishers } from './ask-publishers.ts'
 import { type Check, type CheckParts, checks } from './checks.ts'
 import { type DiagnoseOptions, type DiagnoseSettings, readDiagnoseOptions } from './diagnose-options.ts'
-import { type CheckFinding, type Severity, worstOf } from './finding.ts'
+import { type CheckFinding, type Found, type Severity, worstOf } from './finding.ts'
 import { judgePooler } from './judge-server.ts'
 import { judgeSteps, judgeVersion, type MigrationStatus } from './judge-version.ts'
 
@@ -56,7 +57,8 @@ export async function readMigrationStatus(
 
 async function askDatabase(connection: Connection, settings: DiagnoseSettings): Promise<CheckFinding[]> {
   const { schema, statementTimeoutMs } = settings
-  const parts: CheckParts = { ask: createAsk(connection, statementTimeoutMs), names: namesOf(schema), settings }
+  const ask = createAsk(connection, statementTimeoutMs)
+  const parts: CheckParts = { ask, names: namesOf(schema), settings, terms: await termsOf(ask, settings) }
   const findings = await look(schemaCheck, parts)
   const pooler = await look(poolerCheck(connection), parts)
   if (findings.some(({ evidence }) => evidence.state === 'missing')) return [...findings, ...pooler]
@@ -67,7 +69,8 @@ async function askDatabase(connection: Connection, settings: DiagnoseSettings): 
 async function look({ id, well, look: found }: Check, parts: CheckParts): Promise<CheckFinding[]> {
   try {
     const all = await found(parts)
-    return all.length === 0 ? [{ id, severity: 'ok', what: well, evidence: {} }] : all.map((each) => ({ id, ...each }))
+    if (all.length > 0) return all.map((each) => ({ id, ...inSchema(each, parts.terms) }))
+    return [{ id, severity: 'ok', what: typeof well === 'string' ? well : well(parts.terms), evidence: {} }]
   } catch (error) {
     const refused = couldNotLook(error, parts.settings.statementTimeoutMs)
     if (refused === undefined) throw error
@@ -75,15 +78,39 @@ async function look({ id, well, look: found }: Check, parts: CheckParts): Promis
   }
 }
 
+/** The commands of a fix name the schema, so that they work when they are pasted. */
+function inSchema(found: Found, { command }: Vocabulary): Found {
+  const { fix } = found
+  if (fix === undefined || fix.kind === 'sql') return found
+  const lines = fix.lines.map((line) =>
+    fix.kind === 'command'
+      ? command(line)
+      : line.replace('`inorder migrate sql`', () => `\`${command('inorder migrate sql')}\``),
+  )
+  return { ...found, fix: { ...fix, lines } }
+}
+
+/** By the list of steps, which also knows an inbox that has lost its trigger. If that cannot be read, the name decides. */
+async function termsOf(ask: Ask, settings: DiagnoseSettings): Promise<Vocabulary> {
+  const { schema, statementTimeoutMs } = settings
+  try {
+    const { applied, missing } = await statusOf(ask, settings)
+    return vocabularyOf({ schema, isInbox: [...applied, ...missing].includes(inboxStep) })
+  } catch (error) {
+    if (couldNotLook(error, statementTimeoutMs) === undefined) throw error
+    return vocabularyOf({ schema })
+  }
+}
+
 const schemaCheck: Check = {
   id: 'schema',
   well: 'The schema matches this version.',
-  async look({ ask, names, settings }) {
+  async look({ ask, names, settings, terms }) {
     const status = await statusOf(ask, settings)
     const known = history.map(({ name }) => name)
     const readable = status.state !== 'missing' && status.missing.length === 0
     const state = readable ? readSchemaState(await ask(schemaStateStatement(names, known))) : undefined
-    return judgeVersion(names.schema, status, state)
+    return judgeVersion(terms, status, state)
   },
 }
 
@@ -92,7 +119,7 @@ function poolerCheck(connection: Connection): Check {
   return {
     id: 'pooler',
     well: 'Each connection keeps its own server session.',
-    look: async ({ settings }) => {
+    look: async ({ settings, terms }) => {
       if (settings.client.maxSessions === 1)
         return [
           { severity: 'info', what: 'Not checked: this needs two connections, and the pool has one.', evidence: {} },
@@ -101,20 +128,25 @@ function poolerCheck(connection: Connection): Check {
         readBackendPid((await session.run(backendPidStatement)).rows)
       const first = await pidOf(connection)
       return connected(settings, (other) =>
-        inTransaction(other, {}, async () => judgePooler(first, await pidOf(other), await pidOf(connection))),
+        inTransaction(other, {}, async () => judgePooler(first, await pidOf(other), await pidOf(connection), terms)),
       )
     },
   }
 }
 
 async function statusOf(ask: Ask, { schema }: DiagnoseSettings): Promise<MigrationStatus> {
-  const known = history.map(({ name }) => name)
-  try {
-    return judgeSteps(known, readMigrations(await ask(listMigrationsStatement(namesOf(schema)))))
-  } catch (error) {
-    if (sqlFault(error) !== 'schema') throw error
-    return judgeSteps(known, undefined)
-  }
+  const applied = await ask(listMigrationsStatement(namesOf(schema))).then(
+    readMigrations,
+    (error: unknown): string[] => {
+      if (sqlFault(error) !== 'schema') throw error
+      return []
+    },
+  )
+  const isInbox = applied.length === 0 ? vocabularyOf({ schema }).isInbox : applied.includes(inboxStep)
+  return judgeSteps(
+    (isInbox ? inboxHistory : history).map(({ name }) => name),
+    applied,
+  )
 }
 
 function connected<T>(

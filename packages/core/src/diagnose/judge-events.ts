@@ -1,11 +1,26 @@
+import { unreadableTopic } from '../contract/vocabulary.ts'
 import type { CountedEvents } from '../storage/operate/count-events.ts'
 import type { OldestEvents } from '../storage/diagnose/oldest-events.ts'
 import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
 import type { InboxUse } from './diagnose-options.ts'
 import { advice, command, type Found } from './finding.ts'
 
+export function judgeUnreadable({ rows, more }: CountedEvents): Found[] {
+  const kept = rows.filter(({ topic, state }) => topic === unreadableTopic && (state === 'held' || state === 'failed'))
+  if (kept[0] === undefined) return []
+  const messages = kept.reduce((sum, { count }) => sum + count, 0)
+  return [
+    {
+      severity: 'warning',
+      what: `${more.failed ? 'At least ' : ''}${messages} ${messages === 1 ? 'message' : 'messages'} could not be read. No key waits for ${messages === 1 ? 'it' : 'them'}.`,
+      evidence: { messages, first: kept[0].example },
+      fix: command(`inorder why ${kept[0].example}`),
+    },
+  ]
+}
+
 export function judgeFailed({ rows, more }: CountedEvents): Found[] {
-  const failed = rows.filter(({ state, count }) => state === 'failed' && count > 0)
+  const failed = rows.filter(({ topic, state, count }) => state === 'failed' && count > 0 && topic !== unreadableTopic)
   const events = failed.reduce((sum, { count }) => sum + count, 0)
   if (events === 0) return []
   return [

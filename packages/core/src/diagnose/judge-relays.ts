@@ -1,3 +1,5 @@
+import { receiverFault } from '../contract/receiver-fault.ts'
+import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import type { CountedEvents } from '../storage/operate/count-events.ts'
 import type { RelayFacts } from '../storage/operate/list-relays.ts'
 import type { Names } from '../storage/names.ts'
@@ -5,49 +7,52 @@ import { type OrderingDefault, restoreOrderingDefaultSql } from '../storage/diag
 import type { OrderingState } from '../storage/operate/set-ordering.ts'
 import { advice, type Found, sql } from './finding.ts'
 
-const startOne = advice('Start a relay: run `inorder relay run`, or call relay.start() in your program.')
-
 function aliveOf(relays: readonly RelayFacts[]): RelayFacts[] {
   return relays.filter(({ live }) => live)
 }
 
 /** Whether any relay publishes. */
-export function judgeAlive(relays: readonly RelayFacts[], { rows, oldestMs }: CountedEvents): Found[] {
+export function judgeAlive(
+  relays: readonly RelayFacts[],
+  { rows, oldestMs }: CountedEvents,
+  terms: Vocabulary,
+): Found[] {
   if (aliveOf(relays).length > 0) return []
   const waiting = rows.filter(({ state }) => state === 'ready').reduce((sum, { count }) => sum + count, 0)
   const last = relays.map(({ leaseUntilMs }) => leaseUntilMs).sort((a, b) => b - a)[0]
   return [
     {
-      severity: waiting > 0 ? 'error' : 'warning',
-      what: `No relay is alive${waiting > 0 ? `, and ${waiting} ${waiting === 1 ? 'event is' : 'events are'} waiting to be published` : ''}.`,
+      // Events for an inbox wait at the broker, where the doctor cannot count them.
+      severity: waiting > 0 || terms.isInbox ? 'error' : 'warning',
+      what: `No ${terms.relay} is alive${waiting > 0 ? `, and ${waiting} ${waiting === 1 ? 'event is' : 'events are'} waiting to be ${terms.published}` : ''}.`,
       evidence: {
         waiting,
         oldestMs: oldestMs === null ? null : Math.round(oldestMs),
         lastLease: last === undefined ? null : new Date(last).toISOString(),
       },
-      fix: startOne,
+      fix: advice(terms.startRelayCommand),
     },
   ]
 }
 
-export function judgeVersions(relays: readonly RelayFacts[]): Found[] {
+export function judgeVersions(relays: readonly RelayFacts[], terms: Vocabulary): Found[] {
   const versions = [...new Set(aliveOf(relays).map(({ version }) => version))].sort()
   if (versions.length < 2) return []
   return [
     {
       severity: 'warning',
-      what: `Live relays have different versions: ${versions.join(', ')}. That is normal only during a deployment.`,
+      what: `Live ${terms.relay}s have different versions: ${versions.join(', ')}. That is normal only during a deployment.`,
       evidence: {
         versions,
         relays: aliveOf(relays).map(({ relay, version }) => `${relay} ${version}`),
       },
-      fix: advice('Update all relays to the same version.'),
+      fix: advice(`Update all ${terms.relay}s to the same version.`),
     },
   ]
 }
 
 /** Relays of a group take over each other's lanes, so they need the same settings. */
-export function judgeSettings(relays: readonly RelayFacts[]): Found[] {
+export function judgeSettings(relays: readonly RelayFacts[], terms: Vocabulary): Found[] {
   const groups = new Map<string, RelayFacts[]>()
   for (const relay of aliveOf(relays)) groups.set(relay.group, [...(groups.get(relay.group) ?? []), relay])
   return [...groups].flatMap(([group, members]) => {
@@ -57,34 +62,39 @@ export function judgeSettings(relays: readonly RelayFacts[]): Found[] {
     return [
       {
         severity: 'warning' as const,
-        what: `Relays of the group ${group} have different values of maxAttempts: ${values.join(', ')}.`,
+        what: `${capital(terms.relay)}s of the group ${group} have different values of maxAttempts: ${values.join(', ')}.`,
         evidence: { group, maxAttempts: values, relays: said.map(({ relay }) => relay) },
-        fix: advice('Give all relays of a group the same options.'),
+        fix: advice(`Give all ${terms.relay}s of a group the same options.`),
       },
     ]
   })
 }
 
 /** What relays reported about their brokers in the last heartbeat. */
-export function judgeBrokers(relays: readonly RelayFacts[]): Found[] {
+export function judgeBrokers(relays: readonly RelayFacts[], terms: Vocabulary): Found[] {
   return aliveOf(relays).flatMap(({ relay, state }): Found[] => {
-    const found: Found[] = []
+    const found: Found[] = judgeReceiver(relay, state)
     const { publisher = 'ready', publisherCause = null, unavailable = [], notices = [] } = state
-    if (publisher !== 'ready') {
+    // The first heartbeat of a replica is sent before its handlers are ready.
+    if (publisher !== 'ready' && (publisherCause !== null || !terms.isInbox)) {
       const why = publisherCause === null ? '' : `: ${publisherCause}`
       found.push({
         severity: 'warning',
-        what: `The publisher of ${relay} is ${publisher}${why}.`,
+        what: terms.isInbox
+          ? `The replica ${relay} ${terms.noConnection}${why}.`
+          : `The publisher of ${relay} is ${publisher}${why}.`,
         evidence: { relay, publisher, cause: publisherCause },
-        fix: advice('Check the broker and the credentials. The outage costs no attempts.'),
+        fix: advice(`${terms.fixBroker}. The outage costs no attempts.`),
       })
     }
     for (const { destination, forMs, cause } of unavailable) {
       found.push({
         severity: 'warning',
-        what: `${destination === '*' ? 'The broker' : destination} has been unavailable to ${relay} for ${Math.round(forMs / 1000)} s: ${cause}`,
+        what: `${destination === '*' ? capital(terms.broker) : destination} has been unavailable to ${relay} for ${Math.round(forMs / 1000)} s: ${cause}`,
         evidence: { relay, destination, forMs, cause },
-        fix: advice('Check the broker. The outage costs no attempts, and the relay continues automatically.'),
+        fix: advice(
+          `${destination === '*' ? terms.fixBroker : terms.fixDestination}. The outage costs no attempts, and the ${terms.relay} continues automatically.`,
+        ),
       })
     }
     for (const { severity, what, fix } of notices)
@@ -96,6 +106,20 @@ export function judgeBrokers(relays: readonly RelayFacts[]): Found[] {
       })
     return found
   })
+}
+
+function judgeReceiver(relay: string, { receiver }: RelayFacts['state']): Found[] {
+  const fault = receiver && receiverFault(receiver)
+  if (receiver === undefined || fault === undefined) return []
+  const { status, forMs, cause } = receiver
+  return [
+    {
+      severity: status === 'connecting' ? 'warning' : 'error',
+      what: `The replica ${relay} ${fault.what}${cause === null ? '.' : `: ${cause}`}`,
+      evidence: { relay, receiver: status, forMs, cause },
+      fix: advice(fault.fix),
+    },
+  ]
 }
 
 /** Topics with pending events that no relay publishes, while other relays work. */

@@ -1,4 +1,5 @@
 import type { Rule, Scope, Wish } from '../contract/retention.ts'
+import type { Vocabulary } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
 import { forgetWishesSql } from '../storage/retentions.ts'
 import { cautiousSql, command, type Fix, type Found } from './finding.ts'
@@ -15,16 +16,17 @@ export function judgeOverdue(
   { scope: { retainMs, topics, isExcept }, overdueMs }: Overdue,
   rules: readonly Rule[],
   givenMs: number | undefined,
+  { published, relay }: Vocabulary,
 ): Found {
   const ofScope = rules.filter(({ topic }) => (topic !== null && topics.includes(topic)) !== isExcept)
   const groups = [...new Set(ofScope.flatMap(({ wish }) => wish?.group ?? []))]
   const isAssumed = givenMs === undefined && groups.length === 0
   const of = topics.length === 0 ? '' : ` ${isExcept ? 'outside' : 'of'} ${topics.join(', ')}`
-  const asked = groups.length === 0 ? '' : ` (relay group ${groups.join(', ')})`
+  const asked = groups.length === 0 ? '' : ` (${relay} group ${groups.join(', ')})`
   const oldestMs = retainMs + overdueMs
   return {
     severity: 'warning',
-    what: `The oldest published event${of} is ${days(oldestMs)} days old, but the retention is ${days(retainMs)} days${isAssumed ? ' (the default, because no relay group has stored one)' : asked}. Events are not purged, or more slowly than new ones arrive.`,
+    what: `The oldest ${published} event${of} is ${days(oldestMs)} days old, but the retention is ${days(retainMs)} days${isAssumed ? ' (the default, because no relay group has stored one)' : asked}. Events are not purged, or more slowly than new ones arrive.`,
     evidence: { oldestMs: Math.round(oldestMs), retainPublishedMs: retainMs, groups },
     // Not rounded: a smaller number would delete events that should be kept.
     fix: command(givenMs === undefined ? 'inorder purge' : `inorder purge --retain-days ${givenMs / 86_400_000}`),

@@ -1,3 +1,4 @@
+import { inbox } from '../migrations/inbox.ts'
 import { madeBy, type MadeBy } from '../migrations/made-by.ts'
 import { madeChecks, madeColumns, madeFunctions, madeIndexes, unvalidatedCheck } from '../migrations/made-schema.ts'
 import { orReplace } from '../migrations/migration.ts'
@@ -25,6 +26,17 @@ export function judgeDrift(names: Names, objects: readonly SchemaObject[]): Foun
     ...judgeChecks(names, objects),
     ...judgeFunctions(objects, made),
   ]
+}
+
+/** The statements of the step replace the trigger and its function, which also enables the trigger. */
+export function judgeInboxTrigger(names: Names, objects: readonly SchemaObject[]): Found[] {
+  const made = inbox.statements(names)
+  const own = objects.filter(({ name }) => name === 'remember_discarded')
+  const fires = of(own, 'trigger').some(({ table, valid }) => table === 'events' && valid)
+  if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
+  const what =
+    'The trigger remember_discarded is missing, disabled or changed, so a duplicate of a discarded event would take effect.'
+  return [error(what, { trigger: 'remember_discarded' }, sql(...made))]
 }
 
 function of(objects: readonly SchemaObject[], kind: SchemaObject['kind']): SchemaObject[] {

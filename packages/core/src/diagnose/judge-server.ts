@@ -1,3 +1,4 @@
+import type { Vocabulary } from '../contract/vocabulary.ts'
 import { strengthenSql, type WeakSetting } from '../storage/diagnose/durability.ts'
 import {
   advanceSequenceSql,
@@ -85,13 +86,13 @@ export function judgePublished(names: Names, published: PublishedTable, refusal:
 }
 
 /** Relays publish committed events. With these settings a crash can undo the commit, but not the message. */
-export function judgeDurability(settings: readonly WeakSetting[]): Found[] {
+export function judgeDurability(settings: readonly WeakSetting[], { published }: Vocabulary): Found[] {
   return settings.map((setting) => {
     const { name, role, source } = setting
     const lines = strengthenSql(setting)
     return {
       severity: 'warning',
-      what: `${name} is off${role === null ? '' : ` for the role ${role}`}: a server crash can lose transactions whose events are already published.`,
+      what: `${name} is off${role === null ? '' : ` for the role ${role}`}: a server crash can lose transactions whose events are already ${published}.`,
       evidence: { setting: name, role, source },
       fix: lines === undefined ? advice(`Start the server without ${name}=off.`) : sql(...lines),
     }
@@ -114,7 +115,7 @@ export function judgeClock({ beforeMs, databaseMs, afterMs }: ClockReading, most
   return [
     {
       severity: 'warning',
-      what: `This machine's clock is ${skewMs} ms ${ahead > 0 ? 'ahead of' : 'behind'} the database's. Relays use the database's clock, so times that this machine sets (availableAt, filters) are off by the difference.`,
+      what: `This machine's clock is ${skewMs} ms ${ahead > 0 ? 'ahead of' : 'behind'} the database's. Inorder uses the database's clock, so times that this machine sets (availableAt, filters) are off by the difference.`,
       evidence: { skewMs, direction: ahead > 0 ? 'ahead' : 'behind' },
       fix: advice('Synchronize both clocks with the same time servers (NTP).'),
     },
@@ -122,14 +123,14 @@ export function judgeClock({ beforeMs, databaseMs, afterMs }: ClockReading, most
 }
 
 /** Two simultaneous connections with the same server process, or one with two, go through a pooler. */
-export function judgePooler(first: string, other: string, again: string): Found[] {
+export function judgePooler(first: string, other: string, again: string, { relay }: Vocabulary): Found[] {
   if (first === again && first !== other) return []
   return [
     {
       severity: 'info',
-      what: 'Connections go through a pooler in transaction mode. Everything works, but relays cannot listen for wake-ups, so they poll.',
+      what: `Connections go through a pooler in transaction mode. Everything works, but ${relay}s cannot listen for wake-ups, so they poll.`,
       evidence: { first, other, again },
-      fix: advice('Connect relays directly if latency matters, or set listen: false.'),
+      fix: advice(`Connect ${relay}s directly if latency matters, or set listen: false.`),
     },
   ]
 }

@@ -1,3 +1,4 @@
+import type { Vocabulary } from '../contract/vocabulary.ts'
 import type { SchemaState } from '../storage/schema-state.ts'
 import { advice, command, type Found } from './finding.ts'
 
@@ -28,10 +29,14 @@ export function judgeSteps(known: readonly string[], applied: readonly string[] 
 const migrateUp = command('inorder migrate up')
 
 /** The first of all checks. @param state undefined when there is no outbox, or its settings were deleted. */
-export function judgeVersion(schema: string, status: MigrationStatus, state: SchemaState | undefined): Found[] {
+export function judgeVersion(
+  { schema, outbox, relay }: Vocabulary,
+  status: MigrationStatus,
+  state: SchemaState | undefined,
+): Found[] {
   const found: Found[] = []
   if (status.state === 'missing') {
-    const what = `There is no outbox in schema "${schema}".`
+    const what = `There is no ${outbox} in schema "${schema}".`
     return [{ severity: 'error', what, evidence: { schema, state: status.state }, fix: migrateUp }]
   }
   if (status.missing.length > 0) {
@@ -48,7 +53,7 @@ export function judgeVersion(schema: string, status: MigrationStatus, state: Sch
     })
   }
   if (status.missing.length === 0 && state === undefined) {
-    const what = 'The settings table has no row: relays cannot start, and the function enqueue fails.'
+    const what = `The settings table has no row: ${relay}s cannot start, and the function enqueue fails.`
     found.push({ severity: 'error', what, evidence: { settings: 0, state: 'missing' }, fix: migrateUp })
   }
   if (state?.hashMatches === false) {
@@ -58,7 +63,7 @@ export function judgeVersion(schema: string, status: MigrationStatus, state: Sch
       severity: 'error',
       what,
       evidence: { hashMatches: false },
-      fix: advice('Let the outbox drain on the old server, then migrate a new schema on this one.'),
+      fix: advice(`Let the ${outbox} drain on the old server, then migrate a new schema on this one.`),
     })
   }
   return found

@@ -8,7 +8,7 @@ import {
   textOption,
 } from '../contract/option-table.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
-import { likePattern, listOutboxesStatement, readListedSchemas } from '../storage/many/list-outboxes.ts'
+import { listSchemasStatement, readListedSchemas } from '../storage/list-schemas.ts'
 import type { ListedOutbox } from './many-options.ts'
 
 export interface FindOutboxesOptions {
@@ -27,7 +27,7 @@ const timeoutMs = 10_000
 
 /**
  * Finds the outboxes of a database, for `relayMany`. A name without `*` is returned even if the schema does not exist, so
- * that `relayMany` reports it.
+ * that `relayMany` reports it. No pattern matches the inbox of a consumer.
  *
  * @throws OutboxError OPTIONS_INVALID, DATABASE_UNREACHABLE.
  */
@@ -41,7 +41,7 @@ export async function findOutboxes(options: FindOutboxesOptions): Promise<Listed
 }
 
 async function list(client: SqlConnector, patterns: readonly string[]): Promise<string[]> {
-  const statement = listOutboxesStatement(patterns.map(likePattern))
+  const statement = listSchemasStatement(patterns)
   const { rows } = await withConnection(client, { timeoutMs }, (connection) => connection.run(statement))
-  return readListedSchemas(rows)
+  return readListedSchemas(rows).flatMap(({ schema, isInbox }) => (isInbox ? [] : schema))
 }

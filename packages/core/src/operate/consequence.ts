@@ -40,10 +40,16 @@ export async function resendingOf(
   session: SqlSession,
   names: Names,
   ids: readonly string[],
+  resending: 'in an outbox' | 'requeue in an inbox' | 'replay in an inbox',
 ): Promise<{ readonly laterPublished: LaterPublished; readonly duplicateRisk?: DuplicateRisk }> {
   const laterPublished = await countLater(session, names, ids)
+  // The transactions of its failed attempts were rolled back, however old the event is.
+  if (resending === 'requeue in an inbox' || ids.length === 0) return { laterPublished }
   const oldestAgeMs = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
-  return { laterPublished, ...duplicateRiskAt(oldestAgeMs) }
+  if (resending === 'in an outbox') return { laterPublished, ...duplicateRiskAt(oldestAgeMs) }
+  const sentence =
+    'Duplicates: a replay runs the handlers again. Each event that was handled takes effect a second time.'
+  return { laterPublished, duplicateRisk: { oldestAgeMs, sentence } }
 }
 
 /** The risk for events of this age; empty when they are young enough. Pure. */

@@ -16,6 +16,7 @@ import { type EventContent, eventContentStatement, readEventContent } from '../s
 import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
 import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
 import { queryFacts, type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
+import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'
 import { decideWhy, type Why } from './why.ts'
 
@@ -30,26 +31,27 @@ export async function why(parts: OperatorParts, reference: EventReference, optio
   return withReading(parts, options, async (session) => {
     const nowMs = readClock((await session.run(clockStatement)).rows).getTime()
     const [event] = await queryFacts<EventFacts>(session, eventFactsStatement(names, named))
+    const terms = await readVocabulary(session, names)
     if (event === undefined) {
       const [discarded] =
         'key' in named ? [] : await queryFacts<DiscardFacts>(session, discardedStatement(names, named))
-      return decideWhy({ nowMs, event, failures: [], line: undefined, discarded })
+      return decideWhy({ nowMs, event, failures: [], line: undefined, discarded }, terms)
     }
     const failures = await queryFacts<FailureFacts>(session, eventFailuresStatement(names, event.id))
     const isDue = event.status === 'scheduled' && (event.availableAtMs ?? Infinity) <= nowMs
     const [line] =
       event.status === 'pending' || isDue ? await queryFacts<LineFacts>(session, lineFactsStatement(names)(event)) : []
     const facts = { nowMs, event, failures, line, discarded: undefined }
-    const risk = duplicateRiskAt(nowMs - event.createdAtMs)
+    const risk = terms.isInbox ? {} : duplicateRiskAt(nowMs - event.createdAtMs)
     if (event.status === 'failed') {
       const laterPublished = await unlessItTakesLong(session, () => countLater(session, names, [event.id]))
-      return decideWhy({ ...facts, ...risk, laterPublished })
+      return decideWhy({ ...facts, ...risk, laterPublished }, terms)
     }
     if (event.status === 'held') {
       const released = await unlessItTakesLong(session, () => countReleased(session, names, [event.id]))
-      return decideWhy({ ...facts, ...risk, released })
+      return decideWhy({ ...facts, ...risk, released }, terms)
     }
-    return decideWhy(facts)
+    return decideWhy(facts, terms)
   })
 }
 

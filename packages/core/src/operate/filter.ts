@@ -248,7 +248,7 @@ export function readFilter(
       createdBefore: isoOf(given.createdBefore),
       publishedFrom: isoOf(given.publishedFrom),
       publishedTo: isoOf(given.publishedTo),
-      waits: null,
+      only: null,
     },
     given: namedIn(given),
     text: JSON.stringify(filter),

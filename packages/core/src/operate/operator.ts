@@ -96,6 +96,8 @@ export interface Operator {
    * key, type and ids stay, and so does the order of the key. An event that is not published yet is published as a
    * tombstone; discard it instead if consumers must not receive it. An event that a relay is publishing at this moment
    * may still arrive with its content, once.
+   *
+   * In an inbox no handler runs for an erased event. One that is not handled yet takes no effect, and its key continues.
    */
   erase(filter: EraseFilter, options?: VerbOptions): Promise<VerbReport>
   /**
@@ -106,21 +108,25 @@ export interface Operator {
   reschedule(filter: RescheduleFilter, options: RescheduleOptions): Promise<VerbReport>
   /**
    * Publishes published events again, with the same event ids: a consumer that remembers them drops them. Each key
-   * receives older events after newer ones, and the report counts them.
+   * receives older events after newer ones, and the report counts them. In an inbox it runs the handlers again, so the
+   * events take effect twice. It leaves out erased ones there.
    */
   replay(filter: ReplayFilter, options?: VerbOptions): Promise<ReplayReport>
   /** Pauses a topic or a key, from the next poll of each relay. Calls that have begun continue, and no event is lost. */
   pause(target: PauseTarget, options: PauseOptions): Promise<PauseReport>
   /** Resumes a topic or a key: a key immediately, a topic with the next heartbeat of its relays. */
   resume(target: PauseTarget, options?: ResumeOptions): Promise<PauseReport>
-  /** Deletes published events after the retention of their relay groups, which relays also do automatically. */
+  /**
+   * Deletes published events after the retention of their relay groups, which relays also do automatically. An inbox no
+   * longer recognises a duplicate of a deleted event.
+   */
   purge(options?: PurgeOptions): Promise<PurgeReport>
   /**
    * Reads destinations back and reports, key by key, events that are missing, out of order or duplicated. Changes
    * nothing in the outbox. Whether the reader removes messages is in its `empties`. Uses one small entry in memory for
    * each event.
    *
-   * @throws also the errors of the reader.
+   * @throws also the errors of the reader, and OPTIONS_INVALID for an inbox.
    */
   verify(reader: DestinationReader, options?: VerifyOptions): Promise<VerifyReport>
   /**
@@ -128,7 +134,7 @@ export interface Operator {
    *
    * @throws OutboxError NOT_DRAINED when events are pending or scheduled, without `force`; TOPICS_OVERLAP when total
    * ordering is requested and several groups, or one with a part of the topics, publish; TABLE_BUSY when a transaction
-   * held the table all the time.
+   * held the table all the time. An inbox refuses every mode but `key`, with OPTIONS_INVALID.
    */
   setOrdering(ordering: Ordering, options?: SetOrderingOptions): Promise<OrderingReport>
   /** @deprecated Use `blockedKeys`. */

@@ -3,6 +3,7 @@ import { compareIds } from '../contract/lane.ts'
 import { optionProblems, refuseProblems } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import type { Names } from '../storage/names.ts'
+import type { CountedRow } from '../storage/operate/count-events.ts'
 import { type EventFacts, eventFactsStatement } from '../storage/operate/event-facts.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import { databaseNameStatement, type Milestones, milestonesStatement } from '../storage/operate/milestones.ts'
@@ -11,8 +12,9 @@ import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../sto
 import { type TableLock, tableLockStatement } from '../storage/operate/table-lock.ts'
 import { type Counts, type CountsOptions, countsTable, defaultLimit, readCounts, summarize } from './counts.ts'
 import { queryFacts, withReading } from './reading.ts'
+import { listSchemas, readVocabulary } from './schemas.ts'
 import type { ReadingParts } from './session.ts'
-import { sightedRows, type VerdictFacts } from './verdict/facts.ts'
+import { rowsIn, sightedRows, unreadableRows, type VerdictFacts } from './verdict/facts.ts'
 import { lockPhrases } from './verdict/phrases.ts'
 import { mayComeFromLock } from './verdict/stopped-flow.ts'
 import { decideVerdict, type Verdict } from './verdict/verdict.ts'
@@ -21,6 +23,8 @@ import { decideVerdict, type Verdict } from './verdict/verdict.ts'
 export interface Overview {
   /** That moment, in ms since 1970 by the clock of the database. */
   readonly atMs: number
+  /** Whether the schema is the inbox of a consumer. Its relays are then the replicas. */
+  readonly isInbox: boolean
   readonly verdict: Verdict
   readonly counts: Counts
   /** The first 10 blocked keys, and all pauses. */
@@ -39,6 +43,7 @@ export async function overview(parts: ReadingParts, options: CountsOptions): Pro
   try {
     return await withReading(parts, options, (session) => read(session, parts.names, options))
   } catch (error) {
+    if (error instanceof OutboxError && error.code === 'SCHEMA_MISSING') throw await withInboxes(parts, options, error)
     if (!(error instanceof OutboxError && error.code === 'STATEMENT_TIMEOUT')) throw error
     const [lock] = await withReading(parts, options, (session) =>
       queryFacts<TableLock>(session, tableLockStatement(parts.names)),
@@ -47,6 +52,15 @@ export async function overview(parts: ReadingParts, options: CountsOptions): Pro
     const { error: what, action } = lockPhrases(lock)
     throw new OutboxError('STATEMENT_TIMEOUT', `Cannot read the outbox. ${what} ${action}`, { cause: error })
   }
+}
+
+/** The database of a consumer may have no outbox, and then needs none. */
+async function withInboxes(parts: ReadingParts, options: CountsOptions, error: OutboxError): Promise<OutboxError> {
+  const found = await withReading(parts, options, (session) => listSchemas(session, ['inbox_*']))
+  const inboxes = found.flatMap(({ schema, isInbox }) => (isInbox && schema !== parts.names.schema ? schema : []))
+  if (inboxes.length === 0) return error
+  const other = `To see the inbox of a consumer instead, name its schema: ${inboxes.slice(0, 10).join(', ')}.`
+  return new OutboxError('SCHEMA_MISSING', `${error.message} ${other}`, { cause: error.cause })
 }
 
 async function read(session: SqlSession, names: Names, options: CountsOptions): Promise<Overview> {
@@ -58,10 +72,10 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
     ? await queryFacts<SightedTopic>(session, sightTopicsStatement(names, searched))
     : []
   const blocked = readBlockedKeys((await session.run(stoppedLanesStatement(names)(null, listedKeys))).rows)
-  const failedIds = counted.rows.filter(({ state }) => state === 'failed').map(({ example }) => example)
-  const id = failedIds.toSorted(compareIds).at(-1)
-  const [failed] = id === undefined ? [] : await queryFacts<EventFacts>(session, eventFactsStatement(names, { id }))
-  const facts: VerdictFacts = { ...milestones, counted, sighted, blocked, relays, failed }
+  const failed = await lastExample(session, names, rowsIn(counted, 'failed'))
+  const unreadable = await lastExample(session, names, unreadableRows(counted))
+  const terms = await readVocabulary(session, names)
+  const facts: VerdictFacts = { ...milestones, terms, counted, sighted, blocked, relays, failed, unreadable }
   const first = decideVerdict(facts)
   // Reading all locks delays a busy server, so they are read only for a problem that one could explain.
   const [lock] = first.problems.some(mayComeFromLock)
@@ -71,7 +85,19 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
   // A sighted topic is listed with the age of its oldest event.
   const rows = [...counted.rows, ...sightedRows(facts).map((row) => ({ ...row, count: 0 }))]
   const counts = summarize({ ...counted, rows }, published)
-  return { atMs: facts.nowMs, verdict, counts, blocked, relays }
+  return { atMs: facts.nowMs, isInbox: terms.isInbox, verdict, counts, blocked, relays }
+}
+
+async function lastExample(
+  session: SqlSession,
+  names: Names,
+  rows: readonly CountedRow[],
+): Promise<EventFacts | undefined> {
+  const id = rows
+    .map(({ example }) => example)
+    .toSorted(compareIds)
+    .at(-1)
+  return id === undefined ? undefined : (await queryFacts<EventFacts>(session, eventFactsStatement(names, { id })))[0]
 }
 
 export async function databaseName(parts: ReadingParts): Promise<string> {

@@ -25,6 +25,7 @@ import {
 import { type DuplicateRisk, resendingOf } from './consequence.ts'
 import { problemsOf } from './filter.ts'
 import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'
 import { reasonRule } from './verb-options.ts'
 import { requeue } from './verbs.ts'
@@ -131,7 +132,10 @@ export async function recover(
     actions,
   })
   if (options.dryRun === true && matched > 0) {
-    const resending = await withReading(parts, options, (session) => resendingOf(session, parts.names, members))
+    const resending = await withReading(parts, options, async (session) => {
+      const { isInbox } = await readVocabulary(session, parts.names)
+      return resendingOf(session, parts.names, members, isInbox ? 'requeue in an inbox' : 'in an outbox')
+    })
     return { ...report('dry run'), ...resending }
   }
   // One that failed again since belongs to the operator who requeued it.

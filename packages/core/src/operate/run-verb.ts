@@ -3,12 +3,14 @@ import { pause } from '../connection/pace.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
 import { absentEventsStatement, readAbsentEvents } from '../storage/operate/absent-events.ts'
+import { countUnreadableStatement, readUnreadable } from '../storage/operate/count-unreadable.ts'
 import { laterRows } from '../storage/operate/count-later-published.ts'
 import { readTaken, type Taken, type TakeParameters } from '../storage/operate/take-events.ts'
 import { collectIds } from './collect.ts'
 import { countReleased, resendingOf } from './consequence.ts'
 import type { ReadFilter } from './filter.ts'
 import { leaveOutOvertaken } from './leave-out-overtaken.ts'
+import { readVocabulary } from './schemas.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { stampLanes } from './stamp.ts'
 import { defaultBatch, type VerbOptions, type VerbReport } from './verb-options.ts'
@@ -22,6 +24,8 @@ export interface Verb {
   readonly statement: (parameters: TakeParameters) => Statement
   /** Whether to leave out keys of which a later event is published already. */
   readonly onlyInOrder?: boolean
+  /** Its statement for the inbox of a consumer, if that differs. */
+  readonly inboxStatement?: Verb['statement']
 }
 
 /** Wait before the next attempt while another operator's statement runs, in ms. */
@@ -31,12 +35,13 @@ const turnMs = 10
  * Runs an operator action: collects the ids that match the filter, then changes them batch by batch in id order, each
  * batch with one statement and one transaction. Locked rows are tried once more at the end.
  */
-export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOptions): Promise<VerbReport> {
+export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOptions): Promise<VerbReport> {
   const { names } = parts
   const { dryRun = false, reason, batchSize = defaultBatch } = options
   const onProgress = listener('onProgress', options.onProgress)
   const signal = options.signal ?? new AbortController().signal
   const action = randomUUID()
+  let verb = given
   let scanned = 0
   let changed = 0
 
@@ -76,6 +81,8 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
   }
 
   return withSession(parts, async (session) => {
+    const { isInbox } = await readVocabulary(session, names)
+    if (isInbox) verb = inInbox(given)
     const found = await collectIds(session, {
       names,
       filter: verb.filter,
@@ -87,7 +94,7 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
     })
     const ids = verb.onlyInOrder === true ? await leaveOutOvertaken(session, names, found, signal) : found
     const leftOut = found.length - ids.length
-    const consequence = signal.aborted ? {} : await consequenceOf(session, parts, verb, ids)
+    const consequence = signal.aborted ? {} : await consequenceOf(session, parts, verb, { ids, isInbox })
     const absent = await absentOf(session, parts, verb, found.length)
     const report = (done: Pick<VerbReport, 'finished' | 'changed' | 'skipped' | 'unmatched'>): VerbReport => ({
       action,
@@ -118,6 +125,13 @@ export async function runVerb(parts: OperatorParts, verb: Verb, options: VerbOpt
   })
 }
 
+/** A handler would take an erased event for a real one without a payload, so no action makes it pending again. */
+function inInbox(verb: Verb): Verb {
+  const { filter, effect, statement, inboxStatement = statement } = verb
+  const only = filter.criteria.only ?? (effect === 'makes pending' ? 'not erased' : null)
+  return { ...verb, statement: inboxStatement, filter: { ...filter, criteria: { ...filter.criteria, only } } }
+}
+
 async function absentOf(
   session: SqlSession,
   { names }: OperatorParts,
@@ -132,12 +146,19 @@ async function absentOf(
 async function consequenceOf(
   session: SqlSession,
   { names }: OperatorParts,
-  { effect }: Verb,
-  ids: BigInt64Array,
-): Promise<Pick<VerbReport, 'laterPublished' | 'duplicateRisk' | 'released'>> {
+  { name, effect, filter }: Verb,
+  { ids, isInbox }: { readonly ids: BigInt64Array; readonly isInbox: boolean },
+): Promise<Pick<VerbReport, 'laterPublished' | 'duplicateRisk' | 'released' | 'unreadable'>> {
+  if (effect === 'empties' && isInbox && (filter.criteria.key ?? filter.criteria.lane) !== null)
+    return readUnreadable((await session.run(countUnreadableStatement(names))).rows)
   if (effect === 'delays' || effect === 'empties') return {}
   const first = Array.from(ids.subarray(0, laterRows), String)
   return effect === 'deletes'
     ? { released: await countReleased(session, names, first) }
-    : resendingOf(session, names, first)
+    : resendingOf(
+        session,
+        names,
+        first,
+        isInbox ? `${name === 'replay' ? name : 'requeue'} in an inbox` : 'in an outbox',
+      )
 }

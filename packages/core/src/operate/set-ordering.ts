@@ -18,6 +18,7 @@ import {
   readOrderingState,
   setOrderingStatements,
 } from '../storage/operate/set-ordering.ts'
+import { readVocabulary } from './schemas.ts'
 import { type OperatorParts, type OperatorSession, withSession } from './session.ts'
 
 export interface SetOrderingOptions {
@@ -98,6 +99,7 @@ export async function setOrdering(
 
   return withSession(parts, async (session) => {
     const state = readOrderingState((await session.run(orderingStateStatement(parts.names))).rows)
+    if (to !== 'key' && (await readVocabulary(session, parts.names)).isInbox) throw onlyByKey(to)
     if (dryRun || state.ordering === to) return report(state, state.ordering !== to)
     const until = performance.now() + waitMs
     for (;;) {
@@ -111,6 +113,13 @@ export async function setOrdering(
       }
     }
   })
+}
+
+function onlyByKey(to: Ordering): OutboxError {
+  return new OutboxError(
+    'OPTIONS_INVALID',
+    `The ordering of an inbox must be key, got ${to}. A consumer keeps the order of each key, and receives no order across keys. Set the ordering in the outbox of the producer.`,
+  )
 }
 
 function busy(cause: unknown): OutboxError {

@@ -73,10 +73,15 @@ export interface VerbReport {
    * when the action makes no event pending.
    */
   readonly laterPublished?: LaterPublished
-  /** Present when the action publishes events again that are older than an hour. */
+  /** Present when the action publishes events again that are older than an hour, and for every replay in an inbox. */
   readonly duplicateRisk?: DuplicateRisk
   /** Events that a discard unblocks. */
   readonly released?: Released
+  /**
+   * For the erase of a key in an inbox: unreadable messages that it keeps, among its latest 10,000 failures. They have no key,
+   * but may have the same person's data. Absent when there are none.
+   */
+  readonly unreadable?: number
 }
 
 export const reasonRule: OptionRule = textOption({ maxBytes: 1024 })

@@ -1,5 +1,5 @@
 import { discardStatement } from '../storage/operate/discard-events.ts'
-import { eraseStatement } from '../storage/operate/erase-events.ts'
+import { eraseInInboxStatement, eraseStatement } from '../storage/operate/erase-events.ts'
 import { requeueStatement } from '../storage/operate/requeue-events.ts'
 import { rescheduleStatement } from '../storage/operate/reschedule-events.ts'
 import { clockStatement, readClock } from '../storage/operate/clock.ts'
@@ -75,7 +75,13 @@ export function erase(parts: OperatorParts, filter: EraseFilter, options: VerbOp
   const read = readFilter('erase', filter, eraseRules, verbProblems(options))
   return runVerb(
     parts,
-    { name: 'erase', filter: read, effect: 'empties', statement: eraseStatement(parts.names) },
+    {
+      name: 'erase',
+      filter: read,
+      effect: 'empties',
+      statement: eraseStatement(parts.names),
+      inboxStatement: eraseInInboxStatement(parts.names),
+    },
     options,
   )
 }
@@ -101,7 +107,7 @@ export function reschedule(
 ): Promise<VerbReport> {
   const read = readFilter('reschedule', filter, rescheduleRules, verbProblems(options, { at: atRule }))
   const at = options.at === 'now' ? null : options.at.toISOString()
-  const criteria = { ...read.criteria, waits: at === null ? ('waits' as const) : null }
+  const criteria = { ...read.criteria, only: at === null ? ('waiting' as const) : null }
   const statement = rescheduleStatement(parts.names)
   return runVerb(
     parts,

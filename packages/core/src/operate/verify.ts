@@ -1,5 +1,6 @@
 import { lookAgain } from '../connection/connection-errors.ts'
 import type { DestinationReader } from '../contract/destination-reader.ts'
+import { OutboxError } from '../contract/errors.ts'
 import {
   functionOption,
   listOption,
@@ -23,6 +24,7 @@ import {
 } from '../storage/operate/list-published.ts'
 import { dateRule } from './filter.ts'
 import { createOrderProof, type KeyProof, type OrderProof, type ProofTotals } from './order-proof.ts'
+import { readVocabulary } from './schemas.ts'
 import { type OperatorParts, type OperatorSession, withSession } from './session.ts'
 
 export interface VerifyOptions {
@@ -83,6 +85,11 @@ export async function verify(
     parts,
     async (session) => {
       const start = readProofStart((await session.run(proofStartStatement(parts.names))).rows)
+      if ((await readVocabulary(session, parts.names)).isInbox)
+        throw new OutboxError(
+          'OPTIONS_INVALID',
+          `The schema "${parts.names.schema}" is the inbox of a consumer, which publishes nothing. Verify the outbox of the producer.`,
+        )
       const proof = createOrderProof(start)
       await readDestinations(reader, proof, watched)
       // Events published later may have arrived behind the reader.

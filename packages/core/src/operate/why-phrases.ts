@@ -1,14 +1,15 @@
+import type { Vocabulary } from '../contract/vocabulary.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import type { Released } from '../storage/operate/count-released.ts'
 import type { EventFacts, FailureFacts, OwnerFacts } from '../storage/operate/event-facts.ts'
 import { maxBefore } from '../storage/operate/event-facts.ts'
 
 /** The effect of a requeue on the order. */
-export function lateness(later: LaterPublished | undefined): string {
+export function lateness(later: LaterPublished | undefined, { published, consumers }: Vocabulary): string {
   if (later === undefined) return ''
   const { events, atLeast } = later
-  if (events === 0) return atLeast ? '' : ' That keeps the order: no later event of its key is published yet.'
-  return ` It will arrive after ${atLeast ? 'at least ' : ''}${String(events)} later ${events === 1 ? 'event' : 'events'} of its key that consumers already have.`
+  if (events === 0) return atLeast ? '' : ` That keeps the order: no later event of its key is ${published} yet.`
+  return ` It will arrive after ${atLeast ? 'at least ' : ''}${String(events)} later ${events === 1 ? 'event' : 'events'} of its key that ${consumers} already have.`
 }
 
 export function blockedBy(released: Released | undefined): string {

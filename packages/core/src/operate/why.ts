@@ -1,5 +1,6 @@
 import { crashesUntilIsolated } from '../contract/lane.ts'
 import type { UnavailableDestination } from '../contract/relay-state.ts'
+import { capital, unreadableTopic, type Vocabulary } from '../contract/vocabulary.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/operate/event-facts.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import { erasedError } from '../storage/erased.ts'
@@ -9,7 +10,7 @@ import { inSpan, span, time } from './span.ts'
 import { blockedBy, inFront, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
 
 /**
- * Why an event is in its state, as a closed list.
+ * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
  *
  * - `published`: the broker has acknowledged it.
  * - `ready`: it is pending, nothing in the database blocks it, and a live relay serves its key.
@@ -88,8 +89,8 @@ export interface Why extends WhyFacts {
 type Answer = Pick<Why, 'state' | 'sentence' | 'action'>
 
 /** Decides which reason to report first. Pure. */
-export function decideWhy(facts: WhyFacts): Why {
-  const { state, sentence: cause, action } = answer(facts)
+export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
+  const { state, sentence: cause, action } = answer(facts, terms)
   const sentence =
     facts.event !== undefined && isErased(facts.event) ? `An operator erased its content. ${cause}` : cause
   const verdict = oldNames[state] ?? (state as WhyVerdict)
@@ -97,23 +98,26 @@ export function decideWhy(facts: WhyFacts): Why {
   return { ...facts, state, sentence, action, verdict, next: action }
 }
 
-function answer({ nowMs, event, failures, line, discarded, laterPublished, released }: WhyFacts): Answer {
-  if (event === undefined) return absent(discarded)
+function answer(facts: WhyFacts, terms: Vocabulary): Answer {
+  const { nowMs, event, failures, line, discarded, laterPublished, released } = facts
+  if (event === undefined) return absent(discarded, terms)
+  const ofInbox = terms.isInbox ? withoutHandler(event) : undefined
+  if (ofInbox !== undefined) return ofInbox
   switch (event.status) {
     case 'published':
       return {
         state: 'published',
-        sentence: `It was published at ${time(event.publishedAtMs)}${tries(event)}.`,
-        action: 'Check the consumer, or run `inorder verify` to prove that the broker still has it.',
+        sentence: `It was ${terms.published} at ${time(event.publishedAtMs)}${tries(event)}.`,
+        action: terms.afterPublished,
       }
     case 'failed':
       return {
         state: 'failed',
         sentence: `It failed ${times(event.attempts)}, and its key has continued without it since ${time(event.failedAtMs)}. Last error: ${lastError(event)}`,
-        action: isErased(event) ? wouldBeEmpty : `Fix the cause, then requeue it.${lateness(laterPublished)}`,
+        action: isErased(event) ? wouldBeEmpty : `Fix the cause, then requeue it.${lateness(laterPublished, terms)}`,
       }
     case 'scheduled':
-      return scheduled(nowMs, event, line)
+      return scheduled(nowMs, event, line, terms)
     case 'held':
       return {
         state: 'held',
@@ -123,28 +127,45 @@ function answer({ nowMs, event, failures, line, discarded, laterPublished, relea
           : `Fix the cause and requeue it to keep the order, or discard it to unblock ${blockedBy(released)}.`,
       }
     case 'pending':
-      return inLine(nowMs, event, failures, line)
+      return inLine(nowMs, event, failures, line, terms)
   }
 }
 
 const isErased = ({ lastError: error }: EventFacts): boolean => error === erasedError
 const wouldBeEmpty = 'Discard it, or requeue it without its content: it then arrives as a tombstone.'
 
-function absent(discarded: DiscardFacts | undefined): Answer {
+/** Rows of an inbox that no handler gets, whatever an operator does. */
+function withoutHandler(event: EventFacts): Answer | undefined {
+  const { status: state, topic } = event
+  if (state === 'published' && isErased(event))
+    return {
+      state,
+      sentence: 'It took effect only if it was handled before that.',
+      action: 'No handler runs for it again, also not in a replay.',
+    }
+  if (topic !== unreadableTopic || (state !== 'held' && state !== 'failed')) return undefined
+  return {
+    state,
+    sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,
+    action: 'Look at its content to find the sender, then discard it. A requeue would fail in the same way.',
+  }
+}
+
+function absent(discarded: DiscardFacts | undefined, terms: Vocabulary): Answer {
   if (discarded !== undefined)
     return {
       state: 'discarded',
       sentence: `${discarded.actor} discarded it at ${time(discarded.atMs)}.`,
-      action: `Look up the action ${discarded.action} in \`inorder audit\` to see the request.`,
+      action: `Look up the action ${discarded.action} in \`${terms.command('inorder audit')}\` to see the request.`,
     }
   return {
     state: 'unknown',
     sentence: 'This event does not exist.',
-    action: 'Its transaction was rolled back or is still open, or it was published and its retention has expired.',
+    action: terms.afterUnknown,
   }
 }
 
-function scheduled(nowMs: number, event: EventFacts, line: LineFacts | undefined): Answer {
+function scheduled(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer {
   const { availableAtMs } = event
   const state = 'scheduled'
   if (availableAtMs === null)
@@ -160,11 +181,11 @@ function scheduled(nowMs: number, event: EventFacts, line: LineFacts | undefined
       action: 'Wait, or reschedule it to now.',
     }
   // Any relay of its topic makes it pending, also one that does not own its key.
-  if (relaysOf(line) === 0) return noRelay(event)
+  if (relaysOf(line) === 0) return noRelay(event, terms)
   return {
     state,
-    sentence: `It was due ${span(nowMs - availableAtMs)} ago. The next poll of a relay makes it ready.`,
-    action: 'Ask again in a moment. If nothing has changed, check the health of the relays.',
+    sentence: `It was due ${span(nowMs - availableAtMs)} ago. The next poll of a ${terms.relay} makes it ready.`,
+    action: `Ask again in a moment. If nothing has changed, check the health of the ${terms.relay}s.`,
   }
 }
 
@@ -174,13 +195,14 @@ function inLine(
   event: EventFacts,
   failures: readonly FailureFacts[],
   line: LineFacts | undefined,
+  terms: Vocabulary,
 ): Answer {
   const [held] = line?.holds ?? []
   if (held !== undefined) return paused(held)
   const { stop, before } = line ?? { stop: null, before: 0 }
   const heals = stop?.status === 'pending' && stop.availableAtMs !== null
   if (stop !== null && !heals) return blocked(nowMs, stop, before)
-  const cause = unserved(event, line) ?? unavailable(event, line, nowMs)
+  const cause = unserved(event, line, terms) ?? unavailable(event, line, nowMs, terms)
   if (cause !== undefined) return cause
   const retried = stop ?? uncounted(nowMs, event, line)
   if (retried !== undefined && retried.id !== event.id) return blocked(nowMs, retried, before)
@@ -188,13 +210,13 @@ function inLine(
   if (availableAtMs !== null && (retried !== undefined || availableAtMs > nowMs))
     return {
       state: 'retrying',
-      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The relay retries it ${retried === undefined ? inSpan(availableAtMs - nowMs) : 'after its next pause'}. Last error: ${lastError(retried ?? event, failures)}`,
+      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The ${terms.relay} retries it ${retried === undefined ? inSpan(availableAtMs - nowMs) : 'after its next pause'}. Last error: ${lastError(retried ?? event, failures)}`,
       action:
         retried === undefined
           ? 'Wait, or fix the cause and reschedule it to now.'
           : 'Fix the cause, or discard it to unblock its key.',
     }
-  return ready(nowMs, event, line)
+  return ready(nowMs, event, line, terms)
 }
 
 function paused({ topic, reason, heldBy, heldAtMs }: PauseFacts): Answer {
@@ -231,45 +253,50 @@ function relaysOf(line: LineFacts | undefined): number {
   return (line?.groups ?? []).reduce((total, each) => total + each.relays, 0)
 }
 
-function noRelay({ topic }: EventFacts): Answer {
+function noRelay({ topic }: EventFacts, { relay, startRelayForTopic }: Vocabulary): Answer {
   return {
     state: 'no-relay',
-    sentence: `No live relay serves the topic ${topic}.`,
-    action: 'Start a relay for this topic, or add the topic to an existing relay group.',
+    sentence: `No live ${relay} serves the topic ${topic}.`,
+    action: startRelayForTopic,
   }
 }
 
-function unserved(event: EventFacts, line: LineFacts | undefined): Answer | undefined {
-  if (relaysOf(line) === 0) return noRelay(event)
+function unserved(event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer | undefined {
+  if (relaysOf(line) === 0) return noRelay(event, terms)
   const owner = line?.owner
   if (owner?.live === true) return undefined
   return {
     state: 'between-owners',
     sentence:
       owner === undefined || owner === null
-        ? 'No relay owns the slot of its key.'
-        : `The relay ${owner.relay} served its key, but its lease expired at ${time(owner.leaseUntilMs)}.`,
-    action: 'Wait for a heartbeat: a live relay then takes over.',
+        ? `No ${terms.relay} owns the slot of its key.`
+        : `The ${terms.relay} ${owner.relay} served its key, but its lease expired at ${time(owner.leaseUntilMs)}.`,
+    action: `Wait for a heartbeat: a live ${terms.relay} then takes over.`,
   }
 }
 
 /** What the owner last reported about the destination of this event. */
-function unavailable(event: EventFacts, line: LineFacts | undefined, nowMs: number): Answer | undefined {
+function unavailable(
+  event: EventFacts,
+  line: LineFacts | undefined,
+  nowMs: number,
+  terms: Vocabulary,
+): Answer | undefined {
   const { publisher = 'ready', publisherCause, unavailable: down = [], atMs = nowMs } = line?.owner?.state ?? {}
-  const answer = (what: string, fix = 'Bring the broker back'): Answer => ({
+  const answer = (what: string, fix = terms.fixBroker): Answer => ({
     state: 'unavailable',
     sentence: `${what}. This costs no attempts.`,
-    action: `${fix}. The relay then publishes everything automatically, in order.`,
+    action: `${fix}. The ${terms.relay} then ${terms.publishes} everything automatically, in order.`,
   })
   // Without a cause it is connecting for the first time.
   if (publisher !== 'ready' && typeof publisherCause === 'string')
-    return answer(`The relay ${line?.owner?.relay ?? ''} has no connection to the broker: ${publisherCause}`)
+    return answer(`The ${terms.relay} ${line?.owner?.relay ?? ''} ${terms.noConnection}: ${publisherCause}`)
   const mine =
     down.find(({ lanes }) => lanes?.includes(event.lane)) ?? down.find((each) => seemsToWait(event, line, each, atMs))
   if (mine === undefined) return undefined
   const since = `has been unavailable since ${time(atMs - mine.forMs)}: ${mine.cause}`
-  if (mine.destination === '*') return answer(`The broker ${since}`)
-  return answer(`The destination ${mine.destination} ${since}`, 'Create the destination, or bring it back')
+  if (mine.destination === '*') return answer(`${capital(terms.broker)} ${since}`)
+  return answer(`The ${terms.destination} ${mine.destination} ${since}`, terms.fixDestination)
 }
 
 /** For a destination that does not list the key of this event. */
@@ -297,7 +324,8 @@ function uncounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
   return { ...event, id: first.id, attempts: first.tries, availableAtMs: nowMs, lastError }
 }
 
-function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined): Answer {
+function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer {
+  const { relay } = terms
   const { attempts, readyAtMs } = event
   const { owner = null, before = 0 } = line ?? {}
   const others = owner?.state.unavailable?.map(({ destination, cause }) => `${destination} (${cause})`) ?? []
@@ -310,19 +338,19 @@ function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined): A
     `It has been pending for ${span(nowMs - readyAtMs)}`,
     attempts > 0 ? `It failed ${times(attempts)} and will be retried (last error: ${lastError(event)})` : undefined,
     before > 0 ? inFront(before, ' of its key') : undefined,
-    `The relay ${owner?.relay ?? ''} serves its key`,
+    `The ${relay} ${owner?.relay ?? ''} serves its key`,
     crashes >= crashesUntilIsolated
-      ? `Its slot lost ${String(crashes)} owners in a row, so its events are published one at a time`
+      ? `Its slot lost ${String(crashes)} owners in a row, so its events are ${terms.published} one at a time`
       : undefined,
     limited.length > 0
-      ? `Relays publish at most ${limited.map(({ destination, perSecond }) => `${perSecond} events a second to ${destination}`).join(' and ')} (maxPerSecond)`
+      ? `${capital(relay)}s ${terms.publish} at most ${limited.map(({ destination, perSecond }) => `${perSecond} events a second to ${destination}`).join(' and ')} (maxPerSecond)`
       : undefined,
-    first === undefined ? undefined : `That relay retries #${first.id} without counting attempts (${first.cause})`,
-    others.length > 0 ? `That relay reports unavailable destinations: ${others.join(', ')}` : undefined,
+    first === undefined ? undefined : `That ${relay} retries #${first.id} without counting attempts (${first.cause})`,
+    others.length > 0 ? `That ${relay} reports unavailable ${terms.destination}s: ${others.join(', ')}` : undefined,
   ]
   return {
     state: 'ready',
     sentence: `${parts.filter((part) => part !== undefined).join('. ')}.`,
-    action: 'Ask again in a moment. If nothing has changed, check the health of that relay and the broker.',
+    action: `Ask again in a moment. If nothing has changed, check the health of that ${relay} and ${terms.broker}.`,
   }
 }

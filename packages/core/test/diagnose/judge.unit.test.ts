@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { vocabularyOf } from '../../src/contract/vocabulary.ts'
 import { readDiagnoseOptions } from '../../src/diagnose/diagnose-options.ts'
 import { worstOf } from '../../src/diagnose/finding.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from '../../src/diagnose/judge-horizon.ts'
@@ -9,6 +10,7 @@ import { judgeSteps, judgeVersion } from '../../src/diagnose/judge-version.ts'
 import type { HorizonHolder } from '../../src/storage/diagnose/horizon-holders.ts'
 import { namesOf } from '../../src/storage/names.ts'
 
+const terms = vocabularyOf({ schema: 'outbox' })
 const names = namesOf('outbox')
 const { limits } = readDiagnoseOptions({ client: { connect: () => Promise.reject(new Error('not asked')) } })
 
@@ -96,10 +98,10 @@ it('a clock is only wrong by more than the latency of the database', () => {
 })
 
 it('a pooler shows as one server process behind two connections, or two behind one', () => {
-  expect(judgePooler('1', '2', '1')).toEqual([])
-  expect(judgePooler('1', '1', '1')).toHaveLength(1)
-  expect(judgePooler('1', '1', '2')).toHaveLength(1)
-  expect(judgePooler('1', '2', '3')).toHaveLength(1)
+  expect(judgePooler('1', '2', '1', terms)).toEqual([])
+  expect(judgePooler('1', '1', '1', terms)).toHaveLength(1)
+  expect(judgePooler('1', '1', '2', terms)).toHaveLength(1)
+  expect(judgePooler('1', '2', '3', terms)).toHaveLength(1)
 })
 
 it('a schema version is missing, behind, current or ahead, and behind is reported first', () => {
@@ -109,7 +111,7 @@ it('a schema version is missing, behind, current or ahead, and behind is reporte
   expect(judgeSteps(known, ['1', '2']).state).toBe('current')
   expect(judgeSteps(known, ['1', '2', '3']).state).toBe('ahead')
   expect(judgeSteps(known, ['1', '3'])).toMatchObject({ state: 'behind', missing: ['2'], unknown: ['3'] })
-  expect(judgeVersion('outbox', judgeSteps(known, known), undefined)).toMatchObject([
+  expect(judgeVersion(terms, judgeSteps(known, known), undefined)).toMatchObject([
     { severity: 'error', evidence: { settings: 0 } },
   ])
 })

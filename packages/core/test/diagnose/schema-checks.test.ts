@@ -172,7 +172,10 @@ describe('the version of the schema', () => {
     const { severity, findings } = await diagnose({ client, schema: 'elsewhere' })
     expect(severity).toBe('error')
     expect(findings.map(({ id }) => id)).toEqual(['schema', 'pooler'])
-    expect(findings[0]).toMatchObject({ severity: 'error', fix: { kind: 'command', lines: ['inorder migrate up'] } })
+    expect(findings[0]).toMatchObject({
+      severity: 'error',
+      fix: { kind: 'command', lines: ['inorder migrate up --schema elsewhere'] },
+    })
     expect(await readMigrationStatus({ client, schema: 'elsewhere' })).toMatchObject({ state: 'missing', applied: [] })
   })
 

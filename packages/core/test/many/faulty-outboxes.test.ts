@@ -1,5 +1,8 @@
 import { startPostgres } from '@inorder/harness'
 import { describe, expect, it } from 'vitest'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { findOutboxes } from '../../src/many/find-outboxes.ts'
+import { consumerSql } from '../support/consumer-fixture.ts'
 import { manyFixture } from '../support/many-fixture.ts'
 
 const idle = { idleMs: 50 }
@@ -31,6 +34,18 @@ describe('an outbox that cannot be served', () => {
     await fixture.insert('missing', 'found')
     await fixture.when(() => fixture.delivered.includes('found'))
     expect(relays.health().unavailable).toEqual([])
+  })
+
+  it('because it is an inbox, matches no pattern, and keeps its events if it is named', async () => {
+    await using fixture = await manyFixture()
+    await fixture.create('inbox_but_an_outbox')
+    await fixture.pool.query(consumerSql)
+    await fixture.insert('inbox_billing', 'for a handler')
+    const found = await findOutboxes({ client: fromPg(fixture.pool), schemas: ['*', 'inbox_*'] })
+    expect(found.map(({ schema }) => schema)).toEqual(['inbox_but_an_outbox'])
+    await fixture.serve({ outboxes: fixture.listed('inbox_billing'), ...idle })
+    await fixture.when(() => fixture.changes.length === 1)
+    expect([fixture.changes, fixture.delivered]).toMatchObject([[{ ok: false, cause: { code: 'SCHEMA_TAKEN' } }], []])
   })
 
   it('because another session has locked its table, delays no other', async () => {

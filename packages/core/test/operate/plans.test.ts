@@ -15,7 +15,7 @@ import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/sto
 import { purgeInboxStatement } from '../../src/storage/consume/purge-inbox.ts'
 import { requeueStatement } from '../../src/storage/operate/requeue-events.ts'
 import { rescheduleStatement } from '../../src/storage/operate/reschedule-events.ts'
-import { eraseStatement } from '../../src/storage/operate/erase-events.ts'
+import { eraseInInboxStatement, eraseStatement } from '../../src/storage/operate/erase-events.ts'
 import {
   lanesOfEventsStatement,
   overtakenLanesStatement,
@@ -49,7 +49,7 @@ const all: EventCriteria = {
   createdBefore: null,
   publishedFrom: null,
   publishedTo: null,
-  waits: null,
+  only: null,
 }
 
 interface Ids {
@@ -106,7 +106,7 @@ const cases: Readonly<Record<string, Case>> = {
     expected: changed,
   },
   'reschedule to now': {
-    statement: ({ pending }) => rescheduleStatement(names)(take(pending, { waits: 'waits' }), null),
+    statement: ({ pending }) => rescheduleStatement(names)(take(pending, { only: 'waiting' }), null),
     expected: changed,
   },
   'reschedule to later': {
@@ -143,6 +143,10 @@ const cases: Readonly<Record<string, Case>> = {
   },
   erase: {
     statement: ({ failed }) => eraseStatement(names)(take(failed, { statuses: ['failed'] })),
+    expected: changed,
+  },
+  'erase in an inbox': {
+    statement: ({ failed }) => eraseInInboxStatement(names)(take(failed, { statuses: ['failed'] })),
     expected: changed,
   },
   'count released': {

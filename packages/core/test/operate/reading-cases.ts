@@ -19,6 +19,7 @@ import { listAuditStatement } from '../../src/storage/operate/list-audit.ts'
 import { listArrivedStatement, listEndedStatement } from '../../src/storage/operate/list-changes.ts'
 import { listEventsStatement } from '../../src/storage/operate/list-events.ts'
 import { type ListedState, listInStateStatement, searchedInState } from '../../src/storage/operate/list-in-state.ts'
+import { countUnreadableStatement } from '../../src/storage/operate/count-unreadable.ts'
 import { milestonesStatement } from '../../src/storage/operate/milestones.ts'
 import { namesOf } from '../../src/storage/names.ts'
 import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/storage/operate/backlog.ts'
@@ -169,6 +170,10 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     'the last published and the first failed event': {
       statement: () => milestonesStatement(names),
       expected: { indexes: { published: 'published', ended: 'failed' }, buffers: pages({ scans: 2, rows: 2 }) },
+    },
+    'unreadable messages': {
+      statement: () => countUnreadableStatement(names),
+      expected: { indexes: { ended: 'failed' }, buffers: pages({ scans: 1, rows: looked }) },
     },
     'topics at both ends of a backlog': {
       statement: () => sightTopicsStatement(names, looked),

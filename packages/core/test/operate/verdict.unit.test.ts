@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RelayState } from '../../src/contract/relay-state.ts'
+import type { ReceiverStatus, RelayState } from '../../src/contract/relay-state.ts'
+import { vocabularyOf } from '../../src/contract/vocabulary.ts'
 import type { VerdictFacts } from '../../src/operate/verdict/facts.ts'
 import { decideVerdict } from '../../src/operate/verdict/verdict.ts'
 import type { CountedRow } from '../../src/storage/operate/count-events.ts'
@@ -39,8 +40,16 @@ function retrying(ageMs: number, pause?: Partial<PauseFacts>): Partial<VerdictFa
   return { ...counted('retrying', ageMs), blocked: { keys, pauses, uncounted: [] } }
 }
 
+/** An inbox with a replica for each status. */
+function inbox(forMs: number, ...statuses: readonly ReceiverStatus[]): Partial<VerdictFacts> {
+  const slots = 256 / statuses.length
+  const relays = statuses.map((status) => relay({ receiver: { name: 'redis', status, forMs, cause: 'no' } }, { slots }))
+  return { terms: vocabularyOf({ schema: 'inbox_billing' }), relays }
+}
+
 const judge = (facts: Partial<VerdictFacts>): ReturnType<typeof decideVerdict> =>
   decideVerdict({
+    terms: vocabularyOf({ schema: 'outbox' }),
     nowMs,
     lastPublishedAtMs: nowMs - 100,
     firstFailedAtMs: null,
@@ -81,9 +90,33 @@ describe('the verdict', () => {
     ['warning paused', 'retries in a paused topic', retrying(90_000, { topic: 'orders' })],
     ['warning paused', 'retries of a paused key', retrying(90_000, { lane: '5' })],
     ['critical retrying paused', 'retries and a pause of another key', retrying(90_000, { lane: '6' })],
+    ['well', 'replicas that receive', inbox(0, 'receiving', 'receiving')],
+    ['critical no-relay', 'an empty inbox without a replica', inbox(0)],
+    ['unknown', 'a replica that has just lost its connection', inbox(2999, 'connecting', 'receiving')],
+    ['unknown', 'a replica that has just failed to store', inbox(2999, 'not-storing')],
+    ['unknown', 'a consumer that stops', inbox(0, 'stopped')],
+    ['critical not-receiving', 'a consumer without its broker', inbox(3000, 'connecting', 'connecting')],
+    ['warning not-receiving', 'one of two replicas without its broker', inbox(3000, 'connecting', 'receiving')],
+    ['critical not-receiving', 'one such replica after a minute', inbox(60_001, 'connecting', 'receiving')],
+    ['critical not-receiving', 'a refused queue', inbox(0, 'refused', 'receiving')],
+    ['critical not-receiving not-receiving', 'replicas with two faults', inbox(3000, 'not-storing', 'connecting')],
+    ['warning full slow', 'a full inbox', { ...inbox(0, 'full'), ...counted('ready', 9000) }],
   ])('is %s for %s', (expected, _, facts) => {
     const { level, problems } = judge(facts)
     expect([level, ...problems.map(({ cause }) => cause)].join(' ')).toBe(expected)
+  })
+
+  it.each<[string, Partial<VerdictFacts>]>([
+    ['no replica', { ...counted('ready', 9000), relays: [] }],
+    ['a backlog', counted('ready', 9000)],
+    ['a handler that hangs', { ...counted('ready', 9000), lastPublishedAtMs: null }],
+    ['slots without an owner', { relays: [relay({}, { slots: 1 })] }],
+    ['an unavailable handler', { relays: [relay({ unavailable: [{ destination: 'a', forMs: 1, cause: 'no' }] })] }],
+    ['unavailable handlers', { relays: [relay(lost)] }],
+  ])('of an inbox has the words of a consumer for %s', (_, facts) => {
+    const [problem] = judge({ ...inbox(0, 'receiving'), ...facts }).problems
+    expect(problem).toBeDefined()
+    expect([problem?.sentence, problem?.action].join()).not.toMatch(/relay|publish|broker|destination/i)
   })
 
   it('blames no rate limit of another topic', () => {
@@ -107,6 +140,8 @@ describe('the verdict', () => {
   it.each<[string, Partial<VerdictFacts>, string[]]>([
     ['all its relays lost the broker', { relays: [relay(lost), relay({}, { group: 'mails' })] }, ['default']],
     ['one of its relays lost the broker', { relays: [relay(lost, { slots: 128 }), relay({}, { slots: 128 })] }, []],
+    ['no replica receives', inbox(3000, 'connecting', 'refused'), ['default', 'default']],
+    ['one replica receives', inbox(3000, 'connecting', 'receiving'), []],
     ['a backlog shrinks', counted('ready', 90_000, 500), []],
     [
       'nothing was published for a minute',

@@ -132,3 +132,33 @@ export async function consumerFixture(given?: string): Promise<ConsumerFixture> 
     },
   }
 }
+
+const foreignMessage: ReceivedMessage = {
+  raw: { body: 'hello jane' },
+  decode() {
+    throw new Error('It has no event id')
+  },
+}
+
+/**
+ * Starts a replica whose handler fails for `p1`, and resolves with an inbox at rest: an unreadable message #1, `a1` #2 handled,
+ * `p1` #3 held, and `p2` #4 behind it. The handler works again after `fix`.
+ */
+export async function poisoned(fixture: ConsumerFixture, options: Options = {}): Promise<Replica & { fix(): void }> {
+  let isFixed = false
+  const replica = await fixture.started({
+    maxAttempts: 1,
+    leaseMs: 3000,
+    handlers: {
+      orders(event, context) {
+        if (labelOf(event) === 'p1' && !isFixed) throw new Error('no such customer')
+        return effect(event, context)
+      },
+    },
+    ...options,
+  })
+  const createdAt = new Date(Date.now() - 5 * 3_600_000)
+  await replica.store([foreignMessage, ...['a1', 'p1', 'p2'].map((label) => message(label, { createdAt }))])
+  await replica.drain()
+  return { ...replica, fix: () => void (isFixed = true) }
+}

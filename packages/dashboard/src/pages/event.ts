@@ -1,15 +1,16 @@
 import type { EventContent, Why } from '@inorder/core'
-import { type EventVerb, eventPreview, type Preview } from '../actions.ts'
+import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
+import { buttonOf, type EventVerb, eventPreview, type Preview } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, keyLink } from '../links.ts'
 import { ago, badge, card, errorChain, table, type Tone } from '../parts.ts'
-import { readable, time } from '../words.ts'
+import { readable, stateName, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
-function otherActions({ event, state, line }: Why): Html | false {
-  if (event === undefined) return false
+function otherActions({ event, state, line }: Why, terms: Vocabulary): Html | false {
+  if (event === undefined || event.topic === unreadableTopic) return false
   const { id, topic, key } = event
-  if (state === 'published') return actionLink('Publish again …', { verb: 'replay', id })
+  if (state === 'published') return actionLink(`${buttonOf('replay', terms)} …`, { verb: 'replay', id })
   if (state === 'blocked' && line?.stop != null)
     return html`<a class="button" href="${address('event', { id: line.stop.id })}">Open #${line.stop.id}, which blocks it</a>`
   if (state === 'paused') {
@@ -20,8 +21,8 @@ function otherActions({ event, state, line }: Why): Html | false {
 }
 
 /** The action that puts an event right, by the state that `why` names. */
-function firstAction({ state }: Pick<Why, 'state'>): EventVerb | undefined {
-  if (state === 'failed' || state === 'held') return 'requeue'
+function firstAction({ state, event }: Why): EventVerb | undefined {
+  if (state === 'failed' || state === 'held') return event?.topic === unreadableTopic ? 'discard' : 'requeue'
   return state === 'retrying' || state === 'scheduled' ? 'now' : undefined
 }
 
@@ -44,19 +45,20 @@ const tones: Readonly<Record<Why['state'], Tone>> = {
 export interface EventPageParts {
   readonly why: Why
   readonly readOnly: boolean
-  /** Only when someone asked for it. */
+  readonly terms: Vocabulary
+  /** Only when someone asked for it, or for an unreadable message. */
   readonly content: EventContent | 'withheld' | undefined
 }
 
-export function eventPage({ why, readOnly, content }: EventPageParts): Html {
+export function eventPage({ why, readOnly, content, terms }: EventPageParts): Html {
   const { event, failures, state, sentence, action, nowMs } = why
   const [, what = readable(sentence), error] = /^(.*? Last error(?: of #\d+)?:) (.*)$/s.exec(readable(sentence)) ?? []
-  const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(state, tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
+  const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(stateName(state, terms), tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
 <h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${errorChain(error)}</span>`}</h1><p>${given(action, 600)}</p></section>`
   if (event === undefined) return answer
   const { id } = event
   const verb = firstAction(why)
-  const others = !readOnly && otherActions(why)
+  const others = !readOnly && otherActions(why, terms)
   const attempts = table(
     'Failed attempts',
     failures,
@@ -75,7 +77,7 @@ export function eventPage({ why, readOnly, content }: EventPageParts): Html {
     'No attempt failed.',
   )
   return html`${answer}
-${!readOnly && verb !== undefined && actionForm(eventPreview(verb, event, { ...why, matched: 1 }), { verb, id })}
+${!readOnly && verb !== undefined && actionForm(eventPreview(verb, event, { ...why, matched: 1 }, terms), { verb, id })}
 ${others !== false && html`<p>${others}</p>`}
 ${card('Failed attempts', attempts)}
 <section class="card"><h2>Details</h2><dl>${[
@@ -83,9 +85,9 @@ ${card('Failed attempts', attempts)}
     ['topic', event.topic],
     ['key', event.key],
     ['type', event.type],
-    ['status', event.status],
+    ['status', stateName(event.status, terms)],
     ['written', time(event.createdAtMs)],
-    ['published', time(event.publishedAtMs)],
+    [terms.published, time(event.publishedAtMs)],
     [
       'payload',
       event.bytes === null ? 'none (a tombstone)' : `${event.bytes.toLocaleString('en')} bytes, ${event.contentType}`,

@@ -1,30 +1,31 @@
 import type { EventFacts, Operator } from '@inorder/core'
-import { eventsInState, type ListedState, type WatchedOutbox } from '@inorder/core/watch'
+import { eventsInState, type ListedState, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
 import type { Fields } from '../actions.ts'
 import { given, type Html, html } from '../html.ts'
 import { address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, cause, heading, table, type Tone } from '../parts.ts'
-import { many } from '../words.ts'
+import { capital, many, stateName } from '../words.ts'
 
 type ShownState = ListedState | 'published' | 'all'
 
-export const states: Readonly<
-  Record<ShownState, { readonly name: string; readonly meaning: string; readonly tone: Tone }>
-> = {
+export const statesOf = (
+  terms: Vocabulary,
+): Readonly<Record<ShownState, { readonly name: string; readonly meaning: string; readonly tone: Tone }>> => ({
   all: { name: 'All', meaning: 'The newest first', tone: 'quiet' },
   pending: { name: 'Pending', meaning: 'Ready, retrying or blocked', tone: 'quiet' },
-  ready: { name: 'Ready', meaning: 'Next to be published', tone: 'quiet' },
+  ready: { name: 'Ready', meaning: `Next to be ${terms.published}`, tone: 'quiet' },
   retrying: { name: 'Retrying', meaning: 'Waiting for an attempt', tone: 'warn' },
   blocked: { name: 'Blocked', meaning: 'Behind others or paused', tone: 'warn' },
   scheduled: { name: 'Scheduled', meaning: 'Waiting for their time', tone: 'quiet' },
   held: { name: 'Held', meaning: 'Failed, blocking their key', tone: 'bad' },
   failed: { name: 'Failed', meaning: 'Their key has continued', tone: 'bad' },
-  published: { name: 'Published', meaning: 'Acknowledged by the broker', tone: 'good' },
-}
+  published: { name: capital(terms.published), meaning: terms.meaningOfPublished, tone: 'good' },
+})
 
 export const countedStates = ['ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed'] as const
 
-export const isState = (text: string): text is ShownState => Object.hasOwn(states, text)
+export const isState = (text: string): text is ShownState =>
+  ['all', 'pending', 'published', ...countedStates].includes(text)
 
 const filters = { topic: 'Topic', key: 'Key', type: 'Type', cause: 'Error contains' } as const
 const pageSize = 50
@@ -37,7 +38,13 @@ interface Listed {
 }
 
 /** The events in one state. Undefined when there is no such state. */
-export async function eventsPage(outbox: WatchedOutbox, operator: Operator, fields: Fields): Promise<Html | undefined> {
+export async function eventsPage(
+  outbox: WatchedOutbox,
+  operator: Operator,
+  fields: Fields,
+  terms: Vocabulary,
+): Promise<Html | undefined> {
+  const states = statesOf(terms)
   const { state = 'all' } = fields
   if (!isState(state)) return undefined
   const filter = Object.fromEntries(
@@ -52,7 +59,7 @@ export async function eventsPage(outbox: WatchedOutbox, operator: Operator, fiel
 <nav class="pills" aria-label="States">${Object.entries(states).map(([each, { name }]) => html`<a href="${address('events', { ...filter, state: each })}"${each === state && html` aria-current="page"`}>${name}</a>`)}</nav>
 <section class="card"><form class="filters" action="events"><input type="hidden" name="state" value="${state}">
 ${Object.entries(filters).map(([name, label]) => html`<label>${label}<input name="${name}" value="${filter[name]}" autocomplete="off"></label>`)}<button>Filter</button></form>
-${eventTable(rows, isFiltered ? 'No event matches, letter by letter.' : 'No events.', state)}
+${eventTable(rows, isFiltered ? 'No event matches, letter by letter.' : 'No events.', terms, state)}
 <p>${note} ${next !== undefined && html`<a href="${address('events', { ...filter, state, ...next })}">Next page</a>`}</p></section>`
 }
 
@@ -76,17 +83,17 @@ async function unpublished(outbox: WatchedOutbox, state: ListedState, filter: Fi
 }
 
 /** The state of an event, as far as its own row tells it. */
-export function stateBadge({ status, availableAtMs }: EventFacts, listed: ShownState = 'all'): Html {
+export function stateBadge({ status, availableAtMs }: EventFacts, terms: Vocabulary, listed: ShownState = 'all'): Html {
   const state =
     listed === 'ready' || listed === 'blocked'
       ? listed
       : status === 'pending' && availableAtMs !== null
         ? 'retrying'
         : status
-  return badge(state, states[state].tone)
+  return badge(stateName(state, terms), statesOf(terms)[state].tone)
 }
 
-export function eventTable(events: readonly EventFacts[], empty: string, listed?: ShownState): Html {
+export function eventTable(events: readonly EventFacts[], empty: string, terms: Vocabulary, listed?: ShownState): Html {
   const nowMs = Date.now()
   const has = (field: 'lastError' | 'availableAtMs'): boolean => events.some((event) => event[field] !== null)
   return table(
@@ -94,7 +101,7 @@ export function eventTable(events: readonly EventFacts[], empty: string, listed?
     events,
     [
       { title: 'event', of: (event) => eventLink(event) },
-      { title: 'state', of: (event) => stateBadge(event, listed) },
+      { title: 'state', of: (event) => stateBadge(event, terms, listed) },
       { title: 'key', of: ({ topic, key }) => keyLink(topic, key) },
       { title: 'type', of: ({ type }) => type !== null && given(type) },
       ...(has('lastError') ? [{ title: 'last error', of: ({ lastError }: EventFacts) => cause(lastError) }] : []),

@@ -1,4 +1,5 @@
 import type { EventFacts, Page } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink } from '../links.ts'
 import { badge, cause, heading, table } from '../parts.ts'
@@ -15,6 +16,7 @@ export interface KeyPageParts {
   /** Whether an operator paused the key, or its whole topic. */
   readonly paused: 'key' | 'topic' | undefined
   readonly readOnly: boolean
+  readonly terms: Vocabulary
 }
 
 /** Events that were published after a later one of their key. Pure. */
@@ -36,7 +38,9 @@ export function keyPage({
   latest,
   paused,
   readOnly,
+  terms,
 }: KeyPageParts): Html {
+  const { published } = terms
   const events = newestFirst([...open, ...latest.rows])
   const more = nextBefore !== null
   const late = lateEvents(events)
@@ -45,13 +49,13 @@ export function keyPage({
   const broken = first === undefined ? failed.at(-1) : first.lastError === null ? undefined : first
   const state =
     events.length === 0
-      ? 'No event of this key waits. It may have published ones that are older than the latest 10,000 events of all keys, or deleted after their retention.'
+      ? `No event of this key waits. It may have ${published} ones that are older than the latest 10,000 events of all keys, or deleted after their retention.`
       : paused !== undefined
         ? `An operator paused ${paused === 'key' ? 'this key' : `the topic ${topic}`}.`
         : first === undefined
-          ? `${failed.length === 0 ? 'All of its events were published' : `${failed.length} of its events failed, and the others were published`}.`
+          ? `${failed.length === 0 ? `All of its events were ${published}` : `${failed.length} of its events failed, and the others were ${published}`}.`
           : first.lastError === null
-            ? `${many({ count: open.length, more }, 'event')} ${open.length === 1 ? 'waits' : 'wait'} to be published.`
+            ? `${many({ count: open.length, more }, 'event')} ${open.length === 1 ? 'waits' : 'wait'} to be ${published}.`
             : html`Blocked by ${eventLink(first)}${open.length > 1 && `, with ${many({ count: open.length - 1, more }, 'event')} behind it`}: ${cause(first.lastError, 300)}`
   return html`${heading(given(key), html`A key of the topic <a href="${address('events', { topic })}">${given(topic)}</a>`)}
 <p>${state}</p>
@@ -75,11 +79,11 @@ ${
       { title: 'attempts', of: ({ attempts }) => attempts, isNumber: true },
       {
         title: 'state',
-        of: (event) => html`${statusOf(event)} ${late.has(event.id) && badge('after a later event', 'bad')}`,
+        of: (event) => html`${statusOf(event, terms)} ${late.has(event.id) && badge('after a later event', 'bad')}`,
       },
     ],
     '',
-  )}${(more || latest.nextBefore !== null) && html`<p>Older published events are not listed.</p>`}</section>`
+  )}${(more || latest.nextBefore !== null) && html`<p>Older ${published} events are not listed.</p>`}</section>`
 }`
 }
 
@@ -89,7 +93,7 @@ function newestFirst(events: readonly EventFacts[]): readonly EventFacts[] {
   return [...byId].sort(([one], [other]) => (one < other ? 1 : -1)).map(([, event]) => event)
 }
 
-function statusOf(event: EventFacts): Html {
+function statusOf(event: EventFacts, terms: Vocabulary): Html {
   const { publishedAtMs, createdAtMs, lastError } = event
-  return html`${stateBadge(event)} ${publishedAtMs === null ? cause(lastError, 120) : html`<small>after ${span(publishedAtMs - createdAtMs)}</small>`}`
+  return html`${stateBadge(event, terms)} ${publishedAtMs === null ? cause(lastError, 120) : html`<small>after ${span(publishedAtMs - createdAtMs)}</small>`}`
 }

@@ -1,10 +1,11 @@
 import type { AuditFacts, BlockedKey, BlockedKeys, FailureGroups, Page } from '@inorder/core'
+import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
 import type { Recoveries } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, card, cause, heading, table } from '../parts.ts'
 import type { Listed } from '../search.ts'
-import { span, time } from '../words.ts'
+import { capital, span, time } from '../words.ts'
 import { eventTable } from './events.ts'
 
 /** Keys with the event that blocks each. */
@@ -81,8 +82,13 @@ ${
 }`
 }
 
-export function failuresPage({ groups, more }: FailureGroups, recoveries: Recoveries, readOnly: boolean): Html {
-  return html`${heading('Failures by cause', 'Consumers get these events only after you requeue them.')}<section class="card">${table(
+export function failuresPage(
+  { groups, more }: FailureGroups,
+  recoveries: Recoveries,
+  readOnly: boolean,
+  terms: Vocabulary,
+): Html {
+  return html`${heading('Failures by cause', `${capital(terms.consumers)} get these events only after you requeue them.`)}<section class="card">${table(
     'Failures by cause',
     groups,
     [
@@ -96,22 +102,24 @@ export function failuresPage({ groups, more }: FailureGroups, recoveries: Recove
       { title: 'last', of: ({ lastFailedAtMs }) => ago(lastFailedAtMs, Date.now()) },
       {
         title: '',
-        of: ({ fingerprint }) =>
-          html`${given(recoveries.state(fingerprint) ?? '')} ${!readOnly && actionLink('Requeue …', { verb: 'recover', group: fingerprint })}`,
+        of: ({ fingerprint, topics, lastId }) =>
+          topics.every((topic) => topic === unreadableTopic)
+            ? eventLink({ id: lastId }, 'Show the message')
+            : html`${given(recoveries.state(fingerprint) ?? '')} ${!readOnly && actionLink('Requeue …', { verb: 'recover', group: fingerprint })}`,
       },
     ],
     'No event has failed.',
   )}${more && html`<p>Only the latest 2,000 failures are counted here.</p>`}</section>`
 }
 
-export function activityPage({ rows, nextBefore }: Page<AuditFacts>): Html {
+export function activityPage({ rows, nextBefore }: Page<AuditFacts>, terms: Vocabulary): Html {
   return html`${heading('What operators did', 'Actions from the dashboard, the command line and programs, the latest first.')}<section class="card">${table(
     'What operators did',
     rows,
     [
       { title: 'when', of: ({ atMs }) => html`<time>${time(atMs)}</time>` },
       { title: 'who', of: ({ actor }) => given(actor) },
-      { title: 'action', of: ({ verb }) => actionNames[verb] ?? verb },
+      { title: 'action', of: ({ verb }) => actionNames(terms)[verb] ?? verb },
       { title: 'events', of: ({ affected }) => affected, isNumber: true },
       { title: 'reason', of: ({ reason }) => (reason === null ? '' : given(reason)) },
       { title: 'asked for', of: ({ filter }) => given(askedFor(filter), 200) },
@@ -121,7 +129,11 @@ export function activityPage({ rows, nextBefore }: Page<AuditFacts>): Html {
 }
 
 /** As the audit has them, and as the buttons do. */
-const actionNames: Readonly<Record<string, string>> = { hold: 'pause', release: 'resume', replay: 'publish again' }
+const actionNames = ({ publish }: Vocabulary): Readonly<Record<string, string>> => ({
+  hold: 'pause',
+  release: 'resume',
+  replay: `${publish} again`,
+})
 
 function askedFor(filter: unknown): string {
   const { reason: _, ...rest } = filter as Record<string, unknown>
@@ -130,9 +142,8 @@ function askedFor(filter: unknown): string {
     .join('; ')
 }
 
-export function resultsPage(query: string, { events, similar }: Listed): Html {
-  const none =
-    'No event has this id, key, topic, type or error, letter by letter. Published and failed events are found by their text while they are among the latest 2,000.'
+export function resultsPage(query: string, { events, similar }: Listed, terms: Vocabulary): Html {
+  const none = `No event has this id, key, topic, type or error, letter by letter. ${capital(terms.published)} and failed events are found by their text while they are among the latest 2,000.`
   return html`<h1>Search: ${given(query, 100)}</h1>${similar.length > 0 && card('Blocked keys like this', blockedTable(similar, Date.now()))}
-${(events.length > 0 || similar.length === 0) && card('Events', eventTable(events, none))}`
+${(events.length > 0 || similar.length === 0) && card('Events', eventTable(events, none, terms))}`
 }

@@ -1,42 +1,48 @@
 import type { Count, RelayFacts, StateCounts } from '@inorder/core'
+import { type Vocabulary, vocabularyOf } from '@inorder/core/watch'
 import { chart } from '../chart.ts'
 import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address } from '../links.ts'
 import type { Latest, Look } from '../look.ts'
 import { ago, badge, card, cause, table } from '../parts.ts'
-import { many, span, time } from '../words.ts'
-import { countedStates, states } from './events.ts'
+import { capital, many, span, time } from '../words.ts'
+import { countedStates, statesOf } from './events.ts'
 import { blockedTable } from './lists.ts'
 import { levels, unreadPart, verdictPart } from './verdict.ts'
 
 const shownTopics = 30
 
-export function nowPage({ look, error }: Latest): PageParts {
+export function nowPage({ look, error }: Latest, schema: string): PageParts {
+  const terms = vocabularyOf({ schema, isInbox: look?.isInbox })
   const page = { page: 'now', isLive: true, readAtMs: look?.readAtMs } as const
   if (look === undefined)
-    return { ...page, title: 'Critical', body: unreadPart(error, 'This page shows the outbox as soon as it can.') }
+    return {
+      ...page,
+      title: 'Critical',
+      body: unreadPart(error, `This page shows the ${terms.outbox} as soon as it can.`, terms),
+    }
   const { verdict, atMs, blocked, relays } = look
   const old = `The figures below are from ${time(look.readAtMs)}. The verdict then was: ${verdict.headline}`
   const evidence =
     relays.length === 0
       ? 'That is normal for one of many outboxes, whose relay runs only while it has work. Otherwise, start a relay.'
-      : `${many({ count: relays.length, more: false }, 'relay')} ${relays.length === 1 ? 'is' : 'are'} alive. No event is late, blocked or failed.`
+      : `${many({ count: relays.length, more: false }, terms.relay)} ${relays.length === 1 ? 'is' : 'are'} alive. No event is late, blocked or failed.`
   return {
     ...page,
     title: levels[error === undefined ? verdict.level : 'critical'].name,
-    body: html`<div class="stack">${error === undefined ? verdictPart(verdict, atMs, evidence) : unreadPart(error, old)}</div>
-<div class="stack${error !== undefined && ' old'}">${tiles(look.counts)}${charts(look)}${card('Topics', topicTable(look))}
+    body: html`<div class="stack">${error === undefined ? verdictPart(verdict, atMs, evidence) : unreadPart(error, old, terms)}</div>
+<div class="stack${error !== undefined && ' old'}">${tiles(look.counts, terms)}${charts(look, terms)}${card('Topics', topicTable(look, terms))}
 <div class="stack">${blocked.keys.length > 0 && card(html`Blocked keys${blocked.more && html` <small><a href="blocked">Show more</a></small>`}`, blockedTable(blocked.keys, atMs))}</div>
-${card('Relays', relayTable(relays, atMs))}</div>`,
+${card(`${capital(terms.relay)}s`, relayTable(relays, atMs, terms))}</div>`,
   }
 }
 
 const figure = ({ count, more }: Count): string => `${count.toLocaleString('en')}${more ? '+' : ''}`
 
-function tiles(counts: StateCounts): Html {
+function tiles(counts: StateCounts, terms: Vocabulary): Html {
   return html`<nav class="tiles" aria-label="Events by state">${countedStates.map((state) => {
-    const { name, meaning, tone } = states[state]
+    const { name, meaning, tone } = statesOf(terms)[state]
     const isMarked = counts[state].count > 0 && tone !== 'quiet'
     return html`<a class="card${isMarked && ` ${tone}`}" href="${address('events', { state })}"><span>${name}</span> <b>${figure(counts[state])}</b> <small>${meaning}</small></a>`
   })}</nav>`
@@ -49,10 +55,10 @@ const units = [
   [' s', 1000],
 ] as const
 
-function charts({ timeline, counts: { oldestPendingAgeMs } }: Look): Html {
+function charts({ timeline, counts: { oldestPendingAgeMs } }: Look, terms: Vocabulary): Html {
   const perSecond = [...timeline.perMinute.values()].reduce((total, each) => total + each, 0) / 60
   return html`<div class="pair">${chart(timeline, {
-    title: 'Published',
+    title: capital(terms.published),
     summary: `${perSecond.toLocaleString('en', { maximumSignificantDigits: 3 })} a second`,
     valueOf: (bar) => bar.perSecond,
     unitOf: () => ['/s', 1],
@@ -66,7 +72,7 @@ function charts({ timeline, counts: { oldestPendingAgeMs } }: Look): Html {
 }
 
 /** Topics that need an operator come first, then those with the oldest events. */
-function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Look): Html {
+function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Look, terms: Vocabulary): Html {
   const paused = new Set(pauses.flatMap(({ topic }) => topic ?? []))
   const counted = new Map(counts.topics.map((each) => [each.topic, each]))
   const urgency = (topic: string): number => {
@@ -93,7 +99,7 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
         of(topic: string) {
           const count = counted.get(topic)?.[state]
           if (count === undefined || count.count === 0) return zero
-          return html`<a class="${states[state].tone}" href="${address('events', { state, topic })}">${figure(count)}</a>`
+          return html`<a class="${statesOf(terms)[state].tone}" href="${address('events', { state, topic })}">${figure(count)}</a>`
         },
       })),
       {
@@ -105,21 +111,21 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
         },
       },
       {
-        title: 'published/min',
+        title: `${terms.published}/min`,
         isNumber: true,
         of: (topic) => Math.round(perMinute.get(topic) ?? 0).toLocaleString('en'),
       },
     ],
     'No topic has had an event in the last hour.',
-  )}${topics.length > shownTopics && html`<p>${topics.length - shownTopics} more topics are not listed. <code>inorder status</code> lists all.</p>`}`
+  )}${topics.length > shownTopics && html`<p>${topics.length - shownTopics} more topics are not listed. <code>${terms.command('inorder status')}</code> lists all.</p>`}`
 }
 
-function relayTable(relays: readonly RelayFacts[], atMs: number): Html {
+function relayTable(relays: readonly RelayFacts[], atMs: number, terms: Vocabulary): Html {
   return table(
-    'Relays',
+    `${capital(terms.relay)}s`,
     relays,
     [
-      { title: 'relay', of: ({ relay, version }) => html`${given(relay)} <small>${given(version)}</small>` },
+      { title: terms.relay, of: ({ relay, version }) => html`${given(relay)} <small>${given(version)}</small>` },
       {
         title: 'group',
         of: ({ group, topics }) =>
@@ -130,15 +136,20 @@ function relayTable(relays: readonly RelayFacts[], atMs: number): Html {
       { title: 'in flight', of: ({ state }) => state.eventsInFlight ?? 0, isNumber: true },
       { title: 'heartbeat', of: ({ state }) => ago(Math.min(atMs, state.atMs ?? atMs), atMs), isNumber: true },
     ],
-    'No relay is running.',
+    `No ${terms.relay} is running.`,
   )
+}
+
+function receiverOf({ name, status, cause: error }: NonNullable<RelayFacts['state']['receiver']>): Html {
+  const tone = status === 'receiving' ? 'good' : status === 'full' ? 'warn' : error === null ? 'quiet' : 'bad'
+  return html`${badge(status, tone)} <small>${given(name, 80)}</small> ${cause(error)}`
 }
 
 function brokerOf({ state }: RelayFacts): Html {
   const { publisher = 'starting', publisherCause = null, unavailable = [], limited = [], notices = [] } = state
   if (publisher !== 'ready')
     return html`${badge(publisher, publisherCause === null ? 'quiet' : 'bad')} ${cause(publisherCause)}`
-  return html`${unavailable.length === 0 && badge('connected', 'good')}
+  return html`${state.receiver === undefined ? unavailable.length === 0 && badge('connected', 'good') : receiverOf(state.receiver)}
 ${unavailable.map(({ destination, cause: error }) => html`<p>${badge('unavailable', 'bad')} ${destination !== '*' && given(destination, 80)} ${cause(error)}</p>`)}
 ${limited.map(({ destination, perSecond }) => html`<p>${badge('limited', 'quiet')} ${given(destination, 80)}: ${perSecond} a second</p>`)}
 ${notices.map(({ what, fix }) => html`<p>${badge('notice', 'warn')} ${given(what)}. ${given(fix)}</p>`)}`

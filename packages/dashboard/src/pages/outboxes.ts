@@ -1,6 +1,7 @@
-import type { Verdict } from '@inorder/core/watch'
-import { given, html } from '../html.ts'
+import { type Verdict, vocabularyOf } from '@inorder/core/watch'
+import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
+import { address } from '../links.ts'
 import type { JudgedOutbox } from '../outboxes.ts'
 import { ago, badge, cause, heading, table } from '../parts.ts'
 import { many, messageOf } from '../words.ts'
@@ -13,6 +14,14 @@ function levelOf({ verdict, error }: JudgedOutbox): Verdict['level'] {
   return error === undefined ? (verdict?.level ?? 'unknown') : 'critical'
 }
 
+const folderOf = (schema: string): string => `~${encodeURIComponent(schema)}/`
+
+/** The event of the first problem, so that its button is one click away. */
+function eventOf(schema: string, { problems: [first] }: Verdict): Html | false {
+  const id = first?.event ?? null
+  return id !== null && html`<a href="${folderOf(schema)}${address('event', { id })}">Open #${id}</a>`
+}
+
 /** The choice of an outbox: the worst first, then those that are not checked yet. */
 export function outboxesPage(all: readonly JudgedOutbox[], name: string): PageParts {
   const nowMs = Date.now()
@@ -22,27 +31,29 @@ export function outboxesPage(all: readonly JudgedOutbox[], name: string): PagePa
   const unread = all.filter(({ readAtMs }) => readAtMs === undefined).length
   const sick = all.filter((outbox) => rank(outbox) <= 1).length
   const [count, have] = [all.length.toLocaleString('en'), sick === 1 ? 'has' : 'have']
+  const title = all.some(({ schema }) => vocabularyOf({ schema }).isInbox) ? 'Outboxes and inboxes' : 'Outboxes'
   return {
-    title: 'Outboxes',
+    title,
     isLive: true,
     readAtMs: Math.min(nowMs, ...all.map(({ readAtMs = nowMs }) => readAtMs)),
-    body: html`${heading('Outboxes', `${sick} of ${count} ${have} a problem.${unread > 0 ? ` Not checked yet: ${unread}.` : ''}`)}
+    body: html`${heading(title, `${sick} of ${count} ${have} a problem.${unread > 0 ? ` Not checked yet: ${unread}.` : ''}`)}
 <section class="card"><form class="filters" action="outboxes"><label>Schema contains<input name="name" value="${name}" autocomplete="off"></label><button>Filter</button></form>
 ${table(
-  'Outboxes',
+  title,
   matching.slice(0, shown),
   [
-    { title: 'schema', of: ({ schema }) => html`<a href="~${encodeURIComponent(schema)}/now">${given(schema)}</a>` },
+    { title: 'schema', of: ({ schema }) => html`<a href="${folderOf(schema)}now">${given(schema)}</a>` },
     {
       title: 'verdict',
       of: (outbox) => (outbox.readAtMs === undefined ? badge('Not checked', 'quiet') : levelBadge(levelOf(outbox))),
     },
     {
       title: 'why',
-      of: ({ verdict, error }) =>
+      of: ({ schema, verdict, error }) =>
         error === undefined
-          ? verdict !== undefined && html`${given(verdict.headline)} ${cause(verdict.problems[0]?.error)}`
-          : html`${unreadHeadline(error)} ${cause(messageOf(error))}`,
+          ? verdict !== undefined &&
+            html`${given(verdict.headline)} ${cause(verdict.problems[0]?.error)} ${eventOf(schema, verdict)}`
+          : html`${unreadHeadline(error, vocabularyOf({ schema }))} ${cause(messageOf(error))}`,
     },
     { title: 'checked', of: ({ readAtMs }) => ago(readAtMs ?? null, nowMs), isNumber: true },
   ],

@@ -1,5 +1,5 @@
 import { OutboxError } from '@inorder/core'
-import type { Verdict, VerdictProblem } from '@inorder/core/watch'
+import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
 import { given, type Html, html } from '../html.ts'
 import { address } from '../links.ts'
 import { badge, errorChain, type Tone } from '../parts.ts'
@@ -31,16 +31,19 @@ ${error !== null && html`<p class="error">${errorChain(error)}</p>`}<p>${action}
 function nextStep({ cause, event }: VerdictProblem): Html | false {
   if (cause === 'failed') return html`<a href="failures">Open the failures</a>`
   if (cause === 'paused') return html`<a href="blocked">Open the pauses</a>`
-  return event !== null && html`<a href="${address('event', { id: event })}">Open event #${event}</a>`
+  return (
+    event !== null &&
+    html`<a href="${address('event', { id: event })}">Open ${cause === 'unreadable' ? 'message' : 'event'} #${event}</a>`
+  )
 }
 
 /** In place of the verdict, when the outbox cannot be read. */
-export function unreadPart(error: unknown, explanation: string): Html {
-  return html`<section class="verdict bad"><div class="line">${levelBadge('critical')}<h1>${unreadHeadline(error)}</h1></div>
+export function unreadPart(error: unknown, explanation: string, terms: Vocabulary): Html {
+  return html`<section class="verdict bad"><div class="line">${levelBadge('critical')}<h1>${unreadHeadline(error, terms)}</h1></div>
 <p class="error">${given(messageOf(error), 1000)}</p><p>${given(explanation, 600)}</p></section>`
 }
 
-export function unreadHeadline(error: unknown): string {
+export function unreadHeadline(error: unknown, { outbox }: Vocabulary): string {
   const isSilent = error instanceof OutboxError && error.code === 'DATABASE_UNREACHABLE'
-  return isSilent ? 'The database does not answer now.' : 'The outbox cannot be read.'
+  return isSilent ? 'The database does not answer now.' : `The ${outbox} cannot be read.`
 }

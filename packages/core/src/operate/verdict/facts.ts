@@ -1,3 +1,4 @@
+import { unreadableTopic, type Vocabulary } from '../../contract/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
@@ -8,6 +9,7 @@ import type { TableLock } from '../../storage/operate/table-lock.ts'
 
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {
+  readonly terms: Vocabulary
   readonly counted: CountedEvents
   /** Empty unless more events are pending than were counted. */
   readonly sighted: readonly SightedTopic[]
@@ -16,6 +18,8 @@ export interface VerdictFacts extends Milestones {
   readonly relays: readonly RelayFacts[]
   /** The latest failed event. */
   readonly failed: EventFacts | undefined
+  /** One of the messages that a consumer could not read. */
+  readonly unreadable?: EventFacts | undefined
   readonly lock?: TableLock | undefined
 }
 
@@ -27,8 +31,13 @@ export function isServed(relays: readonly RelayFacts[], topic: string): boolean 
   return relays.some(({ topics }) => topics === null || topics.includes(topic))
 }
 
+/** Without unreadable messages, which are not events. */
 export function rowsIn({ rows }: CountedEvents, ...states: readonly CountedState[]): CountedRow[] {
-  return rows.filter(({ state }) => states.includes(state))
+  return rows.filter(({ topic, state }) => states.includes(state) && topic !== unreadableTopic)
+}
+
+export function unreadableRows({ rows }: CountedEvents): CountedRow[] {
+  return rows.filter(({ topic, state }) => (state === 'held' || state === 'failed') && topic === unreadableTopic)
 }
 
 export function longestDue(rows: readonly CountedRow[]): {

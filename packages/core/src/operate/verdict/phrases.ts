@@ -3,8 +3,6 @@ import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { TableLock } from '../../storage/operate/table-lock.ts'
 import { sum } from './facts.ts'
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
-
 export function amount(count: number, precision: 'exactly' | 'at least', noun: string): string {
   return `${precision === 'exactly' ? '' : 'at least '}${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 }

@@ -1,9 +1,15 @@
 import type { WhyState } from '../why.ts'
 
-/** The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. */
+/**
+ * The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. Only an
+ * inbox has the last three: its receivers bring no messages, it has `maxBacklog` events, or it keeps messages that are not events.
+ */
 export type VerdictCause =
   | Extract<WhyState, 'no-relay' | 'unavailable' | 'between-owners' | 'held' | 'failed' | 'retrying' | 'paused'>
   | 'slow'
+  | 'not-receiving'
+  | 'full'
+  | 'unreadable'
 
 /** One thing that is wrong with an outbox. */
 export interface VerdictProblem {

@@ -1,8 +1,9 @@
 import { slotCount } from '../../contract/lane.ts'
+import { capital, type Vocabulary } from '../../contract/vocabulary.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import { span } from '../span.ts'
 import { groupsOf, isServed, longestDue, rowsIn, sightedRows, sum, type VerdictFacts } from './facts.ts'
-import { capital, events, lockPhrases, named } from './phrases.ts'
+import { events, lockPhrases, named } from './phrases.ts'
 import { type Judged, lateMs, severityOf, tooOldMs } from './problem.ts'
 
 /** What keeps relays from publishing events that are ready, causes before their effects. */
@@ -18,25 +19,27 @@ export function stoppedFlow(facts: VerdictFacts): Judged[] {
 export const mayComeFromLock = ({ cause }: Pick<Judged, 'cause'>): boolean =>
   cause === 'no-relay' || cause === 'between-owners' || cause === 'slow'
 
-/** A new event is no problem yet: `relayMany` starts the relay of an outbox when it has work. */
+/**
+ * A new event is no problem yet: `relayMany` starts the relay of an outbox when it has work. An inbox needs no event for it:
+ * without a replica, its events wait at the broker.
+ */
 function noRelay(facts: VerdictFacts): Judged | undefined {
-  const { nowMs, counted, relays } = facts
+  const { nowMs, counted, relays, terms } = facts
   const due = counted.rows.filter(({ topic, dueMs }) => dueMs !== null && !isServed(relays, topic))
   const sighted = sightedRows(facts).filter(({ topic }) => !isServed(relays, topic))
   const unserved = [...due, ...sighted.filter(({ topic }) => !due.some((row) => row.topic === topic))]
   const longest = longestDue([...due, ...sighted])
-  if (longest.dueMs < lateMs) return undefined
+  if (terms.isInbox ? relays.length > 0 : longest.dueMs < lateMs) return undefined
   const topics = [...new Set(unserved.map(({ topic }) => topic))]
   const none = relays.length === 0 ? 'No relay is running' : `No relay serves ${named('topic', topics)}`
   return {
     cause: 'no-relay',
     severity: 'critical',
-    sentence: `${none}, so ${events(unserved, counted)} cannot be published.`,
-    sinceMs: nowMs - longest.dueMs,
-    action:
-      relays.length === 0
-        ? 'Start a relay. If one should be running, its log says why it is not.'
-        : 'Start a relay for these topics, or add them to a relay group.',
+    sentence: terms.isInbox
+      ? 'No replica of the consumer is running, so no event is received or handled.'
+      : `${none}, so ${events(unserved, counted)} cannot be published.`,
+    sinceMs: longest.example === null ? null : nowMs - longest.dueMs,
+    action: relays.length === 0 ? terms.startRelay : 'Start a relay for these topics, or add them to a relay group.',
     event: longest.example,
   }
 }
@@ -63,28 +66,30 @@ function outagesOf({ state }: RelayFacts, nowMs: number): Outage[] {
 }
 
 const isWhole = ({ destination }: Outage): boolean => destination === '*'
-const continues = 'Nothing is lost: the relays then publish everything in order.'
+const continues = ({ relay, publish }: Vocabulary): string =>
+  `Nothing is lost: the ${relay}s then ${publish} everything in order.`
 
-function brokerLost({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
+function brokerLost({ nowMs, relays, counted, terms }: VerdictFacts): Judged | undefined {
   const cut = relays.filter((relay) => outagesOf(relay, nowMs).some(isWhole))
   const outages = cut.flatMap((relay) => outagesOf(relay, nowMs).filter(isWhole))
   if (outages[0] === undefined) return undefined
   const working = groupsOf(relays.filter((relay) => !cut.includes(relay)))
-  const some = cut.length === relays.length ? '' : ` to ${String(cut.length)} of ${String(relays.length)} relays`
+  const some =
+    cut.length === relays.length ? '' : ` to ${String(cut.length)} of ${String(relays.length)} ${terms.relay}s`
   return {
     cause: 'unavailable',
     severity: 'critical',
-    sentence: `The broker is unavailable${some}.`,
+    sentence: `${capital(terms.broker)} is unavailable${some}.`,
     sinceMs: earliest(outages.map(({ sinceMs }) => sinceMs)),
     error: outages[0].cause,
-    action: `Bring the broker back, or correct the settings of the relays. ${continues}`,
+    action: `${terms.fixBroker}. ${continues(terms)}`,
     event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(cut, topic))).example,
     stoppedGroups: groupsOf(cut).filter((group) => !working.includes(group)),
   }
 }
 
 function destinationsLost(facts: VerdictFacts): Judged | undefined {
-  const { nowMs, relays, counted } = facts
+  const { nowMs, relays, counted, terms } = facts
   const outages = relays
     .map((relay) => outagesOf(relay, nowMs))
     .flatMap((ofRelay) => (ofRelay.some(isWhole) ? [] : ofRelay))
@@ -96,26 +101,28 @@ function destinationsLost(facts: VerdictFacts): Judged | undefined {
   return {
     cause: 'unavailable',
     severity: 'critical',
-    sentence: capital(`${named('destination', destinations)} ${destinations.length === 1 ? 'is' : 'are'} unavailable.`),
+    sentence: capital(
+      `${named(terms.destination, destinations)} ${destinations.length === 1 ? 'is' : 'are'} unavailable.`,
+    ),
     sinceMs: first.sinceMs,
     error: first.cause,
-    action: `Fix what the error names. ${continues}`,
+    action: `Fix what the error names. ${continues(terms)}`,
     event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => topics.includes(topic))).example,
   }
 }
 
-function betweenOwners({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
+function betweenOwners({ nowMs, relays, counted, terms: { relay } }: VerdictFacts): Judged | undefined {
   for (const group of groupsOf(relays)) {
-    const members = relays.filter((relay) => relay.group === group)
+    const members = relays.filter((each) => each.group === group)
     const free = slotCount - sum(members.map(({ slots }) => slots))
     if (free <= 0) continue
     const { dueMs, example } = longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(members, topic)))
     return {
       cause: 'between-owners',
       severity: severityOf(dueMs),
-      sentence: `No relay of the group ${group} owns ${String(free)} of its ${String(slotCount)} slots.`,
+      sentence: `No ${relay} of the group ${group} owns ${String(free)} of its ${String(slotCount)} slots.`,
       sinceMs: example === null ? null : nowMs - dueMs,
-      action: 'Wait for a heartbeat: a live relay then takes over. If none does, read the logs of the relays.',
+      action: `Wait for a heartbeat: a live ${relay} then takes over. If none does, read the logs of the ${relay}s.`,
       event: example,
     }
   }
@@ -123,7 +130,7 @@ function betweenOwners({ nowMs, relays, counted }: VerdictFacts): Judged | undef
 }
 
 function slow(facts: VerdictFacts): Judged | undefined {
-  const { nowMs, counted, blocked, relays, lastPublishedAtMs } = facts
+  const { nowMs, counted, blocked, relays, lastPublishedAtMs, terms } = facts
   // A sighted event may be behind one that blocks its key.
   const sighted = blocked.keys.length > 0 ? [] : sightedRows(facts)
   const longest = longestDue([...rowsIn(counted, 'ready', 'scheduled'), ...sighted])
@@ -144,14 +151,13 @@ function slow(facts: VerdictFacts): Judged | undefined {
   if (silentMs < lateMs)
     return {
       ...judged,
-      sentence: `The relays are behind; ${waited}.`,
-      action:
-        'Wait if the backlog shrinks. If it grows, add a relay, or find out what makes the broker or a handler slow.',
+      sentence: `The ${terms.relay}s are behind; ${waited}.`,
+      action: `Wait if the backlog shrinks. If it grows, add a ${terms.relay}, or find out what makes ${terms.callee} slow.`,
     }
   return {
     ...judged,
-    sentence: `Events are ready, but none has been published for ${span(silentMs)}.`,
-    action: 'Check whether the broker or a handler hangs. Then read the logs of the relays, and run `inorder doctor`.',
+    sentence: `Events are ready, but none has been ${terms.published} for ${span(silentMs)}.`,
+    action: `Check whether ${terms.callee} hangs. Then read the logs of the ${terms.relay}s, and run \`${terms.command('inorder doctor')}\`.`,
     stoppedGroups: silentMs < tooOldMs ? [] : groupsOf(relays),
   }
 }

@@ -1,10 +1,13 @@
-import { rowsIn, total, type VerdictFacts } from './facts.ts'
-import { amount, capital, eventName, events } from './phrases.ts'
+import { capital } from '../../contract/vocabulary.ts'
+import { rowsIn, total, unreadableRows, type VerdictFacts } from './facts.ts'
+import { amount, eventName, events } from './phrases.ts'
 import { type Judged, severityOf } from './problem.ts'
 
 /** Events that failed, or that an operator has stopped. */
 export function stuckEvents(facts: VerdictFacts): Judged[] {
-  return [held(facts), failed(facts), retrying(facts), paused(facts)].filter((each) => each !== undefined)
+  return [held(facts), failed(facts), unreadable(facts), retrying(facts), paused(facts)].filter(
+    (each) => each !== undefined,
+  )
 }
 
 function held({ counted, blocked }: VerdictFacts): Judged | undefined {
@@ -26,7 +29,7 @@ function held({ counted, blocked }: VerdictFacts): Judged | undefined {
   }
 }
 
-function failed({ counted, failed: latest, firstFailedAtMs }: VerdictFacts): Judged | undefined {
+function failed({ counted, failed: latest, firstFailedAtMs, terms }: VerdictFacts): Judged | undefined {
   if (latest === undefined) return undefined
   const rows = rowsIn(counted, 'failed')
   const isOne = total(rows) === 1 && !counted.more.failed
@@ -36,13 +39,29 @@ function failed({ counted, failed: latest, firstFailedAtMs }: VerdictFacts): Jud
     sentence: `${capital(isOne ? eventName(latest) : events(rows, counted))} failed, and will not be retried.`,
     sinceMs: firstFailedAtMs,
     error: latest.lastError,
-    action: `Fix the cause, then requeue. Until then consumers do not get ${isOne ? 'this event' : 'these events'}.`,
+    action: `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
     event: latest.id,
   }
 }
 
+function unreadable({ nowMs, counted, unreadable: example }: VerdictFacts): Judged | undefined {
+  if (example === undefined) return undefined
+  const rows = unreadableRows(counted)
+  const isOne = total(rows) === 1 && !counted.more.failed
+  const messages = amount(total(rows), counted.more.failed ? 'at least' : 'exactly', 'message')
+  return {
+    cause: 'unreadable',
+    severity: 'critical',
+    sentence: `${isOne ? `Message #${example.id}` : capital(messages)} could not be read. No key waits for ${isOne ? 'it' : 'them'}.`,
+    sinceMs: Math.round(nowMs - Math.max(...rows.map(({ ageMs }) => ageMs ?? 0))),
+    error: example.lastError,
+    action: `Look at the content to find the sender. Then discard ${isOne ? 'the message' : `the messages of the topic ${example.topic}`}.`,
+    event: example.id,
+  }
+}
+
 /** A paused event is not retried, and `why` calls it paused. */
-function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | undefined {
+function retrying({ nowMs, counted, blocked, relays, terms }: VerdictFacts): Judged | undefined {
   const isPaused = (event: { readonly topic: string; readonly lane?: string }): boolean =>
     blocked.pauses.some(({ topic, lane }) => topic === event.topic || lane === event.lane)
   const all = blocked.keys.map(({ blockedBy }) => blockedBy).filter(({ status }) => status === 'pending')
@@ -62,7 +81,7 @@ function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | u
   // Without a counted attempt, nothing shows that the event is the cause.
   const advice =
     count === blocked.uncounted.length
-      ? 'Check whether the broker or a handler hangs or is overloaded. The relays keep trying, which costs no attempts.'
+      ? `Check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying, which costs no attempts.`
       : 'Fix the cause, or discard the event to unblock its key.'
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
@@ -74,7 +93,7 @@ function retrying({ nowMs, counted, blocked, relays }: VerdictFacts): Judged | u
       : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
     sinceMs: nowMs - forMs,
     error: first?.lastError ?? uncounted?.cause ?? null,
-    action: `${advice}${relays.length === 0 ? ' No relay is running now.' : ''}`,
+    action: `${advice}${relays.length === 0 ? ` No ${terms.relay} is running now.` : ''}`,
     event: first?.id ?? uncounted?.id ?? rows[0]?.example ?? null,
   }
 }

@@ -2,6 +2,7 @@ import { innermostCause } from '../../contract/innermost-cause.ts'
 import { isServed, rowsIn, type VerdictFacts } from './facts.ts'
 import { events } from './phrases.ts'
 import type { Judged, VerdictProblem } from './problem.ts'
+import { stoppedReceivers } from './receivers.ts'
 import { stoppedFlow } from './stopped-flow.ts'
 import { stuckEvents } from './stuck-events.ts'
 
@@ -20,7 +21,7 @@ export interface Verdict {
 
 /** Judges an outbox. Pure. */
 export function decideVerdict(facts: VerdictFacts): Verdict {
-  const all = [...stoppedFlow(facts), ...stuckEvents(facts)]
+  const all = [...stoppedReceivers(facts), ...stoppedFlow(facts), ...stuckEvents(facts)]
   const problems = (['critical', 'warning'] as const)
     .flatMap((severity) => all.filter((each) => each.severity === severity))
     .map(completed)
@@ -33,15 +34,19 @@ function completed(judged: Judged): VerdictProblem {
   return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
 }
 
-function evidence({ relays, counted }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+function evidence({ relays, counted, terms: { relay, published } }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
   const waiting = rowsIn(counted, 'ready')
   const waits = waiting.length === 0 ? 'No event is pending' : `${events(waiting, counted)} just arrived`
   if (relays.length === 0) return { level: 'unknown', headline: `${waits}, and no relay is running.` }
   if (waiting.some(({ topic }) => !isServed(relays, topic)))
     return { level: 'unknown', headline: `${waits}, and no relay serves every topic yet.` }
-  if (relays.some(({ state }) => state.publisher !== 'ready'))
-    return { level: 'unknown', headline: `${waits}, and a relay is still connecting to its broker.` }
-  if (waiting.length > 0) return { level: 'well', headline: 'Events are being published.' }
+  if (relays.some(({ state }) => state.receiver?.status === 'not-storing'))
+    return { level: 'unknown', headline: `${waits}, and a ${relay} retries to store messages.` }
+  if (relays.some(({ state }) => state.publisher !== 'ready' || state.receiver?.status === 'connecting'))
+    return { level: 'unknown', headline: `${waits}, and a ${relay} is still connecting to its broker.` }
+  if (relays.every(({ state }) => state.receiver?.status === 'stopped'))
+    return { level: 'unknown', headline: `${waits}, and every ${relay} is stopping.` }
+  if (waiting.length > 0) return { level: 'well', headline: `Events are being ${published}.` }
   const later = rowsIn(counted, 'scheduled').length > 0
-  return { level: 'well', headline: later ? 'All events that are due are published.' : 'All events are published.' }
+  return { level: 'well', headline: `All events ${later ? 'that are due ' : ''}are ${published}.` }
 }

@@ -3,7 +3,7 @@ import type { Names } from '../names.ts'
 
 /** One object of a schema, as the catalog has it. */
 export interface SchemaObject {
-  readonly kind: 'table' | 'column' | 'index' | 'check' | 'function'
+  readonly kind: 'table' | 'column' | 'index' | 'check' | 'function' | 'trigger'
   /** Null for a function. */
   readonly table: string | null
   readonly name: string
@@ -15,12 +15,12 @@ export interface SchemaObject {
   /** The predicate of an index. */
   readonly predicate: string | null
   readonly unique: boolean
-  /** False for an unfinished index, and for a check that older rows may violate. */
+  /** False for an unfinished index, for a check that older rows may violate, and for a disabled trigger. */
   readonly valid: boolean
 }
 
 /**
- * Lists the tables, columns, indexes, checks and functions of a schema.
+ * Lists the tables, columns, indexes, checks, triggers and functions of a schema.
  *
  * Parameters: $1 schema. Reads only the catalog, which every role may. Locks: none.
  */
@@ -36,6 +36,7 @@ union all select 'index', tables.relname, indexes.relname,
     pg_get_expr(indpred, indrelid), indisunique, indisvalid and indisready and indislive
   from tables join pg_index on indrelid = tables.oid join pg_class indexes on indexes.oid = indexrelid
 union all select 'check', relname, conname, '', null, false, convalidated from tables join pg_constraint on conrelid = tables.oid where contype = 'c'
+union all select 'trigger', relname, tgname, '', null, false, tgenabled in ('O', 'A') from tables join pg_trigger on tgrelid = tables.oid where not tgisinternal
 union all select 'function', null, proname, prosrc, null, false, true from pg_proc where pronamespace in (select oid from outbox_schema)`,
     values: [names.schema],
   }

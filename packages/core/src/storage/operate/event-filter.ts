@@ -1,3 +1,4 @@
+import { isErasedSql } from '../erased.ts'
 import type { Names } from '../names.ts'
 
 /** Which events an operator selects. An event must match all criteria that are not null. Times are ISO text. */
@@ -17,8 +18,8 @@ export interface EventCriteria {
   readonly createdBefore: string | null
   readonly publishedFrom: string | null
   readonly publishedTo: string | null
-  /** Only events that wait for a time. */
-  readonly waits: 'waits' | null
+  /** Only events that wait for a time, or only those that have their content. */
+  readonly only: 'waiting' | 'not erased' | null
 }
 
 /** How many parameters the filter takes: $1 to $14. Other parameters of a statement follow them. */
@@ -42,12 +43,13 @@ export function filterSql(names: Names): string {
     and ($8::timestamptz is null or e.failed_at >= $8) and ($9::timestamptz is null or e.failed_at < $9)
     and ($10::timestamptz is null or e.created_at >= $10) and ($11::timestamptz is null or e.created_at < $11)
     and ($12::timestamptz is null or e.published_at >= $12) and ($13::timestamptz is null or e.published_at < $13)
-    and ($14::text is null or coalesce(e.available_at, '-infinity') > '-infinity')`
+    and ($14::text is distinct from 'waiting' or coalesce(e.available_at, '-infinity') > '-infinity')
+    and ($14 is distinct from 'not erased' or (${isErasedSql}) is not true)`
 }
 
 export function criteriaValues(criteria: EventCriteria): readonly unknown[] {
   const { statuses, topic, key, lane, type, cause, outcome } = criteria
-  const { failedAfter, failedBefore, createdAfter, createdBefore, publishedFrom, publishedTo, waits } = criteria
+  const { failedAfter, failedBefore, createdAfter, createdBefore, publishedFrom, publishedTo, only } = criteria
   return [
     statuses,
     topic,
@@ -62,6 +64,6 @@ export function criteriaValues(criteria: EventCriteria): readonly unknown[] {
     createdBefore,
     publishedFrom,
     publishedTo,
-    waits,
+    only,
   ]
 }

@@ -1,5 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { UncountedTries } from '../../contract/relay-state.ts'
+import { unreadableTopic } from '../../contract/vocabulary.ts'
 import { type EventFacts, eventFactsSql, type PauseFacts, holdFactsSql, readFacts } from './event-facts.ts'
 import { uncountedSql } from './list-relays.ts'
 import type { Names } from '../names.ts'
@@ -42,6 +43,7 @@ export interface BlockedKeys {
  * 10,000 to find those of a topic; `lane`, at most 1,000 entries behind each listed event. Locks: none.
  *
  * - Held events come first, in the order in which they failed. Then retrying events, in the order of their next attempts.
+ * - An unreadable message is held, but has no key to block.
  * - The limit is on rows that are read, so the statement takes as long with 100,000 blocked keys as with 10,000.
  */
 export function stoppedLanesStatement(names: Names): (topic: string | null, limit: number) => Statement {
@@ -51,7 +53,8 @@ export function stoppedLanesStatement(names: Names): (topic: string | null, limi
   const enough = `limit (select case when $1::text is null then $2::int else ${String(scannedRows)} end)`
   const text = `with held_events as materialized (
   select e.* from (select * from (
-    select * from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped ${enough}) e),
+    select * from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped
+    where topic <> '${unreadableTopic}' ${enough}) e),
 retrying_events as materialized (
   select e.* from (select * from (
     select * from ${events} retried where retried.status = 'pending' and retried.available_at is not null
@@ -71,7 +74,8 @@ select jsonb_build_object('keys', coalesce((select jsonb_agg(blocked_key order b
   'pauses', coalesce((select jsonb_agg(${holdFactsSql} order by h.held_at) from ${names.table('holds')} h
     where $1::text is null or h.topic = $1 or h.lane_topic = $1), '[]'),
   'uncounted', ${uncountedSql(names)},
-  'more', (select count(*) from blocking_events) >= $2::int or (select count(*) from held_events) >= ${String(scannedRows)}
+  'more', (select count(*) from blocking_events) >= $2::int
+    or (select count(*) from (select from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped) >= ${String(scannedRows)}
     or (select count(*) from retrying_events) >= ${String(scannedRows)})`
   return (topic, limit) => ({ text, values: [topic, limit] })
 }

@@ -1,0 +1,103 @@
+/** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
+export const unreadableTopic = 'inorder.unreadable'
+
+/** A schema with the tables of Inorder: an outbox, or the inbox of a consumer. */
+export interface FoundSchema {
+  readonly schema: string
+  readonly isInbox: boolean
+}
+
+/** The terms and the advice that differ between an outbox and an inbox, for texts that people read. They may change. */
+export interface Vocabulary extends FoundSchema {
+  readonly outbox: string
+  readonly relay: string
+  readonly destination: string
+  /** What takes all events. */
+  readonly broker: string
+  readonly publish: string
+  readonly publishes: string
+  readonly publishing: string
+  readonly published: string
+  readonly meaningOfPublished: string
+  /** What gets the events, in the plural. */
+  readonly consumers: string
+  /** What can make a call slow. */
+  readonly callee: string
+  readonly noConnection: string
+  readonly startRelay: string
+  readonly startRelayForTopic: string
+  readonly startRelayCommand: string
+  /** What to do when all destinations are unavailable, and when one is. Without a full stop. */
+  readonly fixBroker: string
+  readonly fixDestination: string
+  readonly afterPublished: string
+  readonly afterUnknown: string
+  readonly erasing: string
+  /** A command line with the flag that names this schema, unless it is the default. */
+  readonly command: (line: string) => string
+}
+
+type Texts = Omit<Vocabulary, keyof FoundSchema | 'command'>
+
+const ofOutbox = (command: Vocabulary['command']): Texts => ({
+  outbox: 'outbox',
+  relay: 'relay',
+  destination: 'destination',
+  broker: 'the broker',
+  publish: 'publish',
+  publishes: 'publishes',
+  publishing: 'publishing',
+  published: 'published',
+  meaningOfPublished: 'Acknowledged by the broker',
+  consumers: 'consumers',
+  callee: 'the broker or a handler',
+  noConnection: 'has no connection to the broker',
+  startRelay: 'Start a relay. If one should be running, its log says why it is not.',
+  startRelayForTopic: 'Start a relay for this topic, or add the topic to an existing relay group.',
+  startRelayCommand: `Start a relay: run \`${command('inorder relay run')}\`, or call relay.start() in your program.`,
+  fixBroker: 'Bring the broker back, or correct the settings of the relays',
+  fixDestination: 'Create the destination, or bring it back',
+  afterPublished: `Check the consumer, or run \`${command('inorder verify')}\` to prove that the broker still has it.`,
+  afterUnknown: 'Its transaction was rolled back or is still open, or it was published and its retention has expired.',
+  erasing: 'Events that are not published yet are published without it.',
+})
+
+const startConsumer = 'Start the consumer. If a replica should be running, its log says why it is not.'
+const fixHandler = 'Fix what the handler needs: its error names it'
+
+const ofInbox = (command: Vocabulary['command']): Texts => ({
+  outbox: 'inbox',
+  relay: 'replica',
+  destination: 'handler',
+  broker: 'every handler',
+  publish: 'handle',
+  publishes: 'handles',
+  publishing: 'handling',
+  published: 'handled',
+  meaningOfPublished: 'Committed by their handler, or skipped without one',
+  consumers: 'handlers',
+  callee: 'the database or a handler',
+  noConnection: 'cannot run handlers',
+  startRelay: startConsumer,
+  startRelayForTopic: startConsumer,
+  startRelayCommand: startConsumer,
+  fixBroker: fixHandler,
+  fixDestination: fixHandler,
+  afterPublished:
+    'Its handler committed, or it was skipped because the consumer had none for it. A replay runs the handler that the consumer has now.',
+  afterUnknown: `It has not arrived, or it was handled and its retention has expired. \`${command('inorder status')}\` shows whether the consumer receives. In the outbox of its producer it has the same event id, but another row id.`,
+  erasing:
+    'No handler runs for an erased event: those that are not handled yet take no effect, and their keys continue.',
+})
+
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** The words for a schema. Without `isInbox` its name decides, as for one that does not exist yet. Pure. */
+export function vocabularyOf({
+  schema,
+  isInbox = /^inbox_[a-z0-9_-]{1,57}$/.test(schema),
+}: Pick<FoundSchema, 'schema'> & { readonly isInbox?: boolean | undefined }): Vocabulary {
+  const word = /^\w[\w.-]*$/.test(schema) ? schema : `'${schema.replaceAll("'", `'\\''`)}'`
+  const command = (line: string): string => (schema === 'outbox' ? line : `${line} --schema ${word}`)
+  return { schema, isInbox, command, ...(isInbox ? ofInbox : ofOutbox)(command) }
+}

@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { OutboxError } from '../../src/contract/errors.ts'
+import { findSchemas, overview } from '../../src/watch.ts'
+import { consumerFixture, effect, message, poisoned } from '../support/consumer-fixture.ts'
+import { gate } from '../support/gate.ts'
+
+const jane = { actor: 'jane' }
+
+describe('erase in an inbox', () => {
+  it('runs no handler for a held or pending event, unblocks the key, and still recognises duplicates', async () => {
+    await using fixture = await consumerFixture()
+    const replica = await poisoned(fixture)
+    const operator = replica.operator(jane)
+    const { event } = await operator.why({ id: '3' })
+    expect(await operator.erase({ ids: ['3'] })).toMatchObject({ changed: 1 })
+    await expect.poll(() => fixture.effects()).toEqual(['a1', 'p2'])
+    replica.fix()
+    await replica.store([message('p1', { eventId: event?.eventId ?? '' })])
+    expect(await replica.drain()).toMatchObject({ duplicates: 1, handled: 2 })
+    expect((await operator.why({ id: '3' })).action).toMatch(/^No handler runs/)
+  })
+
+  it('keeps events from their handler that a replica has read already, and skips the one in its handler', async () => {
+    await using fixture = await consumerFixture()
+    const [begun, mayEnd] = [gate(), gate()]
+    const replica = await fixture.started({
+      handlers: {
+        async orders(event, context) {
+          begun.open()
+          await mayEnd.opened
+          return effect(event, context)
+        },
+      },
+    })
+    await replica.store(['a1', 'a2', 'a3', 'a4'].map((label) => message(label)))
+    await begun.opened
+    expect(await replica.operator(jane).erase({ ids: ['1', '2', '3'] })).toMatchObject({ changed: 2, skipped: 1 })
+    mayEnd.open()
+    await expect.poll(() => fixture.effects()).toEqual(['a1', 'a4'])
+  })
+
+  it('of a key counts the unreadable messages that it leaves, and reaches them by their topic', async () => {
+    await using fixture = await consumerFixture()
+    const operator = (await poisoned(fixture)).operator(jane)
+    expect(await operator.erase({ key: 'p' })).toMatchObject({ changed: 2, unreadable: 1 })
+    expect(await operator.erase({ topic: 'inorder.unreadable' })).toMatchObject({ changed: 1 })
+    expect(await operator.content({ id: '1' })).toMatchObject({ payload: null, headers: {} })
+    expect(await operator.erase({ key: 'a' })).not.toHaveProperty('unreadable')
+  })
+})
+
+describe('an action in an inbox', () => {
+  it('warns that a replay takes effect again, and leaves out erased events', async () => {
+    await using fixture = await consumerFixture()
+    const replica = await fixture.started()
+    const operator = replica.operator(jane)
+    await replica.store([message('a1'), message('a2')])
+    await replica.drain()
+    await operator.erase({ ids: ['1'] })
+    const { changed, duplicateRisk } = await operator.replay({ key: 'a' })
+    expect([changed, duplicateRisk?.sentence]).toEqual([1, expect.stringContaining('runs the handlers again')])
+    await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2', 'a2'])
+  })
+
+  it('recovers an old held event in its order, without a warning of duplicates', async () => {
+    await using fixture = await consumerFixture()
+    const replica = await poisoned(fixture)
+    const operator = replica.operator(jane)
+    const { groups } = await operator.failures({ topic: 'orders' })
+    const target = { fingerprint: groups[0]?.fingerprint ?? '' }
+    const previews = [
+      await operator.why({ id: '3' }),
+      await operator.requeue({ ids: ['3'] }, { dryRun: true }),
+      await operator.recover(target, { dryRun: true }),
+    ]
+    expect(previews.map(({ duplicateRisk }) => duplicateRisk)).toEqual([undefined, undefined, undefined])
+    replica.fix()
+    expect(await operator.recover(target)).toMatchObject({ end: 'done', published: 1 })
+    await expect.poll(() => fixture.effects()).toEqual(['a1', 'p1', 'p2'])
+  })
+
+  it('refuses another ordering and verify, and purges nothing within the retention of the consumer', async () => {
+    await using fixture = await consumerFixture()
+    const operator = (await poisoned(fixture)).operator(jane)
+    await expect(operator.setOrdering('none', { force: true })).rejects.toThrow('The ordering of an inbox must be key')
+    const reader = { name: 'unused', empties: false, read: () => expect.unreachable() }
+    await expect(operator.verify(reader)).rejects.toThrow('Verify the outbox of the producer')
+    expect(await operator.purge({ retainPublishedMs: 0 })).toMatchObject({ deleted: 0 })
+  })
+})
+
+describe('the verdict of an inbox', () => {
+  it.each([
+    ['block', 'held'],
+    ['skip', 'failed'],
+  ] as const)('with %s tells an unreadable message from a %s event', async (onExhausted, cause) => {
+    await using fixture = await consumerFixture()
+    const { schema } = await poisoned(fixture, { onExhausted })
+    const { verdict, blocked, isInbox } = await overview({ client: fromPg(fixture.pool), schema })
+    expect(isInbox).toBe(true)
+    expect(verdict.problems).toMatchObject([
+      { cause, event: '3', sentence: expect.stringMatching(/^Event #3/) as string },
+      { cause: 'unreadable', event: '1', sentence: 'Message #1 could not be read. No key waits for it.' },
+    ])
+    expect(blocked.keys.map(({ blockedBy }) => blockedBy.id)).toEqual(cause === 'held' ? ['3'] : [])
+  })
+
+  it('says that there may be more blocked keys behind 10,000 unreadable messages', async () => {
+    await using fixture = await consumerFixture()
+    await fixture.pool.query(
+      `insert into inbox_billing.events (topic, status, failed_at) select 'inorder.unreadable', 'held', now() from generate_series(1, 10000)`,
+    )
+    expect(await fixture.replica().operator(jane).blockedKeys()).toMatchObject({ keys: [], more: true })
+  })
+
+  it('names the setting for which a running replica refuses its queue', async () => {
+    await using fixture = await consumerFixture()
+    const receive = (): Promise<void> => Promise.reject(new OutboxError('QUEUE_UNSAFE', 'Remove the redrive policy'))
+    const { schema } = await fixture.started({ receiver: { receive }, leaseMs: 1500 })
+    await expect
+      .poll(async () => (await overview({ client: fromPg(fixture.pool), schema })).verdict.problems)
+      .toMatchObject([{ cause: 'not-receiving', error: expect.stringContaining('redrive policy') as string }])
+  })
+
+  it('is found from the error of a missing outbox', async () => {
+    await using fixture = await consumerFixture()
+    const client = fromPg(fixture.pool)
+    await expect(overview({ client })).rejects.toThrow('name its schema: inbox_billing.')
+    expect(await findSchemas({ client, schemas: ['*'] })).toEqual([{ schema: 'inbox_billing', isInbox: true }])
+  })
+})

@@ -1,0 +1,56 @@
+import { createOutbox, fromPg } from '@inorder/core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type ConsumerFixture, consumerFixture, poisoned } from '../../core/test/support/consumer-fixture.ts'
+import { createDashboard, type Dashboard } from '../src/index.ts'
+
+let fixture: ConsumerFixture
+let replica: Awaited<ReturnType<typeof poisoned>>
+let dashboard: Dashboard
+beforeAll(async () => {
+  fixture = await consumerFixture()
+  replica = await poisoned(fixture)
+  const client = fromPg(fixture.pool)
+  await createOutbox({ client }).migrate()
+  dashboard = createDashboard({ client, schemas: ['outbox', 'inbox_*'], authorize: () => 'jane' })
+})
+afterAll(async () => {
+  await dashboard.close()
+  await fixture[Symbol.asyncDispose]()
+})
+
+async function get(path: string, init?: RequestInit): Promise<string> {
+  return (await dashboard.fetch(new Request(`http://localhost/${path}`, init))).text()
+}
+
+describe('the dashboard of an inbox', () => {
+  it.each([
+    ['now', /Event #3 of the key p failed.*Message #1 could not be read.*Replicas/s],
+    ['events?state=published', 'Handled events'],
+    ['event?id=1', /No key waits for it.*Discard.*hello jane/s],
+    ['event?id=2', 'Handle again'],
+    ['event?id=3', /Handle event #3 of p. The later events of its key follow in sequence.\s+Reason/],
+    ['action?verb=replay&id=2', 'takes effect a second time'],
+    ['action?verb=pause&topic=orders', 'Stop handling the topic orders'],
+    ['key?topic=orders&key=a', 'All of its events were handled'],
+    ['failures', 'Show the message'],
+    ['search?q=nothing', 'Handled and failed events'],
+  ])('speaks of the consumer in %s', async (path, expected) => {
+    const text = (await get(`~inbox_billing/${path}`)).replaceAll(/<[^>]*>/g, '')
+    expect(text).toMatch(expected)
+    expect(text).not.toMatch(/relay|publish|outbox|destination/i)
+  })
+
+  it('neither lists an unreadable message as a blocked key, nor offers to requeue it', async () => {
+    expect((await get('~inbox_billing/blocked')).match(/event\?id=\d+/g)).toEqual(['event?id=3'])
+    expect(await get('~inbox_billing/event?id=1')).not.toContain('value="requeue"')
+  })
+
+  it('leads from the list of schemas to the requeue of a poison event in two clicks', async () => {
+    await expect.poll(() => get('')).toContain('href="~inbox_billing/event?id=3"')
+    expect(await get('~inbox_billing/event?id=3')).toContain('<button>Requeue</button>')
+    replica.fix()
+    const form = { method: 'POST', headers: { 'sec-fetch-site': 'same-origin' }, body: 'verb=requeue&id=3' }
+    expect(await get('~inbox_billing/action', form)).toContain('The replica handles it next.')
+    await expect.poll(() => fixture.effects()).toEqual(['a1', 'p1', 'p2'])
+  })
+})
