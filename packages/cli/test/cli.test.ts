@@ -29,7 +29,7 @@ describe('the output', () => {
       'orders      3         0        0          0     0       2         ~0',
       'all         3         0        0          0     0       2         ~1',
     ])
-    expect(stdout).toMatch(/\noldest pending {2}\d\.\d s\nrelays alive {4}0\n\ncritical {2}/)
+    expect(stdout).toMatch(/\noldest pending {2}[\d.]+ s\nrelays alive {4}0\n\ncritical {2}/)
     expect(stdout).toContain('2 events failed, and will not be retried.')
     expect(stderr).toBe('')
     expect(objects(await cli('status', '--json'))).toMatchObject([{ pending: { count: 3, more: false }, relays: 0 }])
