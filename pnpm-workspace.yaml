@@ -69,7 +69,6 @@ catalog:
   knip: 6.44.2
   kysely: 0.28.19
   markdown-it: 14.3.3
-  nats: 2.29.3
   pg: 8.23.1
   pg-boss: 12.38.0
   pg-transactional-outbox: 0.5.7

@@ -15,8 +15,13 @@ const read = (name: string, file: string): string => readFileSync(join(exampleFo
 
 const published = new Set(publicPackages().map((folder) => `@inorder/${basename(folder)}`))
 const workspace = readFileSync(new URL('../../../pnpm-workspace.yaml', import.meta.url), 'utf8')
-const versionOf = (name: string): string =>
-  new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1] ?? 'not in the catalog'
+
+/** A package that only examples use is not in the catalog, and may have any range with a caret. */
+function rangeOf(name: string): unknown {
+  if (published.has(name)) return '>=0.1.0 <1.0.0'
+  const version = new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1]
+  return version === undefined ? expect.stringMatching(/^\^\d/) : `^${version}`
+}
 
 describe.each(exampleNames())('the example %s', (name) => {
   test('runs with the two commands of its README', () => {
@@ -37,10 +42,7 @@ describe.each(exampleNames())('the example %s', (name) => {
   test('has ordinary version ranges: those of the catalog, and one that outlasts releases for published packages', () => {
     const { dependencies, devDependencies } = JSON.parse(read(name, 'package.json')) as Record<string, object>
     const ranges: Record<string, string> = { ...dependencies, ...devDependencies }
-    const wanted = Object.keys(ranges).map((each) => [
-      each,
-      published.has(each) ? '>=0.1.0 <1.0.0' : `^${versionOf(each)}`,
-    ])
+    const wanted = Object.keys(ranges).map((each) => [each, rangeOf(each)])
     expect(ranges).toEqual(Object.fromEntries(wanted))
   })
 })
