@@ -294,7 +294,9 @@ function parseUrl(url: string, refuse: Refuse): Sorted {
 
 function pick(options: object): ConnectionOptions {
   const picked = {}
-  for (const [name, value] of Object.entries(options) as [string, unknown][]) {
+  // By the table, because the options may be getters of a class.
+  for (const name of Object.keys(table)) {
+    const value: unknown = options[name as keyof typeof options]
     if (table[name] !== 'passed' || value === undefined) continue
     const get = (): unknown => (credentials.has(name) ? options[name as keyof typeof options] : value)
     Object.defineProperty(picked, name, { enumerable: true, get })

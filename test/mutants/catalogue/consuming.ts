@@ -34,9 +34,9 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'late-handler-keeps-its-session',
     breaks: 'A handler that outlives its timeout writes without a transaction.',
-    file: claim,
-    text: "'select pg_terminate_backend(pg_backend_pid())'",
-    becomes: `"do 'begin raise admin_shutdown; end'"`,
+    file: transaction,
+    text: 'client.revocable?.(tx, () => isOver) ?? tx',
+    becomes: 'tx',
     test: effects('lets no statement of a handler take effect after its timeout'),
   },
   {

@@ -3,8 +3,8 @@ import { fromPg, isPgPool } from './from-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
-import { refusingLate } from './postgres-js-session.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
+import { revocablePg, revocablePostgresJs } from './revocable.ts'
 
 /** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
 export interface DrizzleDb {
@@ -46,6 +46,7 @@ export function fromDrizzle<D extends DrizzleDb>(
 
   return {
     name: 'drizzle',
+    revocable,
     session(tx) {
       if (typeof (tx as Partial<DrizzleTransaction> | null)?.execute !== 'function')
         throw notATransaction(calls, 'something without an execute method')
@@ -57,7 +58,7 @@ export function fromDrizzle<D extends DrizzleDb>(
     },
     transaction: (given, work) =>
       libraryTransaction(beginner(given, 'transaction'), {
-        work: (tx: DrizzleTransactionOf<D>) => work(guarded(tx, () => over.has(tx))),
+        work: (tx: DrizzleTransactionOf<D>) => work(guardedOnPostgresJs(tx, () => over.has(tx))),
         check,
         onOver: (tx) => over.add(tx),
       }),
@@ -69,10 +70,23 @@ export function fromDrizzle<D extends DrizzleDb>(
   }
 }
 
-/** On postgres.js, each transaction of Drizzle has its own session, whose client is the driver's transaction. */
-function guarded<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
+/** Each transaction of Drizzle has a session, whose client is that of the driver. */
+function revocable<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
+  const { session } = tx as { readonly session?: { readonly client?: object } }
+  if (session?.client === undefined) return tx
+  const client = (typeof session.client === 'function' ? revocablePostgresJs : revocablePg)(
+    session.client,
+    isOver,
+    calls,
+  )
+  const own = Object.assign(Object.create(session) as object, { client })
+  return Object.assign(Object.create(tx) as Tx, { session: own })
+}
+
+/** On postgres.js every transaction needs this: a late statement on a closed connection ends the process. */
+function guardedOnPostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
   const { session } = tx as { readonly session?: { client?: unknown } }
-  if (typeof session?.client === 'function') session.client = refusingLate(session.client, isOver, calls)
+  if (typeof session?.client === 'function') session.client = revocablePostgresJs(session.client, isOver, calls)
   return tx
 }
 

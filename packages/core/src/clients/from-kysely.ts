@@ -2,7 +2,7 @@ import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
-import { type Calls, notATransaction } from './refusals.ts'
+import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
 
 /** The part of a Kysely instance that is used. */
 export interface KyselyDb {
@@ -39,6 +39,7 @@ export function fromKysely<K extends KyselyDb>(
 ): SqlClient<KyselyTransaction, KyselyDb, KyselyTransactionOf<K>> {
   return {
     name: 'kysely',
+    revocable,
     session(tx) {
       const isTransaction = (tx as { readonly isTransaction?: unknown } | null | undefined)?.isTransaction
       if (isTransaction === false) throw notATransaction(calls, 'db itself, whose statements run on any connection')
@@ -48,6 +49,17 @@ export function fromKysely<K extends KyselyDb>(
     transaction: (db, work) => libraryTransaction(beginner(db.transaction(), 'execute'), { work, check }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
   }
+}
+
+/** A plugin sees each statement before Kysely compiles it. */
+function revocable<Tx extends object>(trx: Tx, isOver: () => boolean): Tx {
+  return (trx as { withPlugin(plugin: object): Tx }).withPlugin({
+    transformQuery({ node }: { node: unknown }) {
+      if (isOver()) throw notInTransaction(calls)
+      return node
+    },
+    transformResult: ({ result }: { result: unknown }) => Promise.resolve(result),
+  })
 }
 
 function check(trx: KyselyTransaction): Promise<void> {

@@ -6,6 +6,7 @@ import { guardedSession, type TextQuery } from './guarded-session.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
 import { type PgClient, queryPg, requireText, runPg } from './pg-statement.ts'
 import { type Calls, failedTransaction, notATransaction, notInTransaction, swallowedFailure } from './refusals.ts'
+import { behindHandle, revocablePg } from './revocable.ts'
 
 export type { PgConnection } from './pg-connection.ts'
 export type { PgClient, PgQuery, PgResult } from './pg-statement.ts'
@@ -61,8 +62,10 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
     ...(pool.options.max === undefined ? {} : { maxSessions: pool.options.max }),
     isEnding: () => pool.ending === true,
     tolerateBreaks: () => tolerateBreaks(pool),
-    session(tx) {
-      refuseNoClient(tx)
+    revocable: (tx, isOver) => revocablePg(tx, isOver, calls),
+    session(given) {
+      refuseNoClient(given)
+      const tx = behindHandle(given)
       if (ending.has(tx)) throw notInTransaction(calls)
       return sessionOn(tx)
     },

@@ -6,10 +6,10 @@ import {
   connectPostgresJs,
   type PostgresJsFactory,
   type PostgresJsSession,
-  refusingLate,
   runPostgresJs,
 } from './postgres-js-session.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
+import { revocablePostgresJs } from './revocable.ts'
 
 /** The part of what `postgres(...)` returns that is used. */
 export interface PostgresJs {
@@ -58,12 +58,13 @@ export function fromPostgresJs<S extends PostgresJs>(
   return {
     name: 'postgres.js',
     session,
+    revocable: (tx, isOver) => revocablePostgresJs(tx, isOver, calls),
     transaction(db, work) {
       // A savepoint, inside a transaction of the caller.
       const begin = beginner<PostgresJsTransactionOf<S>>(db, 'savepoint' in db ? 'savepoint' : 'begin')
       const guarded: typeof begin = (run) =>
         begin((tx) => {
-          const handle: typeof tx = refusingLate(tx, () => over.has(handle), calls)
+          const handle: typeof tx = revocablePostgresJs(tx, () => over.has(handle), calls)
           return run(handle)
         })
       return libraryTransaction(guarded, { work, check, onOver: (tx) => over.add(tx) })

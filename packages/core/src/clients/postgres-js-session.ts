@@ -1,7 +1,6 @@
 import type { Row, RowSet, SqlConnection, Statement } from '../contract/sql-client.ts'
 import { asParameter } from './array-literal.ts'
 import { bytesOf } from './pg-statement.ts'
-import { type Calls, notInTransaction } from './refusals.ts'
 
 /** The part of postgres.js that runs statements. */
 export interface PostgresJsSession {
@@ -106,20 +105,3 @@ export async function connectPostgresJs(postgres: PostgresJsFactory, options: ob
 }
 
 function ignore(): void {}
-
-/**
- * A transaction whose statements throw after its end. postgres.js would still send them: they would commit alone, run in a
- * foreign transaction, or end the process if the connection is closed.
- */
-export function refusingLate<Tx extends object>(tx: Tx, isOver: () => boolean, calls: Calls): Tx {
-  return new Proxy(tx, {
-    apply(target, self, given) {
-      if (isOver()) throw notInTransaction(calls)
-      return Reflect.apply(target as () => unknown, self, given) as unknown
-    },
-    get(target, name) {
-      if ((name === 'unsafe' || name === 'file' || name === 'savepoint') && isOver()) throw notInTransaction(calls)
-      return Reflect.get(target, name)
-    },
-  })
-}

@@ -173,7 +173,11 @@ const table: OptionTable = {
   }),
   client: required(clientOption()),
   db: required({
-    check: (value) => (value === Object(value) ? undefined : 'must be your pool, or the database object of your ORM'),
+    // On a single client of pg, the transactions of handlers would be savepoints of each other.
+    check: (value) =>
+      value === Object(value) && !('processID' in (value as object))
+        ? undefined
+        : 'must be your pool, or the database object of your ORM',
   }),
   receiver: required({
     check: (value) =>

@@ -13,6 +13,7 @@ import { errorText } from '../relay/publish/error-text.ts'
 import { createRelay, leftToStop } from '../relay/relay.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
 import { createSession } from '../relay/sessions/session.ts'
+import { leastSessions, requireSessions } from '../relay/sessions/sessions.ts'
 import { createWaker, type Waker } from '../relay/sessions/waker.ts'
 import { namesOf } from '../storage/names.ts'
 import {
@@ -89,6 +90,9 @@ interface Running {
   close(): Promise<void>
 }
 
+/** A database whose answer to a poll is this late counts as silent, in ms. */
+const silentMs = 1000
+
 /**
  * Each event takes effect once in your database, in the order of its key, with any number of replicas. A failing event blocks
  * only its key. A receiver stores messages in an inbox, and a relay of that inbox runs each handler in a transaction.
@@ -124,7 +128,12 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   let stoppedAt = performance.now()
   let endTolerance: (() => void) | undefined
 
-  const publisher = effectsPublisher(settings, names, { handled: (events) => void (own.handled += events), skipped })
+  const publisher = effectsPublisher(settings, names, {
+    handled: (events) => void (own.handled += events),
+    skipped,
+    warn: notices.warn,
+    isDatabaseAnswering: (): boolean => (relay.health().sinceLastFindMs ?? 0) < relaySettings.pollMaxMs + silentMs,
+  })
   const relaySettings = readRelayOptions(
     { ...relayOptionsOf(settings), publisher: { ...publisher, notices: notices.latest } },
     'createConsumer',
@@ -246,8 +255,12 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     },
     stop,
     async drain(given) {
-      await running?.started
-      await relay.drain(given)
+      // With fewer, the relay would leave no connection for a handler.
+      requireSessions(client, leastSessions)
+      const current = running
+      if (current !== undefined) await current.started
+      if (current?.halt.signal.aborted !== true) await relay.drain(given)
+      if (running === undefined) await stop()
       return counts()
     },
     counts,

@@ -1,3 +1,4 @@
+import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
 import { orAbort } from '../contract/first-abort.ts'
@@ -28,13 +29,17 @@ const serverLaterMs = 1000
 /** Events of failed transactions that are remembered. A forgotten one only shares a transaction once more. */
 const mostAlone = 100_000
 
+export interface Replica {
+  readonly handled: (events: number) => void
+  readonly skipped: (event: OutboxEvent, isKnown: boolean) => void
+  readonly warn: (what: string, fix: string) => void
+  readonly isDatabaseAnswering: () => boolean
+}
+
 /** The publisher of an inbox: it runs the handler of each event in a transaction. The events of a call have one handler. */
-export function effectsPublisher(
-  settings: ConsumerSettings,
-  names: Names,
-  on: { readonly handled: (events: number) => void; readonly skipped: (event: OutboxEvent, isKnown: boolean) => void },
-): Publisher {
+export function effectsPublisher(settings: ConsumerSettings, names: Names, replica: Replica): Publisher {
   const { name: consumer, client, db, events: registry, otherwise, handlerTimeoutMs: timeoutMs } = settings
+  const { isDatabaseAnswering } = replica
   const handlers = new Map(Object.entries(settings.handlers))
   const claimOf = claimStatement(names, timeoutMs + serverLaterMs)
   const traced = tracing(settings)
@@ -62,7 +67,15 @@ export function effectsPublisher(
         ),
       )
     }
-    const outcome = runHandlers({ client, db, claim: claimOf(events), handlers: calls, timeoutMs, signal })
+    const outcome = runHandlers({
+      client,
+      db,
+      claim: claimOf(events),
+      handlers: calls,
+      timeoutMs,
+      signal,
+      isDatabaseAnswering,
+    })
     return outcome
   }
 
@@ -71,16 +84,21 @@ export function effectsPublisher(
     if (first === undefined) return { acknowledged: 0 }
     if (first.topic === unreadableTopic) return { acknowledged: 0, failure: unreadable(first) }
     if (otherwise === undefined && run.every((event) => namedHandler(event) === undefined)) {
-      for (const event of run) on.skipped(event, nameOf(event) !== undefined)
+      for (const event of run) replica.skipped(event, nameOf(event) !== undefined)
       return { acknowledged: run.length }
     }
     const events = first.attempt > 1 || alone.has(first.eventId) ? [first] : run
     const failure = await apply(events, signal)
     if (failure === undefined) {
       for (const { eventId } of events) alone.delete(eventId)
-      on.handled(events.length)
+      replica.handled(events.length)
       return { acknowledged: events.length, settled: true }
     }
+    if (failure.kind === 'transient' && failure.cause instanceof OutboxError && failure.cause.code === 'SCHEMA_MISSING')
+      replica.warn(
+        `${failure.cause.message} So the consumer ${consumer} handles nothing.`,
+        'Give it a `db` that reaches the database of `client`.',
+      )
     if (events.length === 1) return { acknowledged: 0, failure }
     if (alone.size > mostAlone) alone.clear()
     for (const { eventId } of events) alone.add(eventId)
@@ -94,7 +112,8 @@ export function effectsPublisher(
   return {
     name: `consumer ${consumer}`,
     capabilities,
-    destination: (event) => nameOf(event) ?? event.topic,
+    // Each destination may exceed `concurrency` by one, so all events of `otherwise` share one.
+    destination: (event) => (namedHandler(event) === undefined ? 'otherwise' : (nameOf(event) ?? '')),
     publish,
     connect: () => Promise.resolve(),
     check: () => Promise.resolve({ ok: true, findings: [] }),

@@ -17,6 +17,7 @@ export interface HandlerTransaction {
   readonly handlers: readonly ((tx: unknown) => unknown)[]
   readonly timeoutMs: number
   readonly signal: AbortSignal
+  readonly isDatabaseAnswering: () => boolean
 }
 
 /**
@@ -27,10 +28,15 @@ export interface HandlerTransaction {
  */
 type Step = 'claiming' | 'handling' | 'disconnected' | 'committing'
 
-/** After its signal, a handler has this long to end before its session is ended, in ms. */
+/** After its signal, a handler has this long to end with its own answer, in ms. */
 const lastWordMs = 100
 /** After the signal, the relay gets its answer within this time, which is below its `publishGraceMs`. */
 const answerMs = 500
+/** A handler that waited longer than this and a fifth of its time for a connection is not at fault for a timeout, in ms. */
+const usualWaitMs = 250
+
+/** Errors of the server that are no fault of an event: a conflict, a deadlock, a demoted primary, a full disk. */
+const passing: ReadonlySet<string | undefined> = new Set(['40001', '40P01', '25006', '53100'])
 
 /**
  * Claims events and runs their handlers in one transaction. Resolves with undefined if that has committed. Never rejects.
@@ -39,7 +45,9 @@ const answerMs = 500
  * once it can lock it, and every retry must win the claim.
  */
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
-  const { client, db, claim, handlers, timeoutMs, signal } = transaction
+  const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering } = transaction
+  const began = performance.now()
+  let waitedMs = 0
   let step: Step = 'claiming'
   async function run(tx: unknown, statement: Statement): Promise<number> {
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
@@ -56,12 +64,17 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
       throw new Error('Another replica or an operator has locked or changed the event')
     signal.throwIfAborted()
     step = 'handling'
-    const handling = handleAll(tx)
+    waitedMs = performance.now() - began
+    let isOver = false
+    const handling = handleAll(client.revocable?.(tx, () => isOver) ?? tx)
     try {
-      await orAbort(handling, signal)
+      await untilAbort(handling, signal)
+      isOver = true
     } catch (error) {
-      if (signal.aborted) return abandon(tx, handling)
-      if (await endsSession(tx, probeStatement)) step = 'disconnected'
+      isOver = true
+      // A handler that ignores its signal may still use `tx`. If we cannot revoke that, its statements must find no session.
+      const last = signal.aborted && client.revocable === undefined ? endSessionStatement : probeStatement
+      if (await endsSession(tx, last)) step = 'disconnected'
       throw error
     }
     await refuseEnded(client, tx)
@@ -77,27 +90,34 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     }
   }
 
-  /**
-   * A handler that ignores its signal may still use `tx`. Its connection must not go back to the pool alive, or those statements
-   * would commit without the claim.
-   */
-  async function abandon(tx: unknown, handling: Promise<unknown>): Promise<never> {
-    if ((await within(handling, lastWordMs)) === late && !(await endsSession(tx, endSessionStatement))) await handling
-    throw signal.reason
-  }
-
   function failureAfter(cause: unknown): Failure {
-    if (step === 'committing')
-      return saysSessionEnded(cause) || cause === signal.reason ? { kind: 'transient', cause } : failureOf(cause)
     if (step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
     if (answerOf(cause) !== undefined) return failureOf(cause)
-    if (signal.reason instanceof DeadlineError) return { kind: 'rejected', cause: tooSlow(timeoutMs) }
-    return step === 'disconnected' || signal.aborted ? { kind: 'transient', cause } : failureOf(cause)
+    if (step !== 'committing' && signal.reason instanceof DeadlineError) return afterTimeout()
+    const isEnded = step === 'disconnected' || (step === 'committing' && saysSessionEnded(cause))
+    return isEnded || signal.aborted || passing.has(sqlState(cause)) ? { kind: 'transient', cause } : failureOf(cause)
+  }
+
+  function afterTimeout(): Failure {
+    if (!isDatabaseAnswering())
+      return { kind: 'transient', cause: new Error('The database did not answer the handler in time') }
+    if (waitedMs > Math.max(timeoutMs / 5, usualWaitMs)) return { kind: 'transient', cause: unclaimed(signal.reason) }
+    return { kind: 'rejected', cause: tooSlow(timeoutMs) }
   }
 
   const ended = (async () => client.transaction(db, work))().then(() => undefined, failureAfter)
   const outcome = await orAbort(ended, signal).catch(() => within(ended, answerMs))
   return outcome === late ? failureAfter(signal.reason) : outcome
+}
+
+/** After the signal it rejects, also if the handler still resolves. */
+async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise<void> {
+  try {
+    await orAbort(handling, signal)
+  } catch (error) {
+    if (signal.aborted) await within(handling, lastWordMs)
+    throw error
+  }
 }
 
 /** After a ROLLBACK of the handler, our COMMIT would succeed and commit nothing. */
@@ -121,9 +141,11 @@ function saysSessionEnded(error: unknown): boolean {
 const idleTooLong = '25P03'
 
 function unclaimed(cause: unknown): unknown {
+  if (sqlFault(cause) === 'schema')
+    return new OutboxError('SCHEMA_MISSING', 'The transaction of a handler does not find the inbox.', { cause })
   if (!(cause instanceof DeadlineError)) return cause
   const fix = 'Check the database, and that the pool has a connection for each of `concurrency` handlers'
-  return new Error(`The transaction of the handler could not begin. ${fix}`, { cause })
+  return new Error(`The transaction of the handler could not begin in time. ${fix}`, { cause })
 }
 
 function tooSlow(timeoutMs: number): Error {

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
+import { inspect } from 'node:util'
 import { reasonOf } from '../contract/reason-of.ts'
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import { isUuid } from '../contract/uuid.ts'
@@ -26,7 +27,7 @@ export function receivedEvent(message: ReceivedMessage): ReceivedEvent {
 
 /** It has no key, so it blocks none. Its id is a hash of the message, so that a second delivery is a duplicate. */
 export function unreadableEvent({ raw }: ReceivedMessage, cause: unknown): ReceivedEvent {
-  const whole = Buffer.from(JSON.stringify(raw ?? null, readable))
+  const whole = Buffer.from(asJson(raw))
   const isCut = whole.length > mostBytes
   // ASCII fits every encoding of a database.
   const reason = reasonOf(cause)
@@ -41,6 +42,15 @@ export function unreadableEvent({ raw }: ReceivedMessage, cause: unknown): Recei
     contentType: isCut ? 'application/octet-stream' : 'application/json',
     headers: JSON.stringify({ problem: isCut ? `${reason} (only its first 64 MiB are kept)` : reason }),
     createdAt: new Date().toISOString(),
+  }
+}
+
+function asJson(raw: unknown): string {
+  try {
+    return JSON.stringify(raw ?? null, readable)
+  } catch {
+    // It is circular, or too long for a string.
+    return JSON.stringify(inspect(raw, { depth: 8 }))
   }
 }
 

@@ -70,6 +70,11 @@ export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnec
    * transaction of the caller it is a savepoint, if the library supports that. Resolves only if the server committed.
    */
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
+  /**
+   * A handle for `tx` whose statements fail once `isOver` is true. For a library that would send them to a connection that is
+   * back in its pool.
+   */
+  revocable?(tx: Given, isOver: () => boolean): Given
   /** Whether an error of `session` or of a statement in it means that the transaction was already rolled back. */
   saysRolledBack?(error: unknown): boolean
 }

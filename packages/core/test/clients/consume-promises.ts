@@ -20,40 +20,43 @@ export function consumePromises(open: OpenLibrary): void {
 
   const orders = async (): Promise<number> => (await shop.take()).orders
 
-  it('a consumer applies events in its transactions, and a handler that outlives its timeout writes nothing', async () => {
-    await using own = await openShop(open, 8)
-    const { client, db } = own.library
-    const [receiver, retried, tried] = [handReceiver(), gate(), gate()]
-    let calls = 0
-    await using consumer = createConsumer({
-      name: 'billing',
-      client,
-      db,
-      receiver,
-      handlers: {
-        async orders(received, { tx }) {
-          calls += 1
-          if (calls > 1) return own.library.insertOrder(tx, Number(labelOf(received)))
-          await own.library.insertOrder(tx, 98)
-          await retried.opened
-          return (async () => own.library.insertOrder(tx, 99))().finally(tried.open)
+  it.each(['times out', 'fails'])(
+    'a consumer applies events in its transactions, and a handler that %s writes nothing later',
+    async (how) => {
+      await using own = await openShop(open, 8)
+      const { client, db } = own.library
+      const [receiver, retried, tried] = [handReceiver(), gate(), gate()]
+      let calls = 0
+      await using consumer = createConsumer({
+        name: 'billing',
+        client,
+        db,
+        receiver,
+        handlers: {
+          async orders(received, { tx }) {
+            calls += 1
+            if (calls > 1) return own.library.insertOrder(tx, Number(labelOf(received)))
+            await own.library.insertOrder(tx, 98)
+            const later = retried.opened.then(() => own.library.insertOrder(tx, 99)).finally(tried.open)
+            return how === 'fails' ? Promise.all([later, Promise.reject(new Error('no stock'))]) : later
+          },
         },
-      },
-      eventsPerTransaction: 2,
-      handlerTimeoutMs: 1000,
-      backoffMinMs: 1,
-    })
-    await consumer.migrate()
-    await consumer.start()
-    await receiver.store(['1', '2', '3', '4'].map((label) => message(label, { key: 'a' })))
-    await expect.poll(() => consumer.counts().handled).toBe(4)
-    retried.open()
-    await tried.opened
-    await consumer.stop()
-    expect((await own.admin.query('select id::int from orders order by id')).rows).toEqual(
-      [1, 2, 3, 4].map((id) => ({ id })),
-    )
-  })
+        eventsPerTransaction: 2,
+        handlerTimeoutMs: 1000,
+        backoffMinMs: 1,
+      })
+      await consumer.migrate()
+      await consumer.start()
+      await receiver.store(['1', '2', '3', '4'].map((label) => message(label, { key: 'a' })))
+      await expect.poll(() => consumer.counts().handled).toBe(4)
+      retried.open()
+      await tried.opened
+      await consumer.stop()
+      expect((await own.admin.query('select id::int from orders order by id')).rows).toEqual(
+        [1, 2, 3, 4].map((id) => ({ id })),
+      )
+    },
+  )
 
   it('an event takes effect once, and is a duplicate afterwards', async () => {
     const claim = { consumer: 'billing', eventId: randomUUID() }

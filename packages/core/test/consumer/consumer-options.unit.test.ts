@@ -36,6 +36,7 @@ describe('the options of a consumer', () => {
     [{ name: 'x'.repeat(58) }, ['name']],
     [{ client: pool }, ['client']],
     [{ db: undefined }, ['db']],
+    [{ db: new pg.Client() }, ['db']],
     [{ db: 'postgres://localhost' }, ['db']],
     [{ receiver: { publish: () => 0 } }, ['receiver']],
     [{ handlers: {} }, ['handlers']],

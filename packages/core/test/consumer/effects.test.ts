@@ -1,4 +1,6 @@
 import { once } from 'node:events'
+import { freshDatabase } from '@inorder/harness'
+import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { fromPg } from '../../src/clients/from-pg.ts'
@@ -74,6 +76,7 @@ describe('a handler that fails', () => {
     ],
     ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 1000 ms/],
     ['never ends', () => never, /within 1000 ms/],
+    ['hangs after a failed statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => never), /within 1000 ms/],
     ['runs an endless statement', (_, { tx }) => tx.query('select pg_sleep(600)'), /within 1000 ms/],
   ])('leaves no effect and blocks only its key, if it %s', async (_, fail, error) => {
     await using fixture = await consumerFixture()
@@ -96,6 +99,7 @@ describe('a handler that fails', () => {
   it.each<[string, ConsumerHandler<Tx>]>([
     ['throws transient', () => Promise.reject(transient('the tax service is down'))],
     ['throws transient at its timeout', (_, { signal }) => once(signal, 'abort').then(() => transient('too slow'))],
+    ['has a conflict', (_, { tx }) => tx.query(`do 'begin raise serialization_failure; end'`)],
     ['loses its connection', (_, { tx }) => tx.query('select pg_terminate_backend(pg_backend_pid())')],
   ])('spends no attempt if it %s', async (_, fail) => {
     await using fixture = await consumerFixture()
@@ -109,6 +113,27 @@ describe('a handler that fails', () => {
     await consumer.store([message('a1'), message('a2')])
     await fixture.when(() => consumer.counts().handled + consumer.counts().failed * 2 === 2)
     expect(await fixture.effects()).toEqual(['a1', 'a2'])
+  })
+
+  it('spends no attempt on a timeout after a long wait for its connection', async () => {
+    await using fixture = await consumerFixture()
+    const db = new pg.Pool({ connectionString: fixture.url, max: 1 })
+    const taken = await db.connect()
+    let calls = 0
+    const consumer = await fixture.started({
+      db,
+      handlers: { orders: thenForA1((_, { signal }) => (++calls === 1 ? once(signal, 'abort') : undefined)) },
+      handlerTimeoutMs: 2000,
+      maxAttempts: 1,
+      backoffMinMs: 1,
+    })
+    await consumer.store([message('a1')])
+    await expect.poll(() => db.waitingCount).toBe(1)
+    await taken.query('select pg_sleep(0.6)')
+    taken.release()
+    await fixture.when(() => consumer.counts().handled + consumer.counts().failed === 1)
+    expect(await fixture.effects()).toEqual(['a1'])
+    await db.end()
   })
 
   it('runs again after a requeue, and its key follows in order', async () => {
@@ -210,6 +235,17 @@ describe('the claim of an event', () => {
     await fixture.when(() => consumer.counts().failed === 1)
     await kept?.query(`insert into effects (label) values ('late')`).catch(() => undefined)
     expect([kept === undefined, await fixture.effects()]).toEqual([false, []])
+  })
+
+  it('fails with a notice if db reaches another database', async () => {
+    await using fixture = await consumerFixture()
+    const db = new pg.Pool({ connectionString: await freshDatabase() })
+    const consumer = await fixture.started({ db })
+    await consumer.store([message('a1')])
+    await fixture.when(() => fixture.signals.some((each) => each.kind === 'notice' && each.fix.includes('`db`')))
+    await consumer.stop()
+    expect(await fixture.rows()).toMatchObject({ a1: { status: 'pending', attempts: 0 } })
+    await db.end()
   })
 
   it('gives the server timeouts that end with the transaction', async () => {

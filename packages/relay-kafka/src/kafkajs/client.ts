@@ -1,5 +1,6 @@
 import { connect as connectPlain, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
+import { syncResult } from '@inorder/core'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
 import { noop, shuffled } from '../session.ts'
 import { saslOf, sortedConfig } from './config.ts'
@@ -68,7 +69,7 @@ function createSockets(open: ISocketFactory, listed: readonly string[]): Sockets
       const peer = `${args.host}:${args.port}`
       const silent = (avoided.get(peer) ?? 0) > performance.now() ? silence(peer) : undefined
       const why = refusal ?? silent
-      const socket = why === undefined ? open(args) : new Socket()
+      const socket = why === undefined ? syncResult('config.socketFactory', open(args)) : new Socket()
       // kafkajs adds a listener for each write before the socket is open, and Node warns of more than ten.
       socket.setMaxListeners(0)
       all.set(socket, peer)
