@@ -66,7 +66,7 @@ export function saslProblems(sasl: object, mechanism: unknown, needs: Record<str
 }
 
 /** The mechanisms that both clients have with a password. */
-export const withPassword = Object.fromEntries(
+export const withPassword: Record<string, string[]> = Object.fromEntries(
   ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'].map((name) => [name, ['username', 'password']]),
 )
 
