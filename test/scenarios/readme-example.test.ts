@@ -53,7 +53,7 @@ test.skipIf(!available('redis', { own: true }))(
     await using redis = await startRedis()
     const [write = '', relay = '', consume = ''] = writeExamples('mjs')
     const env = { ...process.env, ORDERS_URL: await freshDatabase(), REDIS_URL: redis.url }
-    const BILLING_URL = await freshDatabase('create table invoices (order_id text, total int)')
+    const BILLING_URL = await freshDatabase()
     const running = [relay, consume, consume].map((file) => startProgram(file, [], { ...env, BILLING_URL }))
     const billing = new pg.Pool({ connectionString: BILLING_URL })
     onTestFinished(() => billing.end())

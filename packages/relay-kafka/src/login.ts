@@ -12,7 +12,7 @@ export function copyOf<Given extends object>(given: Given): Given {
 }
 
 /** The error of a user's function, with a code: kafkajs keeps only the message and the code of a socket's error. */
-export function failureOf(path: string, cause: unknown): Error {
+function failureOf(path: string, cause: unknown): Error {
   return Object.assign(credentialsError(path, cause), { code: functionFailed })
 }
 

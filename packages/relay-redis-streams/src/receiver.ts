@@ -5,6 +5,7 @@ import { nameOf } from './connection.ts'
 import { follow } from './follow.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
+import { shardsOf } from './record.ts'
 import { messageOf } from './session.ts'
 import { createGroup, mustBeSafe, otherShardsOf } from './stream-check.ts'
 
@@ -41,8 +42,12 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     }
   }
 
-  /** Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects. */
-  async function check(group: string, created: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
+  /**
+   * Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects.
+   * Resolves with the streams that did not exist.
+   */
+  async function check(group: string, created: ReadonlySet<string>, signal: AbortSignal): Promise<Set<string>> {
+    const missing = new Set<string>()
     const placeOf = await locate(signal)
     const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
     const nodes = new Map([...streams, ...others].map((stream) => [nodeOf(stream), placeOf(stream)]))
@@ -52,11 +57,12 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
           const isHere = (stream: string): boolean => nodeOf(stream) === node
           const own = streams.filter(isHere)
           await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
-          for (const stream of own)
-            if (created.has(stream))
-              await createGroup(link, group, stream).catch((error: unknown) => {
-                throw explained(error, group, [stream])
-              })
+          for (const stream of own.filter((each) => created.has(each))) {
+            const isNew = await createGroup(link, group, stream).catch((error: unknown) => {
+              throw explained(error, group, [stream])
+            })
+            if (isNew) missing.add(stream)
+          }
         }),
       ),
     )
@@ -64,6 +70,16 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
     const error = errors.find(isRefusal) ?? (errors.length === outcomes.length ? errors[0] : undefined)
     if (error !== undefined) throw error
+    return missing
+  }
+
+  /** A mistyped name would receive nothing, silently. */
+  async function prepare({ name, notice }: Omit<ReceiverContext, 'store'>, signal: AbortSignal): Promise<void> {
+    const missing = await check(name, new Set(streams), signal)
+    const fix = 'That is normal before its first event. Otherwise correct the option stream.'
+    for (const base of settings.bases)
+      if (shardsOf(base, shards).every((stream) => missing.has(stream)))
+        notice?.(`The stream ${base} did not exist, so the consumer ${name} has created it.`, fix)
   }
 
   /** Rejects with a refusal. The connections that read report other faults. */
@@ -100,7 +116,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   return {
     name: settings.name,
-    check: ({ name, signal }) => scoped(signal, (own) => check(name, new Set(streams), own)),
+    check: (context) => scoped(context.signal, (own) => prepare(context, own)),
     receive: (context) =>
       scoped(context.signal, (signal, end) => receive({ ...context, signal }, end)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error

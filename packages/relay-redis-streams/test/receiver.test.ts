@@ -24,6 +24,14 @@ const readAs = (consumer: string, count: number): Promise<unknown> =>
   redis.xreadgroup('GROUP', 'billing', consumer, 'COUNT', count, 'STREAMS', stream, '>')
 const saying = (text: string): unknown => expect.stringContaining(text)
 
+test('a stream that does not exist gets a notice, and one with entries none', async () => {
+  await send(1)
+  const notices: string[] = []
+  const context = { name: 'billing', signal: AbortSignal.timeout(60_000), notice: (what: string) => notices.push(what) }
+  await redisStreamsReceiver({ url, stream: [stream, 'ordres'] }).check?.(context)
+  expect(notices).toEqual([saying('ordres did not exist')])
+})
+
 describe('removed entries', () => {
   test('that were unread leave one record for each gap, and those that were read leave none', async () => {
     const { check, connect, until } = replica({ url, stream })
