@@ -59,7 +59,7 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
 
   /** Resolves when `left` is 0. Rejects when it has not fallen for `standstillMs`. */
   async function until(what: string, left: () => Promise<number>, ended = signal): Promise<void> {
-    for (let least = Infinity, deadline = 0; ; await delay(200, undefined, { signal: ended })) {
+    for (let least = Infinity, deadline = 0; ; await delay(200, 0, { signal: ended })) {
       const now = await left()
       if (now <= 0) return
       if (now < least) deadline = performance.now() + standstillMs

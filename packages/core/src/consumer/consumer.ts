@@ -87,7 +87,7 @@ interface Running {
   started: Promise<unknown>
   received: Promise<void>
   readonly halt: AbortController
-  close(): Promise<void>
+  close(): Promise<unknown>
 }
 
 /** A database whose answer to a poll is this late counts as silent, in ms. */
@@ -197,7 +197,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       notice: notices.warn,
       stopped: halt.signal,
     })
-    const close = async (): Promise<void> => void (await Promise.all([session.close(), waker.close()]))
+    const close = (): Promise<unknown> => Promise.all([session.close(), waker.close()])
     return { receiving, waker, halt, close, started: Promise.resolve(), received: Promise.resolve() }
   }
 

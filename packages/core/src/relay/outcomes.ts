@@ -108,6 +108,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
   function settled(run: Run, rows: readonly EventRow[]): void {
     leaveFlight(run, rows)
     finish(run)
+    // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
     emit({ kind: 'settled', published: rows.length, failedAttempts: 0, failed: 0, durationMs: 0, counted: 0 })
   }
 

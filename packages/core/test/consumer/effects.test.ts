@@ -12,6 +12,7 @@ import { consumerFixture, effect, handReceiver, labelOf, message, type Tx } from
 import { gate } from '../support/gate.ts'
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
+const nothing = undefined as unknown as Error
 const never = new Promise<never>(() => undefined)
 
 /** Writes its effect, and then does `more` for the event `a1`. */
@@ -57,7 +58,7 @@ describe('three replicas of a consumer', () => {
 describe('a handler that fails', () => {
   it.each<[string, ConsumerHandler<Tx>, RegExp]>([
     ['throws', () => Promise.reject(new Error('no stock')), /no stock/],
-    ['throws nothing', () => Promise.reject(undefined as unknown as Error), /threw nothing/],
+    ['throws nothing', () => Promise.reject(nothing), /threw nothing/],
     ['returns an error', () => new Error('no stock'), /no stock/],
     ['returns permanent', () => permanent('no such customer'), /no such customer/],
     ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
@@ -253,7 +254,7 @@ describe('the claim of an event', () => {
     const sql = `select current_setting('statement_timeout') a, current_setting('idle_in_transaction_session_timeout') b`
     let during: unknown
     const consumer = await fixture.started({
-      handlers: { orders: async (_, { tx }) => (during = (await tx.query(sql)).rows) },
+      handlers: { orders: async (_, { tx }) => (during = (await tx.query<object>(sql)).rows) },
     })
     await consumer.store([message('a1')])
     await fixture.when(() => consumer.counts().handled === 1)

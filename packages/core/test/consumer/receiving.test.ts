@@ -21,7 +21,7 @@ import { testPublisher } from '../support/test-publisher.ts'
 const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 const statuses = ({ signals }: ConsumerFixture): string[] =>
   signals.flatMap((signal) => (signal.kind === 'receiver' ? [signal.status] : []))
-const idle: Receiver['receive'] = async ({ signal }) => void (await once(signal, 'abort'))
+const idle: Receiver['receive'] = ({ signal }) => once(signal, 'abort').then(() => undefined)
 
 describe('the inbox of a consumer', () => {
   it('gives a handler the event as it was written, also one above 1 MiB', async () => {
