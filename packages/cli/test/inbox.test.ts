@@ -75,7 +75,7 @@ describe('the command line without a schema', () => {
 })
 
 describe('migrate', () => {
-  it('makes a new inbox_NAME an inbox, keeps an inbox one, and keeps an outbox of such a name an outbox', async () => {
+  it('keeps an inbox one, and makes an outbox of any other schema, which a consumer can still migrate', async () => {
     await using own = await consumerFixture()
     await createOutbox({ client: fromPg(own.pool), schema: 'inbox_old' }).migrate()
     await own.pool.query((await run('migrate sql --schema inbox_printed', own)).stdout)
@@ -84,7 +84,7 @@ describe('migrate', () => {
       expect(await run(`migrate up --yes --schema ${schema}`, own)).toMatchObject({ code: 0 })
       steps.push((await run(`migrate status --schema ${schema}`, own)).stdout.includes('inbox-0001'))
     }
-    expect(steps).toEqual([true, true, true, false])
-    await own.started({ name: 'new' })
+    expect(steps).toEqual([false, false, true, false])
+    expect(await own.replica({ name: 'new' }).migrate()).toEqual({ applied: ['inbox-0001'] })
   })
 })

@@ -17,7 +17,7 @@ export function addMigrateCommands(program: Command, runner: Runner): void {
   runner(migrate.command('sql').description('print the steps as SQL, for psql'), sql, 'needs no database')
 }
 
-type Migrating = Pick<Outbox<never, never>, 'migrate' | 'migrationSql'>
+type Migrating = Pick<Outbox<never, never>, 'migrate'>
 
 /** A consumer that never starts, for the steps of its inbox. */
 async function consumerOf({ client, schema }: Context): Promise<Migrating> {
@@ -38,6 +38,18 @@ async function termsOf({ schema }: Context): Promise<Vocabulary> {
   return (await import('@inorder/core/watch')).vocabularyOf({ schema })
 }
 
+/** A schema that does not exist becomes an outbox, whatever its name: only its consumer makes it an inbox. */
+async function hasInbox(context: Context): Promise<boolean> {
+  if (!(await isInbox(context))) return false
+  const { readMigrationStatus } = await import('@inorder/core/doctor')
+  const { client, schema, reading } = context
+  if ((await readMigrationStatus({ client, schema, ...reading })).state !== 'missing') return true
+  context.output.note(forAnInbox)
+  return false
+}
+
+const forAnInbox = 'This makes an outbox. For the inbox of a consumer, call its migrate() or migrationSql().'
+
 async function up(context: Context): Promise<number> {
   const { client, outbox, output, schema, options, reading, io } = context
   if (options.dryRun) {
@@ -52,7 +64,7 @@ async function up(context: Context): Promise<number> {
     )
     return exitCodes.fine
   }
-  const consumer = (await isInbox(context)) ? await consumerOf(context) : undefined
+  const consumer = (await hasInbox(context)) ? await consumerOf(context) : undefined
   await agree(
     context,
     `Create or upgrade the ${consumer === undefined ? 'tables' : "consumer's inbox"} in schema "${schema}"?`,
@@ -68,7 +80,7 @@ async function up(context: Context): Promise<number> {
 
 async function status(context: Context): Promise<number> {
   const { client, schema, output, reading } = context
-  const { outbox, command } = await termsOf(context)
+  const { outbox, command, isInbox: hasItsName } = await termsOf(context)
   const { readMigrationStatus } = await import('@inorder/core/doctor')
   const found = await readMigrationStatus({ client, schema, ...reading })
   const { state, applied, missing } = found
@@ -83,7 +95,7 @@ async function status(context: Context): Promise<number> {
     '',
   )
   const texts = {
-    missing: `There is no ${outbox} in schema "${schema}": ${command('inorder migrate up')}`,
+    missing: `There is no ${outbox} in schema "${schema}": ${hasItsName ? 'call migrate() of its consumer' : command('inorder migrate up')}`,
     behind: `The schema is behind this version: ${command('inorder migrate up')}`,
     current: 'The schema is up to date.',
     ahead:
@@ -101,7 +113,8 @@ function stepState(step: string, { missing, unknown }: MigrationStatus): string 
 
 async function sql(context: Context): Promise<number> {
   const { outbox, output, io } = context
-  const text = ((await termsOf(context)).isInbox ? await consumerOf(context) : outbox).migrationSql()
+  const text = outbox.migrationSql()
+  if ((await termsOf(context)).isInbox) output.note(forAnInbox)
   if (output.json) output.object({ sql: text })
   else io.stdout.write(`${text}\n`)
   return exitCodes.fine
