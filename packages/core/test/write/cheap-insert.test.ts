@@ -122,7 +122,9 @@ describe('the one check of the events', () => {
   it('is added while a slow autovacuum works on the table', async () => {
     await using server = await startPostgres({ settings: { autovacuum: 'on', autovacuum_naptime: '1' } })
     const pool = poolOf(await server.createDatabase(), 2)
-    await pool.query(`${before} insert into outbox.events (topic) select 'orders' from generate_series(1, 25000)`)
+    // An ANALYZE of the inserts could start first. It would be as slow, and keep the vacuum waiting.
+    await pool.query(`${before} alter table outbox.events set (autovacuum_analyze_threshold = 1000000);
+      insert into outbox.events (topic) select 'orders' from generate_series(1, 25000)`)
     await pool.query(
       'alter table outbox.events set (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1); delete from outbox.events',
     )
