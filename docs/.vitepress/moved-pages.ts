@@ -12,7 +12,7 @@ export const movedPages: Readonly<Record<string, string>> = {
   'how-to/alerts/pending-too-old': 'how-to/alerts#outboxpendingtooold',
   'how-to/alerts/relay-not-finding': 'how-to/alerts#outboxrelaynotfinding',
   'how-to/alerts/retention-stalled': 'how-to/alerts#outboxretentionstalled',
-  'how-to/consume-with-the-inbox': 'how-to/consume',
+  'how-to/consume-with-the-inbox': 'how-to/consume#with-your-own-loop',
   'how-to/migrate-from-a-hand-written-outbox': 'how-to/migrate#from-an-outbox-table-yours-or-debeziums',
   'how-to/migrate-from-debezium': 'how-to/migrate#from-an-outbox-table-yours-or-debeziums',
   'how-to/migrate-from-graphile-worker': 'how-to/migrate#from-pg-boss-or-graphile-worker',

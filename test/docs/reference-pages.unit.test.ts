@@ -23,12 +23,13 @@ test('every exported options type is on the page', () => {
   )
   const told = new Set(described.map(({ interface: type }) => type))
   // Both clients of Kafka have the same options, which the page shows once.
-  const kafka = ['KafkaPublisherOptions', 'KafkaReaderOptions']
+  const kafka = ['KafkaPublisherOptions', 'KafkaReaderOptions', 'KafkaReceiverOptions']
   // `resume` takes those of `pause` without a reason, and NestJS describes its factories; the others are for authors of adapters.
   const elsewhere = new Set([
     ...kafka,
     'ResumeOptions',
     'InorderModuleAsyncOptions',
+    'UnnamedConsumerOptions',
     'RescheduleOptions',
     'CoalesceOptions',
     'checkOptions',
@@ -66,7 +67,9 @@ function wordsFor(value: number): string[] {
 }
 
 test('the page of the doctor has exactly one row for each check', () => {
-  const rows = [...read('docs/reference/doctor.md').matchAll(/^\| `([a-z-]+)` \| [A-Z]/gm)].map(([, id = '']) => id)
+  // The section on an inbox repeats some.
+  const page = read('docs/reference/doctor.md').replace(/^## The inbox of a consumer[^]*?^## /m, '')
+  const rows = [...page.matchAll(/^\| `([a-z-]+)` \| [A-Z]/gm)].map(([, id = '']) => id)
   expect(rows.toSorted()).toEqual([...checkIds].toSorted())
 })
 

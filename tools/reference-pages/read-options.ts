@@ -22,7 +22,11 @@ export function readOptions(file: string, interfaceName: string): Option[] {
   )
   if (found === undefined || !ts.isInterfaceDeclaration(found)) throw new Error(`${file} has no ${interfaceName}`)
   const numbers = constantsOf(source)
-  const defaults = defaultsOf(source)
+  // Two interfaces of a file may have an option of the same name, so the functions that take this one win.
+  const readers = source.statements.filter(
+    (statement) => ts.isFunctionDeclaration(statement) && statement.parameters[0]?.type?.getText() === interfaceName,
+  )
+  const defaults = new Map([source, ...readers].flatMap((node) => [...defaultsOf(node)]))
   // The page about upgrades lists deprecated names.
   const members = found.members.filter(ts.isPropertySignature).filter((member) => !ts.getJSDocDeprecatedTag(member))
   return members.map((member) => {
@@ -54,7 +58,7 @@ function commentOf(member: ts.PropertySignature): string {
 }
 
 /** The expressions after `given.name ??`, or after `name =` in a destructuring pattern, by the name of the option. */
-function defaultsOf(source: ts.SourceFile): Map<string, ts.Expression> {
+function defaultsOf(source: ts.Node): Map<string, ts.Expression> {
   const found = new Map<string, ts.Expression>()
   const visit = (node: ts.Node): void => {
     if (

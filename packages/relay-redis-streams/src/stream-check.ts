@@ -70,7 +70,11 @@ export async function createGroup(link: Link, group: string, stream: string): Pr
     },
   )
   if (exists) return false
-  const isNew = Number(await link.call('EXISTS', [stream])) === 0
+  // Not EXISTS, which would need one more right.
+  const isNew = await link.call('XINFO', ['GROUPS', stream]).then(
+    () => false,
+    (error: unknown) => replyOf(error).includes('no such key'),
+  )
   await link.call('XGROUP', ['CREATE', stream, group, '0', 'MKSTREAM']).catch((error: unknown) => {
     if (!replyOf(error).startsWith('BUSYGROUP')) throw error
   })

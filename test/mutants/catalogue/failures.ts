@@ -20,7 +20,7 @@ export const failures: readonly Mutant[] = [
     promise: 'P2',
     breaks: 'When an adapter acknowledges a whole batch and reports a failure, the failure is ignored.',
     file: core('relay/publish/outcome.ts'),
-    text: "return failure === undefined ? { acknowledged } : outside('acknowledged the whole run and reported a failure')",
+    text: "return outside('acknowledged the whole run and reported a failure')",
     becomes: 'return { acknowledged }',
     test: at('relay/outcome.unit.test.ts', 'a full count and a failure'),
   },

@@ -88,7 +88,8 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
   const events = [...heads, { id: '0', eventId: randomUUID() }].map(({ id, eventId }) => ({
     id,
     eventId,
-    attempt: 1,
+    // No row matches, or its versions would add to the cost of the other statements.
+    attempt: 99,
     requeues: 0,
   }))
   const received = {
