@@ -67,8 +67,8 @@ describe.skipIf(!available('promtool'))('from the metrics of a real relay', () =
     expect(fixture.spans.getFinishedSpans().map(({ attributes }) => attributes['outbox'])).toContain('bad tenant')
   })
 
-  test.each(relayFaults)('only $alertname fires when $when', async ({ alertname, bringAbout }) => {
-    await using fixture = await telemetryFixture({ outbox: 'shop', sampleMs: 300 })
+  test.each(relayFaults)('only $alertname fires when $when', async ({ alertname, bringAbout, schema = 'outbox' }) => {
+    await using fixture = await telemetryFixture({ outbox: 'shop', schema, sampleMs: 300 })
     expect(await tryOn(alertname, await bringAbout(fixture), asFiring(alertname))).toBe('')
   })
 })

@@ -1,4 +1,5 @@
 import { createOutbox, fromPg } from '@inorder/core'
+import { createConsumer } from '@inorder/core/consumer'
 import { until } from '@inorder/harness'
 import { aroundStatements, purposeOf } from '../../packages/core/test/support/around-statements.ts'
 import type { TelemetryFixture } from '../../packages/telemetry/test/telemetry-fixture.ts'
@@ -14,6 +15,8 @@ export interface Seen {
 export interface RelayFault {
   readonly alertname: string
   readonly when: string
+  /** Of the sampled outbox. Default `outbox`. */
+  readonly schema?: string
   /** Causes the fault with a real relay and a real database, and scrapes. */
   readonly bringAbout: (fixture: TelemetryFixture) => Promise<Seen>
 }
@@ -76,6 +79,27 @@ export async function withoutFault(fixture: TelemetryFixture): Promise<Seen> {
 }
 
 export const relayFaults: readonly RelayFault[] = [
+  {
+    alertname: 'OutboxConsumerNotReceiving',
+    when: 'the receiver of a consumer cannot connect',
+    schema: 'inbox_billing',
+    async bringAbout(fixture) {
+      const refused = (): Promise<void> => Promise.reject(new Error('connect ECONNREFUSED'))
+      await using consumer = createConsumer({
+        name: 'billing',
+        client: fromPg(fixture.pool),
+        db: fixture.pool,
+        receiver: { check: refused, receive: refused },
+        handlers: { orders: () => undefined },
+        onSignal: () => undefined,
+      })
+      await consumer.migrate()
+      await consumer.start()
+      await scrape(fixture, 'outbox_relays_alive', (value) => value === 1)
+      const first = await scrape(fixture, 'outbox_receiver_status', (value) => value === 1, { status: 'connecting' })
+      return { scrapes: [first, await later(fixture, first)] }
+    },
+  },
   {
     alertname: 'OutboxPendingTooOld',
     when: 'no relay serves the topic',
