@@ -193,14 +193,19 @@ export const anyConnection: OptionRule = { check: () => undefined, required: tru
 export function checkedConnection(connection: unknown, problems: Problem[]): Where {
   if (connection === undefined) return { ...unusable, cluster: undefined }
   const refuse: Refuse = (path, message) => void problems.push({ path, message })
-  if (typeof connection === 'object' && connection !== null && Object.hasOwn(connection, 'cluster')) {
+  if (typeof connection === 'object' && connection !== null && hasCluster(connection)) {
     for (const name of notInCluster) {
-      if (Object.hasOwn(connection, name)) refuse(`connection.${name}`, 'must be left out with connection.cluster')
+      if (name in connection) refuse(`connection.${name}`, 'must be left out with connection.cluster')
     }
     const { cluster } = connection as { readonly cluster: unknown }
     return { ...optionsOf(connection, refuse), cluster: addressesOf(cluster, refuse) }
   }
   return { ...optionsOf(connection, refuse), cluster: undefined }
+}
+
+/** A client of ioredis has a method of that name. */
+function hasCluster(connection: object): boolean {
+  return 'cluster' in connection && typeof connection.cluster !== 'function'
 }
 
 function addressesOf(cluster: unknown, refuse: Refuse): Required<Address>[] {

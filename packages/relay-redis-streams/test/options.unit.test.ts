@@ -1,6 +1,7 @@
 import { OutboxError } from '@inorder/core'
 import { Redis } from 'ioredis'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { checkedConnection, describe as describeWhere } from '../src/connection.ts'
 import { redisStreamsPublisher, type RedisStreamsOptions } from '../src/index.ts'
 
 const url = 'redis://localhost:6379'
@@ -13,6 +14,11 @@ function refusal(options: object): OutboxError {
     throw error
   }
   throw new Error('The options were taken')
+}
+
+function asGetters(values: object): object {
+  const getters = Object.entries<unknown>({ ...values }).map(([name, value]) => [name, { get: () => value }] as const)
+  return Object.create(Object.defineProperties({}, Object.fromEntries(getters))) as object
 }
 
 test('wrong options are refused in one error, each with its name and value', () => {
@@ -121,6 +127,20 @@ describe('options of ioredis', () => {
     expect(warn.mock.calls).toEqual(
       names === '' ? [] : [[expect.stringContaining(`ignores ${names}.`), 'InorderWarning']],
     )
+  })
+
+  test.each([
+    ['cluster', { cluster: [] }],
+    ['host', { cluster: [{ host: 'a' }], host: 'b' }],
+    ['keyPrefix', { keyPrefix: 'shop:' }],
+  ])('are checked when they are getters of a class: %s', (name, values) => {
+    expect(refusal({ connection: asGetters(values) }).problems.map(({ path }) => path)).toEqual([`connection.${name}`])
+  })
+
+  test('are used when they are getters of a class', () => {
+    expect(describeWhere(checkedConnection(asGetters({ host: 'a', port: 1 }), []))).toBe('Redis at a:1')
+    const cluster = asGetters({ cluster: [{ host: 'a' }] })
+    expect(describeWhere(checkedConnection(cluster, []))).toBe('the Redis Cluster of a:6379')
   })
 
   test('refuse a cluster client', () => {
