@@ -175,10 +175,14 @@ export function connectProblem(error: unknown, access: Access, timeoutMs?: numbe
   // Only this text of kafkajs says that the function for sockets threw.
   if (socketSetting !== undefined && /^Failed to connect: (?!"config|broker)/.test(message))
     return because(`cannot be used: ${message}. Check ${socketSetting}`)
+  if (message.includes('Promise.withResolvers'))
+    return because('cannot be used with this Node.js. Use Node.js 22.22 or newer, or version 1 of @platformatic/kafka')
   if (name !== 'KafkaJSConnectionClosedError' && code !== 'ECONNRESET' && code !== 'EPROTO')
     return because(`cannot be used: ${message}. Check ${brokersSetting}`)
   if (!encrypted)
-    return because(`closed the connection. Where it expects TLS or a user, give ${tlsSetting} or config.sasl`)
+    return because(
+      `closed the connection. It may have stopped. If it expects TLS or a user, give ${tlsSetting} or config.sasl`,
+    )
   return because(`${noTls}, and that the port is one with TLS`)
 }
 

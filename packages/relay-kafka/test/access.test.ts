@@ -201,6 +201,7 @@ describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
 
   test.each<[string, keyof typeof clients, object, RegExp]>([
     ['socketFactory', 'kafkajs', { socketFactory: noVault }, /the vault is closed\. Check config\.socketFactory$/],
+    ['a promise of a socket', 'kafkajs', { socketFactory: () => rejecting() }, /socketFactory returned a promise/],
     ['brokers', 'kafkajs', { brokers: rejecting }, /the vault is closed\. Check config\.brokers$/],
     [
       'a user name that is not text',

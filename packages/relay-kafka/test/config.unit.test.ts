@@ -67,6 +67,8 @@ describe.each(Object.entries(creators))('a wrong connection setting is refused b
     : [
         [{ bootstrapBrokers: [{ host: 'kafka.invalid', port: Number.NaN }] }, 'config.bootstrapBrokers[0] must'],
         [{ sasl: { ...sasl, mechanism: 'plain' } }, 'config.sasl.mechanism must be one of PLAIN'],
+        [{ metrics: { registry: { getSingleMetric: () => undefined } } }, 'config.metrics must have the client'],
+        [{ metrics: true }, 'config.metrics must have the client'],
       ]
 
   it.each<[object, string]>([

@@ -31,9 +31,12 @@ describe('an error of @platformatic/kafka', () => {
     expect(saysNoTopic(inKafkaTerms(new UserError('Unknown topic orders.')))).toBe(true)
   })
 
-  it('of version 2 about a port with TLS names config.tls', () => {
-    const error = inKafkaTerms(wrapped(new UserError('Broker requires TLS.')))
-    expect(connectProblem(error, accessOf({ bootstrapBrokers: ['kafka:9093'] })).message).toContain('give config.tls')
+  it.each([
+    ['give config.tls', wrapped(new UserError('Broker requires TLS.'))],
+    ['Use Node.js 22.22', new TypeError('Promise.withResolvers is not a function')],
+  ])('of version 2 says what to do: %s', (advice, error) => {
+    const access = accessOf({ bootstrapBrokers: ['kafka:9093'] })
+    expect(connectProblem(inKafkaTerms(error), access).message).toContain(advice)
   })
 
   it('keeps the name and the code of every answer that the client knows', () => {

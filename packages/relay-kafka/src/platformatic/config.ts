@@ -75,7 +75,9 @@ export function configProblems(config: KafkaConfig | undefined): Problem[] {
   if (!Array.isArray(brokers) || brokers.length === 0)
     problems.push({ path: 'config.bootstrapBrokers', message: 'must be a list of host:port' })
   else problems.push(...brokerProblems('config.bootstrapBrokers', brokers, isBroker))
-  const { sasl, tls, ssl } = fixedValues(config)
+  const { sasl, tls, ssl, metrics } = fixedValues(config)
+  if (metrics && !isPromClient(metrics))
+    problems.push({ path: 'config.metrics', message: 'must have the client and a registry of prom-client' })
   if (sasl) {
     const { mechanism } = fixedValues(sasl)
     const isCustom = 'authenticate' in Object(sasl)
@@ -86,6 +88,11 @@ export function configProblems(config: KafkaConfig | undefined): Problem[] {
 }
 
 const mechanisms = { ...withPassword, OAUTHBEARER: ['token'], GSSAPI: ['authenticate'] }
+
+function isPromClient(metrics: unknown): boolean {
+  const { client, registry } = Object(metrics) as Partial<Record<string, Partial<Record<string, unknown>> | null>>
+  return [client?.Counter, client?.Gauge, registry?.getSingleMetric].every((each) => typeof each === 'function')
+}
 
 function isBroker(broker: unknown): boolean {
   const { host, port } = Object(broker) as Record<string, unknown>
