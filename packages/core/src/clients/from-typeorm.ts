@@ -50,6 +50,7 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
 ): SqlClient<TypeOrmEntityManager | TypeOrmQueryRunner, TypeOrmDb, TypeOrmManagerOf<D>> {
   return {
     name: 'typeorm',
+    revocable,
     get maxSessions() {
       return poolOf(dataSource)?.options.max ?? Infinity
     },
@@ -72,6 +73,19 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       return fromPg(pool).connect()
     },
   }
+}
+
+/** TypeORM still sends statements while its ROLLBACK is in flight, and those would commit alone. */
+function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: () => boolean): Manager {
+  const runner = runnerOf(tx)
+  if (runner === undefined) return tx
+  const manager = Object.create(tx) as Manager
+  const queryRunner: TypeOrmQueryRunner = Object.assign(Object.create(runner) as TypeOrmQueryRunner, {
+    manager,
+    query: (...given: Parameters<TypeOrmQueryRunner['query']>) =>
+      isOver() ? Promise.reject(notInTransaction(calls)) : runner.query(...given),
+  })
+  return Object.assign(manager, { queryRunner })
 }
 
 function runnerOf(tx: unknown): TypeOrmQueryRunner | undefined {

@@ -1,14 +1,23 @@
+import { refusedEndSql } from '../storage/consumer/claim-for-handler.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
 /** Not a WeakMap, because the outbox that gets a handle may come from another copy of this package. */
 const realClient: unique symbol = Symbol.for('inorder.real-client') as never
 
-/** A client of pg whose queries reject after the end of its transaction. They would commit alone, or run in a foreign one. */
+/** Functions that take a client of pg often have their own BEGIN and COMMIT. */
+const ending = /^\s*(commit|end|abort|rollback(?!(\s+(work|transaction))?\s+to\b))\b/i
+
+/**
+ * A client of pg for a handler. Its queries reject after the end of its transaction: they would commit alone, or run in a foreign
+ * one. A statement that would end the transaction fails it instead.
+ */
 export function revocablePg<Client extends object>(client: Client, isOver: () => boolean, calls: Calls): Client {
-  const query = (...given: unknown[]): unknown =>
-    isOver()
-      ? Promise.reject(notInTransaction(calls))
-      : (client as { query(...given: unknown[]): unknown }).query(...given)
+  function query(config: unknown, ...rest: unknown[]): unknown {
+    if (isOver()) return Promise.reject(notInTransaction(calls))
+    const text: unknown = typeof config === 'string' ? config : (config as { text?: unknown } | undefined)?.text
+    const end = typeof text === 'string' ? ending.exec(text)?.[1] : undefined
+    return (client as { query(...given: unknown[]): unknown }).query(end ? refusedEndSql(end) : config, ...rest)
+  }
   return new Proxy(client, {
     get(target, name) {
       if (name !== realClient) return name === 'query' ? query : Reflect.get(target, name)

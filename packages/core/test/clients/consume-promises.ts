@@ -20,7 +20,7 @@ export function consumePromises(open: OpenLibrary): void {
 
   const orders = async (): Promise<number> => (await shop.take()).orders
 
-  it.each(['times out', 'fails'])(
+  it.each(['times out', 'fails', 'fails while it writes'])(
     'a consumer applies events in its transactions, and a handler that %s writes nothing later',
     async (how) => {
       await using own = await openShop(open, 8)
@@ -37,8 +37,12 @@ export function consumePromises(open: OpenLibrary): void {
             calls += 1
             if (calls > 1) return own.library.insertOrder(tx, Number(labelOf(received)))
             await own.library.insertOrder(tx, 98)
-            const later = retried.opened.then(() => own.library.insertOrder(tx, 99)).finally(tried.open)
-            return how === 'fails' ? Promise.all([later, Promise.reject(new Error('no stock'))]) : later
+            async function write(): Promise<void> {
+              if (how !== 'fails while it writes') await retried.opened
+              for (let id = 99; id < 200; id++) await own.library.insertOrder(tx, id)
+            }
+            const later = write().finally(tried.open)
+            return how === 'times out' ? later : Promise.all([later, Promise.reject(new Error('no stock'))])
           },
         },
         eventsPerTransaction: 2,

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { freshDatabase } from '@inorder/harness'
+import { freshDatabase, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -63,7 +63,9 @@ describe('a handler that fails', () => {
     ['returns permanent', () => permanent('no such customer'), /no such customer/],
     ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
     ['swallows the error of a statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => 0), /statement/],
-    ['rolls back', (_, { tx }) => tx.query('rollback'), /ended its transaction/],
+    ['rolls back', (_, { tx }) => tx.query('select 1; rollback'), /ended its transaction/],
+    ['rolls back and begins again', (_, { tx }) => tx.query('rollback; begin'), /cannot run ROLLBACK/],
+    ['commits', (_, { tx }) => tx.query({ text: '\n  COMMIT' }), /cannot run COMMIT/],
     [
       'cannot reach another service',
       () => Promise.reject(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' })),
@@ -135,6 +137,46 @@ describe('a handler that fails', () => {
     await fixture.when(() => consumer.counts().handled + consumer.counts().failed === 1)
     expect(await fixture.effects()).toEqual(['a1'])
     await db.end()
+  })
+
+  it('spends no attempt on a timeout while the database is silent', async () => {
+    await using fixture = await consumerFixture()
+    const url = new URL(fixture.url)
+    await using proxy = await startProxy(Number(url.port))
+    url.port = String(proxy.port)
+    const pool = new pg.Pool({ connectionString: url.href })
+    let calls = 0
+    const consumer = await fixture.started({
+      client: fromPg(pool),
+      db: pool,
+      handlers: { orders: (event, context) => (++calls === 1 && proxy.freeze(), effect(event, context)) },
+      handlerTimeoutMs: 2000,
+      maxAttempts: 1,
+      backoffMinMs: 1,
+    })
+    await consumer.store([message('a1')])
+    await fixture.when(() => fixture.signals.some(({ kind }) => kind === 'published'))
+    proxy.thaw()
+    await fixture.when(() => consumer.counts().handled + consumer.counts().failed === 1)
+    expect(await fixture.effects()).toEqual(['a1'])
+    await consumer.stop()
+    await pool.end()
+  })
+
+  it('keeps what it wrote before a rollback to its savepoint', async () => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: {
+        orders: thenForA1(async (event, context) => {
+          await context.tx.query('savepoint again')
+          await effect(event, context)
+          await context.tx.query('ROLLBACK WORK TO again')
+        }),
+      },
+    })
+    await consumer.store([message('a1')])
+    expect(await consumer.drain()).toMatchObject({ handled: 1 })
+    expect(await fixture.effects()).toEqual(['a1'])
   })
 
   it('runs again after a requeue, and its key follows in order', async () => {
@@ -290,17 +332,20 @@ describe('handlers', () => {
     [{}, 10, 4],
     [{ concurrency: 20 }, 40, 20],
     [{ eventsPerTransaction: 5 }, 40, 10],
+    [{ handlers: {} }, 40, 10],
   ])('with the options %j and a pool of %i run %i at a time', async (options, maxSessions, expected) => {
     await using fixture = await consumerFixture()
     const release = gate()
     let running = 0
+    const wait = (): unknown => ((running += 1), release.opened)
     const consumer = await fixture.started({
       client: { ...fromPg(fixture.pool), maxSessions },
-      handlers: { orders: () => ((running += 1), release.opened) },
+      handlers: { orders: wait },
+      otherwise: wait,
       handlerTimeoutMs: 60_000,
       ...options,
     })
-    await consumer.store(range(150).map((n) => message(String(n), { key: String(n % 30) })))
+    await consumer.store(range(150).map((n) => message(String(n), { key: String(n % 30), type: String(n % 30) })))
     await expect.poll(() => running).toBe(expected)
     expect(consumer.health().lanesInFlight).toBe(expected)
     release.open()

@@ -57,6 +57,9 @@ describe('the inbox of a consumer', () => {
     },
   }
 
+  const circular: unknown[] = []
+  circular.push(circular)
+
   it.each<[string, ReceivedMessage, RegExp, string]>([
     [
       'that is foreign',
@@ -64,6 +67,7 @@ describe('the inbox of a consumer', () => {
       /outbox-event-id is missing/,
       '{"body":"hello","bytes":{"base64":"/wA="},"offset":"7"}',
     ],
+    ['that refers to itself', { ...foreign, raw: circular }, /is missing/, '"<ref *1> [ [Circular *1] ]"'],
     ['whose id is no UUID', message('a0', { eventId: '17' }), /not a UUID: 17/, '"a0"'],
     ['without a valid time', message('a0', { createdAt: new Date(NaN) }), /not a date/, '"a0"'],
     ['with a NUL in its key', message('a0', { key: 'a\0' }), /0x00/, '"a0"'],
@@ -299,6 +303,40 @@ describe('a consumer', () => {
     await consumer.start()
     await consumer.drain()
     expect(await fixture.effects()).toEqual(['a1', 'a2'])
+  })
+
+  it('ends a drain when it stops', async () => {
+    await using fixture = await consumerFixture()
+    const entered = gate()
+    const consumer = await fixture.started({
+      handlers: { orders: (_, { signal }) => (entered.open(), once(signal, 'abort')) },
+      handlerTimeoutMs: 60_000,
+    })
+    await consumer.store([message('a1')])
+    const drained = consumer.drain()
+    await entered.opened
+    await consumer.stop({ graceMs: 0 })
+    expect(await drained).toMatchObject({ handled: 0, failedAttempts: 0 })
+    expect(consumer.health().state).toBe('stopped')
+  })
+
+  it('does not start without the right to store messages, and starts after the grant that it prints', async () => {
+    await using fixture = await consumerFixture()
+    const url = new URL(fixture.url)
+    url.username = `${url.pathname.slice(1)}_replica`
+    await fixture.pool.query(`create role "${url.username}" login; grant usage on schema inbox_billing to "${url.username}";
+grant all on all tables in schema inbox_billing to "${url.username}"; grant all on effects to "${url.username}";
+revoke insert on inbox_billing.events from "${url.username}"; revoke all on inbox_billing.processed_events from "${url.username}"`)
+    const pool = new pg.Pool({ connectionString: url.href })
+    const consumer = fixture.replica({ client: fromPg(pool), db: pool })
+    const refusal = String(await consumer.start().catch((error: unknown) => error))
+    expect(refusal).toMatch(/lacks rights that a consumer needs: INSERT on .*events.*processed_events/)
+    await fixture.pool.query(refusal.slice(refusal.indexOf('grant usage')))
+    await consumer.start()
+    await consumer.store([message('a1')])
+    expect(await consumer.drain()).toMatchObject({ handled: 1 })
+    await consumer.stop()
+    await pool.end()
   })
 
   it('stops while its first check hangs', async () => {

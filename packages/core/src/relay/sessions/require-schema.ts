@@ -13,12 +13,14 @@ import {
   versionStatement,
 } from '../../storage/relay/remote-rows.ts'
 import {
+  type Access,
   grantSql,
   type Obstacle,
   policySql,
   readObstacles,
   relayAccesses,
   type RelayNeeds,
+  replicaAccesses,
 } from '../../storage/relay/schema-access.ts'
 import type { SchemaState } from '../../storage/schema-state.ts'
 
@@ -36,11 +38,11 @@ export async function requireSchema(
   needs: RelayNeeds,
   use: 'outbox' | 'inbox' = 'outbox',
 ): Promise<void> {
-  const rows = await readCatalog(session, names, needs)
+  const rows = await readCatalog(session, names, (use === 'inbox' ? replicaAccesses : relayAccesses)(needs))
   refuseRemoteRows(names, rows)
   const obstacles = readObstacles(names, obstacleRows(rows))
   const denied = obstacles.filter((obstacle) => obstacle.denied.length > 0)
-  if (denied.length > 0) throw deniedError(names, denied)
+  if (denied.length > 0) throw deniedError(names, denied, use === 'inbox' ? 'consumer' : 'relay')
   const hidden = obstacles.filter((obstacle) => obstacle.hidden.length > 0)
   if (hidden.length > 0) throw hiddenError(hidden)
   refuseState(names, await schemaStateOf(session, names, use === 'inbox' ? inboxHistory : history), use)
@@ -51,9 +53,9 @@ export async function requireSchema(
   )
 }
 
-async function readCatalog(session: SqlSession, names: Names, needs: RelayNeeds): Promise<readonly Row[]> {
+async function readCatalog(session: SqlSession, names: Names, accesses: readonly Access[]): Promise<readonly Row[]> {
   try {
-    return (await session.run(remoteRowsAndObstaclesStatement(names, relayAccesses(needs)))).rows
+    return (await session.run(remoteRowsAndObstaclesStatement(names, accesses))).rows
   } catch (error) {
     // Another product may lack a function of the statement. Its name tells the operator more than that error.
     if (['schema', 'statement'].includes(sqlFault(error)))
@@ -105,11 +107,11 @@ function refuseState({ schema }: Names, state: SchemaState | undefined, use: 'ou
   }
 }
 
-function deniedError(names: Names, obstacles: readonly Obstacle[]): OutboxError {
+function deniedError(names: Names, obstacles: readonly Obstacle[], who: string): OutboxError {
   const what = obstacles.map(({ table, denied }) => `${denied.join(', ')} on ${table}`).join('; ')
   return refusal(
     'SCHEMA_DENIED',
-    `The role ${roleOf(obstacles)} lacks rights that a relay needs: ${what}. As the owner of the tables, run: ${grantSql(names, obstacles)}`,
+    `The role ${roleOf(obstacles)} lacks rights that a ${who} needs: ${what}. As the owner of the tables, run: ${grantSql(names, obstacles)}`,
     obstacles.map(({ table, denied }) => ({ path: table, message: `lacks ${denied.join(', ')}` })),
   )
 }

@@ -30,6 +30,18 @@ export function relayAccesses({ retainPublishedMs }: RelayNeeds): readonly Acces
   ]
 }
 
+/** A replica of a consumer is the relay of its inbox. It also stores messages, and forgets the ids of discarded events. */
+export function replicaAccesses(needs: RelayNeeds): readonly Access[] {
+  const forgetting: readonly Privilege[] = needs.retainPublishedMs < Infinity ? ['UPDATE', 'DELETE'] : []
+  return [
+    ...relayAccesses(needs).map(({ table, privileges }) => ({
+      table,
+      privileges: table === 'events' ? privileges.toSpliced(1, 0, 'INSERT') : privileges,
+    })),
+    { table: 'processed_events', privileges: ['SELECT', ...forgetting] },
+  ]
+}
+
 /** What a role lacks on one table. */
 export interface Obstacle {
   readonly table: string
