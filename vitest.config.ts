@@ -20,6 +20,14 @@ const heavy = [
   'packages/dashboard/test/{browser,outage,nginx}.test.ts',
 ]
 
+/** Those of them that go through long tables, start processes or wait for outages. They run where the heavy ones do. */
+const thorough = [
+  'packages/core/test/relay/{option-limits,schema-access,hand-changed-rows,small-pools,read-only-databases}.test.ts',
+  'packages/core/test/relay/{killed-relays,crash-isolation,broken-sessions,lost-answers,missed-notifications}.test.ts',
+  'packages/core/test/{relay/rules/failovers,relay/database-outages,connection/silent-databases,many/faulty-outboxes}.test.ts',
+  'packages/cli/test/{flags,verify,dashboard,relay-run-schemas,relay-process-samples,silent-database}.test.ts',
+]
+
 /** Files that take minutes, or that search deeply what others sample. */
 const nightly = [
   'test/chaos/presets.test.ts',
@@ -90,7 +98,8 @@ export default defineConfig({
     // Without other words `npm test` runs the first two, `.ci/run` all but the nightly ones: see tools/test.mjs.
     projects: [
       { extends: true, test: { name: 'unit', include: unit, ...turns.quick } },
-      withPostgres('integration', everyTime, { exclude: heavy, turn: turns.quick }),
+      withPostgres('integration', everyTime, { exclude: [...heavy, ...thorough], turn: turns.quick }),
+      withPostgres('thorough', thorough, { turn: turns.quick }),
       withPostgres('heavy', heavy),
       withPostgres(
         'scenarios',
