@@ -55,8 +55,8 @@ from (select step, row_number() over (partition by key order by position) - 1 ex
       for (let repetition = 0; repetition < repetitions; repetition++) {
         for (const way of repetition % 2 === 0 ? ways : ways.toReversed()) {
           say(`${way.title}, handler of ${handlerMs} ms`)
-          // Some seconds for each.
-          const part = handlerMs === 0 ? 1 : way.way === 'loop' ? 0.04 : 0.5
+          // The loop reads only what it applies, so a part is enough. A consumer stores the whole stream in any case.
+          const part = handlerMs > 0 && way.way === 'loop' ? 0.04 : 1
           const order = { ...way, stream: 'backlog', events: Math.ceil(events * part), handlerMs, samplesMemory: false }
           rates.get(way)?.push((await measure(order)).perSecond)
         }

@@ -89,6 +89,8 @@ async function answer(order: ReplicaOrder): Promise<ReplicaReport> {
     finish()
   }
   function sample(): void {
+    // Buffers that a collection finds are freed in the background. The second one waits for that.
+    globalThis.gc?.()
     globalThis.gc?.()
     const { heapUsed, arrayBuffers } = process.memoryUsage()
     bytes = Math.max(bytes, heapUsed + arrayBuffers)
