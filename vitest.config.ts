@@ -24,8 +24,10 @@ const heavy = [
 const thorough = [
   'packages/core/test/relay/{option-limits,schema-access,hand-changed-rows,small-pools,read-only-databases}.test.ts',
   'packages/core/test/relay/{killed-relays,crash-isolation,broken-sessions,lost-answers,missed-notifications}.test.ts',
-  'packages/core/test/{relay/rules/failovers,relay/database-outages,connection/silent-databases,many/faulty-outboxes}.test.ts',
-  'packages/cli/test/{flags,verify,dashboard,relay-run-schemas,relay-process-samples,silent-database}.test.ts',
+  'packages/core/test/relay/{database-outages,disturbances,ordinary-day,remote-rows}.test.ts',
+  'packages/core/test/{relay/rules,connection,many}/*.test.ts',
+  'packages/core/test/{write/cheap-insert,write/serialize-writes-*,operate/verify}.test.ts',
+  'packages/cli/test/{flags,verify,dashboard,runbooks,relay-*,silent-database}.test.ts',
 ]
 
 /** Files that take minutes, or that search deeply what others sample. */
@@ -99,7 +101,7 @@ export default defineConfig({
     projects: [
       { extends: true, test: { name: 'unit', include: unit, ...turns.quick } },
       withPostgres('integration', everyTime, { exclude: [...heavy, ...thorough], turn: turns.quick }),
-      withPostgres('thorough', thorough, { turn: turns.quick }),
+      withPostgres('thorough', thorough, { exclude: heavy, turn: turns.quick }),
       withPostgres('heavy', heavy),
       withPostgres(
         'scenarios',
