@@ -1,7 +1,8 @@
 import { exampleEvent } from '@inorder/conformance'
 import { available, type KafkaServer, startKafkaCluster } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { clientName } from '../../../packages/relay-kafka/test/clients.ts'
+import { consumerFixture } from '../../../packages/core/test/support/consumer-fixture.ts'
+import { clientName, kafkaReceiver } from '../../../packages/relay-kafka/test/clients.ts'
 import { type KafkaFixture, openKafkaFixture } from './kafka-fixture.ts'
 
 const keys = Array.from({ length: 12 }, (_, number) => `key-${number}`)
@@ -108,6 +109,40 @@ describe.skipIf(!available('kafka'))('events in flight to a Kafka cluster', () =
     await fixture.allPublished()
     await fixture.expectInOrder('moved')
   }, 180_000)
+
+  // Each node fails once, so the coordinator of the group moves as well as the leaders.
+  test('take effect once and in order while each node is killed or frozen in turn', async () => {
+    await using fixture = await openKafkaFixture(nodes)
+    await fixture.createTopic('orders', 6, safe)
+    await using billing = await consumerFixture()
+    const config = { brokers: nodes.map(({ broker }) => broker) }
+    for (const _ of ['one', 'other']) await billing.started({ receiver: kafkaReceiver({ config, topic: 'orders' }) })
+    const written: string[] = []
+    async function write(): Promise<void> {
+      const events = keys.map((key) => ({ topic: 'orders', key, payload: Buffer.from(`${key} ${written.length}`) }))
+      written.push(...events.map(({ payload }) => payload.toString()))
+      await fixture.write(events)
+    }
+    const applied = (): Promise<void> =>
+      expect.poll(() => billing.effects(), { timeout: 90_000 }).toHaveLength(written.length)
+    const inSync = async (): Promise<boolean> =>
+      (await fixture.admin.fetchTopicMetadata({ topics: ['orders', '__consumer_offsets'] })).topics.every(
+        ({ partitions }) => partitions.every(({ isr }) => isr.length === nodes.length),
+      )
+    await write()
+    await applied()
+    for (const [index, node] of nodes.entries()) {
+      await expect.poll(inSync, { timeout: 90_000 }).toBe(true)
+      await write()
+      if (index === 1) node.pause()
+      else await node.kill()
+      await write()
+      await applied().finally(() => (index === 1 ? node.resume() : node.restart()))
+    }
+    const ofKeys = (labels: string[]): string[][] =>
+      keys.map((key) => labels.filter((each) => each.startsWith(`${key} `)))
+    expect(ofKeys(await billing.effects())).toEqual(ofKeys(written))
+  }, 480_000)
 
   test('wait for missing replicas: no attempt is counted, nothing is skipped', async () => {
     await using fixture = await openKafkaFixture(nodes)
