@@ -48,8 +48,9 @@ export function currentTransaction<Tx>(begin: Begin<Tx>): CurrentTransaction<Tx>
     get: () => current().tx,
     run(work) {
       const scope = scopes.getStore()
-      // Code that outlives the transaction keeps its scope. It gets a new transaction.
       if (scope?.open === true) return join(scope, work)
+      // Code that outlives its transaction keeps its scope. After a handler, it would commit again with each retry.
+      if (scope?.begunBy === 'consumer') return Promise.reject(handlerEnded())
       return begin((tx) => enter(tx, 'outbox', work))
     },
     adopt: (tx, work) => enter(tx, 'consumer', work),
@@ -105,6 +106,13 @@ function outside(): OutboxError {
   return new OutboxError(
     'NOT_IN_TRANSACTION',
     'This code runs outside a transaction, so an event could not commit together with the business rows. Put @Transactional() on the method that changes them, or call outbox.transaction(() => ...).',
+  )
+}
+
+function handlerEnded(): OutboxError {
+  return new OutboxError(
+    'NOT_IN_TRANSACTION',
+    'The handler that started this code has ended, so a new transaction would commit apart from its event. Await every call in the handler.',
   )
 }
 

@@ -124,6 +124,32 @@ describe('the services of a handler', () => {
     expect(await drained(application, broker)).toMatchObject({ handled: 1, failed: 1 })
     expect(await committed(pool)).toEqual({ orders: ['good'], events: ['good'] })
   })
+
+  test('get no transaction of their own after it has failed', async () => {
+    const [pool, broker] = await Promise.all([shopPool(), brokerWith('late')])
+    let resume = (): void => undefined
+    let branch: Promise<unknown> = Promise.resolve()
+    const consumer = InorderModule.forConsumer({
+      name: 'shop',
+      migrate: true,
+      imports: [shopModule()],
+      inject: [Shop],
+      useFactory: (shop: Shop): Options => ({
+        ...optionsOf(pool, memoryReceiver(broker)),
+        handlers: {
+          carts() {
+            branch = new Promise<void>((resolve) => (resume = resolve)).then(() => shop.place('late'))
+            return Promise.all([branch, Promise.reject(new Error('out of stock'))])
+          },
+        },
+      }),
+    })
+    const application = await startApplication([consumer, outboxModule(pool)], [])
+    expect(await drained(application, broker)).toMatchObject({ failed: 1 })
+    resume()
+    await expect(branch).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    expect(await committed(pool)).toEqual({ orders: [], events: [] })
+  })
 })
 
 test('an application without an outbox runs several consumers, with typed events and transactions', async () => {
