@@ -7,7 +7,7 @@ import { createLocator, type Link, openLink, type Place, replyOf } from './link.
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
 import { messageOf } from './session.ts'
-import { createGroup, mustBeSafe, otherShardsOf } from './stream-check.ts'
+import { createGroup, isUnused, mustBeSafe, otherShardsOf } from './stream-check.ts'
 
 /** Redis serves no other client while the script looks at the streams of a connection. */
 const streamsOfConnection = 64
@@ -44,10 +44,10 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   /**
    * Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects.
-   * Resolves with the streams that did not exist.
+   * Resolves with the streams that have never had an entry.
    */
   async function check(group: string, created: ReadonlySet<string>, signal: AbortSignal): Promise<Set<string>> {
-    const missing = new Set<string>()
+    const unused = new Set<string>()
     const placeOf = await locate(signal)
     const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
     const nodes = new Map([...streams, ...others].map((stream) => [nodeOf(stream), placeOf(stream)]))
@@ -58,10 +58,10 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
           const own = streams.filter(isHere)
           await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
           for (const stream of own.filter((each) => created.has(each))) {
-            const isNew = await createGroup(link, group, stream).catch((error: unknown) => {
+            await createGroup(link, group, stream).catch((error: unknown) => {
               throw explained(error, group, [stream])
             })
-            if (isNew) missing.add(stream)
+            if (await isUnused(link, stream)) unused.add(stream)
           }
         }),
       ),
@@ -70,16 +70,16 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
     const error = errors.find(isRefusal) ?? (errors.length === outcomes.length ? errors[0] : undefined)
     if (error !== undefined) throw error
-    return missing
+    return unused
   }
 
   /** A mistyped name would receive nothing, silently. */
   async function prepare({ name, notice }: Omit<ReceiverContext, 'store'>, signal: AbortSignal): Promise<void> {
-    const missing = await check(name, new Set(streams), signal)
+    const unused = await check(name, new Set(streams), signal)
     const fix = 'That is normal before its first event. Otherwise correct the option stream.'
     for (const base of settings.bases)
-      if (shardsOf(base, shards).every((stream) => missing.has(stream)))
-        notice?.(`The stream ${base} did not exist, so the consumer ${name} has created it.`, fix)
+      if (shardsOf(base, shards).every((stream) => unused.has(stream)))
+        notice?.(`The stream ${base} had no entry yet when the consumer ${name} connected.`, fix)
   }
 
   /** Rejects with a refusal. The connections that read report other faults. */

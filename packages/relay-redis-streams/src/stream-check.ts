@@ -59,8 +59,8 @@ export async function mustBeSafe(
   }
 }
 
-/** A new group begins at the first entry. An existing one stays as it is. True if it has created the stream too. */
-export async function createGroup(link: Link, group: string, stream: string): Promise<boolean> {
+/** A new group begins at the first entry. An existing one stays as it is. */
+export async function createGroup(link: Link, group: string, stream: string): Promise<void> {
   // A full Redis refuses XGROUP CREATE even for a group that exists.
   const exists = await link.call('XPENDING', [stream, group, '-', '+', 1]).then(
     () => true,
@@ -69,16 +69,16 @@ export async function createGroup(link: Link, group: string, stream: string): Pr
       throw error
     },
   )
-  if (exists) return false
-  // Not EXISTS, which would need one more right.
-  const isNew = await link.call('XINFO', ['GROUPS', stream]).then(
-    () => false,
-    (error: unknown) => replyOf(error).includes('no such key'),
-  )
+  if (exists) return
   await link.call('XGROUP', ['CREATE', stream, group, '0', 'MKSTREAM']).catch((error: unknown) => {
     if (!replyOf(error).startsWith('BUSYGROUP')) throw error
   })
-  return isNew
+}
+
+/** Whether a stream has never had an entry. False if Redis does not say. */
+export async function isUnused(link: Link, stream: string): Promise<boolean> {
+  const about = (await link.call('XINFO', ['STREAM', stream]).catch(() => [])) as unknown[]
+  return fieldsOf(about.map((each) => (Array.isArray(each) ? '' : String(each)))).get('last-generated-id') === '0-0'
 }
 
 function refuse(what: string, fix: string): never {

@@ -24,12 +24,14 @@ const readAs = (consumer: string, count: number): Promise<unknown> =>
   redis.xreadgroup('GROUP', 'billing', consumer, 'COUNT', count, 'STREAMS', stream, '>')
 const saying = (text: string): unknown => expect.stringContaining(text)
 
-test('a stream that does not exist gets a notice, and one with entries none', async () => {
+test('a stream that never had an entry gets a notice at each start, and one with entries none', async () => {
   await send(1)
   const notices: string[] = []
   const context = { name: 'billing', signal: AbortSignal.timeout(60_000), notice: (what: string) => notices.push(what) }
-  await redisStreamsReceiver({ url, stream: [stream, 'ordres'] }).check?.(context)
-  expect(notices).toEqual([saying('ordres did not exist')])
+  const receiver = redisStreamsReceiver({ url, stream: [stream, 'ordres'] })
+  await receiver.check?.(context)
+  await receiver.check?.(context)
+  expect(notices).toEqual([saying('ordres had no entry'), saying('ordres had no entry')])
 })
 
 describe('removed entries', () => {
