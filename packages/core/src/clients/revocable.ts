@@ -4,8 +4,16 @@ import { type Calls, notInTransaction } from './refusals.ts'
 /** Not a WeakMap, because the outbox that gets a handle may come from another copy of this package. */
 const realClient: unique symbol = Symbol.for('inorder.real-client') as never
 
-/** Functions that take a client of pg often have their own BEGIN and COMMIT. */
-const ending = /^\s*(commit|end|abort|rollback(?!(\s+(work|transaction))?\s+to\b))\b/i
+/** Comments, texts and quoted names. */
+const notCode = /--.*|\/\*[^]*?\*\/|\be'(?:\\[^]|[^'\\])*'|'[^']*'|"[^"]*"|(\$(?:[a-z_]\w*)?\$)[^]*?\1/gi
+const ending = /(?:^|;)\s*(commit|end|abort|rollback(?!(?:\s+work|\s+transaction)?\s+to\b))\b/i
+
+/** The keyword with which a query would end its transaction. Functions that take a client of pg often have their own COMMIT. */
+function endOf(query: unknown): string | undefined {
+  const text: unknown = typeof query === 'string' ? query : (query as { text?: unknown } | null)?.text
+  if (typeof text !== 'string' || !/commit|end|abort|rollback/i.test(text)) return undefined
+  return ending.exec(text.replace(notCode, ' '))?.[1]?.toUpperCase()
+}
 
 /**
  * A client of pg for a handler. Its queries reject after the end of its transaction: they would commit alone, or run in a foreign
@@ -14,9 +22,12 @@ const ending = /^\s*(commit|end|abort|rollback(?!(\s+(work|transaction))?\s+to\b
 export function revocablePg<Client extends object>(client: Client, isOver: () => boolean, calls: Calls): Client {
   function query(config: unknown, ...rest: unknown[]): unknown {
     if (isOver()) return Promise.reject(notInTransaction(calls))
-    const text: unknown = typeof config === 'string' ? config : (config as { text?: unknown } | undefined)?.text
-    const end = typeof text === 'string' ? ending.exec(text)?.[1] : undefined
-    return (client as { query(...given: unknown[]): unknown }).query(end ? refusedEndSql(end) : config, ...rest)
+    const real = client as { query(...given: unknown[]): unknown }
+    const end = endOf(config)
+    if (end === undefined) return real.query(config, ...rest)
+    const refused = real.query(refusedEndSql(end), ...rest.filter((each) => typeof each === 'function'))
+    // A ROLLBACK is usually in a catch block, where our error would replace the one that explains the failure.
+    return end === 'ROLLBACK' && refused instanceof Promise ? refused.catch(() => ({ rows: [] })) : refused
   }
   return new Proxy(client, {
     get(target, name) {

@@ -93,8 +93,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly handlerTimeoutMs?: number
   /**
-   * Unhandled events in the inbox at which a replica stops receiving, as long as keys wait for its handlers. Default 100,000,
-   * minimum 1. So the events of a blocked key never stop others, and have no limit.
+   * Unhandled events in the inbox at which a replica stops receiving, as long as keys wait for a free handler. Default 100,000,
+   * minimum 1. So the events of a blocked or slow key never stop others, and have no limit.
    */
   readonly maxBacklog?: number
   /** Counted failures until an event is held. Default 10, minimum 1. Infinity retries without a limit. */

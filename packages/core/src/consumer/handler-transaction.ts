@@ -94,6 +94,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     if (step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
     if (answerOf(cause) !== undefined) return failureOf(cause)
     if (step !== 'committing' && signal.reason instanceof DeadlineError) return afterTimeout()
+    if (sqlState(cause) === failedBefore && !signal.aborted) return failureOf(unusable())
     const isEnded = step === 'disconnected' || (step === 'committing' && saysSessionEnded(cause))
     return isEnded || signal.aborted || passing.has(sqlState(cause)) ? { kind: 'transient', cause } : failureOf(cause)
   }
@@ -120,14 +121,19 @@ async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise
   }
 }
 
-/** After a ROLLBACK of the handler, our COMMIT would succeed and commit nothing. */
+/** After a ROLLBACK or a failed statement of the handler, our COMMIT would succeed and commit nothing. */
 async function refuseEnded(client: SqlClient<unknown, unknown>, tx: unknown): Promise<void> {
   try {
     await client.session(tx)
-  } catch (cause) {
-    const what = 'The handler ended its transaction, or caught the error of a statement in it'
-    throw new Error(`${what}. Let errors reach the consumer, or use a savepoint`, { cause })
+  } catch {
+    throw unusable()
   }
+}
+
+/** Without a cause, because those advise a ROLLBACK. */
+function unusable(): Error {
+  const what = 'The handler ran ROLLBACK, or caught the error of a statement in its transaction'
+  return new Error(`${what}. Let errors reach the consumer, or use a savepoint`)
 }
 
 /** An error of this library says that the transaction is unusable, which does not end its session. */
@@ -138,6 +144,7 @@ function saysSessionEnded(error: unknown): boolean {
   return sqlFault(known) === 'connection' || sqlState(known) === idleTooLong
 }
 
+const failedBefore = '25P02'
 const idleTooLong = '25P03'
 
 function unclaimed(cause: unknown): unknown {

@@ -23,6 +23,15 @@ const thenForA1 =
     return labelOf(event) === 'a1' ? more(event, context) : undefined
   }
 
+async function ownTransaction(tx: Tx, statement: string): Promise<void> {
+  try {
+    for (const text of ['begin', statement, 'commit']) await tx.query(text)
+  } catch (error) {
+    await tx.query('rollback')
+    throw error
+  }
+}
+
 describe('three replicas of a consumer', () => {
   it.each([1, 10])(
     'apply each event once and in order, with overlapping batches, failures and %i a transaction',
@@ -63,9 +72,16 @@ describe('a handler that fails', () => {
     ['returns permanent', () => permanent('no such customer'), /no such customer/],
     ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
     ['swallows the error of a statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => 0), /statement/],
-    ['rolls back', (_, { tx }) => tx.query('select 1; rollback'), /ended its transaction/],
-    ['rolls back and begins again', (_, { tx }) => tx.query('rollback; begin'), /cannot run ROLLBACK/],
-    ['commits', (_, { tx }) => tx.query({ text: '\n  COMMIT' }), /cannot run COMMIT/],
+    ['rolls back and begins again', (_, { tx }) => tx.query('rollback; begin'), /ran ROLLBACK/],
+    [
+      'writes after a rollback',
+      (event, all) => all.tx.query('-- undo\nrollback').then(() => effect(event, all)),
+      /ran ROLLBACK/,
+    ],
+    ['commits', (_, { tx }) => tx.query({ text: '/* done */ COMMIT' }), /cannot run COMMIT/],
+    ['commits in a script', (_, { tx }) => tx.query(`begin; select '--'; commit;`), /cannot run COMMIT/],
+    ['has its own transaction', (_, { tx }) => ownTransaction(tx, 'select 1'), /cannot run COMMIT/],
+    ['fails in its own transaction', (_, { tx }) => ownTransaction(tx, 'select 1 / 0'), /division by zero/],
     [
       'cannot reach another service',
       () => Promise.reject(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' })),
@@ -163,14 +179,15 @@ describe('a handler that fails', () => {
     await pool.end()
   })
 
-  it('keeps what it wrote before a rollback to its savepoint', async () => {
+  it('may roll back to a savepoint, and use words that only look like the end of its transaction', async () => {
     await using fixture = await consumerFixture()
     const consumer = await fixture.started({
       handlers: {
         orders: thenForA1(async (event, context) => {
           await context.tx.query('savepoint again')
           await effect(event, context)
-          await context.tx.query('ROLLBACK WORK TO again')
+          await context.tx.query(`ROLLBACK WORK /* back */ TO again; select case when true then 'a; commit'
+end, E'\\'; abort' as "; end"; do $a$ begin null; end $a$ -- ; commit`)
         }),
       },
     })

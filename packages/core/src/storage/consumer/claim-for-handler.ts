@@ -53,6 +53,6 @@ export const endSessionStatement: Statement = { text: 'select pg_terminate_backe
 
 /** Replaces a handler's COMMIT or ROLLBACK. An error of the server, so that nothing commits if the handler catches it. */
 export function refusedEndSql(keyword: string): string {
-  const text = `A handler cannot run ${keyword.toUpperCase()}: the consumer ends its transaction. Throw to roll back, or use a savepoint`
+  const text = `A handler cannot run ${keyword}: the consumer ends its transaction. Throw to roll back, or use a savepoint`
   return `do ${quoteBody(`begin raise invalid_transaction_termination using message = ${quoteLiteral(text)}; end`)}`
 }
