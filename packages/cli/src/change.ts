@@ -55,6 +55,8 @@ export async function change(
         ? `${verb}: no matching events${unmatched(preview, filter, terms)}.`
         : `${verb} would change ${events(preview.matched)}${unmatched(preview, filter, terms)}.`,
     )
+    if (verb === 'discard' && preview.unmatched > (preview.notFound?.length ?? 0) && !takesPending(filter))
+      output.note('For a retrying or blocked event, use `discard` with `--status pending`.')
     if (preview.matched === 0 && topic !== undefined) await refuseUnknownTopic(context, topic)
     for (const text of warning) output.line(text)
     return preview.unmatched > 0 ? exitCodes.finding : exitCodes.fine
@@ -96,6 +98,10 @@ function showStep(progress: Progress, verb: string, step: VerbProgress): void {
 export function interrupted({ output, words }: Context, more: readonly string[] = []): number {
   output.note(`Interrupted after the current batch. This does the rest: ${commandLine([...words, ...more])}`)
   return exitCodes.interrupted
+}
+
+function takesPending({ status }: { readonly status?: unknown }): boolean {
+  return [status].flat().includes('pending')
 }
 
 function unmatched(

@@ -102,3 +102,7 @@ export function short(text: string | null | undefined, characters = 60): string 
   const all = Array.from((text ?? '-').replaceAll(/\s+/g, ' '))
   return all.length <= characters ? all.join('') : `${all.slice(0, characters - 1).join('')}…`
 }
+
+export function plural(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? '' : 's'}`
+}

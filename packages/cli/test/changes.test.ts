@@ -208,6 +208,7 @@ describe('a command that changes events', () => {
     expect(await cli('failed', 'discard', '--id', '1', '--yes')).toMatchObject({
       code: 1,
       stdout: 'discard: no matching events; 1 event is in a state that it does not apply to.\n',
+      stderr: expect.stringContaining('--status pending') as string,
     })
     expect(await cli('discard', '--id', '1', '--status', 'pending', '--yes')).toMatchObject({ code: 0 })
   })

@@ -2,7 +2,7 @@ import type { BlockedKeys } from '@inorder/core'
 import { type Command, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
-import { age, short } from '../output.ts'
+import { age, plural, short } from '../output.ts'
 import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 import { pauseText } from './pauses.ts'
@@ -71,5 +71,5 @@ function withEventsBehind({ keys: all, more, ...others }: BlockedKeys, limit: nu
 
 /** An event that is neither failed nor retrying, and still blocks its key. */
 export function uncountedText({ id, topic, tries, forMs, cause }: BlockedKeys['uncounted'][number]): string {
-  return `#${id} of ${topic} blocks its key: tried ${tries} times in ${age(forMs)}, no attempt counted: ${short(cause, 300)}`
+  return `#${id} of ${topic} blocks its key: tried ${plural(tries, 'time')} in ${age(forMs)}, no attempt counted: ${short(cause, 300)}`
 }

@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { isInbox, noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
-import type { Output } from '../output.ts'
+import { type Output, plural } from '../output.ts'
 import { dayMs, parseDays } from '../days.ts'
 import { configuredRelay } from '../relay/configured-relay.ts'
 
@@ -25,7 +25,7 @@ export function addDoctorCommand(program: Command, runner: Runner): void {
     .option('--all', 'also show passed checks')
     .option('--no-broker', 'skip the broker of the configuration')
   for (const use of ['writer', 'relay', 'consumer', 'operator'] as const)
-    doctor.addOption(several(`--${use}-role <role>`, `check the rights of this database role as a ${use}`))
+    doctor.addOption(several(`--${use}-role <role>`, `check the rights of this database role, used by ${use}s`))
   doctor
     .addOption(
       new Option('--inbox <consumer=days>', 'how long a consumer remembers event ids; repeatable')
@@ -138,8 +138,4 @@ function summary(findings: readonly CheckFinding[]): string {
   return errors + warnings + notes === 0
     ? `${checks} checks: no problems.`
     : `${checks} checks: ${plural(errors, 'error')}, ${plural(warnings, 'warning')}, ${plural(notes, 'note')}.`
-}
-
-function plural(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`
 }

@@ -7,7 +7,7 @@ import { addFilterOptions, filterOf } from '../filter-options.ts'
 import { parseRowId, referenceOf } from '../ids.ts'
 import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { age, short, stateName, time } from '../output.ts'
+import { age, plural, short, stateName, time } from '../output.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
@@ -136,7 +136,7 @@ function explain(
     const type = event.type === null ? '' : `  ${event.type}`
     line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
     line(
-      `${stateName(event.status, terms)}, ${event.attempts} attempts, ${event.requeues} requeues, written ${time(event.createdAtMs)}`,
+      `${stateName(event.status, terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
     )
   }
   for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))

@@ -51,7 +51,7 @@ export function judgeStopped({ keys, pauses, uncounted }: BlockedKeys): Found[] 
     const { id, topic, tries, forMs, cause } = first
     found.push({
       severity: 'warning',
-      what: `${uncounted.length} ${uncounted.length === 1 ? 'event blocks its key and is' : 'events block their keys and are'} retried without counting attempts. #${id} of ${topic} was tried ${tries} times in ${Math.round(forMs / 1000)} s: ${cause}`,
+      what: `${uncounted.length} ${uncounted.length === 1 ? 'event blocks its key and is' : 'events block their keys and are'} retried without counting attempts. #${id} of ${topic} was tried ${tries === 1 ? 'once' : `${tries} times`} in ${Math.round(forMs / 1000)} s: ${cause}`,
       evidence: { events: uncounted.length, first: id, topic, tries, forMs, cause },
       fix: command(`inorder why ${id}`),
     })

@@ -100,7 +100,7 @@ export function judgeBrokers(relays: readonly RelayFacts[], terms: Vocabulary): 
     for (const { severity, what, fix } of notices)
       found.push({
         severity,
-        what: `${relay} reports: ${what}.`,
+        what: `${relay} reports: ${what.replace(/\.$/, '')}.`,
         evidence: { relay, notice: what },
         fix: advice(fix),
       })

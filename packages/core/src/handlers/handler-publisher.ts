@@ -140,7 +140,7 @@ export function handlerPublisher(
     return late.running().map((event) => ({
       severity: 'warning',
       what: `The handler of event ${event.eventId} (${nameOf(event) ?? event.topic}) still runs although its signal aborted`,
-      fix: 'Pass the signal on to what the handler waits for, or give it more time with publishTimeoutMs',
+      fix: 'It may keep a connection of your pool from other handlers. Pass the signal on to what the handler waits for, or give it more time with publishTimeoutMs',
     }))
   }
 

@@ -12,15 +12,19 @@ export async function explainDenied(session: SqlSession, names: Names, error: un
   const { rows } = await session.run({
     text: `select current_user, has_schema_privilege(n.oid, 'usage') and has_schema_privilege(n.oid, 'create'),
   (select pg_get_userbyid(relowner) from pg_class
-   where relnamespace = n.oid and relname = 'migrations' and not pg_has_role(relowner, 'usage'))
+   where relnamespace = n.oid and relname = 'migrations' and not pg_has_role(relowner, 'usage')),
+  has_schema_privilege(n.oid, 'usage') and (select bool_and(has_table_privilege(oid, 'select')) from pg_class
+   where relnamespace = n.oid and relname in ('migrations', 'settings'))
 from (select) one left join pg_namespace n on n.nspname = $1`,
     values: [names.schema],
   })
-  const [user, mayCreate, otherOwner] = rows[0] ?? []
+  const [user, mayCreate, otherOwner, mayRead] = rows[0] ?? []
   const role = quoteIdentifier(String(user))
   if (typeof otherOwner === 'string') {
-    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the statements of outbox.migrationSql().`
-    return advised(error, new OutboxError('SCHEMA_DENIED', advice))
+    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the statements of migrationSql().`
+    const grant = `grant usage on schema ${names.quotedSchema} to ${role}; grant select on ${names.table('migrations')}, ${names.table('settings')} to ${role};`
+    const toRead = mayRead === 't' ? '' : ` If no step is missing, it is enough that the owner runs: ${grant}`
+    return advised(error, new OutboxError('SCHEMA_DENIED', advice + toRead))
   }
   if (mayCreate === 't') return error
   const sql =
