@@ -16,7 +16,8 @@ describe.skipIf(!available('redis', { own: true }))('pnpm installs', { timeout: 
 
   test('the tarballs as pack says, also a later commit with the command line', async () => {
     await using project = await openEmptyProject()
-    await project.type(project.block('git clone').replace('npm install', 'pnpm add'))
+    // The command line needs overrides with pnpm, so it comes in the second step.
+    await project.type(project.block('git clone').replace(' cli ', ' ').replace('npm install', 'pnpm add'))
     await project.type(`echo 'export const later = 1' >> ../inorder/packages/core/src/index.ts`)
     const advice = await project.type('npm --prefix ../inorder run pack -- . cli')
     await writeFile(join(project.folder, 'pnpm-workspace.yaml'), advice.slice(advice.indexOf('overrides:')))
