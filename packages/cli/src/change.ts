@@ -100,8 +100,8 @@ export function interrupted({ output, words }: Context, more: readonly string[] 
   return exitCodes.interrupted
 }
 
-function takesPending({ status }: { readonly status?: unknown }): boolean {
-  return [status].flat().includes('pending')
+function takesPending(filter: object): boolean {
+  return 'status' in filter && [filter.status].flat().includes('pending')
 }
 
 function unmatched(

@@ -1,4 +1,4 @@
-import { refusedEndSql } from '../storage/consumer/claim-for-handler.ts'
+import { refusedEndSql } from '../storage/guarded-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
 /** Not a WeakMap, because the outbox that gets a handle may come from another copy of this package. */

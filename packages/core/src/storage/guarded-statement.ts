@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../contract/sql-client.ts'
+import { quoteBody, quoteLiteral } from './names.ts'
 
 /**
  * Marks the transaction. The mark ends with the transaction, or with the savepoint in which it was set. Outside a transaction
@@ -45,4 +46,10 @@ export function readRecord(record: string): Row {
     else columns.push(plain === '' || plain === undefined ? null : plain)
     if (end === ')') return columns
   }
+}
+
+/** Replaces a handler's COMMIT or ROLLBACK. An error of the server, so that nothing commits if the handler catches it. */
+export function refusedEndSql(keyword: string): string {
+  const text = `A handler cannot run ${keyword}: the consumer ends its transaction. Throw to roll back, or use a savepoint`
+  return `do ${quoteBody(`begin raise invalid_transaction_termination using message = ${quoteLiteral(text)}; end`)}`
 }

@@ -41,6 +41,14 @@ export const labelOf = ({ payload }: { payload: Uint8Array | null }): string => 
 export const effect: ConsumerHandler<Tx> = (event, { tx }) =>
   tx.query('insert into effects (label) values ($1)', [labelOf(event)])
 
+/** Writes its effect, and then does `more` for the event `a1`. */
+export const thenForA1 =
+  (more: ConsumerHandler<Tx>): ConsumerHandler<Tx> =>
+  async (event, context) => {
+    await effect(event, context)
+    return labelOf(event) === 'a1' ? more(event, context) : undefined
+  }
+
 /** A receiver whose batches the test chooses, so that it can overlap and repeat them as any broker may. */
 export function handReceiver(): Receiver & { readonly store: ReceiverContext['store'] } {
   const { changed, until } = createWatch()

@@ -1,6 +1,6 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Statement } from '../../contract/sql-client.ts'
-import { type Names, quoteBody, quoteLiteral, statementName } from '../names.ts'
+import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
 
 type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
@@ -50,9 +50,3 @@ export const probeStatement: Statement = { text: 'select 1', values: [] }
 
 /** Ends the session in which it runs, also through a pooler. The server rolls its transaction back. */
 export const endSessionStatement: Statement = { text: 'select pg_terminate_backend(pg_backend_pid())', values: [] }
-
-/** Replaces a handler's COMMIT or ROLLBACK. An error of the server, so that nothing commits if the handler catches it. */
-export function refusedEndSql(keyword: string): string {
-  const text = `A handler cannot run ${keyword}: the consumer ends its transaction. Throw to roll back, or use a savepoint`
-  return `do ${quoteBody(`begin raise invalid_transaction_termination using message = ${quoteLiteral(text)}; end`)}`
-}
