@@ -77,7 +77,7 @@ test.each([
   ['plain events', {}],
   ['CloudEvents', { cloudEvents: { source: 'https://shop.example' } }],
 ])('no command has more arguments than ElastiCache Serverless accepts: %s', async (_, options) => {
-  const monitor = await redis.duplicate().monitor()
+  const monitor = await redis.monitor()
   const counts: number[] = []
   monitor.on('monitor', (_time: string, args: readonly string[]) => void counts.push(args.length))
   const publisher = await connected({ connection: server.url, ...options })
