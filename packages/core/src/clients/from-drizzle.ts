@@ -4,7 +4,7 @@ import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-sessi
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
-import { revocablePg, revocablePostgresJs } from './revocable.ts'
+import { expiringPostgresJs, revocablePg, revocablePostgresJs } from './revocable.ts'
 
 /** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
 export interface DrizzleDb {
@@ -86,7 +86,7 @@ function revocable<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
 /** On postgres.js every transaction needs this: a late statement on a closed connection ends the process. */
 function guardedOnPostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
   const { session } = tx as { readonly session?: { client?: unknown } }
-  if (typeof session?.client === 'function') session.client = revocablePostgresJs(session.client, isOver, calls)
+  if (typeof session?.client === 'function') session.client = expiringPostgresJs(session.client, isOver, calls)
   return tx
 }
 

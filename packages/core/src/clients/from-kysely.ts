@@ -1,8 +1,11 @@
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
+import { refusedEndSql } from '../storage/guarded-statement.ts'
+import { endOf } from './ending-statement.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
+import { sendGuarded } from './revocable.ts'
 
 /** The part of a Kysely instance that is used. */
 export interface KyselyDb {
@@ -51,27 +54,44 @@ export function fromKysely<K extends KyselyDb>(
   }
 }
 
-/** A plugin sees each statement before Kysely compiles it. */
-function revocable<Tx extends object>(trx: Tx, isOver: () => boolean): Tx {
-  return (trx as { withPlugin(plugin: object): Tx }).withPlugin({
-    transformQuery({ node }: { node: unknown }) {
+interface Compiled {
+  readonly sql: string
+}
+
+/** A plugin sees each statement before Kysely compiles it, and `executeQuery` gets those that were compiled elsewhere. */
+function revocable<Tx extends object>(given: Tx, isOver: () => boolean): Tx {
+  const trx = given as { withPlugin(plugin: object): Tx; executeQuery(query: Compiled): unknown }
+  const handle = trx.withPlugin({
+    transformQuery({ node }: { node: { readonly sqlFragments?: readonly string[] } }) {
       if (isOver()) throw notInTransaction(calls)
-      return node
+      const end = endOf(node.sqlFragments?.join(' '))
+      return end === undefined ? node : rawNode(refusedEndSql(end))
     },
     transformResult: ({ result }: { result: unknown }) => Promise.resolve(result),
   })
+  return Object.assign(handle, {
+    executeQuery: (query: Compiled) =>
+      sendGuarded(query.sql, isOver(), calls, (instead) =>
+        trx.executeQuery(instead === undefined ? query : compiled(instead, [])),
+      ),
+  })
+}
+
+const rawNode = (sql: string): object => ({ kind: 'RawNode', sqlFragments: [sql], parameters: [] })
+
+/** Loggers read the node. */
+function compiled(sql: string, parameters: readonly unknown[]): Compiled {
+  return { sql, parameters, query: rawNode(sql), queryId: { queryId: 'inorder' } } as Compiled
 }
 
 function check(trx: KyselyTransaction): Promise<void> {
   return refuseSwallowed(textQuery(trx))
 }
 
-/** Without plugins, because they rename columns; loggers read the node. */
+/** Without plugins, because they rename columns. */
 function textQuery(trx: KyselyTransaction): TextQuery {
   return async (sql, values) => {
-    const query = { kind: 'RawNode', sqlFragments: [sql], parameters: [] }
-    const compiled = { sql, parameters: values, query, queryId: { queryId: 'inorder' } }
-    const { rows } = await trx.withoutPlugins().executeQuery(compiled as never)
+    const { rows } = await trx.withoutPlugins().executeQuery(compiled(sql, values) as never)
     return rows.map((row) => Object.values(row as object)[0] as unknown)
   }
 }

@@ -9,7 +9,7 @@ import {
   runPostgresJs,
 } from './postgres-js-session.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
-import { revocablePostgresJs } from './revocable.ts'
+import { expiringPostgresJs, revocablePostgresJs } from './revocable.ts'
 
 /** The part of what `postgres(...)` returns that is used. */
 export interface PostgresJs {
@@ -64,7 +64,7 @@ export function fromPostgresJs<S extends PostgresJs>(
       const begin = beginner<PostgresJsTransactionOf<S>>(db, 'savepoint' in db ? 'savepoint' : 'begin')
       const guarded: typeof begin = (run) =>
         begin((tx) => {
-          const handle: typeof tx = revocablePostgresJs(tx, () => over.has(handle), calls)
+          const handle: typeof tx = expiringPostgresJs(tx, () => over.has(handle), calls)
           return run(handle)
         })
       return libraryTransaction(guarded, { work, check, onOver: (tx) => over.add(tx) })

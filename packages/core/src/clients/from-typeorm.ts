@@ -4,6 +4,7 @@ import { fromPg, isPgPool, type PgPool } from './from-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
+import { revocablePg, sendGuarded } from './revocable.ts'
 
 /** The part of a query runner of TypeORM that is used. */
 export interface TypeOrmQueryRunner {
@@ -83,7 +84,12 @@ function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: ()
   const queryRunner: TypeOrmQueryRunner = Object.assign(Object.create(runner) as TypeOrmQueryRunner, {
     manager,
     query: (...given: Parameters<TypeOrmQueryRunner['query']>) =>
-      isOver() ? Promise.reject(notInTransaction(calls)) : runner.query(...given),
+      sendGuarded(given[0], isOver(), calls, (instead) =>
+        instead === undefined ? runner.query(...given) : runner.query(instead),
+      ),
+    // Streams use the client of pg.
+    connect: async () =>
+      revocablePg(await (runner as unknown as { connect(): Promise<object> }).connect(), isOver, calls),
   })
   return Object.assign(manager, { queryRunner })
 }

@@ -1,6 +1,6 @@
 import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
-import { guardedStatement, markStatement, readRecord } from '../storage/guarded-statement.ts'
+import { guardedStatement, guardsItself, markStatement, readRecord } from '../storage/guarded-statement.ts'
 import { asParameter } from './array-literal.ts'
 import { type Calls, explainStatement, notInTransaction, swallowedFailure } from './refusals.ts'
 
@@ -25,6 +25,7 @@ export function guardedSession(query: TextQuery, calls: Calls): SqlSession {
 
   return {
     async run(statement) {
+      if (guardsItself(statement)) return query(statement.text, []).then(() => ({ rows: [], affected: 0 }))
       marked ??= mark()
       await marked
       const { text, values, directName } = guardedStatement(statement)

@@ -1,34 +1,33 @@
 import { refusedEndSql } from '../storage/guarded-statement.ts'
+import { endOf } from './ending-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
 /** Not a WeakMap, because the outbox that gets a handle may come from another copy of this package. */
 const realClient: unique symbol = Symbol.for('inorder.real-client') as never
 
-/** Comments, texts and quoted names. */
-const notCode = /--.*|\/\*[^]*?\*\/|\be'(?:\\[^]|[^'\\])*'|'[^']*'|"[^"]*"|(\$(?:[a-z_]\w*)?\$)[^]*?\1/gi
-const ending = /(?:^|;)\s*(commit|end|abort|rollback(?!(?:\s+work|\s+transaction)?\s+to\b))\b/i
-
-/** The keyword with which a query would end its transaction. Functions that take a client of pg often have their own COMMIT. */
-function endOf(query: unknown): string | undefined {
-  const text: unknown = typeof query === 'string' ? query : (query as { text?: unknown } | null)?.text
-  if (typeof text !== 'string' || !/commit|end|abort|rollback/i.test(text)) return undefined
-  return ending.exec(text.replace(notCode, ' '))?.[1]?.toUpperCase()
+/**
+ * Sends a statement of a handler, or the SQL that `send` gets in its place. After the end of its transaction it rejects: it would
+ * commit alone, or run in a foreign one. A statement that would end the transaction fails it instead. Functions that take a
+ * client often have their own COMMIT.
+ */
+export function sendGuarded(sql: unknown, isOver: boolean, calls: Calls, send: (instead?: string) => unknown): unknown {
+  if (isOver) return Promise.reject(notInTransaction(calls))
+  const end = endOf(sql)
+  if (end === undefined) return send()
+  const refused = send(refusedEndSql(end))
+  // A ROLLBACK is usually in a catch block, where our error would replace the one that explains the failure.
+  return end === 'ROLLBACK' && refused instanceof Promise ? refused.catch(() => ({ rows: [] })) : refused
 }
 
-/**
- * A client of pg for a handler. Its queries reject after the end of its transaction: they would commit alone, or run in a foreign
- * one. A statement that would end the transaction fails it instead.
- */
+/** A client of pg for a handler. */
 export function revocablePg<Client extends object>(client: Client, isOver: () => boolean, calls: Calls): Client {
-  function query(config: unknown, ...rest: unknown[]): unknown {
-    if (isOver()) return Promise.reject(notInTransaction(calls))
-    const real = client as { query(...given: unknown[]): unknown }
-    const end = endOf(config)
-    if (end === undefined) return real.query(config, ...rest)
-    const refused = real.query(refusedEndSql(end), ...rest.filter((each) => typeof each === 'function'))
-    // A ROLLBACK is usually in a catch block, where our error would replace the one that explains the failure.
-    return end === 'ROLLBACK' && refused instanceof Promise ? refused.catch(() => ({ rows: [] })) : refused
-  }
+  const real = client as { query(...given: unknown[]): unknown }
+  const query = (config: { readonly text?: unknown } | null, ...rest: unknown[]): unknown =>
+    sendGuarded(config?.text ?? config, isOver(), calls, (instead) =>
+      instead === undefined
+        ? real.query(config, ...rest)
+        : real.query(instead, ...rest.filter((each) => typeof each === 'function')),
+    )
   return new Proxy(client, {
     get(target, name) {
       if (name !== realClient) return name === 'query' ? query : Reflect.get(target, name)
@@ -47,7 +46,7 @@ export function behindHandle<Client extends object>(tx: Client): Client {
  * A transaction of postgres.js whose statements throw after its end. They would commit alone, run in a
  * foreign transaction, or end the process if the connection is closed.
  */
-export function revocablePostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean, calls: Calls): Tx {
+export function expiringPostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean, calls: Calls): Tx {
   return new Proxy(tx, {
     apply(target, self, given) {
       if (isOver()) throw notInTransaction(calls)
@@ -56,6 +55,45 @@ export function revocablePostgresJs<Tx extends object>(tx: Tx, isOver: () => boo
     get(target, name) {
       if ((name === 'unsafe' || name === 'file' || name === 'savepoint') && isOver()) throw notInTransaction(calls)
       return Reflect.get(target, name)
+    },
+  })
+}
+
+type Call = (...given: unknown[]) => unknown
+
+/** A query of postgres.js. It calls its `handler` when it is awaited, and never if it is a part of another query. */
+interface LazyQuery {
+  readonly strings: readonly string[]
+  handler: (query: LazyQuery) => void
+  readonly resolve: Call
+  readonly reject: Call
+}
+
+/** A transaction of postgres.js for a handler. After a COMMIT or ROLLBACK its connection would be back in the pool at once. */
+export function revocablePostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean, calls: Calls): Tx {
+  const real = tx as Call & Record<'unsafe' | 'savepoint', Call>
+  function guarded(made: unknown): unknown {
+    if (!(made instanceof Promise && 'handler' in made)) return made
+    const query = made as unknown as LazyQuery
+    const { handler } = query
+    query.handler = Object.assign(() => {
+      const answer = sendGuarded(query.strings.join(' '), isOver(), calls, (instead) =>
+        instead === undefined ? handler(query) : real.unsafe(instead),
+      )
+      if (answer instanceof Promise) answer.then(query.resolve, query.reject)
+    }, handler)
+    return query
+  }
+  const guardedWork = (work: unknown): unknown =>
+    typeof work === 'function' ? (inner: object) => (work as Call)(revocablePostgresJs(inner, isOver, calls)) : work
+  return new Proxy(tx, {
+    apply: (_, __, given: unknown[]) => guarded(real(...given)),
+    get(target, name) {
+      if (name === 'unsafe') return (...given: unknown[]) => guarded(real.unsafe(...given))
+      if ((name === 'file' || name === 'savepoint') && isOver()) throw notInTransaction(calls)
+      return name === 'savepoint'
+        ? (...given: unknown[]) => real.savepoint(...given.map(guardedWork))
+        : Reflect.get(target, name)
     },
   })
 }

@@ -3,11 +3,17 @@ import { OutboxError } from '../contract/errors.ts'
 import { orAbort } from '../contract/first-abort.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { withCauses } from '../contract/reason-of.ts'
-import type { SqlClient, Statement } from '../contract/sql-client.ts'
+import type { SqlClient, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
-import { answerOf, failureOf } from '../handlers/handler-answer.ts'
+import { answerOf, failureOf, permanent } from '../handlers/handler-answer.ts'
 import { DeadlineError } from '../relay/publish/deadlines.ts'
-import { endSessionStatement, probeStatement } from '../storage/consumer/claim-for-handler.ts'
+import {
+  allowCommitStatement,
+  endedState,
+  endSessionStatement,
+  forbidCommitStatement,
+  probeStatement,
+} from '../storage/consumer/claim-for-handler.ts'
 
 export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
@@ -47,6 +53,7 @@ const passing: ReadonlySet<string | undefined> = new Set(['40001', '40P01', '250
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
   const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering } = transaction
   const began = performance.now()
+  const canRevoke = client.revocable !== undefined
   let waitedMs = 0
   let step: Step = 'claiming'
   async function run(tx: unknown, statement: Statement): Promise<number> {
@@ -62,6 +69,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     // Not a success: the next event of the key may not start before the relay has read the key again.
     if ((await run(tx, claim)) < handlers.length)
       throw new Error('Another replica or an operator has locked or changed the event')
+    if (!canRevoke) await run(tx, forbidCommitStatement)
     signal.throwIfAborted()
     step = 'handling'
     waitedMs = performance.now() - began
@@ -70,15 +78,31 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     try {
       await untilAbort(handling, signal)
       isOver = true
+      await allowCommit(tx)
     } catch (error) {
       isOver = true
       // A handler that ignores its signal may still use `tx`. If we cannot revoke that, its statements must find no session.
-      const last = signal.aborted && client.revocable === undefined ? endSessionStatement : probeStatement
+      const last = signal.aborted && !canRevoke ? endSessionStatement : probeStatement
       if (await endsSession(tx, last)) step = 'disconnected'
       throw error
     }
-    await refuseEnded(client, tx)
     step = 'committing'
+  }
+
+  /** After a ROLLBACK or a failed statement of the handler, our COMMIT would succeed and commit nothing. */
+  async function allowCommit(tx: unknown): Promise<void> {
+    let session: SqlSession
+    try {
+      session = await client.session(tx)
+    } catch {
+      throw canRevoke ? unusable() : endedByHandler()
+    }
+    if (canRevoke) return
+    await session.run(allowCommitStatement).catch((error: unknown) => {
+      const states = withCauses(error).map((each) => sqlState(each))
+      if (states.includes(endedState)) throw endedByHandler()
+      throw states.includes(failedBefore) ? unusable() : error
+    })
   }
 
   async function handleAll(tx: unknown): Promise<void> {
@@ -106,7 +130,11 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     return { kind: 'rejected', cause: tooSlow(timeoutMs) }
   }
 
-  const ended = (async () => client.transaction(db, work))().then(() => undefined, failureAfter)
+  // Knex resolves as soon as a handler calls `rollback()`.
+  const ended = (async () => client.transaction(db, work))().then(
+    () => (step === 'committing' ? undefined : failureOf(unusable())),
+    failureAfter,
+  )
   const outcome = await orAbort(ended, signal).catch(() => within(ended, answerMs))
   return outcome === late ? failureAfter(signal.reason) : outcome
 }
@@ -121,13 +149,10 @@ async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise
   }
 }
 
-/** After a ROLLBACK or a failed statement of the handler, our COMMIT would succeed and commit nothing. */
-async function refuseEnded(client: SqlClient<unknown, unknown>, tx: unknown): Promise<void> {
-  try {
-    await client.session(tx)
-  } catch {
-    throw unusable()
-  }
+/** Each retry would repeat what has committed. */
+function endedByHandler(): Error {
+  const what = 'The handler ran COMMIT or ROLLBACK. That undid its transaction, but later statements may have committed'
+  return permanent(`${what}. Check for those before a requeue. Throw to roll back, or use a savepoint`)
 }
 
 /** Without a cause, because those advise a ROLLBACK. */

@@ -72,7 +72,7 @@ export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnec
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /**
    * A handle for `tx` whose statements fail once `isOver` is true. For a library that would send them to a connection that is
-   * back in its pool.
+   * back in its pool. It also refuses COMMIT and ROLLBACK. Without it, the consumer has the server refuse a COMMIT.
    */
   revocable?(tx: Given, isOver: () => boolean): Given
   /** Whether an error of `session` or of a statement in it means that the transaction was already rolled back. */

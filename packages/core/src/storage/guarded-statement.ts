@@ -48,8 +48,17 @@ export function readRecord(record: string): Row {
   }
 }
 
+/** Statements that fail outside their transaction without a guard. */
+export const guardsItself = ({ text }: Statement): boolean => /^(declare|close) /.test(text)
+
+/** Why a handler may not run COMMIT or ROLLBACK, as a literal. */
+export function refusedEnd(keyword: string): string {
+  return quoteLiteral(
+    `A handler cannot run ${keyword}: the consumer ends its transaction. Throw to roll back, or use a savepoint`,
+  )
+}
+
 /** Replaces a handler's COMMIT or ROLLBACK. An error of the server, so that nothing commits if the handler catches it. */
 export function refusedEndSql(keyword: string): string {
-  const text = `A handler cannot run ${keyword}: the consumer ends its transaction. Throw to roll back, or use a savepoint`
-  return `do ${quoteBody(`begin raise invalid_transaction_termination using message = ${quoteLiteral(text)}; end`)}`
+  return `do ${quoteBody(`begin raise invalid_transaction_termination using message = ${refusedEnd(keyword)}; end`)}`
 }

@@ -1,6 +1,7 @@
 import { describe } from 'vitest'
 import { consumePromises } from './consume-promises.ts'
 import { contentPromises } from './content-promises.ts'
+import { handlerPromises } from './handler-promises.ts'
 import type { Features, OpenLibrary } from './library.ts'
 import { refusalPromises } from './refusal-promises.ts'
 import { sessionPromises } from './session-promises.ts'
@@ -19,6 +20,9 @@ export function clientPromises(name: string, features: Features, open: OpenLibra
   })
   describe(`${name}: concurrent transactions`, () => {
     consumePromises(open)
+  })
+  describe(`${name}: the handler of a consumer`, () => {
+    handlerPromises(open, features)
   })
   describe(`${name}: the connections of migrate and relays`, () => {
     sessionPromises(open, features)

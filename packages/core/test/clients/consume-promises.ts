@@ -2,9 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createInbox, type Inbox } from '../../src/consume/inbox.ts'
 import { sqlState } from '../../src/contract/sql-state.ts'
-import { createConsumer } from '../../src/consumer/consumer.ts'
 import { createOutbox } from '../../src/outbox.ts'
-import { handReceiver, labelOf, message } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
 import { event, type OpenLibrary, openShop, type Shop } from './library.ts'
 
@@ -19,48 +17,6 @@ export function consumePromises(open: OpenLibrary): void {
   afterAll(() => shop[Symbol.asyncDispose]())
 
   const orders = async (): Promise<number> => (await shop.take()).orders
-
-  it.each(['times out', 'fails', 'fails while it writes'])(
-    'a consumer applies events in its transactions, and a handler that %s writes nothing later',
-    async (how) => {
-      await using own = await openShop(open, 8)
-      const { client, db } = own.library
-      const [receiver, retried, tried] = [handReceiver(), gate(), gate()]
-      let calls = 0
-      await using consumer = createConsumer({
-        name: 'billing',
-        client,
-        db,
-        receiver,
-        handlers: {
-          async orders(received, { tx }) {
-            calls += 1
-            if (calls > 1) return own.library.insertOrder(tx, Number(labelOf(received)))
-            await own.library.insertOrder(tx, 98)
-            async function write(): Promise<void> {
-              if (how !== 'fails while it writes') await retried.opened
-              for (let id = 99; id < 200; id++) await own.library.insertOrder(tx, id)
-            }
-            const later = write().finally(tried.open)
-            return how === 'times out' ? later : Promise.all([later, Promise.reject(new Error('no stock'))])
-          },
-        },
-        eventsPerTransaction: 2,
-        handlerTimeoutMs: 1000,
-        backoffMinMs: 1,
-      })
-      await consumer.migrate()
-      await consumer.start()
-      await receiver.store(['1', '2', '3', '4'].map((label) => message(label, { key: 'a' })))
-      await expect.poll(() => consumer.counts().handled).toBe(4)
-      retried.open()
-      await tried.opened
-      await consumer.stop()
-      expect((await own.admin.query('select id::int from orders order by id')).rows).toEqual(
-        [1, 2, 3, 4].map((id) => ({ id })),
-      )
-    },
-  )
 
   it('an event takes effect once, and is a duplicate afterwards', async () => {
     const claim = { consumer: 'billing', eventId: randomUUID() }

@@ -34,7 +34,12 @@ function camelCased(result: unknown): unknown {
 
 clientPromises(
   'Knex',
-  { sessions: 'own', savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)) },
+  {
+    sessions: 'own',
+    savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
+    ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
+    isUnguarded: true,
+  },
   open,
 )
 

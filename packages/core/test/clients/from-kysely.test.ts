@@ -1,4 +1,4 @@
-import { CamelCasePlugin, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
+import { CamelCasePlugin, CompiledQuery, Kysely, PostgresDialect, sql, type Transaction } from 'kysely'
 import { describe, expect, it } from 'vitest'
 import { fromKysely } from '../../src/clients/from-kysely.ts'
 import { fromPg } from '../../src/clients/from-pg.ts'
@@ -25,7 +25,15 @@ function open(url: string, max: number): Promise<Library> {
   })
 }
 
-clientPromises('Kysely', { sessions: 'lent' }, open)
+clientPromises(
+  'Kysely',
+  {
+    sessions: 'lent',
+    ends: { compiled: (tx) => inside(tx).executeQuery(CompiledQuery.raw('commit')) },
+    detour: (tx) => () => inside(tx).executeQuery(CompiledQuery.raw('insert into orders values (1)')),
+  },
+  open,
+)
 
 describe('Kysely: a controlled transaction', () => {
   it('accepts events until it is committed, and in savepoints', async () => {

@@ -30,7 +30,12 @@ async function open(url: string, max: number): Promise<Library> {
 
 clientPromises(
   'MikroORM',
-  { sessions: 'own', savepoints: (tx, work) => inside(tx).transactional((inner) => work(inner)) },
+  {
+    sessions: 'own',
+    savepoints: (tx, work) => inside(tx).transactional((inner) => work(inner)),
+    ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
+    isUnguarded: true,
+  },
   open,
 )
 

@@ -6,7 +6,15 @@ const inside = (tx: unknown): postgres.TransactionSql => tx as postgres.Transact
 
 clientPromises(
   'postgres.js',
-  { sessions: 'lent', savepoints: (tx, work) => inside(tx).savepoint((inner) => work(inner)) },
+  {
+    sessions: 'lent',
+    savepoints: (tx, work) => inside(tx).savepoint((inner) => work(inner)),
+    ends: { tagged: (tx) => inside(tx)`commit` },
+    detour(tx) {
+      const query = inside(tx)`insert into orders values (case when true then 1 ${inside(tx)`end`})`
+      return () => query
+    },
+  },
   (url, max) => {
     const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
     return Promise.resolve({

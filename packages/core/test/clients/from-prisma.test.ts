@@ -33,7 +33,7 @@ function libraryOf(db: PrismaClient, pool: pg.Pool): Library {
 
 clientPromises(
   'Prisma',
-  { sessions: 'lent', savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)) },
+  { sessions: 'lent', isUnguarded: true, savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)) },
   (url, max) => {
     const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) })
     return Promise.resolve(libraryOf(db, patientPool(url, max)))

@@ -8,6 +8,8 @@ clientPromises(
     sessions: 'own',
     savepoints: (tx, work) =>
       sequelizeOf(tx).transaction({ transaction: tx as Transaction }, (transaction) => work(transaction)),
+    ends: { committed: (tx) => (tx as Transaction).commit(), undone: (tx) => (tx as Transaction).rollback() },
+    isUnguarded: true,
   },
   (url, max) => {
     const sequelize = new Sequelize(url, { logging: false, pool: { max } })

@@ -1,11 +1,13 @@
 import 'reflect-metadata'
-import { DataSource, type EntityManager } from 'typeorm'
+import type pg from 'pg'
+import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fromTypeOrm } from '../../src/clients/from-typeorm.ts'
 import { clientPromises } from './client-promises.ts'
 import { event, type Library, openShop, type Shop } from './library.ts'
 
 const inside = (tx: unknown): EntityManager => tx as EntityManager
+const runnerOf = (tx: unknown): QueryRunner => (tx as { queryRunner: QueryRunner }).queryRunner
 
 async function open(url: string, max: number): Promise<Library & { readonly db: DataSource }> {
   const extra = { max }
@@ -33,7 +35,15 @@ async function open(url: string, max: number): Promise<Library & { readonly db: 
 
 clientPromises(
   'TypeORM',
-  { sessions: 'own', savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)) },
+  {
+    sessions: 'own',
+    savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
+    ends: {
+      committed: (tx) => runnerOf(tx).commitTransaction(),
+      undone: (tx) => runnerOf(tx).rollbackTransaction(),
+    },
+    detour: (tx) => async () => ((await runnerOf(tx).connect()) as pg.Client).query('insert into orders values (1)'),
+  },
   open,
 )
 

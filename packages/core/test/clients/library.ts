@@ -25,6 +25,12 @@ export interface Library {
 export interface Features {
   /** Opens a savepoint in a transaction and gives the handle for it. Absent where the library has none. */
   readonly savepoints?: (tx: unknown, work: (tx: unknown) => Promise<void>) => Promise<unknown>
+  /** Its methods that end a transaction. */
+  readonly ends?: Record<string, (tx: unknown) => unknown>
+  /** Its statements pass no code of ours, so one that follows a ROLLBACK in SQL commits on its own. */
+  readonly isUnguarded?: true
+  /** Prepares to insert the order 1 by a detour, and returns the function that sends it. */
+  readonly detour?: (tx: unknown) => () => PromiseLike<unknown>
   /** Whether it opens its own sessions, or another client must. */
   readonly sessions: 'own' | 'lent'
 }

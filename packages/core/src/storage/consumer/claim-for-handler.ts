@@ -1,5 +1,6 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Statement } from '../../contract/sql-client.ts'
+import { refusedEnd } from '../guarded-statement.ts'
 import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
 
@@ -44,6 +45,19 @@ returning set_config('idle_in_transaction_session_timeout', $5::text, true), set
       : { ...several, values: [...lists, timeout] }
   }
 }
+
+/**
+ * Makes a COMMIT fail and roll back, however it is sent: the server runs the query of a cursor WITH HOLD at COMMIT, and this one
+ * fails. `concat` keeps it from failing sooner. The cursor never outlives its transaction, so it works through a pooler.
+ */
+export const forbidCommitStatement: Statement = {
+  text: `declare inorder_handler no scroll cursor with hold for select concat(${refusedEnd('COMMIT')})::int`,
+  values: [],
+}
+
+/** Fails with `endedState` if the transaction of `forbidCommitStatement` has ended. */
+export const allowCommitStatement: Statement = { text: 'close inorder_handler', values: [] }
+export const endedState = '34000'
 
 /** Succeeds as long as the session and its transaction are usable. */
 export const probeStatement: Statement = { text: 'select 1', values: [] }
