@@ -24,7 +24,7 @@ export type Stop =
  * | What happened | Turn | Source |
  * | --- | --- | --- |
  * | `arrived` | a parked key is called after a change | stays polled if the event is next; blocked if it waits; else to-read |
- * | `lineUp` | idle → waiting | to-read if it has to queue behind parked keys |
+ * | `lineUp` | idle → waiting, or called | to-read if it has to queue behind parked or called keys |
  * | `park` | stays waiting, without events | to-read |
  * | `readAgain`, `changed` | waiting → called | to-read |
  * | `read` | called → waiting, or idle without events | polled if it caught up; blocked, delayed, or to-read for more |
@@ -180,8 +180,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     else withUnknown.add(key)
   }
 
-  function readAgain(key: Key): void {
-    const { turn } = key
+  function readAgain(key: Key, turn = key.turn): void {
     dropQueue(key)
     become(key, turn.is === 'waiting' ? { ...turn, is: 'called' } : turn, { is: 'to-read', delay: delayOf(key) })
   }
@@ -204,9 +203,11 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     }
     const destination = destinationOf(queue[0])
     own(key).topic = queue[0].topic
-    // A slow key keeps its turn for what it has read. Any other would overtake the parked keys.
+    // A slow key keeps its turn for what it has read. Any other would overtake the keys that have no events in memory.
     const hasTurn = turn.is === 'called' || (turn.is === 'publishing' && key.budget === 'slow')
-    if (!hasTurn && (places.lines.get(destination)?.parked.size ?? 0) > 0) park(key, { is: 'waiting', destination })
+    const line = hasTurn ? undefined : places.lines.get(destination)
+    if (line?.parked.size) park(key, { is: 'waiting', destination })
+    else if (line?.called.size) readAgain(key, { is: 'waiting', destination })
     else become(key, { is: 'waiting', destination }, key.source)
   }
 
@@ -256,7 +257,8 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
   function shed(budget: Key['budget']): void {
     limits.onReached?.('queue')
     for (const key of places.filled) lineUp(key)
-    for (const key of places.withEvents()) if (key.budget === budget && key.queue.length > 0) park(key)
+    const loaded = places.withEvents().filter((key) => key.budget === budget && key.queue.length > 0)
+    places.moveToFront(loaded, park)
   }
 
   return {
@@ -325,7 +327,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     },
     lineUp,
     park: (key) => park(key),
-    readAgain,
+    readAgain: (key) => readAgain(key),
     started(key, events) {
       own(key).queue.splice(0, events)
       own(key).inFlight += events
@@ -362,7 +364,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     },
     changed(pausedTopics, now) {
       changedAt = now
-      for (const key of places.withEvents()) readAgain(key)
+      places.moveToFront(places.withEvents(), readAgain)
       // Their error texts may have to be erased.
       for (const key of withUnknown) if ('by' in key.source) wake(key)
       const paused = new Set(pausedTopics.map((topic) => `paused ${topic}`))

@@ -44,6 +44,8 @@ export interface Places {
   due(now: number): Key[]
   /** Lets the other keys of its place go first. */
   yieldKey(key: Key): void
+  /** Runs `move` for each key. In a line, these keys then come before those that were in their new place already. */
+  moveToFront(keys: readonly Key[], move: (key: Key) => void): void
   /** Lets the other destinations go first. */
   yieldLine(destination: string): void
   counts(): WaitingKeys
@@ -115,6 +117,10 @@ export function createPlaces(onDue: () => void): Places {
     onDue()
   }
 
+  function yieldKey(key: Key): void {
+    for (const place of [placed.get(key), toRead]) if (place?.delete(key) === true) place.add(key)
+  }
+
   return {
     lines,
     parked,
@@ -156,10 +162,12 @@ export function createPlaces(onDue: () => void): Places {
       })
       return due
     },
-    yieldKey(key) {
-      const place = placed.get(key)
-      place?.delete(key)
-      place?.add(key)
+    yieldKey,
+    moveToFront(keys, move) {
+      for (const key of keys) move(key)
+      const moved = new Set(keys)
+      for (const place of new Set(keys.map((key) => placed.get(key))))
+        if (place?.destination !== undefined) for (const key of [...place]) if (!moved.has(key)) yieldKey(key)
     },
     yieldLine(destination) {
       const line = lines.get(destination)

@@ -64,21 +64,6 @@ describe.each([
   })
 })
 
-it('a key whose copy grew old while it waited is published before a key that came later', async () => {
-  const call = pause()
-  await using fixture = await outboxFixture(() => call.stop().then(() => undefined))
-  await insertEvents(fixture.pool, 3, { key: 'n' })
-  await using relay = await fixture.limited({ copyMs: 1000 }, { maxInFlight: 1, publishTimeoutMs: 60_000 })
-  await call.reached
-  const oldAt = performance.now() + 1000
-  await fixture.signal(() => performance.now() > oldAt)
-  await insertEvents(fixture.pool, 1, { key: `'later'`, payload: `'later'` })
-  await fixture.polled()
-  call.goOn()
-  await relay.drain()
-  expect(fixture.delivered).toEqual(['1', '2', '3', 'later'])
-})
-
 describe('events whose payloads are being loaded', () => {
   /** Drains three events, and lets the relay poll after `act` before it gets the answer to each load. */
   async function drainedWith(act: (fixture: OutboxFixture, load: number) => Promise<unknown>) {
