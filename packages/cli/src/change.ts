@@ -12,20 +12,22 @@ export interface Change {
   readonly run: (options: VerbOptions) => Promise<VerbReport>
   /** What it does to order, or what cannot be undone: shown before it runs. */
   readonly consequence?: (preview: VerbReport, terms: Vocabulary) => string | undefined
+  /** Advice for named events in a state that it does not apply to. */
+  readonly otherStates?: string | undefined
   /** Whether to change nothing when later events of the same keys are published already. */
   readonly keepsOrder?: boolean
   /** Arguments that continue the command after an interruption. Default: none. */
   readonly goOnWith?: () => readonly string[]
   /** What the audit keeps as the reason. */
   readonly reason: unknown
-  /** The filter of `run`. A topic without any event is probably mistyped. */
+  /** The filter of `run`. */
   readonly filter: { readonly topic?: string }
 }
 
 /** Shows what a change would do, asks for consent, runs it batch by batch, and shows the result. Resolves with the exit code. */
 export async function change(
   context: Context,
-  { verb, run, consequence, keepsOrder, goOnWith, reason, filter }: Change,
+  { verb, run, consequence, otherStates, keepsOrder, goOnWith, reason, filter }: Change,
 ): Promise<number> {
   const { output, options, io } = context
   const { topic } = filter
@@ -55,9 +57,10 @@ export async function change(
         ? `${verb}: no matching events${unmatched(preview, filter, terms)}.`
         : `${verb} would change ${events(preview.matched)}${unmatched(preview, filter, terms)}.`,
     )
-    if (verb === 'discard' && preview.unmatched > (preview.notFound?.length ?? 0) && !takesPending(filter))
-      output.note('For a retrying or blocked event, use `discard` with `--status pending`.')
-    if (preview.matched === 0 && topic !== undefined) await refuseUnknownTopic(context, topic)
+    if (otherStates !== undefined && preview.unmatched > (preview.notFound?.length ?? 0)) output.note(otherStates)
+    // A script cannot distinguish a mistyped topic from one without failed events, so it gets an exit code.
+    const unknown = preview.matched === 0 ? await unknownTopic(context, topic) : undefined
+    if (unknown !== undefined) throw new CliError(unknown, exitCodes.finding)
     for (const text of warning) output.line(text)
     return preview.unmatched > 0 ? exitCodes.finding : exitCodes.fine
   }
@@ -78,14 +81,15 @@ export async function change(
   return report.skipped + report.unmatched > 0 ? exitCodes.finding : exitCodes.fine
 }
 
-/** A script cannot distinguish a mistyped topic from one without failed events, so it gets an exit code. */
-async function refuseUnknownTopic({ operator, reading, terms }: Context, topic: string): Promise<void> {
+/** What to say about a topic without any event, which is probably mistyped. */
+export async function unknownTopic({ operator, reading, terms }: Context, topic?: string): Promise<string | undefined> {
+  if (topic === undefined) return undefined
   const { topics } = await operator.counts(reading)
   const known = topics.map((each) => each.topic)
-  if (known.includes(topic)) return
+  if (known.includes(topic)) return undefined
   const names =
     known.length === 0 ? `The ${(await terms()).outbox} has no events` : `Topics: ${known.slice(0, 20).join(', ')}`
-  throw new CliError(`The topic ${topic} has no events. ${names}.`, exitCodes.finding)
+  return `The topic ${topic} has no events. ${names}.`
 }
 
 function showStep(progress: Progress, verb: string, step: VerbProgress): void {
@@ -98,10 +102,6 @@ function showStep(progress: Progress, verb: string, step: VerbProgress): void {
 export function interrupted({ output, words }: Context, more: readonly string[] = []): number {
   output.note(`Interrupted after the current batch. This does the rest: ${commandLine([...words, ...more])}`)
   return exitCodes.interrupted
-}
-
-function takesPending(filter: object): boolean {
-  return 'status' in filter && [filter.status].flat().includes('pending')
 }
 
 function unmatched(

@@ -221,6 +221,12 @@ describe('a failing command', () => {
     expect([ended.code, ended.stderr]).toEqual([1, 'The topic order has no events. Topics: orders.\n'])
   })
 
+  test('pauses a topic without events, and says that it may be mistyped', async () => {
+    await insert(1)
+    const ended = await cli('pause', '--topic', 'order', '--reason', 'repair', '--yes')
+    expect([ended.code, ended.stderr]).toEqual([0, 'The topic order has no events. Topics: orders.\n'])
+  })
+
   test('migrate up --dry-run lists the missing steps and runs none', async () => {
     const dry = await cli('--schema', 'new', 'migrate', 'up', '--dry-run')
     expect(dry).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Would run 0001/) as string })

@@ -47,6 +47,13 @@ describe('inorder doctor', () => {
     expect(stdout).toMatch(/\n25 checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
   })
 
+  test('gives the same advice once', async () => {
+    await aliveRelay()
+    const unavailable = ['a', 'b'].map((destination) => ({ destination, forMs: 1, cause: 'the lookup failed' }))
+    await fixture.pool.query('update outbox.relays set state = $1', [{ unavailable }])
+    expect((await cli('doctor')).stdout.match(/Fix what the error names/g)).toHaveLength(1)
+  })
+
   test('prints one object a line for scripts, with every check; a warning exits with 0', async () => {
     await fixture.insert(1, failed)
     await aliveRelay()

@@ -144,6 +144,9 @@ export async function discard(context: Context, named: readonly string[], own: O
     verb: 'discard',
     run: (options) => context.operator.discard(filter, options),
     consequence: lost,
+    otherStates: [filter.status].flat().includes('pending')
+      ? undefined
+      : 'For a retrying or blocked event, use `discard` with `--status pending`.',
     reason: own.reason,
     filter,
   })

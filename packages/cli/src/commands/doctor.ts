@@ -115,7 +115,8 @@ function print(output: Output, findings: readonly CheckFinding[], asJson: string
   if (fixes.length === 0) return
   output.line('')
   output.rows(
-    fixes,
+    // Many destinations may need the same advice. Statements keep their order, so none is left out.
+    fixes.filter(({ kind, line }, at) => kind !== 'advice' || fixes.findIndex((each) => each.line === line) === at),
     [
       { title: 'check', of: ({ id }) => id },
       { title: 'fix', of: ({ kind }) => kind },

@@ -1,6 +1,6 @@
 import type { PauseFacts, PauseTarget } from '@inorder/core'
 import type { Command } from 'commander'
-import { agree } from '../change.ts'
+import { agree, unknownTopic } from '../change.ts'
 import type { Context, Runner } from '../command.ts'
 import { requireOption } from '../filter-options.ts'
 import { CliError, exitCodes } from '../io.ts'
@@ -58,6 +58,9 @@ async function pause(context: Context, _: readonly string[], own: object): Promi
       ? `${nameOf(given)} ${options.dryRun ? 'would be' : 'is'} paused.`
       : `${nameOf(given)} was paused already.`,
   )
+  // A topic may be paused before its first event. The pause is stored, so a count that fails changes nothing.
+  const unknown = await unknownTopic(context, given.topic).catch(() => undefined)
+  if (unknown !== undefined) output.note(unknown)
   return exitCodes.fine
 }
 

@@ -1,6 +1,6 @@
 import type { RelaySignal } from '@inorder/core'
 import { messageWithCause } from '../message-of.ts'
-import { printable } from '../output.ts'
+import { plural, printable } from '../output.ts'
 import type { Stream } from '../io.ts'
 
 /** One line of the log. */
@@ -31,7 +31,7 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
       const message =
         slots === 0
           ? 'relays no longer crash: events are published in batches again'
-          : `relays crashed repeatedly while they owned ${slots} slots: their events are published one at a time`
+          : `relays crashed repeatedly while they owned ${plural(slots, 'slot')}: their events are published one at a time`
       return entry(slots === 0 ? 'info' : 'warn', message, { signal: kind, slots })
     }
     case 'lease-lost':
@@ -41,7 +41,7 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
     case 'purged':
       return signal.events === 0
         ? undefined
-        : entry('info', `deleted ${signal.events} published events past their retention`, {
+        : entry('info', `deleted ${plural(signal.events, 'published event')} past the retention`, {
             signal: signal.kind,
             events: signal.events,
           })
@@ -49,7 +49,7 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
       const { event, held, cause } = signal
       const { id, eventId, topic, key, attempts } = event
       const ended = held ? 'and blocks its key' : 'and its key continues'
-      const message = `event ${id} (${topic}/${key ?? 'no key'}) failed after ${attempts} attempts ${ended}: ${messageWithCause(cause)}`
+      const message = `event ${id} (${topic}/${key ?? 'no key'}) failed after ${plural(attempts, 'attempt')} ${ended}: ${messageWithCause(cause)}`
       const fields = { signal: signal.kind, id, eventId, topic, key, attempts, held, cause: messageWithCause(cause) }
       return entry('error', message, fields)
     }

@@ -33,6 +33,8 @@ export interface RelayState {
   readonly notices: readonly Finding[]
   readonly lanesInFlight: number
   readonly eventsInFlight: number
+  /** Keys that wait until a call ends, not for an outage or `maxPerSecond`. Absent from older relays. */
+  readonly keysWithoutPlace?: number
   /** Only for the relay of a consumer. */
   readonly receiver?: ReceiverState
 }

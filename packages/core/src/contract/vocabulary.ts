@@ -23,6 +23,8 @@ export interface Vocabulary extends FoundSchema {
   readonly consumers: string
   /** What can make a call slow. */
   readonly callee: string
+  /** The option that limits the calls. */
+  readonly places: string
   readonly noConnection: string
   readonly startRelay: string
   readonly startRelayForTopic: string
@@ -51,12 +53,13 @@ const ofOutbox = (command: Vocabulary['command']): Texts => ({
   meaningOfPublished: 'Acknowledged by the broker',
   consumers: 'consumers',
   callee: 'the broker or a handler',
+  places: 'maxInFlight',
   noConnection: 'has no connection to the broker',
   startRelay: 'Start a relay. If one should be running, its log says why it is not.',
   startRelayForTopic: 'Start a relay for this topic, or add the topic to an existing relay group.',
   startRelayCommand: `Start a relay: run \`${command('inorder relay run')}\`, or call relay.start() in your program.`,
   fixBroker: 'Bring the broker back, or correct the settings of the relays',
-  fixDestination: 'Create the destination, or bring it back',
+  fixDestination: 'Fix what the error names',
   afterPublished: `Check the consumer, or run \`${command('inorder verify')}\` to prove that the broker still has it.`,
   afterUnknown: 'Its transaction was rolled back or is still open, or it was published and its retention has expired.',
   erasing: 'Events that are not published yet are published without it.',
@@ -77,6 +80,7 @@ const ofInbox = (command: Vocabulary['command']): Texts => ({
   meaningOfPublished: 'Committed by their handler, or skipped without one',
   consumers: 'handlers',
   callee: 'the database or a handler',
+  places: 'concurrency',
   noConnection: 'cannot run handlers',
   startRelay: startConsumer,
   startRelayForTopic: startConsumer,

@@ -35,7 +35,7 @@ import { readVacuumStates, vacuumStateStatement } from '../storage/diagnose/vacu
 import { type Ask, isDenied, isUnpublishable } from './ask.ts'
 import type { DiagnoseSettings } from './diagnose-options.ts'
 import type { CheckId, Found } from './finding.ts'
-import { judgeFailed, judgeInbox, judgeStopped, judgeUnreadable } from './judge-events.ts'
+import { judgeFailed, judgeInbox, judgeStopped, judgeTooOld, judgeUnreadable } from './judge-events.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-horizon.ts'
 import { type HotPlan, judgePlans } from './judge-plans.ts'
 import { judgeAlive, judgeBrokers, judgeOrdering, judgeSettings, judgeTopics, judgeVersions } from './judge-relays.ts'
@@ -166,7 +166,10 @@ export const checks: readonly Check[] = [
   {
     id: 'relays',
     well: ({ relay }) => `A ${relay} is alive.`,
-    look: async (parts) => judgeAlive(await relaysOf(parts), await countedOf(parts), parts.terms),
+    async look(parts) {
+      const missing = judgeAlive(await relaysOf(parts), await countedOf(parts), parts.terms)
+      return missing.length > 0 ? missing : judgeTooOld(await countedOf(parts), 'ready')
+    },
   },
   {
     id: 'relay-versions',
@@ -206,7 +209,10 @@ export const checks: readonly Check[] = [
   {
     id: 'stopped-lanes',
     well: 'No blocked key needs an operator, and nothing is paused.',
-    look: async ({ ask, names }) => judgeStopped(readBlockedKeys(await ask(stoppedLanesStatement(names)(null, 1000)))),
+    look: async (parts) => [
+      ...judgeStopped(readBlockedKeys(await parts.ask(stoppedLanesStatement(parts.names)(null, 1000)))),
+      ...judgeTooOld(await countedOf(parts), 'retrying'),
+    ],
   },
   {
     id: 'retention',

@@ -1,5 +1,5 @@
 import { unreadableTopic } from '../contract/vocabulary.ts'
-import type { CountedEvents } from '../storage/operate/count-events.ts'
+import { type CountedEvents, tooOldMs } from '../storage/operate/count-events.ts'
 import type { OldestEvents } from '../storage/diagnose/oldest-events.ts'
 import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
 import type { InboxUse } from './diagnose-options.ts'
@@ -69,6 +69,23 @@ export function judgeStopped({ keys, pauses, uncounted }: BlockedKeys): Found[] 
     })
   }
   return found
+}
+
+/** What `status` calls critical after the same time. It knows the cause. */
+export function judgeTooOld({ rows }: CountedEvents, state: 'ready' | 'retrying'): Found[] {
+  const all = rows.filter((row) => row.state === state).toSorted((a, b) => (b.ageMs ?? 0) - (a.ageMs ?? 0))
+  const ageMs = Math.round(all[0]?.ageMs ?? 0)
+  if (all[0] === undefined || ageMs <= tooOldMs) return []
+  const events = all.reduce((sum, { count }) => sum + count, 0)
+  const { topic, example } = all[0]
+  return [
+    {
+      severity: 'warning',
+      what: `${events} ${events === 1 ? 'event is' : 'events are'} ${state}, and one of ${topic} has waited over a minute.`,
+      evidence: { events, topic, oldestAgeMs: ageMs, first: example },
+      fix: command('inorder status', `inorder why ${example}`),
+    },
+  ]
 }
 
 /** A consumer must remember an id for as long as its event can be delivered again. */

@@ -37,6 +37,8 @@ export function tries({ attempts }: EventFacts): string {
   return attempts === 1 ? ', after one failure' : `, after ${String(attempts)} failures`
 }
 
+export const keysWait = (keys: number): string => (keys === 1 ? '1 key waits' : `${String(keys)} keys wait`)
+
 export function times(count: number): string {
   return count === 1 ? 'once' : `${String(count)} times`
 }

@@ -7,7 +7,7 @@ import { erasedError } from '../storage/erased.ts'
 import type { Released } from '../storage/operate/count-released.ts'
 import type { DuplicateRisk } from './consequence.ts'
 import { inSpan, span, time } from './span.ts'
-import { blockedBy, inFront, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
+import { blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
 
 /**
  * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
@@ -332,20 +332,23 @@ function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined, te
   const limited = (owner?.state.limited ?? []).filter(
     ({ destination, topics }) => destination === event.topic || (topics?.includes(event.topic) ?? true),
   )
-  const [first] = owner?.state.uncounted ?? []
+  const { uncounted: retried = [], keysWithoutPlace = 0, lanesInFlight = 0 } = owner?.state ?? {}
   const crashes = owner?.crashes ?? 0
   const parts = [
     `It has been pending for ${span(nowMs - readyAtMs)}`,
     attempts > 0 ? `It failed ${times(attempts)} and will be retried (last error: ${lastError(event)})` : undefined,
     before > 0 ? inFront(before, ' of its key') : undefined,
-    `The ${relay} ${owner?.relay ?? ''} serves its key`,
+    `The ${relay} ${owner?.relay ?? ''} serves its key${before === 0 && lanesInFlight > 0 ? `, and may be ${terms.publishing} it now` : ''}`,
     crashes >= crashesUntilIsolated
       ? `Its slot lost ${String(crashes)} owners in a row, so its events are ${terms.published} one at a time`
       : undefined,
     limited.length > 0
       ? `${capital(relay)}s ${terms.publish} at most ${limited.map(({ destination, perSecond }) => `${perSecond} events a second to ${destination}`).join(' and ')} (maxPerSecond)`
       : undefined,
-    first === undefined ? undefined : `That ${relay} retries #${first.id} without counting attempts (${first.cause})`,
+    keysWithoutPlace > 0
+      ? `${keysWait(keysWithoutPlace)} there for a place until a call ends (${terms.places})`
+      : undefined,
+    retried.length > 0 ? `That ${relay} retries events of other keys without counting attempts` : undefined,
     others.length > 0 ? `That ${relay} reports unavailable ${terms.destination}s: ${others.join(', ')}` : undefined,
   ]
   return {

@@ -148,7 +148,8 @@ export function createEngine(options: EngineOptions): Engine {
     for (const { what, fix } of budget.newNotices()) emit({ kind: 'notice', what, fix })
     const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
     const samples = sampler.hasSubscribers
-    const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted }
+    const { lines } = keys.places
+    const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
     return { ...relayState(parts, now), ...(options.receiver && { receiver: options.receiver() }) }
   }
   const ownership = createOwnership({

@@ -134,6 +134,21 @@ describe('events', () => {
     for (const id of ['failed-events', 'stopped-lanes'] as const) expect(await fixture.look(id)).toMatchObject(well)
   })
 
+  it.each([
+    ['relays', {}],
+    ['stopped-lanes', { attempts: '2', available_at: `now() + interval '1 hour'` }],
+  ] as const)(
+    'that wait for over a minute are a finding of %s, as they are critical in status',
+    async (id, columns) => {
+      await using fixture = await doctorFixture(server)
+      await register(fixture, 'alive')
+      await insertEvents(fixture.pool, 1, columns)
+      expect(await fixture.look(id)).toMatchObject(well)
+      await fixture.pool.query(`update outbox.events set ready_at = now() - interval '61 s'`)
+      expect(await fixture.look(id)).toMatchObject([{ severity: 'warning', evidence: { events: 1, first: '1' } }])
+    },
+  )
+
   it('stay after their retention, until they are purged', async () => {
     await using fixture = await doctorFixture(server)
     const days = (n: number): Record<string, string> => ({

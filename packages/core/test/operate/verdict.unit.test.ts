@@ -127,8 +127,16 @@ describe('the verdict', () => {
   it('does not advise a discard while no attempt was counted', () => {
     const uncounted = [{ id: '7', lane: '5', topic: 'orders', tries: 1, forMs: 5000, cause: 'no answer' }]
     expect(judge({ blocked: { keys: [], pauses: [], uncounted } }).problems[0]?.action).toMatch(
-      /^Check whether the broker/,
+      /^Check whether the broker.* so they count as ready\.$/,
     )
+  })
+
+  it.each([
+    [{ lanesInFlight: 3, keysWithoutPlace: 0 }, /another relay would not help/],
+    [{ lanesInFlight: 3, keysWithoutPlace: 40 }, /40 keys wait for a place.* raise maxInFlight/],
+    [{ lanesInFlight: 3 }, /If it grows, add a relay/],
+  ])('advises what helps against a backlog with %o', (state, action) => {
+    expect(judge({ ...counted('ready', 9000), relays: [relay(state)] }).problems[0]?.action).toMatch(action)
   })
 
   it('has the beginning and the innermost error of an outage', () => {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import type { WhyState } from '../../src/operate/why.ts'
+import { vocabularyOf } from '../../src/contract/vocabulary.ts'
+import { decideWhy, type WhyState } from '../../src/operate/why.ts'
 import { gate } from '../support/gate.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../support/outbox-fixture.ts'
 
@@ -235,6 +236,21 @@ describe('why', () => {
       'ready',
       expect.stringContaining('reports unavailable destinations: orders-archive'),
     ])
+  })
+
+  it('says that the places of its relay are taken, and quotes no error of another key', async () => {
+    const call = gate()
+    await using fixture = await outboxFixture(() => call.opened.then(() => undefined))
+    await using _ = await fixture.polling({ maxInFlight: 1, leaseMs: 3000, publishTimeoutMs: 60_000 })
+    const [, id] = await insertEvents(fixture.pool, 3, { key: 'n' })
+    await expect.poll(async () => (await answerOf(fixture, id))[1]).toContain('2 keys wait there for a place')
+    const facts = await fixture.operator.why({ id: id ?? '' })
+    call.open()
+    const uncounted = [{ id: '9', lane: '9', topic: 'orders', tries: 2, forMs: 1, cause: 'other.example hangs' }]
+    Object.assign(facts.line?.owner?.state ?? {}, { uncounted })
+    const { sentence } = decideWhy(facts, vocabularyOf({ schema: 'outbox' }))
+    expect(sentence).toContain('retries events of other keys')
+    expect(sentence).not.toContain('other.example')
   })
 
   it('names the retry that never comes', async () => {

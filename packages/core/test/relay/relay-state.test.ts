@@ -13,6 +13,7 @@ const parts = (destination: string, cause: unknown): Parameters<typeof relayStat
   waiting: new Map(),
   inFlight: { keys: 2, events: 3 },
   uncounted: [],
+  lines: new Map(),
 })
 
 it('describes briefly what a relay is doing', () => {

@@ -1,3 +1,4 @@
+import { tooOldMs } from '../../storage/operate/count-events.ts'
 import type { WhyState } from '../why.ts'
 
 /**
@@ -35,7 +36,5 @@ export type Judged = Pick<VerdictProblem, 'cause' | 'severity' | 'sentence' | 'a
 
 /** The alerts promise 2 s from commit to broker, and a relay may store an acknowledgement 1 s later. */
 export const lateMs = 3000
-/** As in the alert OutboxPendingTooOld. */
-export const tooOldMs = 60_000
 
 export const severityOf = (forMs: number): VerdictProblem['severity'] => (forMs > tooOldMs ? 'critical' : 'warning')

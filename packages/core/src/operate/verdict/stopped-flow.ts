@@ -1,10 +1,12 @@
 import { slotCount } from '../../contract/lane.ts'
 import { capital, type Vocabulary } from '../../contract/vocabulary.ts'
+import { tooOldMs } from '../../storage/operate/count-events.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import { span } from '../span.ts'
+import { keysWait } from '../why-phrases.ts'
 import { groupsOf, isServed, longestDue, rowsIn, sightedRows, sum, type VerdictFacts } from './facts.ts'
 import { events, lockPhrases, named } from './phrases.ts'
-import { type Judged, lateMs, severityOf, tooOldMs } from './problem.ts'
+import { type Judged, lateMs, severityOf } from './problem.ts'
 
 /** What keeps relays from publishing events that are ready, causes before their effects. */
 export function stoppedFlow(facts: VerdictFacts): Judged[] {
@@ -152,7 +154,7 @@ function slow(facts: VerdictFacts): Judged | undefined {
     return {
       ...judged,
       sentence: `The ${terms.relay}s are behind; ${waited}.`,
-      action: `Wait if the backlog shrinks. If it grows, add a ${terms.relay}, or find out what makes ${terms.callee} slow.`,
+      action: againstBacklog(facts),
     }
   return {
     ...judged,
@@ -160,6 +162,20 @@ function slow(facts: VerdictFacts): Judged | undefined {
     action: `Check whether ${terms.callee} hangs. Then read the logs of the ${terms.relay}s, and run \`${terms.command('inorder doctor')}\`.`,
     stoppedGroups: silentMs < tooOldMs ? [] : groupsOf(relays),
   }
+}
+
+/** With so few keys in flight and none that waits, the keys themselves are slow. */
+const fewKeys = 10
+
+function againstBacklog({ relays, terms: { relay, callee, places } }: VerdictFacts): string {
+  const inFlight = sum(relays.map(({ state }) => state.lanesInFlight ?? 0))
+  const waiting = sum(relays.map(({ state }) => state.keysWithoutPlace ?? NaN))
+  const cause = `find out what makes ${callee} slow`
+  if (waiting > 0)
+    return `${keysWait(waiting)} for a place. If the backlog grows, raise ${places}, add a ${relay}, or ${cause}.`
+  if (waiting === 0 && inFlight > 0 && inFlight <= fewKeys)
+    return `Few keys are busy, and each runs in order, so another ${relay} would not help. If the backlog grows, ${cause}.`
+  return `Wait if the backlog shrinks. If it grows, add a ${relay}, or ${cause}.`
 }
 
 function earliest(times: readonly (number | null)[]): number | null {

@@ -1,8 +1,10 @@
 import type { Finding, Publisher } from '../../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../../contract/relay-state.ts'
 import { syncResult } from '../../contract/user-functions.ts'
+import type { Places } from '../keys/places.ts'
 import type { WaitingKey } from '../keys/waiting-for.ts'
 import { type Breakers, wholePublisher } from '../publish/breaker.ts'
+import { readLineName } from '../publish/line-name.ts'
 import type { RateBudget } from '../publish/rate-budget.ts'
 import type { RateLimits } from '../publish/rate-limits.ts'
 import type { UnknownTries } from '../outcomes/decide-outcome.ts'
@@ -18,6 +20,7 @@ export interface RelayStateParts {
   readonly budget: Pick<RateBudget, 'notices'>
   /** By destination. */
   readonly waiting: ReadonlyMap<string, readonly WaitingKey[]>
+  readonly lines: Places['lines']
   readonly inFlight: { readonly keys: number; readonly events: number }
   readonly uncounted: readonly (UnknownTries & { readonly lane: string })[]
 }
@@ -33,7 +36,7 @@ const maxLanes = 400
 
 /** The state of a relay that a heartbeat stores. Reads, and changes nothing. */
 export function relayState(
-  { settings, samples, publisher, link, breakers, rates, budget, waiting, inFlight, uncounted }: RelayStateParts,
+  { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }: RelayStateParts,
   now: number,
 ): RelayState {
   const open = breakers.open().toSorted((a, b) => a.sinceMs - b.sinceMs)
@@ -74,7 +77,19 @@ export function relayState(
     notices: [...noticesOf(budget), ...noticesOf(publisher)],
     lanesInFlight: inFlight.keys,
     eventsInFlight: inFlight.events,
+    keysWithoutPlace: inFlight.keys === 0 ? 0 : keysIn(lines, [...open, ...rates.reached()]),
   }
+}
+
+/** Without the keys of these destinations, or topics with a limit. */
+function keysIn(lines: Places['lines'], stopped: readonly { readonly destination: string }[]): number {
+  const names = new Set<string | undefined>(stopped.map(({ destination }) => destination))
+  let keys = 0
+  for (const [name, { loaded, parked }] of names.has(wholePublisher) ? [] : lines) {
+    const { destination, topic } = readLineName(name)
+    if (!names.has(destination) && !names.has(topic)) keys += loaded.size + parked.size
+  }
+  return keys
 }
 
 /** If many keys wait for one shard or customer, the keys that go elsewhere are few: they get published. */

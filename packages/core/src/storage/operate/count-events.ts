@@ -6,6 +6,9 @@ import type { Names } from '../names.ts'
 /** Most rows of one state that are counted. A literal in the text, so that it caps the planner's estimate. */
 export const maxCounted = 100_000
 
+/** An event that waits longer needs an operator, as in the alert OutboxPendingTooOld. */
+export const tooOldMs = 60_000
+
 /**
  * - `ready`: pending, and nothing blocks it.
  * - `retrying`: failed, and waits for its next attempt.
