@@ -15,11 +15,11 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 95,
+  '@inorder/core': 97,
   '@inorder/dashboard': 23,
   '@inorder/core/doctor': 36,
   '@inorder/core/watch': 22,
-  '@inorder/core/many': 59,
+  '@inorder/core/many': 60,
   '@inorder/conformance': 16,
   '@inorder/relay-kafka': 18,
   '@inorder/relay-kafka/platformatic': 19,

@@ -60,7 +60,7 @@ interface Compiled {
 
 /** A plugin sees each statement before Kysely compiles it, and `executeQuery` gets those that were compiled elsewhere. */
 function revocable<Tx extends object>(given: Tx, isOver: () => boolean): Tx {
-  const trx = given as { withPlugin(plugin: object): Tx; executeQuery(query: Compiled): unknown }
+  const trx = given as { withPlugin(plugin: object): Tx; withoutPlugins(): Tx; executeQuery(query: Compiled): unknown }
   const handle = trx.withPlugin({
     transformQuery({ node }: { node: { readonly sqlFragments?: readonly string[] } }) {
       if (isOver()) throw notInTransaction(calls)
@@ -70,6 +70,7 @@ function revocable<Tx extends object>(given: Tx, isOver: () => boolean): Tx {
     transformResult: ({ result }: { result: unknown }) => Promise.resolve(result),
   })
   return Object.assign(handle, {
+    withoutPlugins: () => revocable(trx.withoutPlugins(), isOver),
     executeQuery: (query: Compiled) =>
       sendGuarded(query.sql, isOver(), calls, (instead) =>
         trx.executeQuery(instead === undefined ? query : compiled(instead, [])),

@@ -29,7 +29,10 @@ clientPromises(
   'Kysely',
   {
     sessions: 'lent',
-    ends: { compiled: (tx) => inside(tx).executeQuery(CompiledQuery.raw('commit')) },
+    ends: {
+      compiled: (tx) => inside(tx).executeQuery(CompiledQuery.raw('commit')),
+      bare: (tx) => sql`commit`.execute(inside(tx).withoutPlugins()),
+    },
     detour: (tx) => () => inside(tx).executeQuery(CompiledQuery.raw('insert into orders values (1)')),
   },
   open,

@@ -3,7 +3,7 @@ import { createConsumer } from '../../src/consumer/consumer.ts'
 import type { ConsumerHandler, ConsumerOptions } from '../../src/consumer/consumer-options.ts'
 import { handReceiver, labelOf, message } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
-import { type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
+import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
 
 /** A started consumer that has received messages with these labels. */
 async function consume(
@@ -55,6 +55,18 @@ export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, 
     expect(await orderIds(shop)).toEqual([1, 2, 3, 4])
   })
 
+  it('enqueues nothing later, although its connection is in the next transaction', async () => {
+    await using shop = await openShop(open, 8)
+    const handles: unknown[] = []
+    await using consumer = await consume(shop, ['a1', 'a2', 'a3', 'a4', 'a5', 'a6', 'a7', 'a8'], async (_, { tx }) => {
+      for (const old of handles) await shop.outbox.enqueue(old, event).catch(() => undefined)
+      await shop.outbox.enqueue(tx, event)
+      handles.push(tx)
+    })
+    await consumer.drain()
+    expect(await shop.take()).toMatchObject({ events: 8 })
+  })
+
   if (detour !== undefined)
     it('writes nothing later by a detour', async () => {
       await using shop = await openShop(open, 8)
@@ -77,7 +89,7 @@ export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, 
       rollback: run('rollback'),
       caught: (tx: unknown) => run('commit')(tx).catch(() => undefined),
       ...(savepoints && {
-        savepoint: (tx: unknown) => savepoints(tx, async (inner) => void (await run('commit')(inner))),
+        savepoint: (tx: unknown) => savepoints(tx, (inner) => run('commit')(inner).then(() => undefined)),
       }),
       ...ends,
     })
