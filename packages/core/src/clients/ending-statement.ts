@@ -1,9 +1,11 @@
 const ending = /(?:^|;)\s*(commit|end|abort|prepare\s+transaction|rollback(?!(?:\s+work|\s+transaction)?\s+to\b))\b/i
 
+const functionBody = /\bbegin\s+atomic\b[^]*?;\s*end\b/gi
+
 /** The keyword with which SQL would end its transaction. */
 export function endOf(sql: unknown): string | undefined {
   if (typeof sql !== 'string' || !/commit|end|abort|prepare|rollback/i.test(sql)) return undefined
-  return ending.exec(codeOf(sql))?.[1]?.toUpperCase()
+  return ending.exec(codeOf(sql).replace(functionBody, ' '))?.[1]?.toUpperCase()
 }
 
 /** Without comments, texts and quoted names. */

@@ -4,8 +4,15 @@ import type { SqlClient, SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
 import { guardedSession, type TextQuery } from './guarded-session.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
-import { type PgClient, queryPg, requireText, runPg } from './pg-statement.ts'
-import { type Calls, failedTransaction, notATransaction, notInTransaction, swallowedFailure } from './refusals.ts'
+import { knownStatus, type PgClient, queryPg, requireText, runPg } from './pg-statement.ts'
+import {
+  type Calls,
+  failedTransaction,
+  notATransaction,
+  notInTransaction,
+  refuseRelease,
+  swallowedFailure,
+} from './refusals.ts'
 import { behindHandle, revocablePg } from './revocable.ts'
 
 export type { PgConnection } from './pg-connection.ts'
@@ -79,6 +86,8 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
         return run(db, state === 'open' ? nested : whole)
       }
       const client = await takeClient(db)
+      const release = client.release.bind(client)
+      client.release = refuseRelease
       let broken = true
       try {
         const result = await run(client, whole)
@@ -89,7 +98,8 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
         throw error
       } finally {
         client.removeListener('error', ignore)
-        client.release(broken)
+        client.release = release
+        release(broken)
       }
     },
     async connect() {
@@ -187,14 +197,6 @@ function textQuery(client: PgClient): TextQuery {
 }
 
 type TransactionState = 'open' | 'failed' | 'none'
-
-/**
- * The server sends the status after the answer to each statement, so it is unknown while one is in flight. The error of
- * a statement arrives just before the status that shows its effect on the transaction.
- */
-function knownStatus(client: PgClient & { readonly readyForQuery?: boolean }): string | null | undefined {
-  return client.readyForQuery === false ? undefined : client.getTransactionStatus?.()
-}
 
 /** For clients without a status: a savepoint is refused outside a transaction (25P01) and costs nothing inside. */
 async function transactionState(client: PgClient): Promise<TransactionState> {

@@ -50,7 +50,11 @@ export function fromPostgresJs<S extends PostgresJs>(
 
   function session(tx: PostgresJsTransaction): SqlSession {
     if (!isSession(tx)) throw notATransaction(calls, 'something without an unsafe method')
-    if ('begin' in tx) throw notATransaction(calls, 'sql itself, whose statements run on any connection')
+    if ('begin' in tx)
+      throw notATransaction(
+        calls,
+        'sql itself, whose statements run on any connection, or of postgres.js 4, which is not supported (install postgres@3)',
+      )
     if (over.has(tx)) throw notInTransaction(calls)
     return guardedSession(textQuery(tx), calls)
   }

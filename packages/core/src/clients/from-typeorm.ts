@@ -3,7 +3,7 @@ import type { SqlClient } from '../contract/sql-client.ts'
 import { fromPg, isPgPool, type PgPool } from './from-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
-import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
+import { type Calls, notATransaction, notInTransaction, refuseRelease } from './refusals.ts'
 import { revocablePg, sendGuarded } from './revocable.ts'
 
 /** The part of a query runner of TypeORM that is used. */
@@ -62,7 +62,8 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       if (runner.isReleased || !runner.isTransactionActive) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction: (db, work) => libraryTransaction(beginner(db, 'transaction'), { work, check }),
+    transaction: (db, work) =>
+      libraryTransaction(beginner<TypeOrmManagerOf<D>>(db, 'transaction'), { work: (tx) => balanced(tx, work), check }),
     async connect() {
       const pool = poolOf(dataSource)
       if (pool === undefined) {
@@ -76,6 +77,34 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
   }
 }
 
+interface OwnRunner {
+  readonly transactionDepth: number
+  release(): unknown
+  commitTransaction(): Promise<void>
+  rollbackTransaction(): Promise<void>
+}
+
+/**
+ * TypeORM ends only the innermost transaction of a runner. After a `startTransaction` of the work without its end, or a
+ * `release`, the connection would go back to the pool in an open transaction.
+ */
+async function balanced<Tx, T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promise<T> {
+  const runner = runnerOf(tx) as unknown as OwnRunner
+  if (runner.transactionDepth !== 1) return work(tx)
+  const release = runner.release.bind(runner)
+  runner.release = refuseRelease
+  try {
+    const result = await work(tx)
+    while (runner.transactionDepth > 1) await runner.commitTransaction()
+    return result
+  } catch (error) {
+    for (let open = runner.transactionDepth; open > 1; open--) await runner.rollbackTransaction().catch(() => undefined)
+    throw error
+  } finally {
+    runner.release = release
+  }
+}
+
 /** TypeORM still sends statements while its ROLLBACK is in flight, and those would commit alone. */
 function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: () => boolean): Manager {
   const runner = runnerOf(tx)
@@ -83,6 +112,7 @@ function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: ()
   const manager = Object.create(tx) as Manager
   const queryRunner: TypeOrmQueryRunner = Object.assign(Object.create(runner) as TypeOrmQueryRunner, {
     manager,
+    release: refuseRelease,
     query: (...given: Parameters<TypeOrmQueryRunner['query']>) =>
       sendGuarded(given[0], isOver(), calls, (instead) =>
         instead === undefined ? runner.query(...given) : runner.query(instead),

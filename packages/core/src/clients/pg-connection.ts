@@ -1,5 +1,5 @@
 import type { SqlConnection } from '../contract/sql-client.ts'
-import { asText, type PgClient, runPg } from './pg-statement.ts'
+import { asText, knownStatus, type PgClient, runPg } from './pg-statement.ts'
 
 /** A connected `pg` client. */
 export interface PgConnection extends PgClient {
@@ -17,6 +17,14 @@ export interface Endings {
   readonly release?: () => unknown
 }
 
+/** In a transaction that the application left open, a relay would store no outcome and publish the same events forever. */
+function leaveTransaction(client: PgClient): Promise<unknown> | undefined {
+  if ((knownStatus(client) ?? 'I') === 'I') return undefined
+  const what = 'A connection of the pool was in an open transaction, which is now rolled back.'
+  process.emitWarning(`${what} Find the code that releases it without COMMIT or ROLLBACK.`, 'InorderWarning')
+  return runPg(client, { text: 'rollback', values: [] }).catch(() => undefined)
+}
+
 /** A session on a `pg` client that the library owns until it is closed or released. */
 export function ownedPgConnection(client: PgConnection, { destroy, release }: Endings): SqlConnection {
   // pg-native ignores the parsers of a query. With ours in place of its own, the application must not get it back.
@@ -32,6 +40,7 @@ export function ownedPgConnection(client: PgConnection, { destroy, release }: En
   client.on('error', onError)
   client.on('end', onEnd)
   let closed = false
+  const cleaned = leaveTransaction(client)
 
   async function leave(end: () => unknown): Promise<void> {
     finish(undefined)
@@ -50,7 +59,7 @@ export function ownedPgConnection(client: PgConnection, { destroy, release }: En
   return {
     ...(typeof client.processID === 'number' ? { processId: client.processID } : {}),
     ended,
-    run: (statement) => runPg(client, statement),
+    run: (statement) => cleaned?.then(() => runPg(client, statement)) ?? runPg(client, statement),
     onNotification(listener) {
       client.on('notification', ({ channel, payload }) => {
         listener(channel, payload)

@@ -82,3 +82,11 @@ export function bytesOf(text: string): Uint8Array {
   )
   return Buffer.from(unescaped, 'latin1')
 }
+
+/**
+ * The server sends the status after the answer to each statement, so it is unknown while one is in flight. The error of
+ * a statement arrives just before the status that shows its effect on the transaction.
+ */
+export function knownStatus(client: PgClient & { readonly readyForQuery?: boolean }): string | null | undefined {
+  return client.readyForQuery === false ? undefined : client.getTransactionStatus?.()
+}

@@ -47,6 +47,14 @@ export function swallowedFailure(cause?: unknown): OutboxError {
   )
 }
 
+/** Takes the place of a `release` that would put an open transaction into the pool, where others would write in it. */
+export function refuseRelease(): never {
+  throw new OutboxError(
+    'NOT_IN_TRANSACTION',
+    'Do not release or end the connection of this transaction: it goes back to the pool when the transaction has ended.',
+  )
+}
+
 /** What an error of a statement says about its transaction; every other error is returned unchanged. */
 export function explainStatement(error: unknown, calls: Calls): unknown {
   const state = sqlState(error)

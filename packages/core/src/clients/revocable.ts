@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { refusedEndSql } from '../storage/guarded-statement.ts'
 import { endOf } from './ending-statement.ts'
-import { type Calls, notInTransaction } from './refusals.ts'
+import { type Calls, notInTransaction, refuseRelease } from './refusals.ts'
 
 /** Not a WeakMap, because the outbox that gets a handle may come from another copy of this package. */
 const realClient: unique symbol = Symbol.for('inorder.real-client') as never
@@ -30,6 +31,7 @@ export function revocablePg<Client extends object>(client: Client, isOver: () =>
     )
   return new Proxy(client, {
     get(target, name) {
+      if (name === 'release' || name === 'end') return refuseRelease
       if (name !== realClient) return name === 'query' ? query : Reflect.get(target, name)
       if (isOver()) throw notInTransaction(calls)
       return target
@@ -64,20 +66,27 @@ type Call = (...given: unknown[]) => unknown
 /** A query of postgres.js. It calls its `handler` when it is awaited, and never if it is a part of another query. */
 interface LazyQuery {
   readonly strings: readonly string[]
+  readonly args: readonly unknown[]
   handler: (query: LazyQuery) => void
   readonly resolve: Call
   readonly reject: Call
 }
 
+const isQuery = (value: unknown): value is LazyQuery => value instanceof Promise && 'handler' in value
+
+/** With the text of its fragments. */
+function textOf({ strings, args }: LazyQuery): string {
+  return strings.map((text, at) => `${text} ${isQuery(args[at]) ? textOf(args[at]) : ''}`).join(' ')
+}
+
 /** A transaction of postgres.js for a handler. After a COMMIT or ROLLBACK its connection would be back in the pool at once. */
 export function revocablePostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean, calls: Calls): Tx {
   const real = tx as Call & Record<'unsafe' | 'savepoint', Call>
-  function guarded(made: unknown): unknown {
-    if (!(made instanceof Promise && 'handler' in made)) return made
-    const query = made as unknown as LazyQuery
+  function guarded(query: unknown): unknown {
+    if (!isQuery(query)) return query
     const { handler } = query
     query.handler = Object.assign(() => {
-      const answer = sendGuarded(query.strings.join(' '), isOver(), calls, (instead) =>
+      const answer = sendGuarded(textOf(query), isOver(), calls, (instead) =>
         instead === undefined ? handler(query) : real.unsafe(instead),
       )
       if (answer instanceof Promise) answer.then(query.resolve, query.reject)
@@ -90,10 +99,12 @@ export function revocablePostgresJs<Tx extends object>(tx: Tx, isOver: () => boo
     apply: (_, __, given: unknown[]) => guarded(real(...given)),
     get(target, name) {
       if (name === 'unsafe') return (...given: unknown[]) => guarded(real.unsafe(...given))
-      if ((name === 'file' || name === 'savepoint') && isOver()) throw notInTransaction(calls)
-      return name === 'savepoint'
-        ? (...given: unknown[]) => real.savepoint(...given.map(guardedWork))
-        : Reflect.get(target, name)
+      // postgres.js would read the file after the guard.
+      if (name === 'file')
+        return (path: string, ...rest: unknown[]) => guarded(real.unsafe(readFileSync(path, 'utf8'), ...rest))
+      if (name !== 'savepoint') return Reflect.get(target, name)
+      if (isOver()) throw notInTransaction(calls)
+      return (...given: unknown[]) => real.savepoint(...given.map(guardedWork))
     },
   })
 }

@@ -14,6 +14,7 @@ import {
   forbidCommitStatement,
   probeStatement,
 } from '../storage/consumer/claim-for-handler.ts'
+import { unmarkedState } from '../storage/guarded-statement.ts'
 
 export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
@@ -56,20 +57,18 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   const canRevoke = client.revocable !== undefined
   let waitedMs = 0
   let step: Step = 'claiming'
-  async function run(tx: unknown, statement: Statement): Promise<number> {
-    // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
-    const opened = client.session(tx)
-    return (await (opened instanceof Promise ? await opened : opened).run(statement)).rows.length
-  }
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
-    run(tx, statement).then(() => false, saysSessionEnded)
+    (async () => (await client.session(tx)).run(statement))().then(() => false, saysSessionEnded)
 
   async function work(tx: unknown): Promise<void> {
     signal.throwIfAborted()
+    // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
+    const opened = client.session(tx)
+    const session = opened instanceof Promise ? await opened : opened
     // Not a success: the next event of the key may not start before the relay has read the key again.
-    if ((await run(tx, claim)) < handlers.length)
+    if ((await session.run(claim)).rows.length < handlers.length)
       throw new Error('Another replica or an operator has locked or changed the event')
-    if (!canRevoke) await run(tx, forbidCommitStatement)
+    if (!canRevoke) await session.run(forbidCommitStatement)
     signal.throwIfAborted()
     step = 'handling'
     waitedMs = performance.now() - began
@@ -78,7 +77,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     try {
       await untilAbort(handling, signal)
       isOver = true
-      await allowCommit(tx)
+      await allowCommit(tx, session)
     } catch (error) {
       isOver = true
       // A handler that ignores its signal may still use `tx`. If we cannot revoke that, its statements must find no session.
@@ -90,17 +89,17 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   }
 
   /** After a ROLLBACK or a failed statement of the handler, our COMMIT would succeed and commit nothing. */
-  async function allowCommit(tx: unknown): Promise<void> {
-    let session: SqlSession
+  async function allowCommit(tx: unknown, claimedIn: SqlSession): Promise<void> {
     try {
-      session = await client.session(tx)
+      await client.session(tx)
     } catch {
       throw canRevoke ? unusable() : endedByHandler()
     }
-    if (canRevoke) return
-    await session.run(allowCommitStatement).catch((error: unknown) => {
+    // Only pg knows the state of its transaction. The session of another library checks that it is still that of the claim.
+    if (client.name === 'pg') return
+    await claimedIn.run(canRevoke ? probeStatement : allowCommitStatement).catch((error: unknown) => {
       const states = withCauses(error).map((each) => sqlState(each))
-      if (states.includes(endedState)) throw endedByHandler()
+      if (states.includes(endedState) || states.includes(unmarkedState)) throw endedByHandler()
       throw states.includes(failedBefore) ? unusable() : error
     })
   }
@@ -151,7 +150,8 @@ async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise
 
 /** Each retry would repeat what has committed. */
 function endedByHandler(): Error {
-  const what = 'The handler ran COMMIT or ROLLBACK. That undid its transaction, but later statements may have committed'
+  const what =
+    'The handler ran COMMIT or ROLLBACK. That undid its transaction, but some of its statements may have committed'
   return permanent(`${what}. Check for those before a requeue. Throw to roll back, or use a savepoint`)
 }
 

@@ -33,6 +33,8 @@ clientPromises(
       compiled: (tx) => inside(tx).executeQuery(CompiledQuery.raw('commit')),
       bare: (tx) => sql`commit`.execute(inside(tx).withoutPlugins()),
     },
+    // Its plugin sees only the outer fragment.
+    unseenRollback: (tx) => sql`${sql`rollback`}`.execute(inside(tx)),
     detour: (tx) => () => inside(tx).executeQuery(CompiledQuery.raw('insert into orders values (1)')),
   },
   open,

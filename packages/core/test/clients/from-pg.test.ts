@@ -1,7 +1,9 @@
-import type pg from 'pg'
+import pg from 'pg'
+import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import { outboxFixture } from '../support/outbox-fixture.ts'
 import { clientPromises } from './client-promises.ts'
-import { patientPool } from './library.ts'
+import { event, patientPool } from './library.ts'
 
 const inside = (tx: unknown): pg.PoolClient => tx as pg.PoolClient
 
@@ -44,3 +46,31 @@ clientPromises(
     })
   },
 )
+
+describe('a client of the pool', () => {
+  it('cannot be released by the work of outbox.transaction', async () => {
+    await using fixture = await outboxFixture()
+    const { outbox, pool } = fixture
+    const ended = outbox.transaction(pool, async (tx) => {
+      await outbox.enqueue(tx, event)
+      ;(tx as pg.PoolClient).release()
+    })
+    await expect(ended).rejects.toThrow('Do not release')
+    expect(await fixture.states()).toEqual({})
+  })
+
+  it('that was released in a transaction is rolled back before a relay uses it', async () => {
+    await using fixture = await outboxFixture()
+    await fixture.enqueue({ payload: 'one' })
+    const leaked = await Promise.all([1, 2, 3, 4, 5, 6].map(() => fixture.pool.connect()))
+    await Promise.all(leaked.map((client) => client.query('begin')))
+    for (const client of leaked) client.release()
+    await using relay = fixture.relay()
+    await relay.start()
+    await fixture.signal((signal) => signal.kind === 'settled')
+    const outside = new pg.Client(fixture.url)
+    await outside.connect()
+    const { rows } = await outside.query('select status from outbox.events').finally(() => outside.end())
+    expect(rows).toEqual([{ status: 'published' }])
+  })
+})

@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import postgres from 'postgres'
 import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { clientPromises } from './client-promises.ts'
@@ -9,7 +10,11 @@ clientPromises(
   {
     sessions: 'lent',
     savepoints: (tx, work) => inside(tx).savepoint((inner) => work(inner)),
-    ends: { tagged: (tx) => inside(tx)`commit` },
+    ends: {
+      tagged: (tx) => inside(tx)`commit`,
+      fragment: (tx) => inside(tx)`${inside(tx)`rollback`}`,
+      file: (tx) => inside(tx).file(fileURLToPath(new URL('rollback.sql', import.meta.url))),
+    },
     detour(tx) {
       const query = inside(tx)`insert into orders values (case when true then 1 ${inside(tx)`end`})`
       return () => query

@@ -41,11 +41,32 @@ clientPromises(
     ends: {
       committed: (tx) => runnerOf(tx).commitTransaction(),
       undone: (tx) => runnerOf(tx).rollbackTransaction(),
+      released: (tx) => runnerOf(tx).release(),
     },
     detour: (tx) => async () => ((await runnerOf(tx).connect()) as pg.Client).query('insert into orders values (1)'),
   },
   open,
 )
+
+describe('TypeORM: outbox.transaction', () => {
+  const noStock = (): Promise<never> => Promise.reject(new Error('no stock'))
+
+  it.each<[string, (runner: QueryRunner) => Promise<unknown>, RegExp | undefined]>([
+    ['leaves a savepoint open', (runner) => runner.startTransaction(), undefined],
+    ['throws in a savepoint', (runner) => runner.startTransaction().then(noStock), /no stock/],
+    ['releases its query runner', async (runner) => runner.release(), /Do not release/],
+  ])('ends as it reports, if the work %s', async (_, misuse, error) => {
+    await using shop = await openShop(open, 1)
+    const ended = shop.outbox.transaction(shop.library.db, async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      await misuse(runnerOf(tx))
+    })
+    await (error === undefined ? ended : expect(ended).rejects.toThrow(error))
+    const leftOpen = `select from pg_stat_activity where datname = current_database() and state = 'idle in transaction'`
+    expect((await shop.admin.query(leftOpen)).rowCount).toBe(0)
+    expect(await shop.take()).toMatchObject({ events: error === undefined ? 1 : 0 })
+  })
+})
 
 describe('TypeORM: a query runner with its own transaction', () => {
   let shop: Shop

@@ -26,7 +26,10 @@ async function orderIds({ admin }: Shop): Promise<number[]> {
 }
 
 /** What a handler writes commits with its event, or not at all. */
-export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, savepoints }: Features): void {
+export function handlerPromises(
+  open: OpenLibrary,
+  { ends, isUnguarded, unseenRollback, detour, savepoints }: Features,
+): void {
   it.each(['times out', 'fails', 'fails while it writes'])('writes nothing later if it %s', async (how) => {
     await using shop = await openShop(open, 8)
     const { library } = shop
@@ -87,6 +90,7 @@ export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, 
       comment: run('/* a /* nested */ comment */ end'),
       prepare: run(`prepare transaction 'own'`),
       rollback: run('rollback'),
+      last: run('rollback'),
       caught: (tx: unknown) => run('commit')(tx).catch(() => undefined),
       ...(savepoints && {
         savepoint: (tx: unknown) => savepoints(tx, (inner) => run('commit')(inner).then(() => undefined)),
@@ -100,7 +104,7 @@ export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, 
       async ({ key }, { tx }) => {
         await library.insertOrder(tx, ++id)
         await ways.find(([name]) => name === key)?.[1](tx)
-        if (isUnguarded !== true) await library.insertOrder(tx, ++id)
+        if (isUnguarded !== true && key !== 'last') await library.insertOrder(tx, ++id)
       },
       { maxAttempts: 1 },
     )
@@ -108,17 +112,19 @@ export function handlerPromises(open: OpenLibrary, { ends, isUnguarded, detour, 
     const { rows } = await shop.admin.query(
       `select key, array_agg(status order by id) statuses, min(last_error) error from inbox_billing.events group by key`,
     )
-    const error = expect.stringMatching(/handler (cannot run|ran) |cannot PREPARE|ROLLBACK TO SAVEPOINT/) as string
+    const error = expect.stringMatching(
+      /handler (cannot run|ran) |Do not release|cannot PREPARE|ROLLBACK TO SAVEPOINT/,
+    ) as string
     expect(new Set(rows)).toEqual(new Set(ways.map(([key]) => ({ key, statuses: ['held', 'pending'], error }))))
     expect(await orderIds(shop)).toEqual([])
   })
 
-  if (isUnguarded === true)
+  if (isUnguarded === true || unseenRollback !== undefined)
     it('is not repeated if it writes after a ROLLBACK', async () => {
       await using shop = await openShop(open, 8)
       let id = 0
       await using consumer = await consume(shop, ['a1'], async (_, { tx }) => {
-        await shop.library.run(tx, 'rollback')
+        await (unseenRollback?.(tx) ?? shop.library.run(tx, 'rollback'))
         await shop.library.insertOrder(tx, ++id)
       })
       await expect.poll(() => consumer.counts()).toMatchObject({ failed: 1, handled: 0 })

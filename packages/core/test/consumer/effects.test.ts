@@ -68,6 +68,8 @@ describe('a handler that fails', () => {
     ],
     ['commits', (_, { tx }) => tx.query({ text: '/* done */ COMMIT' }), /cannot run COMMIT/],
     ['commits in a script', (_, { tx }) => tx.query(`begin; select '--'; commit;`), /cannot run COMMIT/],
+    ['releases its client', (_, { tx }) => (tx as pg.PoolClient).release(), /Do not release/],
+    ['ends its client', (_, { tx }) => (tx as unknown as pg.Client).end(), /Do not release/],
     ['has its own transaction', (_, { tx }) => ownTransaction(tx, 'select 1'), /cannot run COMMIT/],
     ['fails in its own transaction', (_, { tx }) => ownTransaction(tx, 'select 1 / 0'), /division by zero/],
     [
@@ -175,7 +177,8 @@ describe('a handler that fails', () => {
           await context.tx.query('savepoint again')
           await effect(event, context)
           await context.tx.query(`ROLLBACK WORK /* back */ TO again; select case when true then 'a; commit'
-end, E'\\'; abort' as "; end"; do $a$ begin null; end $a$ -- ; commit`)
+end, E'\\'; abort' as "; end"; do $a$ begin null; end $a$;
+create function one() returns int begin atomic select 1; end -- ; commit`)
         }),
       },
     })
