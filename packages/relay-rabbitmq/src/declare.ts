@@ -1,4 +1,4 @@
-import { OutboxError } from '@inorder/core'
+import { OutboxError, type ReceiverContext } from '@inorder/core'
 import type { Channel } from 'amqplib'
 import { preconditionFailed } from './failure.ts'
 import { differenceIn, hazardsOf, type QueueArguments } from './queue-rules.ts'
@@ -60,13 +60,19 @@ export async function declareQueue(
   return found
 }
 
-export async function bindQueue(request: Request, { name, bindings }: Queue): Promise<void> {
+export async function bindQueue(
+  request: Request,
+  { name, bindings }: Queue,
+  notice: ReceiverContext['notice'],
+): Promise<void> {
   for (const { exchange, routingKey } of bindings) {
     const bind = (): Promise<void> => request((channel) => channel.bindQueue(name, exchange, routingKey))
     // Binding first accepts an existing exchange of any type, and needs no permission to configure it.
     await bind().catch(async (error: unknown) => {
       if ((error as { code?: number }).code !== notFound) throw error
       await request((channel) => channel.assertExchange(exchange, 'topic', { durable: true }))
+      const fix = 'That is normal before its first publisher. Otherwise correct the option bindings.'
+      notice?.(`The exchange ${exchange} did not exist, so the receiver created it.`, fix)
       await bind()
     })
   }

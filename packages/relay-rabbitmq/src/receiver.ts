@@ -64,7 +64,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     })
   }
 
-  async function check(reading: Reading): Promise<void> {
+  async function check(reading: Reading, notice: ReceiverContext['notice']): Promise<void> {
     const request: Request = async (send) => {
       const channel = await inTime(reading, reading.model.createChannel())
       channel.on('error', noop)
@@ -78,7 +78,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
       const found = await declareQueue(request, queue.name, before ?? withDefaults(queueArguments), { hasDefaultLimit })
       known.set(queue.name, found)
       if (before === undefined) warnOfDifferences(queue.name, queueArguments, found)
-      await bindQueue(request, queue)
+      await bindQueue(request, queue, notice)
     }
   }
 
@@ -111,7 +111,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
 
   return {
     name: settings.name,
-    check: ({ signal }) => connected(signal, check),
+    check: ({ signal, notice }) => connected(signal, (reading) => check(reading, notice)),
     receive: ({ store, signal }) =>
       connected(signal, (reading) => receive(reading, store)).catch((error: unknown) => {
         if (!signal.aborted) throw error

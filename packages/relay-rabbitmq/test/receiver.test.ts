@@ -156,6 +156,20 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     await observer.channel.checkQueue(queue)
   })
 
+  test('says that it created an exchange, whose name may be mistyped', async () => {
+    const bindings = [{ exchange: newName(), routingKey: 'orders' }]
+    const receiver = rabbitMqReceiver({ url: server.url, queue: newName(), bindings })
+    const notices: string[] = []
+    const context = {
+      name: 'billing',
+      signal: AbortSignal.timeout(20_000),
+      notice: (what: string) => notices.push(what),
+    }
+    await receiver.check?.(context)
+    await receiver.check?.(context)
+    expect(notices).toEqual([expect.stringContaining(`The exchange ${bindings[0]?.exchange} did not exist`)])
+  })
+
   test('binds to an existing exchange of any type', async () => {
     const queue = newName()
     const { exchange } = await observer.channel.assertExchange('straight', 'direct')

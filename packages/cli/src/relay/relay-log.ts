@@ -9,13 +9,15 @@ export interface LogEntry {
   readonly message: string
   /** The same for programs; ids are text. */
   readonly fields: Readonly<Record<string, string | number | boolean | null>>
+  /** Of the entries of a series, only the first of each minute is written. */
+  readonly series?: string
 }
 
 export interface RelayLog {
   write(entry: LogEntry): void
 }
 
-/** The log line of a signal; undefined for polls and publishes, which happen all the time. */
+/** The log line of a signal; undefined for polls and successful publishes, which happen all the time. */
 export function entryOf(signal: RelaySignal): LogEntry | undefined {
   switch (signal.kind) {
     case 'started':
@@ -90,22 +92,44 @@ export function entryOf(signal: RelaySignal): LogEntry | undefined {
         what: signal.what,
         cause: messageWithCause(signal.cause),
       })
+    case 'published':
+      return failedAttempt(signal)
     case 'found':
     case 'idle':
-    case 'published':
     case 'settled':
       return undefined
   }
+}
+
+/** An outage has its own line. */
+function failedAttempt(signal: RelaySignal & { kind: 'published' }): LogEntry | undefined {
+  const { destination, events, acknowledged, failure } = signal
+  const event = events[acknowledged]
+  if (failure === undefined || failure.kind === 'unavailable' || event === undefined) return undefined
+  const { id, topic, key } = event
+  const cause = messageWithCause(failure.cause)
+  const message = `event ${id} (${topic}/${key ?? 'no key'}) was not published to ${destination}: ${cause}`
+  return { ...entry('warn', message, { signal: signal.kind, destination, id, topic, key, cause }), series: destination }
 }
 
 export function entry(level: LogEntry['level'], message: string, fields: LogEntry['fields'] = {}): LogEntry {
   return { level, message, fields }
 }
 
+const seriesMs = 60_000
+
 /** Writes entries with their time: as a line of text, or with `json` as an object. */
 export function createRelayLog(stream: Stream, json: boolean): RelayLog {
+  const written = new Set<string>()
+  let writtenAt = -Infinity
   return {
-    write({ level, message, fields }) {
+    write({ level, message, fields, series }) {
+      if (series !== undefined) {
+        if (performance.now() > writtenAt + seriesMs) written.clear()
+        if (written.has(series)) return
+        if (written.size === 0) writtenAt = performance.now()
+        written.add(series)
+      }
       const at = new Date().toISOString()
       stream.write(
         json

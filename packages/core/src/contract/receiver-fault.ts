@@ -13,8 +13,8 @@ const waits = 'Messages wait at the broker for as long as it keeps them.'
 
 const faults: Partial<Record<ReceiverStatus, ReceiverFault>> = {
   connecting: {
-    what: 'cannot connect to the broker',
-    fix: `Bring the broker back, or correct the settings of the receiver. ${waits}`,
+    what: 'cannot receive from the broker',
+    fix: `Bring the broker back, create what is missing there, or correct the settings of the receiver. ${waits}`,
   },
   refused: {
     what: 'will not receive, because a setting of the queue would lose or reorder events',

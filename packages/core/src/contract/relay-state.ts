@@ -64,6 +64,8 @@ export interface UncountedTries {
   readonly topic: string
   readonly tries: number
   readonly forMs: number
+  /** When the next try is due, from the time of the report. Absent while one runs, and from older relays. */
+  readonly nextInMs?: number
   readonly cause: string
 }
 
@@ -74,6 +76,8 @@ export interface UnavailableDestination {
   readonly cause: string
   /** Topics whose events wait for it, at most 20. Other events of them may go elsewhere. Absent from older relays. */
   readonly topics?: readonly string[]
+  /** Whether events of these topics wait for other destinations too. Absent from older relays. */
+  readonly sharesTopics?: boolean
   /** Lanes of all keys that wait for it. Absent for the whole broker, and if they are too many. */
   readonly lanes?: readonly string[]
   /** Instead of `lanes`: some keys of these topics that go elsewhere. */

@@ -125,7 +125,7 @@ export const checks: readonly Check[] = [
   {
     id: 'idle-transactions',
     well: 'No transaction that wrote something is idle.',
-    look: async (parts) => judgeIdle(await holdersOf(parts), parts.settings.limits),
+    look: async (parts) => judgeIdle(await holdersOf(parts), parts.settings.limits, parts.terms.isInbox),
   },
   {
     id: 'prepared-transactions',

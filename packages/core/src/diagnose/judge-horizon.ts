@@ -29,10 +29,11 @@ export function judgeHorizon({ holders, hidden, role }: HorizonHolders, limits: 
 }
 
 /** Transactions that wrote something and are idle: their writes are invisible, and may hold locks. */
-export function judgeIdle({ holders }: HorizonHolders, limits: Limits): Found[] {
+export function judgeIdle({ holders }: HorizonHolders, limits: Limits, isInbox = false): Found[] {
+  const caution = 'Not if it is a handler of the consumer: that ends at handlerTimeoutMs, and its key waits until then.'
   return holders
     .filter((holder) => isIdleWriter(holder) && isOld(holder, limits))
-    .map((holder) => holds(holder, fixOf(holder)))
+    .map((holder) => holds(holder, isInbox ? cautiousSql(caution, terminateSql(holder.holder)) : fixOf(holder)))
 }
 
 export function judgePrepared({ holders }: HorizonHolders, limits: Limits): Found[] {

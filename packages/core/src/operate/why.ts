@@ -205,16 +205,16 @@ function inLine(
   const cause = unserved(event, line, terms) ?? unavailable(event, line, nowMs, terms)
   if (cause !== undefined) return cause
   const retried = stop ?? uncounted(nowMs, event, line)
-  if (retried !== undefined && retried.id !== event.id) return blocked(nowMs, retried, before)
+  if (retried !== undefined && retried.id !== event.id) return blocked(nowMs, retried, before, stop !== null)
   const { availableAtMs, attempts } = retried ?? event
   if (availableAtMs !== null && (retried !== undefined || availableAtMs > nowMs))
     return {
       state: 'retrying',
-      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The ${terms.relay} retries it ${retried === undefined ? inSpan(availableAtMs - nowMs) : 'after its next pause'}. Last error: ${lastError(retried ?? event, failures)}`,
+      sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The ${terms.relay} retries it ${inSpan(availableAtMs - nowMs)}. Last error: ${lastError(retried ?? event, failures)}`,
       action:
         retried === undefined
           ? 'Wait, or fix the cause and reschedule it to now.'
-          : 'Fix the cause, or discard it to unblock its key.',
+          : 'Fix the cause and wait for that try, or discard it to unblock its key.',
     }
   return ready(nowMs, event, line, terms)
 }
@@ -227,7 +227,7 @@ function paused({ topic, reason, heldBy, heldAtMs }: PauseFacts): Answer {
   }
 }
 
-function blocked(nowMs: number, stop: EventFacts, before: number): Answer {
+function blocked(nowMs: number, stop: EventFacts, before: number, isCounted = true): Answer {
   const front = inFront(before)
   if (stop.status === 'pending' && stop.availableAtMs === null)
     return {
@@ -245,7 +245,7 @@ function blocked(nowMs: number, stop: EventFacts, before: number): Answer {
     action:
       stop.status === 'held'
         ? `Fix the cause and requeue #${stop.id}, or discard it to unblock the key.`
-        : `Fix the cause and reschedule #${stop.id} to now, or discard it to unblock the key.`,
+        : `Fix the cause and ${isCounted ? `reschedule #${stop.id} to now` : `wait for the next try of #${stop.id}`}, or discard it to unblock the key.`,
   }
 }
 
@@ -321,7 +321,8 @@ function uncounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
   if (first === undefined || event.availableAtMs !== null || (first.id !== event.id && line?.before === 0))
     return undefined
   const lastError = `${first.cause} (no attempt was counted)`
-  return { ...event, id: first.id, attempts: first.tries, availableAtMs: nowMs, lastError }
+  const availableAtMs = (line?.owner?.state.atMs ?? nowMs) + (first.nextInMs ?? 0)
+  return { ...event, id: first.id, attempts: first.tries, availableAtMs, lastError }
 }
 
 function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer {

@@ -100,6 +100,7 @@ describe('the verdict', () => {
     ['critical not-receiving', 'one such replica after a minute', inbox(60_001, 'connecting', 'receiving')],
     ['critical not-receiving', 'a refused queue', inbox(0, 'refused', 'receiving')],
     ['critical not-receiving not-receiving', 'replicas with two faults', inbox(3000, 'not-storing', 'connecting')],
+    ['unknown', 'an inbox that has never had an event', { ...inbox(0, 'receiving'), lastPublishedAtMs: null }],
     ['warning full slow', 'a full inbox', { ...inbox(0, 'full'), ...counted('ready', 9000) }],
   ])('is %s for %s', (expected, _, facts) => {
     const { level, problems } = judge(facts)
@@ -127,7 +128,7 @@ describe('the verdict', () => {
   it('does not advise a discard while no attempt was counted', () => {
     const uncounted = [{ id: '7', lane: '5', topic: 'orders', tries: 1, forMs: 5000, cause: 'no answer' }]
     expect(judge({ blocked: { keys: [], pauses: [], uncounted } }).problems[0]?.action).toMatch(
-      /^Check whether the broker.* so they count as ready\.$/,
+      /^Fix what the error names.* so they count as ready\.$/,
     )
   })
 
@@ -137,6 +138,14 @@ describe('the verdict', () => {
     [{ lanesInFlight: 3 }, /If it grows, add a relay/],
   ])('advises what helps against a backlog with %o', (state, action) => {
     expect(judge({ ...counted('ready', 9000), relays: [relay(state)] }).problems[0]?.action).toMatch(action)
+  })
+
+  it.each([
+    [false, '7'],
+    [true, null],
+  ])('names an event of an unavailable destination only if its topic goes nowhere else: %s', (sharesTopics, event) => {
+    const unavailable = [{ destination: 'acme', forMs: 1, cause: 'no', topics: ['orders'], sharesTopics }]
+    expect(judge({ ...counted('ready', 9000), relays: [relay({ unavailable })] }).problems).toMatchObject([{ event }])
   })
 
   it('has the beginning and the innermost error of an outage', () => {

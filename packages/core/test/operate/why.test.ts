@@ -253,6 +253,16 @@ describe('why', () => {
     expect(sentence).not.toContain('other.example')
   })
 
+  it('gives the time of an uncounted retry, and does not advise to reschedule it', async () => {
+    await using fixture = await outboxFixture(() => ({ kind: 'transient', cause: 'busy', retryAfterMs: 600_000 }))
+    await using _ = await fixture.polling({ leaseMs: 3000 })
+    const [first, second] = await insertEvents(fixture.pool, 2, {})
+    await expect.poll(async () => (await answerOf(fixture, first))[1]).toMatch(/retries it in \d+ min/)
+    const [state, sentence, action] = await answerOf(fixture, second)
+    expect([state, sentence]).toEqual(['blocked', expect.stringMatching(/is retried in \d+ min/)])
+    expect(action).not.toContain('reschedule')
+  })
+
   it('names the retry that never comes', async () => {
     await using fixture = await outboxFixture()
     await using _ = await fixture.polling()

@@ -50,17 +50,18 @@ interface Outage {
   readonly destination: string
   readonly sinceMs: number | null
   readonly cause: string
+  /** Those whose ready events wait for it, and for nothing else. */
   readonly topics: readonly string[] | undefined
 }
 
 /** What a relay cannot reach. Without a cause its publisher is connecting for the first time. */
 function outagesOf({ state }: RelayFacts, nowMs: number): Outage[] {
   const { publisher = 'ready', publisherCause, publisherForMs, unavailable = [], atMs = nowMs } = state
-  const outages: Outage[] = unavailable.map(({ destination, forMs, cause, topics }) => ({
+  const outages: Outage[] = unavailable.map(({ destination, forMs, cause, topics, sharesTopics }) => ({
     destination,
     sinceMs: atMs - forMs,
     cause,
-    topics,
+    topics: sharesTopics === true ? [] : topics,
   }))
   if (publisher === 'ready' || typeof publisherCause !== 'string') return outages
   const sinceMs = typeof publisherForMs === 'number' ? atMs - publisherForMs : null

@@ -81,7 +81,7 @@ function retrying({ nowMs, counted, blocked, relays, terms }: VerdictFacts): Jud
   // Without a counted attempt, nothing shows that the event is the cause.
   const advice =
     count === blocked.uncounted.length
-      ? `Check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They have counted no attempt of these events, so they count as ready.`
+      ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They have counted no attempt of these events, so they count as ready.`
       : 'Fix the cause, or discard the event to unblock its key.'
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))

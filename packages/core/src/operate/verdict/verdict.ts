@@ -34,7 +34,8 @@ function completed(judged: Judged): VerdictProblem {
   return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
 }
 
-function evidence({ relays, counted, terms: { relay, published } }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+function evidence({ relays, counted, lastPublishedAtMs, terms }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+  const { relay, published } = terms
   const waiting = rowsIn(counted, 'ready')
   const waits = waiting.length === 0 ? 'No event is pending' : `${events(waiting, counted)} just arrived`
   if (relays.length === 0) return { level: 'unknown', headline: `${waits}, and no relay is running.` }
@@ -46,6 +47,12 @@ function evidence({ relays, counted, terms: { relay, published } }: VerdictFacts
     return { level: 'unknown', headline: `${waits}, and a ${relay} is still connecting to its broker.` }
   if (relays.every(({ state }) => state.receiver?.status === 'stopped'))
     return { level: 'unknown', headline: `${waits}, and every ${relay} is stopping.` }
+  // A receiver with a mistyped name works, and gets nothing.
+  if (terms.isInbox && lastPublishedAtMs === null && counted.rows.length === 0)
+    return {
+      level: 'unknown',
+      headline: 'The inbox is empty. If events were sent, check the names and shards of the receiver.',
+    }
   if (waiting.length > 0) return { level: 'well', headline: `Events are being ${published}.` }
   const later = rowsIn(counted, 'scheduled').length > 0
   return { level: 'well', headline: `All events ${later ? 'that are due ' : ''}are ${published}.` }

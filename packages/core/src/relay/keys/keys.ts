@@ -45,7 +45,7 @@ export interface Keys {
   /** Whether what was read at this time may still be acted on: nothing changed since, and it is not too old. */
   isCurrent(readAt: number, now: number): boolean
   /** State of events whose attempts are not counted. */
-  uncounted(): (UnknownTries & { readonly lane: string })[]
+  uncounted(): (UnknownTries & { readonly lane: string; readonly nextAt: number | undefined })[]
   /** A poll returned an event. True when it is new or changed. */
   arrived(arrival: Arrival, now: number): boolean
   /** A sweep or a search returned the first event of a key. */
@@ -269,7 +269,9 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     values: () => all.values(),
     isCurrent,
     uncounted: () =>
-      [...withUnknown].flatMap(({ lane, unknown }) => (unknown === undefined ? [] : [{ ...unknown, lane }])),
+      [...withUnknown].flatMap((key) =>
+        key.unknown === undefined ? [] : [{ ...key.unknown, lane: key.lane, nextAt: delayOf(key)?.until }],
+      ),
     arrived(arrival, now) {
       const { lane, row } = arrival
       const held = inHand.get(row.id)

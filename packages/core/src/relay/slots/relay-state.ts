@@ -1,13 +1,13 @@
 import type { Finding, Publisher } from '../../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../../contract/relay-state.ts'
 import { syncResult } from '../../contract/user-functions.ts'
+import type { Keys } from '../keys/keys.ts'
 import type { Places } from '../keys/places.ts'
 import type { WaitingKey } from '../keys/waiting-for.ts'
 import { type Breakers, wholePublisher } from '../publish/breaker.ts'
 import { readLineName } from '../publish/line-name.ts'
 import type { RateBudget } from '../publish/rate-budget.ts'
 import type { RateLimits } from '../publish/rate-limits.ts'
-import type { UnknownTries } from '../outcomes/decide-outcome.ts'
 import { errorText } from '../publish/error-text.ts'
 
 export interface RelayStateParts {
@@ -22,7 +22,7 @@ export interface RelayStateParts {
   readonly waiting: ReadonlyMap<string, readonly WaitingKey[]>
   readonly lines: Places['lines']
   readonly inFlight: { readonly keys: number; readonly events: number }
-  readonly uncounted: readonly (UnknownTries & { readonly lane: string })[]
+  readonly uncounted: ReturnType<Keys['uncounted']>
 }
 
 /** The row is written with each heartbeat, so it stays small. */
@@ -66,12 +66,13 @@ export function relayState(
     uncounted: uncounted
       .toSorted((a, b) => a.sinceMs - b.sinceMs)
       .slice(0, maxUncounted)
-      .map(({ id, lane, topic, tries, sinceMs, cause }) => ({
+      .map(({ id, lane, topic, tries, sinceMs, nextAt, cause }) => ({
         id,
         lane,
         topic,
         tries,
         forMs: Math.round(now - sinceMs),
+        ...(nextAt !== undefined && { nextInMs: Math.round(nextAt - now) }),
         cause: shortText(cause),
       })),
     notices: [...noticesOf(budget), ...noticesOf(publisher)],
@@ -97,16 +98,19 @@ function whoWaits(
   destination: string,
   waiting: RelayStateParts['waiting'],
   mostLanes: number,
-): Pick<UnavailableDestination, 'topics' | 'lanes' | 'otherLanes'> {
+): Pick<UnavailableDestination, 'topics' | 'sharesTopics' | 'lanes' | 'otherLanes'> {
   if (destination === wholePublisher) return { topics: topicsOf([...waiting.values()].flat()) }
   const keys = waiting.get(destination) ?? []
   const topics = topicsOf(keys)
-  if (keys.length <= mostLanes) return { topics, lanes: keys.map(({ lane }) => lane) }
+  const sharesTopics = [...waiting].some(
+    ([name, each]) => name !== destination && each.some(({ topic }) => topics.includes(topic)),
+  )
+  if (keys.length <= mostLanes) return { topics, sharesTopics, lanes: keys.map(({ lane }) => lane) }
   const others = [...waiting]
     .filter(([name]) => name !== destination)
     .sort(([, a], [, b]) => a.length - b.length)
     .flatMap(([, each]) => each.filter(({ topic }) => topics.includes(topic)))
-  return { topics, otherLanes: others.slice(0, mostLanes).map(({ lane }) => lane) }
+  return { topics, sharesTopics, otherLanes: others.slice(0, mostLanes).map(({ lane }) => lane) }
 }
 
 function topicsOf(keys: readonly WaitingKey[]): string[] {

@@ -1,0 +1,29 @@
+import type { Failure, RelaySignal } from '@inorder/core'
+import { expect, test } from 'vitest'
+import { createRelayLog, entryOf } from '../src/relay/relay-log.ts'
+
+const event = { id: '7', eventId: 'e', topic: 'orders', key: 'a', attempts: 1 }
+
+function call(destination: string, kind?: Failure['kind']): RelaySignal {
+  const failure = kind && { kind, cause: new Error('status 500') }
+  return { kind: 'published', destination, events: [event], acknowledged: 0, failure, durationMs: 1 } as never
+}
+
+test.each<[string, RelaySignal[], string[]]>([
+  ['nothing for a call that succeeds, or whose outage has its own line', [call('a'), call('a', 'unavailable')], []],
+  [
+    'the first failed attempt of each destination',
+    [call('a', 'unknown'), call('a', 'rejected'), call('b', 'transient')],
+    ['event 7 (orders/a) was not published to a: status 500', 'to b'],
+  ],
+  [
+    'a single attempt in the singular',
+    [{ kind: 'failed', event, held: true, cause: 'no' } as never],
+    ['1 attempt and'],
+  ],
+])('the log has %s', (_, signals, expected) => {
+  const lines: string[] = []
+  const log = createRelayLog({ write: (line: string) => lines.push(line) } as never, false)
+  for (const entry of signals.map(entryOf)) if (entry !== undefined) log.write(entry)
+  expect(lines).toEqual(expected.map((text) => expect.stringContaining(text) as string))
+})
