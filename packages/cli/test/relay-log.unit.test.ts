@@ -14,7 +14,7 @@ test.each<[string, RelaySignal[], string[]]>([
   [
     'the first failed attempt of each destination',
     [call('a', 'unknown'), call('a', 'rejected'), call('b', 'transient')],
-    ['event 7 (orders/a) was not published to a: status 500', 'to b'],
+    ['event 7 (orders/a) to a failed: status 500', 'to b'],
   ],
   [
     'a single attempt in the singular',
@@ -23,7 +23,7 @@ test.each<[string, RelaySignal[], string[]]>([
   ],
 ])('the log has %s', (_, signals, expected) => {
   const lines: string[] = []
-  const log = createRelayLog({ write: (line: string) => lines.push(line) } as never, false)
+  const log = createRelayLog({ write: (line: string) => lines.push(line) }, false)
   for (const entry of signals.map(entryOf)) if (entry !== undefined) log.write(entry)
   expect(lines).toEqual(expected.map((text) => expect.stringContaining(text) as string))
 })

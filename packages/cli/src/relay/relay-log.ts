@@ -108,7 +108,7 @@ function failedAttempt(signal: RelaySignal & { kind: 'published' }): LogEntry | 
   if (failure === undefined || failure.kind === 'unavailable' || event === undefined) return undefined
   const { id, topic, key } = event
   const cause = messageWithCause(failure.cause)
-  const message = `event ${id} (${topic}/${key ?? 'no key'}) was not published to ${destination}: ${cause}`
+  const message = `an attempt to publish event ${id} (${topic}/${key ?? 'no key'}) to ${destination} failed: ${cause}`
   return { ...entry('warn', message, { signal: signal.kind, destination, id, topic, key, cause }), series: destination }
 }
 

@@ -90,12 +90,13 @@ interface OwnRunner {
  */
 async function balanced<Tx, T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promise<T> {
   const runner = runnerOf(tx) as unknown as OwnRunner
-  if (runner.transactionDepth !== 1) return work(tx)
+  const isNested = (): boolean => runner.transactionDepth > 1
+  if (isNested()) return work(tx)
   const release = runner.release.bind(runner)
   runner.release = refuseRelease
   try {
     const result = await work(tx)
-    while (runner.transactionDepth > 1) await runner.commitTransaction()
+    while (isNested()) await runner.commitTransaction()
     return result
   } catch (error) {
     for (let open = runner.transactionDepth; open > 1; open--) await runner.rollbackTransaction().catch(() => undefined)

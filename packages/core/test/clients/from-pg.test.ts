@@ -53,7 +53,7 @@ describe('a client of the pool', () => {
     const { outbox, pool } = fixture
     const ended = outbox.transaction(pool, async (tx) => {
       await outbox.enqueue(tx, event)
-      ;(tx as pg.PoolClient).release()
+      inside(tx).release()
     })
     await expect(ended).rejects.toThrow('Do not release')
     expect(await fixture.states()).toEqual({})

@@ -30,7 +30,7 @@ export interface Features {
   /** Its statements pass no code of ours, so one that follows a ROLLBACK in SQL commits on its own. */
   readonly isUnguarded?: true
   /** A ROLLBACK that passes the guard of its handle. */
-  readonly unseenRollback?: (tx: unknown) => unknown
+  readonly unseenRollback?: (tx: unknown) => Promise<unknown>
   /** Prepares to insert the order 1 by a detour, and returns the function that sends it. */
   readonly detour?: (tx: unknown) => () => PromiseLike<unknown>
   /** Whether it opens its own sessions, or another client must. */
