@@ -146,7 +146,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
         emit({ kind: 'breaker', destination: down, open: true, cause: failure.cause })
     } else if (isUnsent !== true && (failure?.kind === 'rejected' || failure?.kind === 'transient'))
       answered(destination)
-    breakers.probeEnded(run.key.lane, now)
+    breakers.probeEnded(run.key.lane, now, isUnsent === true ? undefined : failure?.cause)
   }
 
   function answered(destination: string): void {

@@ -38,8 +38,8 @@ export interface Breakers {
   answered(destination: string): string[]
   /** Closes the breakers whose pause has ended and that no event waits for: no probe ever would. Returns their names. */
   closeUnused(waitedFor: Pick<ReadonlySet<string>, 'has' | 'size'>, now: number): string[]
-  /** A probe ended without any answer. */
-  probeEnded(lane: string, now: number): void
+  /** A probe ended without any answer. Its cause replaces the earlier one, which may be repaired by now. */
+  probeEnded(lane: string, now: number, cause?: unknown): void
   /** True while no breaker blocks this destination. */
   closed(destination: string): boolean
   /** When a lane of this destination may be the next probe: Infinity while a probe is in flight. */
@@ -133,9 +133,13 @@ export function createBreakers(pause: BreakerPause): Breakers {
       for (const name of unused) states.delete(name)
       return unused
     },
-    probeEnded(lane, now) {
+    probeEnded(lane, now, cause) {
       for (const [destination, probe] of probing) if (probe === lane) probing.delete(destination)
-      for (const state of states.values()) if (state.probe === lane) again(state, now)
+      for (const state of states.values()) {
+        if (state.probe !== lane) continue
+        state.cause = cause ?? state.cause
+        again(state, now)
+      }
     },
     closed: (destination) => !states.has(destination) && !states.has(wholePublisher),
     probeAt: (destination) => Math.max(nextProbeAt(destination, destination), nextProbeAt(wholePublisher, destination)),
