@@ -62,8 +62,7 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       if (runner.isReleased || !runner.isTransactionActive) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction: (db, work) =>
-      libraryTransaction(beginner<TypeOrmManagerOf<D>>(db, 'transaction'), { work: (tx) => balanced(tx, work), check }),
+    transaction: (db, work) => transaction(db, (tx) => work(tx as TypeOrmManagerOf<D>)),
     async connect() {
       const pool = poolOf(dataSource)
       if (pool === undefined) {
@@ -77,32 +76,44 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
   }
 }
 
-interface OwnRunner {
-  readonly transactionDepth: number
-  release(): unknown
-  commitTransaction(): Promise<void>
+interface OwnRunner extends TypeOrmQueryRunner {
+  transactionDepth: number
+  release: () => unknown
   rollbackTransaction(): Promise<void>
 }
 
 /**
- * TypeORM ends only the innermost transaction of a runner. After a `startTransaction` of the work without its end, or a
- * `release`, the connection would go back to the pool in an open transaction.
+ * TypeORM ends only the innermost transaction of a query runner, and then releases it. If the work has left a nested one open, it
+ * would report a commit that did not happen, and the pool would get an open transaction. So the release waits for our check.
  */
-async function balanced<Tx, T>(tx: Tx, work: (tx: Tx) => Promise<T>): Promise<T> {
-  const runner = runnerOf(tx) as unknown as OwnRunner
-  const isNested = (): boolean => runner.transactionDepth > 1
-  if (isNested()) return work(tx)
-  const release = runner.release.bind(runner)
-  runner.release = refuseRelease
+async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) => Promise<T>): Promise<T> {
+  const held: { runner?: OwnRunner; release?: () => unknown; isDue?: true } = {}
+  async function holding(tx: TypeOrmEntityManager): Promise<T> {
+    const runner = runnerOf(tx) as OwnRunner
+    if (runner.transactionDepth !== 1) return work(tx)
+    Object.assign(held, { runner, release: runner.release })
+    runner.release = refuseRelease
+    try {
+      return await work(tx)
+    } finally {
+      runner.release = () => (held.isDue = true)
+    }
+  }
   try {
-    const result = await work(tx)
-    while (isNested()) await runner.commitTransaction()
-    return result
-  } catch (error) {
-    for (let open = runner.transactionDepth; open > 1; open--) await runner.rollbackTransaction().catch(() => undefined)
-    throw error
+    const result = await libraryTransaction(beginner(db, 'transaction'), { work: holding, check })
+    if (held.runner?.isTransactionActive !== true) return result
+    throw new OutboxError(
+      'NOT_IN_TRANSACTION',
+      'A nested transaction of TypeORM was still open at the end, so all is rolled back. Await each one, and end it.',
+    )
   } finally {
-    runner.release = release
+    const { runner, release, isDue } = held
+    if (runner?.isTransactionActive === true) {
+      runner.transactionDepth = 1
+      await runner.rollbackTransaction().catch(() => undefined)
+    }
+    if (runner !== undefined) Object.assign(runner, { release })
+    if (isDue) await runner?.release()
   }
 }
 
@@ -121,6 +132,11 @@ function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: ()
     // Streams use the client of pg.
     connect: async () =>
       revocablePg(await (runner as unknown as { connect(): Promise<object> }).connect(), isOver, calls),
+  })
+  // Subscribers read the data of `save` from the real runner.
+  Object.defineProperty(queryRunner, 'data', {
+    get: (): unknown => Reflect.get(runner, 'data'),
+    set: (data: unknown) => Reflect.set(runner, 'data', data),
   })
   return Object.assign(manager, { queryRunner })
 }

@@ -49,10 +49,18 @@ clientPromises(
 )
 
 describe('TypeORM: outbox.transaction', () => {
+  const select = (manager: EntityManager): Promise<unknown> => manager.query('select 1')
   const noStock = (): Promise<never> => Promise.reject(new Error('no stock'))
 
   it.each<[string, (runner: QueryRunner) => Promise<unknown>, RegExp | undefined]>([
-    ['leaves a savepoint open', (runner) => runner.startTransaction(), undefined],
+    ['ends a savepoint', ({ manager }) => manager.transaction(select), undefined],
+    ['leaves a savepoint open', (runner) => runner.startTransaction(), /nested transaction/],
+    [
+      'does not await a nested transaction',
+      ({ manager }) => Promise.resolve(void manager.transaction(select).catch(() => undefined)),
+      /nested transaction|savepoint/,
+    ],
+    ['nests two at once', ({ manager }) => Promise.all([1, 2].map(() => manager.transaction(select))), /savepoint/],
     ['throws in a savepoint', (runner) => runner.startTransaction().then(noStock), /no stock/],
     ['releases its query runner', async (runner) => runner.release(), /Do not release/],
   ])('ends as it reports, if the work %s', async (_, misuse, error) => {
@@ -62,9 +70,18 @@ describe('TypeORM: outbox.transaction', () => {
       await misuse(runnerOf(tx))
     })
     await (error === undefined ? ended : expect(ended).rejects.toThrow(error))
-    const leftOpen = `select from pg_stat_activity where datname = current_database() and state = 'idle in transaction'`
+    const leftOpen = `select from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'`
     expect((await shop.admin.query(leftOpen)).rowCount).toBe(0)
     expect(await shop.take()).toMatchObject({ events: error === undefined ? 1 : 0 })
+  })
+})
+
+it('TypeORM: subscribers get the data that the handler of a consumer gives its query runner', async () => {
+  await using shop = await openShop(open)
+  await shop.library.begin((tx) => {
+    runnerOf(shop.library.client.revocable?.(tx, () => false)).data = { user: 7 }
+    expect(runnerOf(tx).data).toEqual({ user: 7 })
+    return Promise.resolve()
   })
 })
 

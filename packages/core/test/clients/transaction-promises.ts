@@ -216,6 +216,25 @@ export function transactionPromises(open: OpenLibrary, { savepoints }: Features)
     }
   })
 
+  if (savepoints !== undefined)
+    it('outbox.transaction has committed if it resolves, although a savepoint in it is not awaited', async () => {
+      await using own = await openShop(open)
+      let nested: Promise<unknown> | undefined
+      const ended = own.outbox.transaction(own.library.db, async (tx) => {
+        await own.outbox.enqueue(tx, event)
+        nested = savepoints(tx, async (inner) => {
+          await own.library.run(inner, 'select 1')
+        }).catch(() => undefined)
+      })
+      const events = await ended.then(
+        () => 1,
+        () => 0,
+      )
+      await nested
+      // Prisma rejects, and the savepoint then commits everything.
+      expect((await own.take()).events).toBeGreaterThanOrEqual(events)
+    })
+
   it('a connection that breaks during a transaction discards both, and the library reconnects', async () => {
     const work = shop.outbox.transaction(shop.library.db, async (tx) => {
       await both(tx)
