@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { firstLane } from '../../src/contract/lane.ts'
 import { createInFlight } from '../../src/relay/in-flight.ts'
+import type { Key } from '../../src/relay/keys/key.ts'
 import type { Keys } from '../../src/relay/keys/keys.ts'
 import { usualLimits } from '../../src/relay/limits.ts'
 import { createBreakers } from '../../src/relay/publish/breaker.ts'
@@ -58,4 +59,29 @@ it.each<[string, 'park' | 'readAgain', (keys: Keys) => unknown]>([
   disturb(keys)
   readyOf(keys, {}).start(0)
   expect(keys.due(0)).toEqual(all)
+})
+
+// Otherwise some key is always being read, and each event is read twice until the backlog ends.
+it.each<[string, (keys: Keys, key: Key) => unknown]>([
+  [
+    'whose call has ended',
+    (keys, key) => {
+      keys.started(key, 1)
+      keys.answered(key, undefined)
+    },
+  ],
+  [
+    'that was just read',
+    (keys, key) => {
+      keys.started(key, 2)
+      keys.answered(key, { is: 'to-read' })
+      keys.read(key, { lane: key.lane, rows: [eventRow('4')], waitsMs: null }, 2, 0)
+    },
+  ],
+])('a key %s keeps its events while others of its line are read', (_, goOn) => {
+  const keys = someKeys()
+  const key = keyWith(keys, [eventRow('1'), eventRow('2')], firstLane(1))
+  keys.readAgain(keyWith(keys, [eventRow('3')], firstLane(2)))
+  goOn(keys, key)
+  expect(key.queue).toHaveLength(1)
 })

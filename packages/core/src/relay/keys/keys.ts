@@ -54,7 +54,7 @@ export interface Keys {
   due(now: number): Key[]
   /** A single key was read, with at most `limit` events. */
   read(key: Key, page: KeyPage | undefined, limit: number, now: number): void
-  /** Puts a key that has events into the line of their destination. */
+  /** Puts a key that has events from a poll into the line of their destination. */
   lineUp(key: Key): void
   /** Drops the queue of a key that will not publish soon. */
   park(key: Key): void
@@ -195,7 +195,8 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     become(key, turn, toRead)
   }
 
-  function lineUp(key: Key): void {
+  /** Only a key from a poll queues behind called keys. If all did, some key would always be called, and all be read twice. */
+  function lineUp(key: Key, isFromPoll = false): void {
     const { turn, queue } = key
     if (queue[0] === undefined) {
       become(key, idle, key.source)
@@ -207,7 +208,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     const hasTurn = turn.is === 'called' || (turn.is === 'publishing' && key.budget === 'slow')
     const line = hasTurn ? undefined : places.lines.get(destination)
     if (line?.parked.size) park(key, { is: 'waiting', destination })
-    else if (line?.called.size) readAgain(key, { is: 'waiting', destination })
+    else if (isFromPoll && line?.called.size) readAgain(key, { is: 'waiting', destination })
     else become(key, { is: 'waiting', destination }, key.source)
   }
 
@@ -256,7 +257,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
 
   function shed(budget: Key['budget']): void {
     limits.onReached?.('queue')
-    for (const key of places.filled) lineUp(key)
+    for (const key of places.filled) lineUp(key, true)
     const loaded = places.withEvents().filter((key) => key.budget === budget && key.queue.length > 0)
     places.moveToFront(loaded, park)
   }
@@ -327,7 +328,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       own(key).source = hasCaughtUp ? polled : toRead
       lineUp(key)
     },
-    lineUp,
+    lineUp: (key) => lineUp(key, true),
     park: (key) => park(key),
     readAgain: (key) => readAgain(key),
     started(key, events) {
