@@ -101,7 +101,7 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
   }
   try {
     const result = await libraryTransaction(beginner(db, 'transaction'), { work: holding, check })
-    if (held.runner?.isTransactionActive !== true) return result
+    if ((held.runner?.transactionDepth ?? 0) === 0) return result
     throw new OutboxError(
       'NOT_IN_TRANSACTION',
       'A nested transaction of TypeORM was still open at the end, so all is rolled back. Await each one, and end it.',

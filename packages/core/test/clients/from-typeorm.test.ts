@@ -76,6 +76,14 @@ describe('TypeORM: outbox.transaction', () => {
   })
 })
 
+it('TypeORM: outbox.transaction resolves after its commit, although a subscriber has begun the next one', async () => {
+  await using shop = await openShop(open)
+  const db = shop.library.db as DataSource
+  db.subscribers.push({ afterTransactionCommit: ({ queryRunner }) => void queryRunner.startTransaction() })
+  await shop.outbox.transaction(db, (tx) => shop.outbox.enqueue(tx, event))
+  expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
 it('TypeORM: subscribers get the data that the handler of a consumer gives its query runner', async () => {
   await using shop = await openShop(open)
   await shop.library.begin((tx) => {
