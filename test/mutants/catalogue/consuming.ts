@@ -19,8 +19,8 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     name: 'handler-without-its-claim',
     breaks: 'A handler runs although its claim has failed.',
     file: transaction,
-    text: '(await run(tx, claim)) < handlers.length',
-    becomes: '(await run(tx, claim)) < 0',
+    text: '(await session.run(claim)).rows.length < handlers.length',
+    becomes: '(await session.run(claim)).rows.length < 0',
     test: effects('runs no handler for an event that another replica has handled since it was read'),
   },
   {
