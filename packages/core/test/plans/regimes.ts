@@ -58,8 +58,12 @@ export const usual: Regime['expected'] = {
     indexes: { events: 'events_pkey', e: 'events_pkey' },
     buffers: pages({ scans: 2 * heads, written: heads }),
   },
-  // All but one are duplicates.
-  store: { indexes: { e: 'events_event_id_key' }, buffers: pages({ scans: heads, rows: heads, written: 1 }) },
+  // All but one are duplicates. Each id is looked up in two tables. The ids are random, and so is whether the planner
+  // takes a bitmap for the single row of one.
+  store: {
+    indexes: { e: ['events_event_id_key', 'a bitmap of events_event_id_key'] },
+    buffers: pages({ scans: 2 * heads, rows: heads, written: 1 }),
+  },
 }
 
 export const hotKey: Regime = {
