@@ -42,6 +42,11 @@ export interface ReceivedMessage {
    * event id, so it must be the same for each delivery.
    */
   readonly raw: unknown
+  /**
+   * When the broker got the message. Set it if the broker keeps acknowledged messages, so that a lost group reads them again.
+   * The inbox then holds a message that it may have handled and forgotten.
+   */
+  readonly storedAt?: Date
   /** @throws Error with the reason, if the message is not an event of an outbox. */
   decode(): DeliveredEvent
 }
