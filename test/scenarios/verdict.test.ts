@@ -39,8 +39,8 @@ const since = (interval: string): Record<string, string> => ({ key: `'k'`, ready
 const old = since('10 s')
 const fresh = { key: `'k'` }
 
-/** A new state of `why` does not compile until it has a case. */
-const cases: Readonly<Record<Exclude<WhyState, 'published' | 'discarded' | 'unknown'>, readonly Case[]>> = {
+/** A new state of `why` does not compile until it has a case. Only an inbox skips, and its tests have those cases. */
+const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discarded' | 'unknown'>, readonly Case[]>> = {
   'no-relay': [
     { name: 'no relay runs', cause: ({ insert }) => insert(1, old), headline: /^No relay is running/, health: 1 },
     {

@@ -26,13 +26,14 @@ const dates = {
   publishedTo: 'published before it',
 } as const
 
-export type FilterOption = keyof typeof texts | keyof typeof dates
+export type FilterOption = keyof typeof texts | keyof typeof dates | 'skipped'
 
 /** Adds options that select events. */
 export function addFilterOptions(command: Command, names: readonly FilterOption[]): Command {
   for (const name of names) {
     const flag = `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
-    if (name in dates) {
+    if (name === 'skipped') command.option(flag, 'only events that an inbox skipped for lack of a handler')
+    else if (name in dates) {
       const about = dates[name as keyof typeof dates]
       command.addOption(new Option(`${flag} <time>`, about).argParser(parseTime))
     } else {
@@ -51,7 +52,7 @@ export function filterOf(own: Readonly<Record<string, unknown>>, named: readonly
   const entries = Object.entries({ error: own.cause, ...others }).flatMap(([name, value]): [string, unknown][] => {
     if (value === undefined) return []
     if (name in texts) return [[texts[name as keyof typeof texts][0], value]]
-    return name in dates ? [[name, value]] : []
+    return name in dates || name === 'skipped' ? [[name, value]] : []
   })
   const ids = [...id, ...eventId, ...named]
   return { ...Object.fromEntries(entries), ...(ids.length === 0 ? {} : idFilterOf(ids)) }

@@ -1,3 +1,5 @@
+import type { EventFacts } from '@inorder/core'
+import type { Vocabulary } from '@inorder/core/watch'
 import Table from 'cli-table3'
 import { createColors } from 'picocolors'
 import type { Io } from './io.ts'
@@ -81,6 +83,10 @@ export function printable(text: string): string {
 /** A state for people. Flags and JSON say `published` also in an inbox. */
 export function stateName(state: string, { published }: { readonly published: string }): string {
   return state === 'published' ? published : state
+}
+
+export function statusName({ status, skipped }: EventFacts, terms: Vocabulary): string {
+  return skipped === true ? 'skipped' : stateName(status, terms)
 }
 
 /** A time for people, to the second. */

@@ -28,6 +28,7 @@ const labelled = (label: string, text: string): string => `${label.padEnd(9)} ${
 function commandFor({ cause, event }: VerdictProblem): string {
   if (cause === 'failed') return 'failed groups'
   if (cause === 'paused') return 'blocked'
+  if (cause === 'skipped') return 'events --skipped'
   return event === null ? 'relays' : `why ${event}`
 }
 

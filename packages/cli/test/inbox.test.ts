@@ -85,6 +85,6 @@ describe('migrate', () => {
       steps.push((await run(`migrate status --schema ${schema}`, own)).stdout.includes('inbox-0001'))
     }
     expect(steps).toEqual([false, false, true, false])
-    expect(await own.replica({ name: 'new' }).migrate()).toEqual({ applied: ['inbox-0001'] })
+    expect(await own.replica({ name: 'new' }).migrate()).toEqual({ applied: ['inbox-0001', 'inbox-0002'] })
   })
 })

@@ -1,6 +1,7 @@
 import type { Failure, RelaySignal } from '@inorder/core'
 import { expect, test } from 'vitest'
-import { createRelayLog, entryOf } from '../src/relay/relay-log.ts'
+import { createRelayLog } from '../src/relay/relay-log.ts'
+import { entryOf } from '../src/relay/signal-entry.ts'
 
 const event = { id: '7', eventId: 'e', topic: 'orders', key: 'a', attempts: 1 }
 

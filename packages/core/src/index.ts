@@ -94,6 +94,8 @@ export type { Claim } from './storage/consume/claim-event.ts'
 
 // Operating
 export type { Operator, OperatorOptions } from './operate/operator.ts'
+export type { EventKind, HandlerSet } from './contract/handler-set.ts'
+export type { Logger } from './contract/logger.ts'
 export type {
   CommonFilter,
   DiscardFilter,
@@ -104,6 +106,7 @@ export type {
   ReplayFilter,
   RequeueFilter,
   RescheduleFilter,
+  SkippedFilter,
 } from './operate/filter.ts'
 export type { RequeueOptions, VerbOptions, VerbProgress, VerbReport } from './operate/verb-options.ts'
 export type { ReplayReport, RescheduleOptions } from './operate/verbs.ts'

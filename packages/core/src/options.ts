@@ -1,3 +1,4 @@
+import { type Logger, loggerOption } from './contract/logger.ts'
 import {
   checkOptions,
   clientOption,
@@ -164,6 +165,10 @@ export interface RelayOptions {
   readonly listen?: boolean
   /** Called when an event becomes `failed` or `held`: alert someone. Errors it throws are reported, not raised. */
   readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
+  /**
+   * Gets what needs a person, at a bounded rate: pino, or `console`. Default: process warnings, unless `onSignal` is set.
+   */
+  readonly logger?: Logger
   /** Called with every signal of the relay. Must be quick and must not throw. */
   readonly onSignal?: (signal: RelaySignal) => void
   /** Source of the jitter, from 0 to 1, for reproducible tests. Default Math.random. Any other value counts as 1. */
@@ -247,6 +252,7 @@ export const relayTable: OptionTable = {
   statementTimeoutMs: ms(100),
   listen: flagOption(),
   onFailed: functionOption(),
+  logger: loggerOption(),
   onSignal: functionOption(),
   random: functionOption(),
 }
@@ -283,12 +289,15 @@ export function readOutboxOptions<Tx, Db, Given extends Tx, Schemas extends Even
 }
 
 export interface RelaySettings
-  extends Required<Omit<RelayOptions, 'topics' | 'maxPerSecond' | 'onExhausted' | 'onFailed' | 'onSignal' | OldName>> {
+  extends Required<
+    Omit<RelayOptions, 'topics' | 'maxPerSecond' | 'onExhausted' | 'onFailed' | 'logger' | 'onSignal' | OldName>
+  > {
   readonly onExhausted: 'skip' | 'block'
   readonly topics: readonly string[] | null
   readonly isRetentionExplicit: boolean
   readonly maxPerSecond: RelayOptions['maxPerSecond'] | undefined
   readonly onFailed: RelayOptions['onFailed'] | undefined
+  readonly logger: Logger | undefined
   readonly onSignal: RelayOptions['onSignal'] | undefined
 }
 
@@ -323,6 +332,7 @@ export function readRelayOptions(options: RelayOptions, owner = 'createRelay'): 
     statementTimeoutMs: given.statementTimeoutMs ?? 30_000,
     listen: given.listen ?? true,
     onFailed: given.onFailed,
+    logger: given.logger,
     onSignal: given.onSignal,
     random: given.random ?? Math.random,
   }

@@ -32,6 +32,7 @@ export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
 export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
 export type { VerdictCause, VerdictProblem } from './operate/verdict/problem.ts'
 export type { Verdict } from './operate/verdict/verdict.ts'
+export { type LogEntry, logEntryOf } from './relay/log-entry.ts'
 export type { HistoryStep } from './storage/operate/count-history.ts'
 export type { ListedState } from './storage/operate/list-in-state.ts'
 

@@ -28,18 +28,27 @@ export interface Preview {
 /** To find the cause of 10,000 usual errors takes the server 180 ms. */
 export const groupedFailures = 2000
 
-const eventVerbs = ['requeue', 'discard', 'replay', 'now'] as const
+const eventVerbs = ['requeue', 'discard', 'replay', 'skipped', 'now'] as const
 
 export type EventVerb = (typeof eventVerbs)[number]
 
 export function buttonOf(verb: EventVerb, { publish }: Vocabulary): string {
-  return capital({ requeue: 'requeue', discard: 'discard', replay: `${publish} again`, now: `${publish} now` }[verb])
+  return capital(
+    {
+      requeue: 'requeue',
+      discard: 'discard',
+      replay: `${publish} again`,
+      skipped: `${publish} now`,
+      now: `${publish} now`,
+    }[verb],
+  )
 }
 
 const isEventVerb = (verb: string | undefined): verb is EventVerb => eventVerbs.includes(verb as EventVerb)
 
 function runVerb(operator: Operator, verb: EventVerb, id: string, options: VerbOptions): Promise<VerbReport> {
   const filter = { ids: [id] }
+  if (verb === 'skipped') return operator.replay({ ...filter, skipped: true }, options)
   return verb === 'now' ? operator.reschedule(filter, { ...options, at: 'now' }) : operator[verb](filter, options)
 }
 

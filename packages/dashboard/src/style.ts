@@ -56,7 +56,7 @@ h2 small{font-weight:400;margin-left:.4rem}
 p.error,h1 .error{display:block;background:var(--card);border:1px solid var(--line);border-radius:6px;padding:.45rem .7rem}.minor p.error{background:var(--soft)}
 pre{background:var(--soft);margin:0 1rem 1rem;padding:.8rem;white-space:pre-wrap;overflow-wrap:anywhere;border-radius:6px}
 
-.tiles{display:grid;grid-template-columns:repeat(6,minmax(0,1fr));gap:.75rem}
+.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(7rem,1fr));gap:.75rem}
 .tiles a{display:grid;align-content:start;padding:.65rem 1rem;color:var(--ink);text-decoration:none}.tiles a:hover{border-color:var(--chart)}
 .tiles b{font-size:1.6rem;line-height:1.25;font-variant-numeric:tabular-nums;color:var(--tone,var(--ink))}
 .tiles span{font-weight:500}.tiles small{font-size:.78rem;line-height:1.3}

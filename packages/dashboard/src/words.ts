@@ -7,6 +7,9 @@ export const capital = (text: string): string => text.charAt(0).toUpperCase() + 
 export const stateName = (state: string, { published }: Vocabulary): string =>
   state === 'published' ? published : state
 
+export const statusOf = ({ status, skipped }: EventFacts): EventFacts['status'] | 'skipped' =>
+  skipped ? 'skipped' : status
+
 /** A duration in one unit. */
 export function span(ms: number): string {
   const seconds = Math.max(0, ms) / 1000

@@ -64,7 +64,7 @@ export const operating: readonly Mutant[] = [
     promise: 'operator',
     breaks: 'A filter whose only field is undefined discards the whole outbox.',
     file: core('operate/filter.ts'),
-    text: 'Object.values(given).every((value) => value === undefined)',
+    text: 'Object.values(given).every((value) => value === undefined || value === false)',
     becomes: 'Object.keys(given).length < 0',
     test: at('operate/empty-filters.test.ts', 'is refused by %s, and changes nothing'),
   },

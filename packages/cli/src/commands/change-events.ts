@@ -45,7 +45,7 @@ export function addChangeCommands(program: Command, runner: Runner): void {
   runner(
     addFilterOptions(
       withEvents(program.command('erase').description('remove the payload, headers and error texts of events')),
-      common,
+      [...common, 'skipped'],
     ),
     erase,
   )
@@ -54,7 +54,7 @@ export function addChangeCommands(program: Command, runner: Runner): void {
       withEvents(
         program.command('replay').description('publish published events again; in an inbox, run their handlers again'),
       ),
-      [...common, 'publishedFrom', 'publishedTo'],
+      [...common, 'skipped', 'publishedFrom', 'publishedTo'],
     ),
     replay,
   )

@@ -7,7 +7,7 @@ import { addFilterOptions, filterOf } from '../filter-options.ts'
 import { parseRowId, referenceOf } from '../ids.ts'
 import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { age, plural, short, stateName, time } from '../output.ts'
+import { age, plural, short, stateName, statusName, time } from '../output.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
@@ -35,6 +35,7 @@ export function addEventCommands(program: Command, runner: Runner): void {
         'key',
         'lane',
         'type',
+        'skipped',
         'error',
         'outcome',
         'createdAfter',
@@ -136,11 +137,13 @@ function explain(
     const type = event.type === null ? '' : `  ${event.type}`
     line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
     line(
-      `${stateName(event.status, terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
+      `${statusName(event, terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
     )
   }
   for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))
     line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${shortError(error, 120)}`)
+  const stack = failures[0]?.stack
+  if (stack !== undefined) for (const text of ['stack of the last attempt:', ...stack.split('\n')]) line(text)
 }
 
 async function events(context: Context, _: readonly string[], own: Record<string, unknown>): Promise<number> {
@@ -167,7 +170,7 @@ export async function listEvents(
       { title: 'topic', of: ({ topic }) => topic },
       { title: 'key', of: ({ key }) => short(key, 40) },
       { title: 'type', of: ({ type }) => type },
-      { title: 'status', of: (row) => stateName(row.status, named) },
+      { title: 'status', of: (row) => statusName(row, named) },
       { title: 'attempts', of: ({ attempts }) => attempts, right: true },
       { title: 'age', of: ({ createdAtMs }) => age(now - createdAtMs), right: true },
       { title: 'last error', of: ({ lastError }) => shortError(lastError) },

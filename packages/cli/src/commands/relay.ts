@@ -10,7 +10,7 @@ import { configuredRelay } from '../relay/configured-relay.ts'
 import type { HttpServer } from '../relay/http-routes.ts'
 import type { Metrics } from '../relay/metrics.ts'
 import { liveness, longestFindMs, readiness } from '../relay/probes.ts'
-import { createRelayLog, entry, entryOf, type RelayLog } from '../relay/relay-log.ts'
+import { createRelayLog, entry, type RelayLog } from '../relay/relay-log.ts'
 import { type RelayWatch, watchRelay } from '../relay/watch-relay.ts'
 import { parseGrace } from '../times.ts'
 import { parsePort, parseSchemas, schemasOf, serveDashboard } from './dashboard.ts'
@@ -50,6 +50,7 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   const config = await context.config()
   const given = { ...(await relayOptions(context)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)
+  const { entryOf } = await import('../relay/signal-entry.ts')
   for (const sentence of config.unused) log.write(entry('warn', sentence))
   if (options.dryRun) return await (await loadDryRun()).dryRun(context, { relay: given, schemas, dashboard })
   const watch = watchRelay()

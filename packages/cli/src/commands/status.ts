@@ -31,6 +31,9 @@ const columnsOf = (terms: Vocabulary): readonly Column<Row>[] => [
   { title: 'scheduled', of: ({ scheduled }) => count(scheduled), right: true },
   { title: 'held', of: ({ held }) => count(held), right: true },
   { title: 'failed', of: ({ failed }) => count(failed), right: true },
+  ...(terms.isInbox
+    ? [{ title: 'skipped', of: ({ skipped }: Row) => skipped && count(skipped), right: true as const }]
+    : []),
   { title: terms.published, of: ({ published }) => `~${published.about}`, right: true },
 ]
 

@@ -9,7 +9,8 @@ import type { HttpServer } from './http-routes.ts'
 import { manyLiveness, manyReadiness } from './many-probes.ts'
 import type { Metrics } from './metrics.ts'
 import { longestFindMs } from './probes.ts'
-import { entry, entryOf, type LogEntry, type RelayLog } from './relay-log.ts'
+import { entry, type LogEntry, type RelayLog } from './relay-log.ts'
+import { entryOf } from './signal-entry.ts'
 
 export interface ManyOrders {
   /** Names or patterns of schemas. */

@@ -2,6 +2,8 @@ import { sessionsOfARelay } from '../connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { DecodedEvent, EventRegistry, EventSchemas } from '../contract/event-registry.ts'
+import type { HandlerSet } from '../contract/handler-set.ts'
+import type { Logger } from '../contract/logger.ts'
 import {
   clientOption,
   functionOption,
@@ -72,7 +74,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly receiver: Receiver
   /** An event goes to the handler of its type, or else of its topic. */
   readonly handlers: NoInfer<ConsumerHandlers<Given, Schemas>>
-  /** For events without a named handler. Default: they are skipped, and stay in the inbox for a replay. */
+  /** For events without a named handler. Default: the inbox records them as skipped, and keeps them for a replay. */
   readonly otherwise?: NoInfer<ConsumerHandler<Given>>
   /** Decodes and types payloads, from `defineEvents`. A payload that its schema refuses is held immediately. Default: bytes. */
   readonly events?: EventRegistry<Schemas>
@@ -127,6 +129,11 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly traceHandler?: TraceHandler
   /** Called when an event becomes `held` or `failed`: alert someone. Errors it throws are reported, not raised. */
   readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
+  /**
+   * Gets what needs a person, such as the error of a handler with its stack, at a bounded rate: pino, or `console`. Default:
+   * process warnings, unless `onSignal` is set.
+   */
+  readonly logger?: Logger
   /** Called with every signal of the consumer. Must be quick and must not throw. */
   readonly onSignal?: (signal: ConsumerSignal) => void
 }
@@ -155,6 +162,7 @@ export const relayOptionNames = [
   'statementTimeoutMs',
   'listen',
   'onFailed',
+  'logger',
 ] as const
 
 /** Those of the relay, one that stores messages, and one for the application. */
@@ -214,5 +222,16 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
     maxBacklog: given.maxBacklog ?? 100_000,
     retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,
     onExhausted: given.onExhausted ?? 'block',
+  }
+}
+
+/** Without names that no event can have, because the database could not store them. */
+export function handlerSetOf({ handlers, events, otherwise }: ConsumerSettings): HandlerSet {
+  const names = Object.keys(events?.definitions ?? handlers).filter(
+    (name) => name.isWellFormed() && !name.includes('\0'),
+  )
+  return {
+    named: Object.fromEntries(names.map((name) => [name, Object.hasOwn(handlers, name)])),
+    otherwise: otherwise !== undefined,
   }
 }

@@ -2,13 +2,17 @@ import { randomUUID } from 'node:crypto'
 import { within } from '../connection/pace.ts'
 import { shareOf } from '../connection/shared-pool.ts'
 import { OutboxError } from '../contract/errors.ts'
-import type { OutboxEvent } from '../contract/event.ts'
+import { wireNames } from '../contract/event.ts'
 import type { EventSchemas } from '../contract/event-registry.ts'
+import { type EventKind, handlerNames, kindText } from '../contract/handler-set.ts'
 import type { ReceiverState } from '../contract/relay-state.ts'
+import { forgottenError } from '../contract/vocabulary.ts'
+import { notify, warnOnce } from '../contract/user-functions.ts'
 import { inboxHistory } from '../migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
 import { readRelayOptions, type RelayOptions } from '../options.ts'
+import { Log } from '../relay/log.ts'
 import { errorText } from '../relay/publish/error-text.ts'
 import { createRelay, leftToStop } from '../relay/relay.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
@@ -20,13 +24,15 @@ import {
   type AnyConsumerOptions,
   type ConsumerOptions,
   type ConsumerSettings,
+  handlerSetOf,
   otherConnections,
   readConsumerOptions,
   relayOptionNames,
 } from './consumer-options.ts'
 import { effectsPublisher } from './effects.ts'
-import { createInboxWriter } from './inbox-writer.ts'
+import { createInboxWriter, type Written } from './inbox-writer.ts'
 import { createNotices, observerOf } from './observer.ts'
+import { OtherReplicas } from './other-replicas.ts'
 import { createReceiving, type ReceiverHealth, type Receiving } from './receiving.ts'
 import { consumerChannel, type ReceiverSignal } from './signals.ts'
 
@@ -67,7 +73,7 @@ export interface ConsumerCounts {
   readonly unreadable: number
   /** Events whose transaction committed. */
   readonly handled: number
-  /** Events without a handler. */
+  /** Events for which no replica had a handler. */
   readonly skipped: number
   readonly failedAttempts: number
   /** Events that became held or failed. */
@@ -120,17 +126,23 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   const { name, client, receiver } = settings
   const names = namesOf(`inbox_${name}`)
   const sender = randomUUID().slice(0, 13)
-  const own = { received: 0, duplicates: 0, unreadable: 0, handled: 0, skipped: 0 }
-  const tell = observerOf(settings)
+  const own = { received: 0, duplicates: 0, unreadable: 0, handled: 0, skipped: 0, failed: 0 }
+  const log = new Log(settings)
+  const tell = observerOf(settings, log, names.schema)
   const notices = createNotices(tell)
+  const warnOfOnFailed = warnOnce('onFailed')
   let running: Running | undefined
   let stopping: Promise<void> | undefined
   let stoppedAt = performance.now()
   let endTolerance: (() => void) | undefined
 
+  const handlers = handlerSetOf(settings)
+  const skipFix = `If they matter, add one and run \`inorder replay --skipped --schema ${names.schema}\`. It has handlers for ${handlerNames(handlers).slice(0, 20).join(', ')}.`
+  const others = new OtherReplicas(handlers)
   const publisher = effectsPublisher(settings, names, {
+    own: handlers,
+    others,
     handled: (events) => void (own.handled += events),
-    skipped,
     warn: notices.warn,
     isDatabaseAnswering: (): boolean => (relay.health().sinceLastFindMs ?? 0) < relaySettings.pollMaxMs + silentMs,
   })
@@ -143,18 +155,21 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     names,
     settings: relaySettings,
     sender,
-    receiver: receiverState,
+    log,
+    replica: {
+      name,
+      state: () => ({ receiver: receiverState(), handlers, handled: own.handled }),
+      see: (live) => others.see(live, performance.now(), relaySettings.leaseMs),
+      skipped,
+    },
     onRunning() {
       endTolerance ??= client.tolerateBreaks?.()
     },
   })
 
-  function skipped({ type, topic }: OutboxEvent, isKnown: boolean): void {
+  function skipped(event: EventKind): void {
     own.skipped += 1
-    const kind = type === null ? `topic ${topic}` : `type ${type}`
-    if (isKnown) return
-    const fix = 'If they matter, add one and replay them in the inbox. `otherwise` ends this notice.'
-    notices.ofSkipped(`The consumer ${name} skips events of ${kind}: it has no handler for them.`, fix)
+    notices.ofUsual(`The consumer ${name} skips events of ${kindText(event)}: it has no handler for them.`, skipFix)
   }
 
   function emit(signal: ReceiverSignal): void {
@@ -183,6 +198,21 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     running?.waker.wake(undefined)
   }
 
+  function onStored({ added, renamed, forgotten }: Written): void {
+    if (added > 0) wake()
+    for (const topic of renamed)
+      notices.ofUsual(
+        `An event of the topic ${topic} has the id of another event. The consumer ${name} handles both, and gives the second a new id.`,
+        `Its header ${wireNames.eventId} has the id that was sent. To keep ids, let the producer give each event its own.`,
+      )
+    for (const event of forgotten) {
+      const cause = new Error(forgottenError)
+      tell({ kind: 'failed', event, held: settings.onExhausted === 'block', cause })
+      notify(() => settings.onFailed?.(event, cause), warnOfOnFailed)
+    }
+    own.failed += forgotten.length
+  }
+
   function prepare(): Running {
     const halt = new AbortController()
     const waker = createWaker(client, names, sender)
@@ -192,7 +222,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       receiver,
       writer: createInboxWriter(session, names, settings),
       isBusy: () => relay.health().waitingKeys.destination > 0,
-      onAdded: wake,
+      onStored,
       emit,
       notice: notices.warn,
       stopped: halt.signal,
@@ -234,7 +264,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
 
   function counts(): ConsumerCounts {
     const { failedAttempts, failed } = relay.counts()
-    return { ...own, failedAttempts, failed }
+    return { ...own, failedAttempts, failed: failed + own.failed }
   }
 
   return {

@@ -2,13 +2,15 @@ import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
 import { orAbort } from '../contract/first-abort.ts'
+import { handlerIn, type HandlerSet, kindText } from '../contract/handler-set.ts'
 import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../contract/publisher.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
-import { handlerName, undecoded } from '../handlers/named-handlers.ts'
+import { undecoded } from '../handlers/named-handlers.ts'
 import { claimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
 import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
 import { runHandlers } from './handler-transaction.ts'
+import type { OtherReplicas } from './other-replicas.ts'
 import { unreadableTopic } from './received-event.ts'
 
 const capabilities: PublisherCapabilities = {
@@ -29,23 +31,30 @@ const serverLaterMs = 1000
 /** Events of failed transactions that are remembered. A forgotten one only shares a transaction once more. */
 const mostAlone = 100_000
 
-export interface Replica {
+export interface EffectsParts {
+  readonly own: HandlerSet
+  readonly others: OtherReplicas
   readonly handled: (events: number) => void
-  readonly skipped: (event: OutboxEvent, isKnown: boolean) => void
   readonly warn: (what: string, fix: string) => void
   readonly isDatabaseAnswering: () => boolean
 }
 
-/** The publisher of an inbox: it runs the handler of each event in a transaction. The events of a call have one handler. */
-export function effectsPublisher(settings: ConsumerSettings, names: Names, replica: Replica): Publisher {
+/**
+ * The publisher of an inbox: it runs the handler of each event in a transaction. The events of a call have one handler.
+ *
+ * A handler that only another replica has is an unavailable destination. So its keys wait without an attempt, until they have
+ * moved to that replica or it has stopped.
+ */
+export function effectsPublisher(settings: ConsumerSettings, names: Names, replica: EffectsParts): Publisher {
   const { name: consumer, client, db, events: registry, otherwise, handlerTimeoutMs: timeoutMs } = settings
-  const { isDatabaseAnswering } = replica
+  const { own, others, isDatabaseAnswering } = replica
   const handlers = new Map(Object.entries(settings.handlers))
   const claimOf = claimStatement(names, timeoutMs + serverLaterMs)
+  const claimForOtherwise = claimStatement(names, timeoutMs + serverLaterMs, 'otherwise')
   const traced = tracing(settings)
   /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
   const alone = new Set<string>()
-  const nameOf = (event: OutboxEvent): string | undefined => handlerName(event, handlers, registry)
+  const nameOf = (event: OutboxEvent): string | undefined => handlerIn(own, event)
 
   function namedHandler(event: OutboxEvent): typeof otherwise {
     const name = nameOf(event)
@@ -70,7 +79,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     const outcome = runHandlers({
       client,
       db,
-      claim: claimOf(events),
+      claim: (events.every((event) => nameOf(event) === undefined) ? claimForOtherwise : claimOf)(events),
       handlers: calls,
       timeoutMs,
       signal,
@@ -83,9 +92,10 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     const [first] = run
     if (first === undefined) return { acknowledged: 0 }
     if (first.topic === unreadableTopic) return { acknowledged: 0, failure: unreadable(first) }
-    if (otherwise === undefined && run.every((event) => namedHandler(event) === undefined)) {
-      for (const event of run) replica.skipped(event, nameOf(event) !== undefined)
-      return { acknowledged: run.length }
+    if (nameOf(first) === undefined) {
+      const better = others.better(first)
+      if (better !== undefined) return { acknowledged: 0, failure: waitsFor(better, first, others.destination(first)) }
+      if (otherwise === undefined) return { acknowledged: run.length }
     }
     const events = first.attempt > 1 || alone.has(first.eventId) ? [first] : run
     const failure = await apply(events, signal)
@@ -112,13 +122,18 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
   return {
     name: `consumer ${consumer}`,
     capabilities,
-    // Each destination may exceed `concurrency` by one, so all events of `otherwise` share one.
-    destination: (event) => (namedHandler(event) === undefined ? 'otherwise' : (nameOf(event) ?? '')),
+    destination: (event) => nameOf(event) ?? others.destination(event),
     publish,
     connect: () => Promise.resolve(),
     check: () => Promise.resolve({ ok: true, findings: [] }),
     close: () => Promise.resolve(),
   }
+}
+
+function waitsFor(replica: string, event: OutboxEvent, destination: string): Failure {
+  const what = `This replica has no handler for events of ${kindText(event)}, but the replica ${replica} has one`
+  const cause = new Error(`${what}. Finish the deployment, so that all replicas have the same handlers`)
+  return { kind: 'unavailable', destination, cause }
 }
 
 async function decoded(

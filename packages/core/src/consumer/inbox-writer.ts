@@ -5,15 +5,17 @@ import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/purge-i
 import {
   countBacklogStatement,
   readCount,
+  readStored,
+  type StoredEvents,
   type ReceivedEvent,
   storeEventsStatement,
 } from '../storage/consumer/store-events.ts'
 import type { Names } from '../storage/names.ts'
 import { maxPurge } from '../storage/purge.ts'
+import type { ConsumerSettings } from './consumer-options.ts'
 import { receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
 
-export interface Written {
-  readonly added: number
+export interface Written extends StoredEvents {
   readonly unreadable: number
 }
 
@@ -33,23 +35,37 @@ interface Entry {
 const mostEvents = 1000
 const mostBytes = 8 * 1024 * 1024
 
+/** More come from a unique index of the user, or from a sequence that is behind. */
+const mostConflicts = 3
+
 const countEveryMs = 1000
 const forgetEveryMs = 3_600_000
 
 export function createInboxWriter(
   session: SqlSession,
   names: Names,
-  { maxBacklog, retainPublishedMs }: { readonly maxBacklog: number; readonly retainPublishedMs: number },
+  {
+    maxBacklog,
+    retainPublishedMs,
+    onExhausted,
+  }: Pick<ConsumerSettings, 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'>,
 ): InboxWriter {
-  const storeEvents = storeEventsStatement(names)
+  const storeEvents = storeEventsStatement(names, onExhausted === 'block' ? 'held' : 'failed')
   let backlog = { events: 0, countedAt: -Infinity }
   let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
 
+  /** A conflict means that a competing insert has committed. The next statement sees its rows. */
   async function insert(entries: readonly Entry[]): Promise<Written> {
     const events = entries.map(({ event }) => event)
-    const added = readCount((await session.run(storeEvents(events))).rows)
-    backlog.events += added
-    return { added, unreadable: events.filter(({ topic }) => topic === unreadableTopic).length }
+    for (let conflicts = 0; ; conflicts++) {
+      try {
+        const stored = readStored((await session.run(storeEvents(events))).rows)
+        backlog.events += stored.added
+        return { ...stored, unreadable: events.filter(({ topic }) => topic === unreadableTopic).length }
+      } catch (error) {
+        if (sqlState(error) !== '23505' || conflicts >= mostConflicts) throw error
+      }
+    }
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */
@@ -66,13 +82,20 @@ export function createInboxWriter(
   }
 
   async function insertEach(batches: readonly (readonly Entry[])[]): Promise<Written> {
-    const sum = { added: 0, unreadable: 0 }
-    for (const batch of batches) {
-      const { added, unreadable } = await insertOrHalve(batch)
-      sum.added += added
-      sum.unreadable += unreadable
+    const parts: Written[] = []
+    for (const batch of batches) parts.push(await insertOrHalve(batch))
+    return {
+      added: parts.reduce((sum, { added }) => sum + added, 0),
+      unreadable: parts.reduce((sum, { unreadable }) => sum + unreadable, 0),
+      renamed: parts.flatMap(({ renamed }) => renamed),
+      forgotten: parts.flatMap(({ forgotten }) => forgotten),
     }
-    return sum
+  }
+
+  /** Half of the retention, because the clock of the broker may be ahead. A scheduled or replayed event is new at the broker. */
+  function entryOf(message: ReceivedMessage): Entry {
+    const isOld = Date.now() - (message.storedAt?.getTime() ?? Infinity) > retainPublishedMs / 2
+    return { message, event: { ...receivedEvent(message), isOld } }
   }
 
   /** The relay purges handled events. These are the ids of discarded ones. A failure waits for the next turn. */
@@ -85,7 +108,7 @@ export function createInboxWriter(
   return {
     async write(messages) {
       if (performance.now() >= forgetAt) await forgetDiscarded()
-      return insertEach(inBatches(messages.map((message) => ({ message, event: receivedEvent(message) }))))
+      return insertEach(inBatches(messages.map(entryOf)))
     },
     async isFull() {
       if (performance.now() >= backlog.countedAt + countEveryMs) {

@@ -1,21 +1,28 @@
 import type { Finding } from '../contract/publisher.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
+import { vocabularyOf } from '../contract/vocabulary.ts'
+import type { Log } from '../relay/log.ts'
 import { errorText } from '../relay/publish/error-text.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
 import type { ConsumerSignal } from './signals.ts'
 
-/** Without an observer, a consumer that cannot receive would be silent. */
-export function observerOf({ name, onSignal }: ConsumerSettings): (signal: ConsumerSignal) => void {
+/** Passes signals that do not come from the relay to the log and to `onSignal`. */
+export function observerOf(
+  { name, onSignal }: ConsumerSettings,
+  log: Log,
+  schema: string,
+): (signal: ConsumerSignal) => void {
   const warn = warnOnce('onSignal')
-  if (onSignal !== undefined) return (signal) => notify(() => onSignal(signal), warn)
+  const origin = { name, terms: vocabularyOf({ schema, isInbox: true }) }
   return (signal) => {
-    if (signal.kind === 'notice') process.emitWarning(`${signal.what} ${signal.fix}`, 'InorderWarning')
-    if (signal.kind !== 'receiver' || signal.cause === undefined) return
-    const what = signal.status === 'not-storing' ? 'store messages' : 'receive'
-    process.emitWarning(
-      `The consumer ${name} cannot ${what}, and retries: ${errorText(signal.cause)}`,
-      'InorderWarning',
-    )
+    if (signal.kind !== 'receiver' && signal.kind !== 'received') log.signal(signal, origin)
+    else if (signal.kind === 'receiver' && signal.cause !== undefined) {
+      const { status } = signal
+      const cause = errorText(signal.cause)
+      const message = `The consumer ${name} cannot ${status === 'not-storing' ? 'store messages' : 'receive'}, and retries: ${cause}`
+      log.write({ level: 'warn', message, fields: { consumer: name, signal: 'receiver', status, cause } })
+    }
+    notify(() => onSignal?.(signal), warn)
   }
 }
 
@@ -23,8 +30,8 @@ export function observerOf({ name, onSignal }: ConsumerSettings): (signal: Consu
 export interface Notices {
   /** Something may be wrong, so the doctor shows it too. */
   readonly warn: (what: string, fix: string) => void
-  /** Many consumers skip events on purpose. */
-  readonly ofSkipped: (what: string, fix: string) => void
+  /** Many programs do this on purpose, such as to skip events. */
+  readonly ofUsual: (what: string, fix: string) => void
   /** The warnings for the heartbeat, the newest first. */
   readonly latest: () => Finding[]
 }
@@ -34,7 +41,7 @@ const mostNotices = 100
 
 export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
   const warnings = new Map<string, Finding>()
-  const skipped = new Set<string>()
+  const usual = new Set<string>()
   return {
     warn(what, fix) {
       if (warnings.has(what)) return
@@ -43,9 +50,9 @@ export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
       warnings.set(what, { severity: 'warning', what, fix })
       tell({ kind: 'notice', what, fix })
     },
-    ofSkipped(what, fix) {
-      if (skipped.has(what) || skipped.size >= mostNotices) return
-      skipped.add(what)
+    ofUsual(what, fix) {
+      if (usual.has(what) || usual.size >= mostNotices) return
+      usual.add(what)
       tell({ kind: 'notice', what, fix })
     },
     latest: () => [...warnings.values()].reverse(),

@@ -5,7 +5,7 @@ import { firstAbort, orAbort } from '../contract/first-abort.ts'
 import type { ReceivedMessage, Receiver } from '../contract/receiver.ts'
 import { reconnectPauseMs } from '../contract/reconnect.ts'
 import type { ReceiverStatus } from '../contract/relay-state.ts'
-import type { InboxWriter } from './inbox-writer.ts'
+import type { InboxWriter, Written } from './inbox-writer.ts'
 import type { ReceiverSignal } from './signals.ts'
 
 export interface ReceiverHealth {
@@ -35,7 +35,7 @@ export interface ReceivingOptions {
   readonly writer: InboxWriter
   /** Whether keys wait for a handler. If none does, more messages may be work for one that is idle. */
   readonly isBusy: () => boolean
-  readonly onAdded: () => void
+  readonly onStored: (written: Written) => void
   readonly emit: (signal: ReceiverSignal) => void
   readonly notice: (what: string, fix: string) => void
   readonly stopped: AbortSignal
@@ -53,7 +53,7 @@ const fullPauseMs = 20
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
 export function createReceiving(options: ReceivingOptions): Receiving {
-  const { name, receiver, writer, isBusy, onAdded, emit, notice, stopped } = options
+  const { name, receiver, writer, isBusy, onStored, emit, notice, stopped } = options
   let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
   let failures = 0
   /** The check of the start, for the first connection. */
@@ -78,9 +78,10 @@ export function createReceiving(options: ReceivingOptions): Receiving {
           await pause(fullPauseMs, signal)
           continue
         }
-        const { added, unreadable } = await orAbort(writer.write(messages), signal)
+        const written = await orAbort(writer.write(messages), signal)
+        const { added, unreadable } = written
         become('receiving')
-        if (added > 0) onAdded()
+        onStored(written)
         emit({ kind: 'received', messages: messages.length, duplicates: messages.length - added, unreadable })
         return
       } catch (cause) {

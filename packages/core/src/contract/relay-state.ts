@@ -1,3 +1,4 @@
+import type { HandlerSet } from './handler-set.ts'
 import type { Finding } from './publisher.ts'
 
 /** What a relay reports about itself with each heartbeat, for operators and the doctor. Durations are in ms. */
@@ -37,6 +38,10 @@ export interface RelayState {
   readonly keysWithoutPlace?: number
   /** Only for the relay of a consumer. */
   readonly receiver?: ReceiverState
+  /** Only for the relay of a consumer. Absent from older replicas. */
+  readonly handlers?: HandlerSet
+  /** Events that this replica of a consumer has handled since it was created. Absent from older replicas. */
+  readonly handled?: number
 }
 
 /**

@@ -1,6 +1,12 @@
 /** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
 export const unreadableTopic = 'inorder.unreadable'
 
+/** The last error of an event that an inbox holds because it may be a duplicate. */
+export const forgottenError =
+  'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'
+export const forgottenAdvice =
+  "Discard the events that this consumer had before, as after a lost group, and requeue the others. `--error 'from its history'` selects them."
+
 /** A schema with the tables of Inorder: an outbox, or the inbox of a consumer. */
 export interface FoundSchema {
   readonly schema: string
@@ -35,11 +41,13 @@ export interface Vocabulary extends FoundSchema {
   readonly afterPublished: string
   readonly afterUnknown: string
   readonly erasing: string
+  /** A value as one word of a shell. */
+  readonly word: (value: string) => string
   /** A command line with the flag that names this schema, unless it is the default. */
   readonly command: (line: string) => string
 }
 
-type Texts = Omit<Vocabulary, keyof FoundSchema | 'command'>
+type Texts = Omit<Vocabulary, keyof FoundSchema | 'word' | 'command'>
 
 const ofOutbox = (command: Vocabulary['command']): Texts => ({
   outbox: 'outbox',
@@ -66,7 +74,7 @@ const ofOutbox = (command: Vocabulary['command']): Texts => ({
 })
 
 const startConsumer = 'Start the consumer. If a replica should be running, its log says why it is not.'
-const fixHandler = 'Fix what the handler needs: its error names it'
+const fixHandler = 'Fix what the error names'
 
 const ofInbox = (command: Vocabulary['command']): Texts => ({
   outbox: 'inbox',
@@ -77,7 +85,7 @@ const ofInbox = (command: Vocabulary['command']): Texts => ({
   publishes: 'handles',
   publishing: 'handling',
   published: 'handled',
-  meaningOfPublished: 'Committed by their handler, or skipped without one',
+  meaningOfPublished: 'Committed by their handler',
   consumers: 'handlers',
   callee: 'the database or a handler',
   places: 'concurrency',
@@ -86,9 +94,8 @@ const ofInbox = (command: Vocabulary['command']): Texts => ({
   startRelayForTopic: startConsumer,
   startRelayCommand: startConsumer,
   fixBroker: fixHandler,
-  fixDestination: fixHandler,
-  afterPublished:
-    'Its handler committed, or it was skipped because the consumer had none for it. A replay runs the handler that the consumer has now.',
+  fixDestination: 'Give all replicas the same handlers',
+  afterPublished: 'Nothing is left to do. A replay would run its handler a second time.',
   afterUnknown: `It has not arrived, or it was handled and its retention has expired. \`${command('inorder status')}\` shows whether the consumer receives. In the outbox of its producer it has the same event id, but another row id.`,
   erasing:
     'No handler runs for an erased event: those that are not handled yet take no effect, and their keys continue.',
@@ -96,12 +103,13 @@ const ofInbox = (command: Vocabulary['command']): Texts => ({
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
+const word = (value: string): string => (/^\w[\w.-]*$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`)
+
 /** The words for a schema. Without `isInbox` its name decides, as for one that does not exist yet. Pure. */
 export function vocabularyOf({
   schema,
   isInbox = /^inbox_[a-z0-9_-]{1,57}$/.test(schema),
 }: Pick<FoundSchema, 'schema'> & { readonly isInbox?: boolean | undefined }): Vocabulary {
-  const word = /^\w[\w.-]*$/.test(schema) ? schema : `'${schema.replaceAll("'", `'\\''`)}'`
-  const command = (line: string): string => (schema === 'outbox' ? line : `${line} --schema ${word}`)
-  return { schema, isInbox, command, ...(isInbox ? ofInbox : ofOutbox)(command) }
+  const command = (line: string): string => (schema === 'outbox' ? line : `${line} --schema ${word(schema)}`)
+  return { schema, isInbox, word, command, ...(isInbox ? ofInbox : ofOutbox)(command) }
 }

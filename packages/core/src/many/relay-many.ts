@@ -1,6 +1,7 @@
 import { OutboxError } from '../contract/errors.ts'
 import { awaited, notify, warnOnce } from '../contract/user-functions.ts'
 import { createPublisherLink } from '../relay/publish/publisher-link.ts'
+import { Log } from '../relay/log.ts'
 import { errorText } from '../relay/publish/error-text.ts'
 import { createRateBudget } from '../relay/publish/rate-budget.ts'
 import { pause, within } from '../connection/pace.ts'
@@ -86,15 +87,15 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     onStuck: () => undefined,
   })
 
+  const log = new Log(relaySettings)
+  const outboxLog = new Log({ logger: relaySettings.logger, onSignal: settings.onOutbox })
   const warnOfOnOutbox = warnOnce('onOutbox')
 
   function report(change: OutboxChange): void {
     const { outbox, ok, cause } = change
-    if (settings.onOutbox === undefined) {
-      const what = outbox === undefined ? 'The list of outboxes cannot be read' : `The outbox ${outbox} is not served`
-      if (!ok) process.emitWarning(`${what}: ${errorText(cause)}`, 'InorderWarning')
-      return
-    }
+    const what = outbox === undefined ? 'The list of outboxes cannot be read' : `The outbox ${outbox} is not served`
+    const fields = { signal: 'outbox', outbox: outbox ?? null }
+    if (!ok) outboxLog.write({ level: 'warn', message: `${what}: ${errorText(cause)}`, fields })
     notify(() => settings.onOutbox?.(change), warnOfOnOutbox)
   }
 
@@ -109,6 +110,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       client: database.clientOf(names),
       settings: settings.relayOf(name),
       budget,
+      log,
       onFault(fault) {
         report({ outbox: name, ok: fault === undefined, cause: fault?.cause })
       },

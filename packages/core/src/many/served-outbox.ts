@@ -1,6 +1,7 @@
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
+import type { Log } from '../relay/log.ts'
 import type { RateBudget } from '../relay/publish/rate-budget.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
 import { createRelay } from '../relay/relay.ts'
@@ -31,13 +32,22 @@ export interface ServedOutboxOptions {
   readonly client: SqlConnector
   readonly settings: RelaySettings
   readonly budget: RateBudget
+  readonly log: Log
   /** Called when the outbox can no longer be served, and when it can be again. */
   readonly onFault: (fault: { readonly cause: unknown } | undefined) => void
 }
 
 export function createServedOutbox(options: ServedOutboxOptions): ServedOutbox {
-  const { name, names, client, settings, budget, onFault } = options
-  const relay = createRelay({ client, names, settings, onRunning: () => undefined, observe, listed: { name, budget } })
+  const { name, names, client, settings, budget, log, onFault } = options
+  const relay = createRelay({
+    client,
+    names,
+    settings,
+    log,
+    onRunning: () => undefined,
+    observe,
+    listed: { name, budget },
+  })
   let phase: OutboxActivity['phase'] = 'asleep'
   let hasWork = true
   let activeAt = 0

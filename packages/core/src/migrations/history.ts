@@ -6,6 +6,7 @@ import { replicaIdentity } from './0005-replica-identity.ts'
 import { retentions } from './0006-retentions.ts'
 import { oneCheck } from './0007-one-check.ts'
 import { inbox } from './inbox.ts'
+import { inboxSkips } from './inbox-0002-skips.ts'
 import type { Migration } from './migration.ts'
 
 /** Every step, in the order in which they run. */
@@ -20,4 +21,4 @@ export const history: readonly Migration[] = [
 ]
 
 /** The steps of a consumer's inbox. */
-export const inboxHistory: readonly Migration[] = [...history, inbox]
+export const inboxHistory: readonly Migration[] = [...history, inbox, inboxSkips]

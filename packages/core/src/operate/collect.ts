@@ -60,8 +60,8 @@ function pathsOf({ criteria }: ReadFilter): CollectPath[] {
   const paths: CollectPath[] = []
   const dated = failedAfter !== null || failedBefore !== null
   if (wants('failed') || wants('held')) paths.push(...(dated ? [] : (['undated'] as const)), 'failed')
-  if (wants('pending') && criteria.only !== 'waiting') paths.push('in-line')
-  if (wants('scheduled') || criteria.only === 'waiting') paths.push('waiting')
+  if (wants('pending') && !criteria.only.includes('waiting')) paths.push('in-line')
+  if (wants('scheduled') || criteria.only.includes('waiting')) paths.push('waiting')
   if (wants('published')) paths.push('published')
   return paths
 }

@@ -48,7 +48,7 @@ export async function resendingOf(
   const oldestAgeMs = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
   if (resending === 'in an outbox') return { laterPublished, ...duplicateRiskAt(oldestAgeMs) }
   const sentence =
-    'Duplicates: a replay runs the handlers again. Each event that was handled takes effect a second time.'
+    'Duplicates: a replay runs the handlers again. Each event that was handled takes effect a second time. The filter `skipped` takes only the others.'
   return { laterPublished, duplicateRisk: { oldestAgeMs, sentence } }
 }
 

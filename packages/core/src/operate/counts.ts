@@ -1,5 +1,6 @@
 import { flagOption, numberOption, type OptionTable, optionProblems, refuseProblems } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
+import type { FoundSchema } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
 import {
   type CountedEvents,
@@ -9,7 +10,9 @@ import {
   readCounted,
 } from '../storage/operate/count-events.ts'
 import { estimatePublishedStatement, readEstimated } from '../storage/operate/estimate-published.ts'
-import { type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { type SkippedKind, skippedKindsStatement } from '../storage/operate/skipped-kinds.ts'
+import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'
 
 export interface CountsOptions extends ReadingOptions {
@@ -40,7 +43,9 @@ export interface StateCounts {
   readonly scheduled: Count
   readonly held: Count
   readonly failed: Count
-  /** An approximate number: exact in a small table, otherwise estimated from a sample. */
+  /** Only in an inbox: events for which no replica had a handler. */
+  readonly skipped?: Count
+  /** An approximate number, without skipped events: exact in a small table, otherwise estimated from a sample. */
   readonly published: { readonly about: number }
   /** Age of the oldest pending event, since it became pending, in ms. Null without one. */
   readonly oldestPendingAgeMs: number | null
@@ -63,7 +68,9 @@ export const countsTable: OptionTable = {
 
 export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
   refuseProblems('counts', optionProblems(options, countsTable))
-  return withReading(parts, options, async (session) => summarize(...(await readCounts(session, parts.names, options))))
+  return withReading(parts, options, async (session) =>
+    summarize(...(await readCounts(session, parts.names, await readVocabulary(session, parts.names), options))),
+  )
 }
 
 type Estimated = readonly { readonly topic: string; readonly count: number }[]
@@ -72,14 +79,26 @@ type Estimated = readonly { readonly topic: string; readonly count: number }[]
 export async function readCounts(
   session: SqlSession,
   names: Names,
+  { isInbox }: FoundSchema,
   { limit = defaultLimit, published: isEstimated = true }: CountsOptions,
-): Promise<[CountedEvents, Estimated]> {
+): Promise<[CountedEvents, Estimated, SkippedKind[] | undefined]> {
   const counted = readCounted((await session.run(countEventsStatement(names)(limit))).rows)
-  return [counted, isEstimated ? readEstimated((await session.run(estimatePublishedStatement(names))).rows) : []]
+  const published = isEstimated
+    ? readEstimated((await session.run(estimatePublishedStatement(names, { isInbox }))).rows)
+    : []
+  return [
+    counted,
+    published,
+    isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
+  ]
 }
 
-/** Combines the rows of both statements. Pure. */
-export function summarize({ rows, more, oldestMs }: CountedEvents, published: Estimated): Counts {
+/** Combines the rows of those statements. Pure. */
+export function summarize(
+  { rows, more, oldestMs }: CountedEvents,
+  published: Estimated,
+  skipped?: readonly SkippedKind[],
+): Counts {
   const statesOf = (topic: string | undefined): StateCounts => {
     const mine = rows.filter((row) => topic === undefined || row.topic === topic)
     const sum = (state: CountedState): number =>
@@ -88,6 +107,7 @@ export function summarize({ rows, more, oldestMs }: CountedEvents, published: Es
     const ages = mine.flatMap(({ state, ageMs }) =>
       state === 'held' || state === 'failed' || ageMs === null ? [] : [ageMs],
     )
+    const kinds = skipped?.filter((kind) => topic === undefined || kind.topic === topic)
     const inLine = (count: number): Count => ({ count, more: more.inLine })
     return {
       ready: inLine(ready),
@@ -97,6 +117,9 @@ export function summarize({ rows, more, oldestMs }: CountedEvents, published: Es
       scheduled: { count: sum('scheduled'), more: more.waiting },
       held: { count: sum('held'), more: more.failed },
       failed: { count: sum('failed'), more: more.failed },
+      ...(kinds && {
+        skipped: { count: kinds.reduce((total, { count }) => total + count, 0), more: kinds.some((kind) => kind.more) },
+      }),
       published: {
         about: published.reduce(
           (total, each) => total + (topic === undefined || each.topic === topic ? each.count : 0),
@@ -108,7 +131,7 @@ export function summarize({ rows, more, oldestMs }: CountedEvents, published: Es
       waiting: inLine(retrying),
     }
   }
-  const topics = [...new Set([...rows, ...published].map(({ topic }) => topic))].sort()
+  const topics = [...new Set([...rows, ...published, ...(skipped ?? [])].map(({ topic }) => topic))].sort()
   return {
     ...statesOf(undefined),
     oldestPendingAgeMs: oldestMs,

@@ -1,5 +1,6 @@
 import type { OutboxError } from '../contract/errors.ts'
 import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { splitStack } from '../contract/stack.ts'
 import { clockStatement, readClock } from '../storage/operate/clock.ts'
 import {
   type DiscardFacts,
@@ -37,7 +38,8 @@ export async function why(parts: OperatorParts, reference: EventReference, optio
         'key' in named ? [] : await queryFacts<DiscardFacts>(session, discardedStatement(names, named))
       return decideWhy({ nowMs, event, failures: [], line: undefined, discarded }, terms)
     }
-    const failures = await queryFacts<FailureFacts>(session, eventFailuresStatement(names, event.id))
+    const stored = await queryFacts<FailureFacts>(session, eventFailuresStatement(names, event.id))
+    const failures = stored.map((failure) => ({ ...failure, ...splitStack(failure.error) }))
     const isDue = event.status === 'scheduled' && (event.availableAtMs ?? Infinity) <= nowMs
     const [line] =
       event.status === 'pending' || isDue ? await queryFacts<LineFacts>(session, lineFactsStatement(names)(event)) : []

@@ -1,6 +1,7 @@
 import { OutboxError, type Problem } from '../contract/errors.ts'
 import {
   choiceOption,
+  flagOption,
   type OptionRule,
   type OptionTable,
   optionProblems,
@@ -57,13 +58,18 @@ export interface RescheduleFilter extends CommonFilter, FailureFilter {
   readonly status?: OneOrMore<'pending' | 'scheduled'>
 }
 
-export interface ReplayFilter extends CommonFilter {
+export interface SkippedFilter {
+  /** With true, only events that an inbox skipped for lack of a handler. With false, only the others. Default: both. */
+  readonly skipped?: boolean
+}
+
+export interface ReplayFilter extends CommonFilter, SkippedFilter {
   readonly publishedFrom?: Date
   /** Default: the time at which the replay begins. */
   readonly publishedTo?: Date
 }
 
-export interface EraseFilter extends CommonFilter {
+export interface EraseFilter extends CommonFilter, SkippedFilter {
   /** Default: every state. */
   readonly status?: OneOrMore<EventStatus>
 }
@@ -150,6 +156,7 @@ const failureTable: OptionTable = {
   cause: textOption({ maxBytes: 1024 }),
   outcome: choiceOption('rejected', 'permanent', 'unknown'),
 }
+const skippedTable: OptionTable = { skipped: flagOption() }
 const failedTable: OptionTable = { ...failureTable, failedAfter: dateRule, failedBefore: dateRule }
 
 /** The filters that an operator action accepts. */
@@ -170,12 +177,15 @@ export const discardRules: FilterRules = rules({ ...commonTable, ...failedTable 
 ])
 export const rescheduleRules: FilterRules = rules({ ...commonTable, ...failureTable }, ['pending', 'scheduled'])
 export const replayRules: FilterRules = {
-  table: { ...commonTable, publishedFrom: dateRule, publishedTo: dateRule },
+  table: { ...commonTable, ...skippedTable, publishedFrom: dateRule, publishedTo: dateRule },
   statuses: ['published'],
 }
-export const eraseRules: FilterRules = rules(commonTable, everyStatus)
+export const eraseRules: FilterRules = rules({ ...commonTable, ...skippedTable }, everyStatus)
 export const listRules: FilterRules = {
-  ...rules({ ...listTable, ...failedTable, publishedFrom: dateRule, publishedTo: dateRule }, everyStatus),
+  ...rules(
+    { ...listTable, ...failedTable, ...skippedTable, publishedFrom: dateRule, publishedTo: dateRule },
+    everyStatus,
+  ),
   emptyMeansAll: true,
 }
 
@@ -226,13 +236,16 @@ export function readFilter(
 ): ReadFilter {
   refuseProblems(verb, [...filterProblems(filter, filterRules), ...problems])
   const given: AnyFilter = filter
-  if (filterRules.emptyMeansAll !== true && Object.values(given).every((value) => value === undefined)) {
+  if (
+    filterRules.emptyMeansAll !== true &&
+    Object.values(given).every((value) => value === undefined || value === false)
+  ) {
     throw new OutboxError(
       'FILTER_EMPTY',
       `${verb}: the filter is empty, so nothing was changed. Set at least one field, as in { topic: 'orders' }. The fields are ${Object.keys(filterRules.table).join(', ')}.`,
     )
   }
-  const { status } = given
+  const { status, skipped } = given
   return {
     criteria: {
       statuses: status === undefined ? filterRules.statuses : typeof status === 'string' ? [status] : status,
@@ -248,7 +261,7 @@ export function readFilter(
       createdBefore: isoOf(given.createdBefore),
       publishedFrom: isoOf(given.publishedFrom),
       publishedTo: isoOf(given.publishedTo),
-      only: null,
+      only: skipped === undefined ? [] : [skipped ? 'skipped' : 'not skipped'],
     },
     given: namedIn(given),
     text: JSON.stringify(filter),

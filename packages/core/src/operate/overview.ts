@@ -1,4 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
+import type { EventKind } from '../contract/handler-set.ts'
 import { compareIds } from '../contract/lane.ts'
 import { optionProblems, refuseProblems } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
@@ -8,6 +9,7 @@ import { type EventFacts, eventFactsStatement } from '../storage/operate/event-f
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import { databaseNameStatement, type Milestones, milestonesStatement } from '../storage/operate/milestones.ts'
 import { type SightedTopic, sightTopicsStatement } from '../storage/operate/sight-topics.ts'
+import { newestKindsStatement } from '../storage/operate/skipped-kinds.ts'
 import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
 import { type TableLock, tableLockStatement } from '../storage/operate/table-lock.ts'
 import { type Counts, type CountsOptions, countsTable, defaultLimit, readCounts, summarize } from './counts.ts'
@@ -15,6 +17,7 @@ import { queryFacts, withReading } from './reading.ts'
 import { listSchemas, readVocabulary } from './schemas.ts'
 import type { ReadingParts } from './session.ts'
 import { rowsIn, sightedRows, unreadableRows, type VerdictFacts } from './verdict/facts.ts'
+import { maySkipAll } from './verdict/handlers.ts'
 import { lockPhrases } from './verdict/phrases.ts'
 import { mayComeFromLock } from './verdict/stopped-flow.ts'
 import { decideVerdict, type Verdict } from './verdict/verdict.ts'
@@ -66,7 +69,11 @@ async function withInboxes(parts: ReadingParts, options: CountsOptions, error: O
 async function read(session: SqlSession, names: Names, options: CountsOptions): Promise<Overview> {
   const [milestones] = (await queryFacts<Milestones>(session, milestonesStatement(names))) as [Milestones]
   const relays = (await queryFacts<RelayFacts>(session, listRelaysStatement(names))).filter(({ live }) => live)
-  const [counted, published] = await readCounts(session, names, options)
+  const terms = await readVocabulary(session, names)
+  const [counted, published, skipped] = await readCounts(session, names, terms, options)
+  const newest = maySkipAll(relays, skipped ?? [])
+    ? await queryFacts<EventKind>(session, newestKindsStatement(names))
+    : undefined
   const searched = sightedPerCounted * (options.limit ?? defaultLimit)
   const sighted = counted.more.inLine
     ? await queryFacts<SightedTopic>(session, sightTopicsStatement(names, searched))
@@ -74,8 +81,18 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
   const blocked = readBlockedKeys((await session.run(stoppedLanesStatement(names)(null, listedKeys))).rows)
   const failed = await lastExample(session, names, rowsIn(counted, 'failed'))
   const unreadable = await lastExample(session, names, unreadableRows(counted))
-  const terms = await readVocabulary(session, names)
-  const facts: VerdictFacts = { ...milestones, terms, counted, sighted, blocked, relays, failed, unreadable }
+  const facts: VerdictFacts = {
+    ...milestones,
+    terms,
+    counted,
+    sighted,
+    blocked,
+    relays,
+    failed,
+    unreadable,
+    skipped,
+    newest,
+  }
   const first = decideVerdict(facts)
   // Reading all locks delays a busy server, so they are read only for a problem that one could explain.
   const [lock] = first.problems.some(mayComeFromLock)
@@ -84,7 +101,7 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
   const verdict = lock === undefined ? first : decideVerdict({ ...facts, lock })
   // A sighted topic is listed with the age of its oldest event.
   const rows = [...counted.rows, ...sightedRows(facts).map((row) => ({ ...row, count: 0 }))]
-  const counts = summarize({ ...counted, rows }, published)
+  const counts = summarize({ ...counted, rows }, published, skipped)
   return { atMs: facts.nowMs, isInbox: terms.isInbox, verdict, counts, blocked, relays }
 }
 

@@ -128,7 +128,7 @@ export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOp
 /** A handler would take an erased event for a real one without a payload, so no action makes it pending again. */
 function inInbox(verb: Verb): Verb {
   const { filter, effect, statement, inboxStatement = statement } = verb
-  const only = filter.criteria.only ?? (effect === 'makes pending' ? 'not erased' : null)
+  const only = effect === 'makes pending' ? [...filter.criteria.only, 'not erased' as const] : filter.criteria.only
   return { ...verb, statement: inboxStatement, filter: { ...filter, criteria: { ...filter.criteria, only } } }
 }
 
@@ -153,12 +153,8 @@ async function consequenceOf(
     return readUnreadable((await session.run(countUnreadableStatement(names))).rows)
   if (effect === 'delays' || effect === 'empties') return {}
   const first = Array.from(ids.subarray(0, laterRows), String)
-  return effect === 'deletes'
-    ? { released: await countReleased(session, names, first) }
-    : resendingOf(
-        session,
-        names,
-        first,
-        isInbox ? `${name === 'replay' ? name : 'requeue'} in an inbox` : 'in an outbox',
-      )
+  if (effect === 'deletes') return { released: await countReleased(session, names, first) }
+  // A skipped event has had no effect, like a failed one.
+  const verb = name === 'replay' && !filter.criteria.only.includes('skipped') ? name : 'requeue'
+  return resendingOf(session, names, first, isInbox ? `${verb} in an inbox` : 'in an outbox')
 }

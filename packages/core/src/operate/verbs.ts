@@ -107,7 +107,7 @@ export function reschedule(
 ): Promise<VerbReport> {
   const read = readFilter('reschedule', filter, rescheduleRules, verbProblems(options, { at: atRule }))
   const at = options.at === 'now' ? null : options.at.toISOString()
-  const criteria = { ...read.criteria, only: at === null ? ('waiting' as const) : null }
+  const criteria = { ...read.criteria, only: at === null ? ['waiting' as const] : [] }
   const statement = rescheduleStatement(parts.names)
   return runVerb(
     parts,

@@ -1,6 +1,7 @@
+import { kindText } from '../contract/handler-set.ts'
 import { crashesUntilIsolated } from '../contract/lane.ts'
 import type { UnavailableDestination } from '../contract/relay-state.ts'
-import { capital, unreadableTopic, type Vocabulary } from '../contract/vocabulary.ts'
+import { capital, forgottenAdvice, forgottenError, unreadableTopic, type Vocabulary } from '../contract/vocabulary.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/operate/event-facts.ts'
 import type { LaterPublished } from '../storage/operate/count-later-published.ts'
 import { erasedError } from '../storage/erased.ts'
@@ -13,6 +14,7 @@ import { blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries
  * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
  *
  * - `published`: the broker has acknowledged it.
+ * - `skipped`: no replica of the consumer had a handler for it, and its key continued.
  * - `ready`: it is pending, nothing in the database blocks it, and a live relay serves its key.
  * - `retrying`: it failed, and its key waits for its next attempt.
  * - `blocked`: an earlier event of its key is retrying or held.
@@ -28,6 +30,7 @@ import { blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries
  */
 export type WhyState =
   | 'published'
+  | 'skipped'
   | 'ready'
   | 'retrying'
   | 'blocked'
@@ -43,13 +46,14 @@ export type WhyState =
 
 /** A state as earlier versions called it. Programs compare these names, so they stay in `verdict`. */
 export type WhyVerdict =
-  | Exclude<WhyState, 'ready' | 'blocked' | 'held' | 'paused'>
+  | Exclude<WhyState, 'skipped' | 'ready' | 'blocked' | 'held' | 'paused'>
   | 'next'
   | 'behind'
   | 'gave-up'
   | 'on-hold'
 
 const oldNames: Partial<Record<WhyState, WhyVerdict>> = {
+  skipped: 'published',
   ready: 'next',
   blocked: 'behind',
   held: 'gave-up',
@@ -101,7 +105,7 @@ export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
 function answer(facts: WhyFacts, terms: Vocabulary): Answer {
   const { nowMs, event, failures, line, discarded, laterPublished, released } = facts
   if (event === undefined) return absent(discarded, terms)
-  const ofInbox = terms.isInbox ? withoutHandler(event) : undefined
+  const ofInbox = terms.isInbox ? withoutHandler(event, terms) : undefined
   if (ofInbox !== undefined) return ofInbox
   switch (event.status) {
     case 'published':
@@ -134,16 +138,24 @@ function answer(facts: WhyFacts, terms: Vocabulary): Answer {
 const isErased = ({ lastError: error }: EventFacts): boolean => error === erasedError
 const wouldBeEmpty = 'Discard it, or requeue it without its content: it then arrives as a tombstone.'
 
-/** Rows of an inbox that no handler gets, whatever an operator does. */
-function withoutHandler(event: EventFacts): Answer | undefined {
-  const { status: state, topic } = event
+/** Rows of an inbox that no handler has got. */
+function withoutHandler(event: EventFacts, terms: Vocabulary): Answer | undefined {
+  const { id, status: state, topic } = event
+  if (event.skipped === true)
+    return {
+      state: 'skipped',
+      sentence: `It was skipped at ${time(event.publishedAtMs)}, and had no effect: no replica had a handler for its ${kindText(event)}.`,
+      action: `If it matters, deploy a handler and run \`${terms.command(`inorder replay ${id} --skipped`)}\`.`,
+    }
   if (state === 'published' && isErased(event))
     return {
       state,
       sentence: 'It took effect only if it was handled before that.',
       action: 'No handler runs for it again, also not in a replay.',
     }
-  if (topic !== unreadableTopic || (state !== 'held' && state !== 'failed')) return undefined
+  if (state !== 'held' && state !== 'failed') return undefined
+  if (event.lastError === forgottenError) return { state, sentence: `${forgottenError}.`, action: forgottenAdvice }
+  if (topic !== unreadableTopic) return undefined
   return {
     state,
     sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,

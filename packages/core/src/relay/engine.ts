@@ -1,10 +1,12 @@
-import type { ReceiverState, RelayState } from '../contract/relay-state.ts'
+import type { EventKind } from '../contract/handler-set.ts'
+import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { withFallback, withoutPromise } from '../contract/user-functions.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
+import type { OtherReplica } from '../storage/relay/slots.ts'
 import type { WakeUp } from '../storage/wake.ts'
 import { type Breakers, createBreakers, wholePublisher } from './publish/breaker.ts'
 import { samplerChannel } from './diagnostics.ts'
@@ -59,6 +61,16 @@ export interface Engine {
   startKeys(): number
 }
 
+/** The consumer around the relay of an inbox. An event that its publisher acknowledges without settling it is skipped. */
+export interface Replica {
+  readonly name: string
+  /** What it adds to each heartbeat. */
+  readonly state: () => Pick<RelayState, 'receiver' | 'handlers' | 'handled'>
+  /** Gets the live replicas with other handlers, from each heartbeat. */
+  readonly see: (others: readonly OtherReplica[]) => void
+  readonly skipped: (event: EventKind) => void
+}
+
 export interface EngineOptions {
   readonly client: SqlConnector
   readonly names: Names
@@ -67,7 +79,7 @@ export interface EngineOptions {
   readonly settings: RelaySettings
   readonly budget: RateBudget
   readonly limits: Limits
-  readonly receiver: (() => ReceiverState) | undefined
+  readonly replica: Replica | undefined
   readonly emit: (signal: RelaySignal) => void
   readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
   readonly wake: () => void
@@ -97,7 +109,7 @@ const enoughToStore = 200
  * 7. Keys that do not fit into memory are forgotten, and found again in the table (`keys/forgotten.ts`).
  */
 export function createEngine(options: EngineOptions): Engine {
-  const { client, names, outbox, settings, budget, limits, emit, wake, closing, stopped } = options
+  const { client, names, outbox, settings, budget, limits, replica, emit, wake, closing, stopped } = options
   const { publisher, group, topics, leaseMs } = settings
   const sessions = createSessions(client, names, settings, {
     wakeUp: options.onWakeUp,
@@ -119,7 +131,7 @@ export function createEngine(options: EngineOptions): Engine {
   })
   const rates = createRateLimits({ budget, slots: () => slots.size, now: () => performance.now() })
   const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
-  const isConsumer = options.receiver !== undefined
+  const isConsumer = replica !== undefined
   const inFlight = createInFlight(
     { ...settings, batchSize, slowMs: limits.slowMs, countsCalls: isConsumer },
     () => performance.now(),
@@ -150,7 +162,7 @@ export function createEngine(options: EngineOptions): Engine {
     const samples = sampler.hasSubscribers
     const { lines } = keys.places
     const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
-    return { ...relayState(parts, now), ...(options.receiver && { receiver: options.receiver() }) }
+    return { ...relayState(parts, now), ...replica?.state() }
   }
   const ownership = createOwnership({
     session: sessions.ownership,
@@ -162,6 +174,7 @@ export function createEngine(options: EngineOptions): Engine {
     emit,
     register: () => registerRelay(sessions.ownership, { names, group, topics, leaseMs, storeWish: purger.register }),
     state: heartbeat,
+    onReplicas: replica?.see,
     wake,
     onDraining: () => settler.hurry(),
     stopped,
@@ -176,7 +189,7 @@ export function createEngine(options: EngineOptions): Engine {
     // A key may wait for each, and with a small `maxInFlight` all keys soon do.
     enough: waitsUntilStored ? 1 : Math.min(enoughToStore, inFlight.maxUnsaved / 2),
     isPublishing: (): boolean => runs.running > 0,
-    acknowledged: purger.acknowledged,
+    acknowledged: isConsumer ? () => 'skipped' : purger.acknowledged,
   })
   const mayPublish = (): boolean => link.state === 'ready' && ownership.holds() && !closing()
   const ready = createReadyKeys({
@@ -226,6 +239,12 @@ export function createEngine(options: EngineOptions): Engine {
     },
     onAcknowledged: () => link.acknowledged(),
     onFailure: wake,
+    onSkips:
+      replica &&
+      ((skipped, refused) => {
+        for (const row of skipped) replica.skipped(row)
+        if (refused > 0) ownership.look()
+      }),
     onSaved({ isIsolated, key, epoch }) {
       if (isIsolated) isolated.saved(key.slot, epoch)
       if (slots.draining === 0) return
@@ -277,7 +296,7 @@ export function createEngine(options: EngineOptions): Engine {
     onBacklog: () => sessions.settle.open(),
     onFound: options.onFound,
     isSlow: () => inFlight.isSlow(),
-    checkServer: () => requireSchema(sessions.find, names, settings, options.receiver && 'inbox'),
+    checkServer: () => requireSchema(sessions.find, names, settings, replica && 'inbox'),
     isBusy: () => runs.running > 0 || inFlight.events > 0,
     emit,
   })

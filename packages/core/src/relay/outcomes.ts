@@ -16,6 +16,7 @@ import {
   insteadOf,
   type Judgement,
   oneMoreTry,
+  withStack,
 } from './outcomes/decide-outcome.ts'
 import type { Settler } from './outcomes/settler.ts'
 import type { SlotTable } from './slots/slot-table.ts'
@@ -38,6 +39,8 @@ export interface OutcomesOptions {
   readonly onAcknowledged: () => void
   /** A batch ended with a failure, so a key or a destination may have a new time to wait for. */
   readonly onFailure: () => void
+  /** Only in an inbox: the events that were stored as skipped, and the number of skips that the table refused. */
+  readonly onSkips: ((skipped: readonly EventRow[], refused: number) => void) | undefined
   /** All outcomes of a batch are stored. */
   readonly onSaved: (run: Run) => void
 }
@@ -83,7 +86,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       slot: key.slot,
       epoch: run.epoch,
       entries,
-      counted: new Set(),
+      stored: new Set(),
       refused(entry, cause) {
         const row = rows.find(({ id }) => id === entry.id)
         const instead = insteadOf(entry, cause, policy.exhausted)
@@ -92,17 +95,31 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
         else if (entry.failure?.end === undefined && instead.failure?.end !== undefined) refused.push({ row, cause })
         return instead
       },
-      done({ owned, counted }) {
+      done({ owned, stored }) {
         if (!owned && slots.epoch(key.slot) === run.epoch) slots.lose(key.slot)
         run.unsaved -= 1
         // The event was changed, or its slot moved: the table shows what is next.
         const last = entries.at(-1)
-        if (refused.length > 0 || (last?.failure !== undefined && !counted.has(last.id))) keys.readAgain(key)
+        const isChanged = refused.length > 0 || (last?.failure !== undefined && !stored.has(last.id))
+        if (isSkipRefused(rows, entries, stored) || isChanged) keys.readAgain(key)
         leaveFlight(run, rows)
-        for (const each of [ended, ...refused]) reportEnd(each, counted)
+        for (const each of [ended, ...refused]) reportEnd(each, stored)
         finish(run)
       },
     })
+  }
+
+  /** A refused skip stays pending, so the next event of its key must not start from memory. */
+  function isSkipRefused(
+    rows: readonly EventRow[],
+    entries: readonly SettleEntry[],
+    stored: ReadonlySet<string>,
+  ): boolean {
+    if (options.onSkips === undefined) return false
+    const skips = rows.filter((_, index) => entries[index]?.failure === undefined)
+    const skipped = skips.filter(({ id }) => stored.has(id))
+    options.onSkips(skipped, skips.length - skipped.length)
+    return skipped.length < skips.length
   }
 
   function settled(run: Run, rows: readonly EventRow[]): void {
@@ -127,8 +144,8 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     if (run.hasEnded && run.unsaved === 0) options.onSaved(run)
   }
 
-  function reportEnd(ended: Decision['ended'], counted: ReadonlySet<string>): void {
-    if (ended === undefined || !counted.has(ended.row.id)) return
+  function reportEnd(ended: Decision['ended'], stored: ReadonlySet<string>): void {
+    if (ended === undefined || !stored.has(ended.row.id)) return
     options.onFailed({
       kind: 'failed',
       event: { ...toSignalEvent(ended.row), attempts: ended.row.attempts + 1 },
@@ -182,7 +199,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       if (outcome.failure !== undefined) options.onFailure()
       if (decision.entries.length === 0) finish(run)
       else if (outcome.isSettled === true) settled(run, rows.slice(written, stored))
-      else save(run, rows.slice(written, stored), decision.entries, decision.ended)
+      else save(run, rows.slice(written, stored), withStack(decision.entries, outcome.failure?.cause), decision.ended)
     },
   }
 }

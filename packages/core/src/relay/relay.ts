@@ -1,16 +1,16 @@
 import { setMaxListeners } from 'node:events'
 import { relayChannel } from './diagnostics.ts'
 import { OutboxError } from '../contract/errors.ts'
-import type { ReceiverState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { notify } from '../contract/user-functions.ts'
+import { vocabularyOf } from '../contract/vocabulary.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { WakeUp } from '../storage/wake.ts'
-import { createEngine, type Engine } from './engine.ts'
+import { createEngine, type Engine, type Replica } from './engine.ts'
 import { type Limits, usualLimits } from './limits.ts'
-import { errorText } from './publish/error-text.ts'
+import { Log } from './log.ts'
 import { createRateBudget, type RateBudget } from './publish/rate-budget.ts'
 import { createPace, late, pause, retryPauseMs, within } from '../connection/pace.ts'
 import { countsOf, type RelayCounts } from './outcomes/relay-counts.ts'
@@ -59,10 +59,12 @@ export interface RelayParts {
   /** Receives every signal before `onSignal` does. It must not throw. */
   readonly observe?: (signal: RelaySignal) => void
   readonly limits?: Limits
+  /** One that it shares with other parts of the process. */
+  readonly log?: Log
   /** In `relayMany`: the name of its outbox, and the rate limit that it shares with the others. */
   readonly listed?: { readonly name: string; readonly budget: RateBudget }
-  /** In a consumer, whose schema is an inbox: the state of its receiver, for the heartbeat. */
-  readonly receiver?: () => ReceiverState
+  /** In a consumer, whose schema is an inbox. */
+  readonly replica?: Replica
 }
 
 /** After the grace period, how long each of these may still take, in ms: to store outcomes, close the publisher, release the slots. */
@@ -77,6 +79,11 @@ export function createRelay(parts: RelayParts): Relay {
   const { client, names, settings, limits = usualLimits, sender, observe, listed } = parts
   const budget = listed?.budget ?? createRateBudget(settings.maxPerSecond, settings.topics)
   const origin = { schema: names.schema, ...(listed === undefined ? {} : { outbox: listed.name }) }
+  const log = parts.log ?? new Log(settings)
+  const logOrigin = {
+    name: parts.replica?.name ?? listed?.name ?? names.schema,
+    terms: vocabularyOf({ schema: names.schema, isInbox: parts.replica !== undefined }),
+  }
   const onRunning = (running: boolean): void => parts.onRunning(running, announce)
   const pace = createPace()
   const rhythm = createPollRhythm(settings.pollMinMs, settings.pollMaxMs)
@@ -91,7 +98,6 @@ export function createRelay(parts: RelayParts): Relay {
   let halt = new AbortController()
   let lastFindAt: number | undefined
   let observerFault: unknown
-  const warned = new Set<string>()
   let starting: Promise<void> | undefined
   let abortStart: (() => Promise<void>) | undefined
   const databaseErrors = new Map<string, unknown>()
@@ -111,20 +117,9 @@ export function createRelay(parts: RelayParts): Relay {
       if (known === !signal.ok) return
     }
     observe?.(signal)
-    if (settings.onSignal === undefined && !relayChannel.hasSubscribers) warnOnce(signal)
+    log.signal(signal, logOrigin)
     notify(() => settings.onSignal?.(signal), lastFault)
     if (relayChannel.hasSubscribers) relayChannel.publish({ ...origin, relay: name(), source: relay, signal })
-  }
-
-  /** Without an observer a relay that cannot work would be silent. */
-  function warnOnce(signal: RelaySignal): void {
-    if (signal.kind === 'notice') process.emitWarning(`${signal.what} ${signal.fix}`, 'InorderWarning')
-    if (signal.kind === 'failed' || !('cause' in signal) || signal.cause === undefined || warned.has(signal.kind))
-      return
-    warned.add(signal.kind)
-    const { kind, cause } = signal
-    const where = listed === undefined ? '' : ` in the outbox ${listed.name}`
-    process.emitWarning(`A relay without onSignal has a fault (${kind})${where}: ${errorText(cause)}`, 'InorderWarning')
   }
 
   function onFailed(signal: Extract<RelaySignal, { kind: 'failed' }>): void {
@@ -234,7 +229,7 @@ export function createRelay(parts: RelayParts): Relay {
       settings,
       budget,
       limits,
-      receiver: parts.receiver,
+      replica: parts.replica,
       emit,
       onFailed,
       wake,
@@ -248,7 +243,7 @@ export function createRelay(parts: RelayParts): Relay {
     abortStart = () => closeSessions(current)
     name = () => current.ownership.relay
     try {
-      await requireSchema(current.sessions.ownership, names, settings, parts.receiver && 'inbox')
+      await requireSchema(current.sessions.ownership, names, settings, parts.replica && 'inbox')
       await current.ownership.start()
     } catch (error) {
       halt.abort()

@@ -40,3 +40,10 @@ export function readSchemaState(rows: readonly Row[]): SchemaState | undefined {
     isInbox: row[3] === 't',
   }
 }
+
+/**
+ * The id under which an inbox keeps an event whose own id belongs to another event: a hash of id, topic, key and type. Inboxes
+ * store it, so it never changes.
+ */
+export const secondIdSql =
+  "encode(substr(sha256(convert_to(array[event_id::text, topic, key, type]::text, 'UTF8')), 1, 16), 'hex')::uuid"

@@ -49,7 +49,7 @@ const all: EventCriteria = {
   createdBefore: null,
   publishedFrom: null,
   publishedTo: null,
-  only: null,
+  only: [],
 }
 
 interface Ids {
@@ -106,7 +106,7 @@ const cases: Readonly<Record<string, Case>> = {
     expected: changed,
   },
   'reschedule to now': {
-    statement: ({ pending }) => rescheduleStatement(names)(take(pending, { only: 'waiting' }), null),
+    statement: ({ pending }) => rescheduleStatement(names)(take(pending, { only: ['waiting'] }), null),
     expected: changed,
   },
   'reschedule to later': {

@@ -25,8 +25,6 @@ it('a relay without onSignal warns once that it cannot connect to its broker', a
   await relay.stop()
   process.off('warning', note)
   expect(warnings).toEqual([
-    expect.stringMatching(
-      /^A relay without onSignal has a fault \(breaker\): .*ECONNREFUSED redis:\/\/\*\*\*@localhost/,
-    ),
+    expect.stringMatching(/^Outbox outbox: test is unavailable: .*ECONNREFUSED redis:\/\/\*\*\*@localhost/),
   ])
 })

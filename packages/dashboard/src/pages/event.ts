@@ -4,13 +4,14 @@ import { buttonOf, type EventVerb, eventPreview, type Preview } from '../actions
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, keyLink } from '../links.ts'
 import { ago, badge, card, errorChain, table, type Tone } from '../parts.ts'
-import { readable, stateName, time } from '../words.ts'
+import { readable, stateName, statusOf, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
 function otherActions({ event, state, line }: Why, terms: Vocabulary): Html | false {
   if (event === undefined || event.topic === unreadableTopic) return false
   const { id, topic, key } = event
   if (state === 'published') return actionLink(`${buttonOf('replay', terms)} …`, { verb: 'replay', id })
+  if (state === 'skipped') return actionLink(`${buttonOf(state, terms)} …`, { verb: state, id })
   if (state === 'blocked' && line?.stop != null)
     return html`<a class="button" href="${address('event', { id: line.stop.id })}">Open #${line.stop.id}, which blocks it</a>`
   if (state === 'paused') {
@@ -28,6 +29,7 @@ function firstAction({ state, event }: Why): EventVerb | undefined {
 
 const tones: Readonly<Record<Why['state'], Tone>> = {
   published: 'good',
+  skipped: 'quiet',
   ready: 'quiet',
   scheduled: 'quiet',
   discarded: 'quiet',
@@ -57,6 +59,7 @@ export function eventPage({ why, readOnly, content, terms }: EventPageParts): Ht
 <h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${errorChain(error)}</span>`}</h1><p>${given(action, 600)}</p></section>`
   if (event === undefined) return answer
   const { id } = event
+  const stack = failures[0]?.stack
   const verb = firstAction(why)
   const others = !readOnly && otherActions(why, terms)
   const attempts = table(
@@ -80,14 +83,15 @@ export function eventPage({ why, readOnly, content, terms }: EventPageParts): Ht
 ${!readOnly && verb !== undefined && actionForm(eventPreview(verb, event, { ...why, matched: 1 }, terms), { verb, id })}
 ${others !== false && html`<p>${others}</p>`}
 ${card('Failed attempts', attempts)}
+${stack !== undefined && card('Stack of the last attempt', html`<pre tabindex="0">${given(stack, 20_000)}</pre>`)}
 <section class="card"><h2>Details</h2><dl>${[
     ['event id', event.eventId],
     ['topic', event.topic],
     ['key', event.key],
     ['type', event.type],
-    ['status', stateName(event.status, terms)],
+    ['status', stateName(statusOf(event), terms)],
     ['written', time(event.createdAtMs)],
-    [terms.published, time(event.publishedAtMs)],
+    [event.skipped === true ? 'skipped' : terms.published, time(event.publishedAtMs)],
     [
       'payload',
       event.bytes === null ? 'none (a tombstone)' : `${event.bytes.toLocaleString('en')} bytes, ${event.contentType}`,

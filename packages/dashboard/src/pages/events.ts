@@ -1,12 +1,12 @@
-import type { EventFacts, Operator } from '@inorder/core'
+import type { EventFacts, ListFilter, Operator } from '@inorder/core'
 import { eventsInState, type ListedState, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
 import type { Fields } from '../actions.ts'
 import { given, type Html, html } from '../html.ts'
 import { address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, cause, heading, table, type Tone } from '../parts.ts'
-import { capital, many, stateName } from '../words.ts'
+import { capital, many, stateName, statusOf } from '../words.ts'
 
-type ShownState = ListedState | 'published' | 'all'
+type ShownState = ListedState | 'published' | 'skipped' | 'all'
 
 export const statesOf = (
   terms: Vocabulary,
@@ -20,12 +20,16 @@ export const statesOf = (
   held: { name: 'Held', meaning: 'Failed, blocking their key', tone: 'bad' },
   failed: { name: 'Failed', meaning: 'Their key has continued', tone: 'bad' },
   published: { name: capital(terms.published), meaning: terms.meaningOfPublished, tone: 'good' },
+  skipped: { name: 'Skipped', meaning: 'No replica had their handler', tone: 'quiet' },
 })
 
 export const countedStates = ['ready', 'retrying', 'blocked', 'scheduled', 'held', 'failed'] as const
 
 export const isState = (text: string): text is ShownState =>
-  ['all', 'pending', 'published', ...countedStates].includes(text)
+  ['all', 'pending', 'published', 'skipped', ...countedStates].includes(text)
+
+/** The states that are listed with the newest event first. */
+const newestIn = { all: {}, published: { status: 'published', skipped: false }, skipped: { skipped: true } } as const
 
 const filters = { topic: 'Topic', key: 'Key', type: 'Type', cause: 'Error contains' } as const
 const pageSize = 50
@@ -51,19 +55,19 @@ export async function eventsPage(
     Object.entries(fields).filter(([name, text]) => Object.hasOwn(filters, name) && text !== ''),
   )
   const { rows, next, note } =
-    state === 'all' || state === 'published'
-      ? await newest(operator, state === 'all' ? filter : { ...filter, status: state }, fields['before'])
+    state === 'all' || state === 'published' || state === 'skipped'
+      ? await newest(operator, { ...filter, ...newestIn[state] }, fields['before'])
       : await unpublished(outbox, state, filter, Number(fields['skip'] ?? 0))
   const isFiltered = Object.keys(filter).length > 0
   return html`${heading(`${states[state].name} events`, `${states[state].meaning}.`)}
-<nav class="pills" aria-label="States">${Object.entries(states).map(([each, { name }]) => html`<a href="${address('events', { ...filter, state: each })}"${each === state && html` aria-current="page"`}>${name}</a>`)}</nav>
+<nav class="pills" aria-label="States">${Object.entries(states).map(([each, { name }]) => (terms.isInbox || each !== 'skipped') && html`<a href="${address('events', { ...filter, state: each })}"${each === state && html` aria-current="page"`}>${name}</a>`)}</nav>
 <section class="card"><form class="filters" action="events"><input type="hidden" name="state" value="${state}">
 ${Object.entries(filters).map(([name, label]) => html`<label>${label}<input name="${name}" value="${filter[name]}" autocomplete="off"></label>`)}<button>Filter</button></form>
 ${eventTable(rows, isFiltered ? 'No event matches, letter by letter.' : 'No events.', terms, state)}
 <p>${note} ${next !== undefined && html`<a href="${address('events', { ...filter, state, ...next })}">Next page</a>`}</p></section>`
 }
 
-async function newest(operator: Operator, filter: Fields, before: string | undefined): Promise<Listed> {
+async function newest(operator: Operator, filter: ListFilter, before: string | undefined): Promise<Listed> {
   const { rows, nextBefore } = await operator.events(filter, {
     limit: pageSize,
     ...(before === undefined ? {} : { before }),
@@ -83,11 +87,12 @@ async function unpublished(outbox: WatchedOutbox, state: ListedState, filter: Fi
 }
 
 /** The state of an event, as far as its own row tells it. */
-export function stateBadge({ status, availableAtMs }: EventFacts, terms: Vocabulary, listed: ShownState = 'all'): Html {
+export function stateBadge(event: EventFacts, terms: Vocabulary, listed: ShownState = 'all'): Html {
+  const status = statusOf(event)
   const state =
     listed === 'ready' || listed === 'blocked'
       ? listed
-      : status === 'pending' && availableAtMs !== null
+      : status === 'pending' && event.availableAtMs !== null
         ? 'retrying'
         : status
   return badge(stateName(state, terms), statesOf(terms)[state].tone)

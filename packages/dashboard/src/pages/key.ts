@@ -46,6 +46,11 @@ export function keyPage({
   const late = lateEvents(events)
   const first = open.at(-1)
   const failed = events.filter(({ status }) => status === 'failed')
+  const skipped = events.filter((event) => event.skipped).length
+  const exceptions = [
+    ...(failed.length === 0 ? [] : [`${failed.length} failed`]),
+    ...(skipped === 0 ? [] : [`${skipped} had no handler`]),
+  ]
   const broken = first === undefined ? failed.at(-1) : first.lastError === null ? undefined : first
   const state =
     events.length === 0
@@ -53,7 +58,7 @@ export function keyPage({
       : paused !== undefined
         ? `An operator paused ${paused === 'key' ? 'this key' : `the topic ${topic}`}.`
         : first === undefined
-          ? `${failed.length === 0 ? `All of its events were ${published}` : `${failed.length} of its events failed, and the others were ${published}`}.`
+          ? `${exceptions.length === 0 ? 'All of its events' : `Of its events ${exceptions.join(' and ')}. The others`} were ${published}.`
           : first.lastError === null
             ? `${many({ count: open.length, more }, 'event')} ${open.length === 1 ? 'waits' : 'wait'} to be ${published}.`
             : html`Blocked by ${eventLink(first)}${open.length > 1 && `, with ${many({ count: open.length - 1, more }, 'event')} behind it`}: ${cause(first.lastError, 300)}`

@@ -40,11 +40,16 @@ ${card(`${capital(terms.relay)}s`, relayTable(relays, atMs, terms))}</div>`,
 
 const figure = ({ count, more }: Count): string => `${count.toLocaleString('en')}${more ? '+' : ''}`
 
+function shownStates({ isInbox }: Vocabulary): readonly ((typeof countedStates)[number] | 'skipped')[] {
+  return isInbox ? [...countedStates, 'skipped'] : countedStates
+}
+
 function tiles(counts: StateCounts, terms: Vocabulary): Html {
-  return html`<nav class="tiles" aria-label="Events by state">${countedStates.map((state) => {
+  return html`<nav class="tiles" aria-label="Events by state">${shownStates(terms).map((state) => {
     const { name, meaning, tone } = statesOf(terms)[state]
-    const isMarked = counts[state].count > 0 && tone !== 'quiet'
-    return html`<a class="card${isMarked && ` ${tone}`}" href="${address('events', { state })}"><span>${name}</span> <b>${figure(counts[state])}</b> <small>${meaning}</small></a>`
+    const count = counts[state] ?? { count: 0, more: false }
+    const isMarked = count.count > 0 && tone !== 'quiet'
+    return html`<a class="card${isMarked && ` ${tone}`}" href="${address('events', { state })}"><span>${name}</span> <b>${figure(count)}</b> <small>${meaning}</small></a>`
   })}</nav>`
 }
 
@@ -93,7 +98,7 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
         of: (topic) =>
           html`<a class="long" href="${address('events', { topic })}">${given(topic)}</a> ${paused.has(topic) && badge('paused', 'warn')}`,
       },
-      ...countedStates.map((state) => ({
+      ...shownStates(terms).map((state) => ({
         title: state,
         isNumber: true,
         of(topic: string) {

@@ -31,6 +31,7 @@ ${error !== null && html`<p class="error">${errorChain(error)}</p>`}<p>${action}
 function nextStep({ cause, event }: VerdictProblem): Html | false {
   if (cause === 'failed') return html`<a href="failures">Open the failures</a>`
   if (cause === 'paused') return html`<a href="blocked">Open the pauses</a>`
+  if (cause === 'skipped') return html`<a href="${address('events', { state: cause })}">Open the skipped events</a>`
   return (
     event !== null &&
     html`<a href="${address('event', { id: event })}">Open ${cause === 'unreadable' ? 'message' : 'event'} #${event}</a>`

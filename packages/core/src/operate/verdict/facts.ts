@@ -1,9 +1,11 @@
+import type { EventKind } from '../../contract/handler-set.ts'
 import { unreadableTopic, type Vocabulary } from '../../contract/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import type { Milestones } from '../../storage/operate/milestones.ts'
 import type { SightedTopic } from '../../storage/operate/sight-topics.ts'
+import type { SkippedKind } from '../../storage/operate/skipped-kinds.ts'
 import type { BlockedKeys } from '../../storage/operate/stopped-lanes.ts'
 import type { TableLock } from '../../storage/operate/table-lock.ts'
 
@@ -20,6 +22,10 @@ export interface VerdictFacts extends Milestones {
   readonly failed: EventFacts | undefined
   /** One of the messages that a consumer could not read. */
   readonly unreadable?: EventFacts | undefined
+  /** Only in an inbox. */
+  readonly skipped?: readonly SkippedKind[] | undefined
+  /** The kinds of the newest events, if no live replica has handled any. */
+  readonly newest?: readonly EventKind[] | undefined
   readonly lock?: TableLock | undefined
 }
 

@@ -6,7 +6,10 @@ import type { WhyState } from '../why.ts'
  * inbox has the last three: its receivers bring no messages, it has `maxBacklog` events, or it keeps messages that are not events.
  */
 export type VerdictCause =
-  | Extract<WhyState, 'no-relay' | 'unavailable' | 'between-owners' | 'held' | 'failed' | 'retrying' | 'paused'>
+  | Extract<
+      WhyState,
+      'skipped' | 'no-relay' | 'unavailable' | 'between-owners' | 'held' | 'failed' | 'retrying' | 'paused'
+    >
   | 'slow'
   | 'not-receiving'
   | 'full'

@@ -5,12 +5,14 @@ import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import { span } from '../span.ts'
 import { keysWait } from '../why-phrases.ts'
 import { groupsOf, isServed, longestDue, rowsIn, sightedRows, sum, type VerdictFacts } from './facts.ts'
+import { waitsForHandler } from './handlers.ts'
 import { events, lockPhrases, named } from './phrases.ts'
 import { type Judged, lateMs, severityOf } from './problem.ts'
 
 /** What keeps relays from publishing events that are ready, causes before their effects. */
 export function stoppedFlow(facts: VerdictFacts): Judged[] {
-  const stops = [noRelay(facts), brokerLost(facts), destinationsLost(facts), betweenOwners(facts)]
+  const destinations = facts.terms.isInbox ? waitsForHandler(facts) : destinationsLost(facts)
+  const stops = [noRelay(facts), brokerLost(facts), destinations, betweenOwners(facts)]
   const isExplained = stops.some((stop) => stop !== undefined) || facts.blocked.uncounted.length > 0
   const found = [...stops, isExplained ? undefined : slow(facts)].filter((each) => each !== undefined)
   const { lock } = facts

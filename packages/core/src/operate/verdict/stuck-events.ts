@@ -1,4 +1,4 @@
-import { capital } from '../../contract/vocabulary.ts'
+import { capital, forgottenAdvice, forgottenError } from '../../contract/vocabulary.ts'
 import { rowsIn, total, unreadableRows, type VerdictFacts } from './facts.ts'
 import { amount, eventName, events } from './phrases.ts'
 import { type Judged, severityOf } from './problem.ts'
@@ -24,7 +24,10 @@ function held({ counted, blocked }: VerdictFacts): Judged | undefined {
         : capital(`${amount(count, counted.more.failed ? 'at least' : 'exactly', 'held event')} block their keys.`),
     sinceMs: first.failedAtMs,
     error: first.lastError,
-    action: 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
+    action:
+      first.lastError === forgottenError
+        ? forgottenAdvice
+        : 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
     event: first.id,
   }
 }
@@ -39,7 +42,10 @@ function failed({ counted, failed: latest, firstFailedAtMs, terms }: VerdictFact
     sentence: `${capital(isOne ? eventName(latest) : events(rows, counted))} failed, and will not be retried.`,
     sinceMs: firstFailedAtMs,
     error: latest.lastError,
-    action: `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
+    action:
+      latest.lastError === forgottenError
+        ? forgottenAdvice
+        : `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
     event: latest.id,
   }
 }

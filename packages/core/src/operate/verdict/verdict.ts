@@ -1,5 +1,6 @@
 import { innermostCause } from '../../contract/innermost-cause.ts'
 import { isServed, rowsIn, type VerdictFacts } from './facts.ts'
+import { doubtfulSkips, skippedEvents } from './handlers.ts'
 import { events } from './phrases.ts'
 import type { Judged, VerdictProblem } from './problem.ts'
 import { stoppedReceivers } from './receivers.ts'
@@ -21,7 +22,7 @@ export interface Verdict {
 
 /** Judges an outbox. Pure. */
 export function decideVerdict(facts: VerdictFacts): Verdict {
-  const all = [...stoppedReceivers(facts), ...stoppedFlow(facts), ...stuckEvents(facts)]
+  const all = [...stoppedReceivers(facts), ...stoppedFlow(facts), ...stuckEvents(facts), ...doubtfulSkips(facts)]
   const problems = (['critical', 'warning'] as const)
     .flatMap((severity) => all.filter((each) => each.severity === severity))
     .map(completed)
@@ -34,7 +35,8 @@ function completed(judged: Judged): VerdictProblem {
   return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
 }
 
-function evidence({ relays, counted, lastPublishedAtMs, terms }: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+function evidence(facts: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
+  const { relays, counted, lastPublishedAtMs, skipped = [], terms } = facts
   const { relay, published } = terms
   const waiting = rowsIn(counted, 'ready')
   const waits = waiting.length === 0 ? 'No event is pending' : `${events(waiting, counted)} just arrived`
@@ -54,6 +56,11 @@ function evidence({ relays, counted, lastPublishedAtMs, terms }: VerdictFacts): 
       headline: 'The inbox is empty. If events were sent, check the names and shards of the receiver.',
     }
   if (waiting.length > 0) return { level: 'well', headline: `Events are being ${published}.` }
+  if (skipped.length > 0)
+    return {
+      level: 'well',
+      headline: `All events with a handler are handled. The consumer skipped ${skippedEvents(skipped)} without one.`,
+    }
   const later = rowsIn(counted, 'scheduled').length > 0
   return { level: 'well', headline: `All events ${later ? 'that are due ' : ''}are ${published}.` }
 }

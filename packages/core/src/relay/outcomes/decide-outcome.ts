@@ -1,4 +1,5 @@
 import type { Failure } from '../../contract/publisher.ts'
+import { stackToStore } from '../../contract/stack.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
@@ -137,6 +138,9 @@ function counted(
   }
 }
 
+const notAscii = /[^\n -~]/
+const ascii = (text: string): string => text.replace(new RegExp(notAscii, 'g'), '?')
+
 /**
  * What to store instead of an outcome that the database refuses because of the row's values: first the same with an
  * error text that every encoding and index accepts, then a permanent failure. Undefined when that is refused too.
@@ -147,9 +151,11 @@ export function insteadOf(
   exhausted: FailurePolicy['exhausted'],
 ): SettleEntry | undefined {
   const { failure } = entry
-  const plain = failure?.error.replace(/[^\n -~]/g, '?')
-  if (failure !== undefined && plain !== undefined && plain !== failure.error)
-    return { ...entry, failure: { ...failure, error: plain } }
+  if (failure !== undefined && notAscii.test(`${failure.error}${failure.stack ?? ''}`))
+    return {
+      ...entry,
+      failure: { ...failure, error: ascii(failure.error), stack: failure.stack && ascii(failure.stack) },
+    }
   if (failure?.end !== undefined) return undefined
   const before =
     failure === undefined
@@ -165,6 +171,14 @@ export function insteadOf(
       end: failure === undefined ? 'failed' : exhausted,
     },
   }
+}
+
+/** Adds the stack of `cause` to the entry that failed with it. */
+export function withStack(entries: readonly SettleEntry[], cause: unknown): readonly SettleEntry[] {
+  const last = entries.at(-1)
+  return last?.failure === undefined
+    ? entries
+    : entries.with(-1, { ...last, failure: { ...last.failure, stack: stackToStore(cause) } })
 }
 
 export function acknowledgedEntries(run: readonly EventRow[], from: number, to: number): SettleEntry[] {

@@ -18,8 +18,8 @@ export interface Settlement {
   readonly slot: number
   readonly epoch: string
   readonly entries: readonly SettleEntry[]
-  /** Empty at first. The settler adds the ids whose failure was counted. */
-  readonly counted: Set<string>
+  /** Empty at first. The settler adds the ids whose outcome the table has taken. */
+  readonly stored: Set<string>
   /**
    * The database refuses this outcome because of the row's values. Returns what to store instead, if anything is left.
    */
@@ -27,7 +27,7 @@ export interface Settlement {
   /**
    * Called once, when every entry is stored or void. `owned` is false when the slot belonged to another relay by then.
    */
-  readonly done: (result: { readonly owned: boolean; readonly counted: ReadonlySet<string> }) => void
+  readonly done: (result: { readonly owned: boolean; readonly stored: ReadonlySet<string> }) => void
 }
 
 export interface Settler {
@@ -85,8 +85,13 @@ const storeEveryMs = 1000
  */
 export function createSettler(options: SettlerOptions): Settler {
   const { session, names, group, owner, emit, stopped, acknowledged, enough } = options
-  const settleSql = { kept: settleStatement(names, 'kept'), deleted: settleStatement(names, 'deleted') }
-  const acknowledgeSql = { kept: acknowledgeStatement(names, 'kept'), deleted: acknowledgeStatement(names, 'deleted') }
+  const formsOf = (statement: typeof settleStatement): Record<Acknowledged, ReturnType<typeof settleStatement>> => ({
+    kept: statement(names, 'kept'),
+    deleted: statement(names, 'deleted'),
+    skipped: statement(names, 'skipped'),
+  })
+  const settleSql = formsOf(settleStatement)
+  const acknowledgeSql = formsOf(acknowledgeStatement)
   let queue: Settlement[] = []
   let queuedEvents = 0
   let active = false
@@ -224,12 +229,12 @@ export function createSettler(options: SettlerOptions): Settler {
       const owned = settled.owned.has(item.slot)
       const locked = item.entries.filter(({ id }) => !settled.closed.has(id))
       for (const { id, failure } of item.entries) {
-        if (!settled.counted.has(id)) continue
-        item.counted.add(id)
+        if (!(failure === undefined ? settled.published : settled.counted).has(id)) continue
+        item.stored.add(id)
         if (failure?.end !== undefined) failed += 1
       }
       if (locked.length > 0) park({ ...item, entries: locked }, lockedPauseMs)
-      else item.done({ owned, counted: item.counted })
+      else item.done({ owned, stored: item.stored })
     }
     const failedAttempts = settled.counted.size
     emit({
@@ -282,10 +287,10 @@ function split(item: Settlement): Settlement[] {
   return item.entries.map((entry) => ({
     ...item,
     entries: [entry],
-    done({ owned, counted }) {
+    done({ owned, stored }) {
       left -= 1
       whole &&= owned
-      if (left === 0) item.done({ owned: whole, counted })
+      if (left === 0) item.done({ owned: whole, stored })
     },
   }))
 }

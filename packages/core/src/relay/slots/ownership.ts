@@ -10,6 +10,7 @@ import {
   claimStatement,
   forgiveStatement,
   heartbeatStatement,
+  type OtherReplica,
   readClaimed,
   readHeartbeat,
   releaseStatement,
@@ -63,6 +64,8 @@ export interface OwnershipOptions {
   readonly register: () => Promise<string>
   /** The state that the relay reports with each heartbeat. */
   readonly state: () => RelayState
+  /** Gets the answer of each heartbeat before any event of a new slot is read. */
+  readonly onReplicas: ((others: readonly OtherReplica[]) => void) | undefined
   /**
    * There may be more to publish: slots were gained, crashes of old owners are forgotten, or an operator acted.
    */
@@ -131,14 +134,16 @@ export function createOwnership(options: OwnershipOptions): Ownership {
     deadline = sent + leaseMs
   }
 
-  /** Reporting state must never cost the lease: if the database cannot store it, the relay reports nothing. */
+  /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only its handlers. */
   async function renew(renewal: boolean, processId: number | undefined): Promise<readonly Row[]> {
     const lease = { group, relay, leaseMs, beatMs, renewal, processId }
+    const state = options.state()
+    const { handlers } = state
     try {
-      return (await session.run(heartbeat({ ...lease, state: options.state() }))).rows
+      return (await session.run(heartbeat({ ...lease, state }))).rows
     } catch (error) {
       if (sqlState(error)?.startsWith('22') !== true) throw error
-      return (await session.run(heartbeat({ ...lease, state: {} }))).rows
+      return (await session.run(heartbeat({ ...lease, state: handlers === undefined ? {} : { handlers } }))).rows
     }
   }
 
@@ -161,6 +166,7 @@ export function createOwnership(options: OwnershipOptions): Ownership {
       await register()
       return beat(false)
     }
+    options.onReplicas?.(answer.replicas)
     others = answer.nextExpiryMs < Infinity
     if (others && !noting) return beat(renewal)
     deadline = sent + leaseMs
@@ -182,6 +188,8 @@ export function createOwnership(options: OwnershipOptions): Ownership {
     }
     if (gained + claimed > 0) wake()
     if (gained + claimed + lost > 0) emit({ kind: 'slots', owned: slots.size, gained: gained + claimed, lost })
+    // They must learn of its handlers, or their `otherwise` would try its events until their next heartbeat.
+    if (!joined && answer.replicas.length > 0) await announce()
     if (!joined) joinedAt = sent
     joined = true
     free = answer.free - claimed

@@ -3,6 +3,7 @@ import type { Statement } from '../../contract/sql-client.ts'
 import { refusedEnd } from '../guarded-statement.ts'
 import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
+import { hasHandlerSql } from '../skipped.ts'
 
 type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
 
@@ -16,14 +17,20 @@ type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
  * - It does not wait for a lock: a frozen replica may hold it, and the wait would take the place of another key's handler.
  * - The timeouts make the server end the transaction of a process that hangs or is frozen. They end with the transaction, so
  *   they work through a pooler.
+ * - `otherwise` gets no event for which a replica has a named handler, also one that started since the last heartbeat.
  * - No other index can serve these forms of the conditions, as in `acknowledge`.
  */
-export function claimStatement(names: Names, timeoutMs: number): (events: readonly Claimed[]) => Statement {
+export function claimStatement(
+  names: Names,
+  timeoutMs: number,
+  handler: 'named' | 'otherwise' = 'named',
+): (events: readonly Claimed[]) => Statement {
+  const isMine = handler === 'named' ? '' : ` and not ${hasHandlerSql(names, 'named')}`
   const locked = (ids: string): string =>
     `select id from ${names.table('events')} where id = ${ids} for update skip locked`
   function statement(rows: string, expected: string): Omit<Statement, 'values'> {
     const text = `${publishedSql(names, 'kept')}
-where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true
+where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true${isMine}
 returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), pg_backend_pid()`
     return { text, directName: statementName('claim', text) }
   }

@@ -1,5 +1,9 @@
+import { wireNames } from '../../contract/event.ts'
+import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import type { Names } from '../names.ts'
+import { forgottenError } from '../../contract/vocabulary.ts'
+import { type Names, quoteLiteral } from '../names.ts'
+import { secondIdSql } from '../schema-state.ts'
 
 /** An event as the inbox stores it. */
 export interface ReceivedEvent {
@@ -13,43 +17,84 @@ export interface ReceivedEvent {
   readonly headers: string
   /** In ISO form. */
   readonly createdAt: string
+  /** Whether the broker has had the message for so long that the inbox may have handled and purged it. */
+  readonly isOld?: boolean
 }
 
 /** After this long the server ends the transaction of a frozen receiver, where the session needs one. */
 const idleMs = 10_000
 
+/** What a batch added to the inbox. */
+export interface StoredEvents {
+  readonly added: number
+  /** Topics of events that got their second id. */
+  readonly renamed: readonly string[]
+  /** Events that are held or failed, because they may be duplicates of purged ones. */
+  readonly forgotten: readonly SignalEvent[]
+}
+
 /**
- * Inserts the events whose ids the inbox does not know. The ids of a key's rows have the order of the list.
+ * Inserts the events that the inbox does not know. The ids of a key's rows have the order of the list.
  *
- * Parameters: $1 to $8 one list for each property, $9 the schema. Indexes: those on the event ids. Locks: the new rows. It
- * waits for a competing insert of the same event id, so the events behind that one get higher ids. The answer is the number of
- * new rows.
+ * Parameters: $1 to $9 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
+ * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
+ * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
+ * - No conflict clause: it would drop such an event if its rival has not committed yet.
+ * - An old message may have been handled and purged, unless its event is newer than all purged ones of its topic.
  * - Sorted by key, or two batches that overlap deadlock.
  * - One statement and no BEGIN, so that a process that freezes here holds no lock.
- * - The snapshot has a discarded event in one of the two tables. The conflict clause alone would miss a discard that commits
- *   during this statement.
- * - `offset 0` keeps the lookups in the indexes. A join may read a week of history.
+ * - The snapshot has a discarded event in one of the two tables.
+ * - `offset 0` and the subqueries keep the lookups in the indexes. A join may read a week of history.
  * - The broker forgets a message after this commit, so the commit must be on disk whatever the role's default is.
  */
-export function storeEventsStatement(names: Names): (events: readonly ReceivedEvent[]) => Statement {
-  const text = `with stored as (
-  insert into ${names.table('events')} (event_id, topic, key, type, payload, content_type, headers, created_at)
-  select event_id, topic, key, type, payload, content_type, headers::jsonb, created_at
-  from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[]) with ordinality
-    given(event_id, topic, key, type, payload, content_type, headers, created_at, position)
-  where not exists (select from ${names.table('events')} e where e.event_id = given.event_id offset 0)
-    and not exists (select from ${names.table('processed_events')} p where p.consumer = $9::text and p.event_id = given.event_id offset 0)
-  order by topic collate "C", coalesce(key, event_id::text) collate "C", position
-  on conflict (event_id) do nothing returning 1)
-select count(*), set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
+export function storeEventsStatement(
+  names: Names,
+  forgotten: 'held' | 'failed' = 'held',
+): (events: readonly ReceivedEvent[]) => Statement {
+  const [events, discarded] = [names.table('events'), names.table('processed_events')]
+  const text = `with given as materialized (
+  select distinct on (second_id) * from (select *, ${secondIdSql} second_id
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::int[]) with ordinality
+      listed(event_id, topic, key, type, payload, content_type, headers, created_at, is_old, position)) listed
+  order by second_id, position),
+compared as materialized (
+  select given.*, coalesce(
+      (select (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type) from ${events} e where e.event_id = given.event_id),
+      (select p.second_id = given.second_id is not false from ${discarded} p where p.consumer = $10::text and p.event_id = given.event_id)) is_same,
+    is_old = 1 and exists (select from ${names.quotedSchema}.purged_topics t where t.topic = given.topic and t.newest_created_at >= given.created_at) is_forgotten
+  from given where not exists (select from ${events} e where e.event_id = given.second_id offset 0)
+    and not exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = given.second_id offset 0)),
+fresh as materialized (
+  select *, is_same is false or row_number() over (partition by event_id order by position) > 1 is_renamed from compared where is_same is not true),
+stored as (
+  insert into ${events} (event_id, topic, key, type, payload, content_type, headers, created_at, status, attempts, failed_at, last_error)
+  select case when is_renamed then second_id else event_id end, topic, key, type, payload, content_type,
+    case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
+    case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
+    case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
+  from fresh order by topic collate "C", coalesce(key, event_id::text) collate "C", position
+  returning id, event_id, topic, key, attempts)
+select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(distinct topic), '[]') from fresh where is_renamed),
+    'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
+      'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
+  set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
 from stored`
   const properties = ['eventId', 'topic', 'key', 'type', 'payload', 'contentType', 'headers', 'createdAt'] as const
-  return (events) => ({
+  return (given) => ({
     text,
-    values: [...properties.map((property) => events.map((event) => event[property])), names.schema],
+    values: [
+      ...properties.map((property) => given.map((event) => event[property])),
+      given.map(({ isOld }) => Number(isOld === true)),
+      names.schema,
+      forgotten,
+    ],
   })
+}
+
+export function readStored(rows: readonly Row[]): StoredEvents {
+  return JSON.parse(rows[0]?.[0] as string) as StoredEvents
 }
 
 export function readCount(rows: readonly Row[]): number {

@@ -17,6 +17,7 @@ export interface HistoryStep {
   /** Its beginning, a multiple of 10,000. */
   readonly atMs: number
   readonly topic: string
+  /** Without those that an inbox skipped. */
   readonly published: number
   /** The longest time for which one of its events was pending, in ms. */
   readonly longestWaitMs: number
@@ -32,15 +33,15 @@ export interface HistoryStep {
 export function countHistoryStatement(names: Names, fromMs: number, toMs: number): Statement {
   const ms = (time: string): string => `date_part('epoch', ${time}) * 1000`
   const text = `with published_events as materialized (
-  select topic, published_at, greatest(ready_at, 'epoch') ready_at from ${names.table('events')} published
+  select topic, published_at, greatest(ready_at, 'epoch') ready_at, failed_at is not null is_skipped from ${names.table('events')} published
   where status = 'published' and published_at >= (select to_timestamp($1::float8 / 1000)) and published_at < (select to_timestamp($2::float8 / 1000))
   order by published_at desc limit ${String(historyRows)}),
 steps as materialized (
-  select date_bin('10 s', published_at, 'epoch') began_at, topic, count(*) events, max(published_at - least(ready_at, published_at)) longest_wait,
+  select date_bin('10 s', published_at, 'epoch') began_at, topic, count(*) events, count(*) filter (where is_skipped) skipped, max(published_at - least(ready_at, published_at)) longest_wait,
     min(least(ready_at, published_at)) first_ready_at, min(published_at) first_published_at from published_events group by 1, 2)
 select jsonb_build_object('toMs', $2::float8,
   'fromMs', case when sum(events) >= ${String(historyRows)} then ${ms('min(first_published_at)')} else $1::float8 end,
-  'steps', coalesce(jsonb_agg(jsonb_build_object('atMs', ${ms('began_at')}, 'topic', topic, 'published', events, 'longestWaitMs', ${ms('longest_wait')},
+  'steps', coalesce(jsonb_agg(jsonb_build_object('atMs', ${ms('began_at')}, 'topic', topic, 'published', events - skipped, 'longestWaitMs', ${ms('longest_wait')},
     'firstReadyAtMs', ${ms('first_ready_at')}) order by began_at), '[]')) from steps`
   return { text, values: [fromMs, toMs] }
 }

@@ -8,7 +8,8 @@ export const recentRows = 20_000
  * Counts events that were enqueued, published and failed in a window until now.
  *
  * Parameters: $1 length of the window in ms. Indexes: primary key, backwards; `published` and `failed`, in their orders; at
- * most 20,000 rows of each. Locks: none. A count of 20,000 means at least that many.
+ * most 20,000 rows of each. Locks: none. A count of 20,000 means at least that many. A lower one
+ * leaves out the events that an inbox skipped.
  */
 export function countRecentStatement(names: Names): (windowMs: number) => Statement {
   const events = names.table('events')
@@ -17,7 +18,7 @@ export function countRecentStatement(names: Names): (windowMs: number) => Statem
   const text = `with recent as materialized (select ${since} as began_at)
 select
   (select count(*) from (select created_at from ${events} enqueued order by id desc limit ${literal}) capped where created_at >= (select began_at from recent)),
-  (select count(*) from (select 1 from ${events} published where status = 'published' and published_at >= (select began_at from recent) order by published_at limit ${literal}) capped),
+  (select case when count(*) = ${literal} then count(*) else count(*) - count(failed_at) end from (select failed_at from ${events} published where status = 'published' and published_at >= (select began_at from recent) order by published_at limit ${literal}) capped),
   (select count(*) from (select 1 from ${events} ended where status in ('failed', 'held') and failed_at >= (select began_at from recent) order by failed_at limit ${literal}) capped)`
   return (windowMs) => ({ text, values: [windowMs] })
 }

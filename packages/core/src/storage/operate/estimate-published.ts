@@ -1,5 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../names.ts'
+import { isSkippedSql } from '../skipped.ts'
 
 /**
  * Average number of pages to read. Chance selects each page, so the number is off by a fortieth (its square root) in one of 3
@@ -16,13 +17,13 @@ const sampledPages = 1600
  * - To count 2 million entries of an index takes seconds.
  * - The planner's own estimate is as old as the last ANALYZE: after one of the empty table it is 0.
  */
-export function estimatePublishedStatement(names: Names): Statement {
+export function estimatePublishedStatement(names: Names, { isInbox = false } = {}): Statement {
   const events = names.table('events')
   const pages = `(select greatest(1, pg_relation_size('${events.replaceAll("'", "''")}'::regclass) / current_setting('block_size')::bigint))`
   return {
     text: `with sample as materialized (select least(1, ${String(sampledPages)}::float8 / ${pages}) share)
-select topic, count(*) / (select share from sample) from ${events} tablesample system (least(100, ${String(100 * sampledPages)}::float8 / ${pages}))
-where status = 'published' group by topic order by topic`,
+select topic, count(*) / (select share from sample) from ${events} e tablesample system (least(100, ${String(100 * sampledPages)}::float8 / ${pages}))
+where status = 'published'${isInbox ? ` and not ${isSkippedSql}` : ''} group by topic order by topic`,
     values: [],
   }
 }

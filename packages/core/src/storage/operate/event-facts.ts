@@ -2,6 +2,7 @@ import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { blocksKeySql } from './blocked-keys.ts'
 import type { Names } from '../names.ts'
+import { isSkippedSql } from '../skipped.ts'
 
 /** The last time that a Date of JavaScript holds; PostgreSQL knows 18,516 years more. */
 const lastDate = "timestamptz '275760-09-13 00:00:00Z'"
@@ -32,14 +33,17 @@ export interface EventFacts {
   readonly publishedAtMs: number | null
   readonly failedAtMs: number | null
   readonly lastError: string | null
+  /** Present if an inbox skipped it for lack of a handler. Its status is `published`. */
+  readonly skipped?: true
 }
 
 /** Event `e` as JSON, without its payload and headers. A retrying event always has a time. */
-export const eventFactsSql: string = `jsonb_build_object('id', e.id::text, 'eventId', e.event_id, 'topic', e.topic, 'key', e.key,
+export const eventFactsSql: string = `(jsonb_build_object('id', e.id::text, 'eventId', e.event_id, 'topic', e.topic, 'key', e.key,
   'lane', e.lane::text, 'ordering', e.ordering, 'type', e.type, 'contentType', e.content_type, 'bytes', octet_length(e.payload),
   'status', e.status, 'attempts', e.attempts, 'requeues', e.requeues, 'createdAtMs', ${millisSql('e.created_at')},
   'readyAtMs', ${millisSql('e.ready_at')}, 'availableAtMs', ${millisSql(`case when e.status = 'pending' and e.available_at = 'infinity' then ${lastDate} else e.available_at end`)},
-  'publishedAtMs', ${millisSql('e.published_at')}, 'failedAtMs', ${millisSql('e.failed_at')}, 'lastError', e.last_error)`
+  'publishedAtMs', ${millisSql('e.published_at')}, 'failedAtMs', ${millisSql(`case when not ${isSkippedSql} then e.failed_at end`)}, 'lastError', e.last_error)
+  || case when ${isSkippedSql} then '{"skipped": true}'::jsonb else '{}' end)`
 
 /** How a caller names an event. A topic and a key name the first pending or held event of that key. */
 export type EventReference =
@@ -75,6 +79,8 @@ export interface FailureFacts {
   readonly relay: string
   readonly outcome: string
   readonly error: string
+  /** Where it was thrown, as lines that begin with `at`. Absent if no line is in the application, and after an erase. */
+  readonly stack?: string
 }
 
 /**

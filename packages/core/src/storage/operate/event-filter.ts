@@ -1,5 +1,6 @@
 import { isErasedSql } from '../erased.ts'
 import type { Names } from '../names.ts'
+import { isSkippedSql } from '../skipped.ts'
 
 /** Which events an operator selects. An event must match all criteria that are not null. Times are ISO text. */
 export interface EventCriteria {
@@ -18,8 +19,8 @@ export interface EventCriteria {
   readonly createdBefore: string | null
   readonly publishedFrom: string | null
   readonly publishedTo: string | null
-  /** Only events that wait for a time, or only those that have their content. */
-  readonly only: 'waiting' | 'not erased' | null
+  /** Only events that wait for a time, that have their content, that were skipped, or that were not. */
+  readonly only: readonly ('waiting' | 'not erased' | 'skipped' | 'not skipped')[]
 }
 
 /** How many parameters the filter takes: $1 to $14. Other parameters of a statement follow them. */
@@ -41,10 +42,12 @@ export function filterSql(names: Names): string {
     and ($4::bigint is null or e.lane = $4) and ($5::text is null or e.type = $5) and ($6::text is null or strpos(e.last_error, $6) > 0)
     and ($7::text is null or $7 = (select f.outcome from ${names.table('failures')} f where f.event = e.id order by f.at desc, f.attempt desc limit 1))
     and ($8::timestamptz is null or e.failed_at >= $8) and ($9::timestamptz is null or e.failed_at < $9)
+    and (coalesce($8, $9) is null and 'not skipped' <> all($14::text[]) or ${isSkippedSql} is not true)
+    and ('skipped' <> all($14) or ${isSkippedSql} is true)
     and ($10::timestamptz is null or e.created_at >= $10) and ($11::timestamptz is null or e.created_at < $11)
     and ($12::timestamptz is null or e.published_at >= $12) and ($13::timestamptz is null or e.published_at < $13)
-    and ($14::text is distinct from 'waiting' or coalesce(e.available_at, '-infinity') > '-infinity')
-    and ($14 is distinct from 'not erased' or (${isErasedSql}) is not true)`
+    and ('waiting' <> all($14) or coalesce(e.available_at, '-infinity') > '-infinity')
+    and ('not erased' <> all($14) or (${isErasedSql}) is not true)`
 }
 
 export function criteriaValues(criteria: EventCriteria): readonly unknown[] {

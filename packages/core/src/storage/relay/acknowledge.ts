@@ -3,6 +3,7 @@ import { type Names, statementName } from '../names.ts'
 import {
   type Acknowledged,
   forgetFailuresSql,
+  mayPublishSql,
   ownedSlotsSql,
   ownedSlotsValues,
   publishedSql,
@@ -35,7 +36,7 @@ owned_slots as materialized (${ownedSlotsSql(names)}),
 published as (${publishedSql(names, acknowledged)}
   where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
     and ((e.id, e.event_id, e.requeues, greatest(e.attempts, 0)) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
-    and e.status in ('pending', '')
+    and e.status in ('pending', '')${mayPublishSql(names, acknowledged)}
   returning e.id)${forgetFailuresSql(names, acknowledged)}
 select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
   const name = statementName('acknowledge', text)

@@ -1,7 +1,9 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { stackSeparator } from '../../contract/stack.ts'
 import { isErasedSql } from '../erased.ts'
 import { type Names, statementName } from '../names.ts'
 import { readArray } from '../read-array.ts'
+import { hasHandlerSql } from '../skipped.ts'
 import { updateEventsSql } from '../update-events.ts'
 
 /** The outcome of one event. */
@@ -18,6 +20,7 @@ export interface SettleEntry {
 export interface SettleFailure {
   readonly outcome: string
   readonly error: string
+  readonly stack?: string | undefined
   readonly retryInMs: number
   /** Absent when the relay retries the event. */
   readonly end?: 'failed' | 'held'
@@ -43,7 +46,7 @@ export interface Settled {
  *
  * Parameters: $1 relay group, $2 owner, $3 and $4 slots of this batch and their epochs. Then one entry per event: $5 id,
  * $6 event id, $7 and $8 expected attempts and requeues, $9 error (null if acknowledged), $10 ms until the retry, $11
- * `failed`, `held` or null, $12 outcome. Index: primary key. Locks: the rows, in id order, skipping locked ones.
+ * `failed`, `held` or null, $12 outcome, $13 stack. Index: primary key. Locks: the rows, in id order, skipping locked ones.
  *
  * - An acknowledgement is a fact, so it is stored even if another relay owns the slot now. A failure is stored only while
  *   the slot has the same owner and epoch.
@@ -71,8 +74,8 @@ export function settleStatement(
   // A binary search for the position of the row's id among the failures.
   const position = 'width_bucket(e.id, failures.ids)'
   const text = `with given as materialized (
-  select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[], $9::text[], $10::float8[], $11::text[], $12::text[])
-    given(id, event_id, attempts, requeues, error, retry_in_ms, end_status, outcome)),
+  select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[], $9::text[], $10::float8[], $11::text[], $12::text[], $13::text[])
+    given(id, event_id, attempts, requeues, error, retry_in_ms, end_status, outcome, stack)),
 owned_slots as materialized (${ownedSlotsSql(names)}),
 locked_events as materialized (
   select e.id, e.event_id, e.lane, e.status, greatest(e.attempts, 0) attempts, e.requeues from ${events} e
@@ -82,10 +85,10 @@ outcomes as materialized (
   where locked.status = 'pending' and locked.requeues = given.requeues and locked.attempts = given.attempts
     and (given.error is null or ((locked.lane >> 56) + 128)::int = any(array(select slot from owned_slots)))),
 published as (${publishedSql(names, acknowledged)}
-  where e.id = any(array(select id from outcomes where error is null)) returning e.id)${forgetFailuresSql(names, acknowledged)},
+  where e.id = any(array(select id from outcomes where error is null))${mayPublishSql(names, acknowledged)} returning e.id)${forgetFailuresSql(names, acknowledged)},
 failures as materialized (
   select array_agg(id order by id) ids, array_agg(error order by id) errors, array_agg(retry_in_ms order by id) retries_in_ms,
-    array_agg(end_status order by id) end_statuses, array_agg(outcome order by id) outcomes
+    array_agg(end_status order by id) end_statuses, array_agg(outcome order by id) outcomes, array_agg(stack order by id) stacks
   from outcomes where error is not null),
 counted as (${updateEventsSql(names)} attempts = ${oneMoreSql('greatest(e.attempts, 0)')},
     last_error = case when ${isErasedSql} then e.last_error else failures.errors[${position}] end,
@@ -93,12 +96,13 @@ counted as (${updateEventsSql(names)} attempts = ${oneMoreSql('greatest(e.attemp
     failed_at = case when failures.end_statuses[${position}] is not null then now() end,
     available_at = case when failures.end_statuses[${position}] is null then now() + failures.retries_in_ms[${position}] * interval '1 ms' end
   from failures where e.id = any(array(select unnest(ids) from failures))
-  returning e.id, e.attempts, e.requeues, e.last_error error, failures.outcomes[${position}] outcome),
+  returning e.id, e.attempts, e.requeues, e.last_error error, failures.outcomes[${position}] outcome,
+    case when not ${isErasedSql} then failures.stacks[${position}] end stack),
 counted_before as (
   select given.id from locked_events locked join given using (id, event_id)
   where locked.status = given.end_status and locked.attempts = ${oneMoreSql('given.attempts')} and locked.requeues = given.requeues),
 saved_failures as (insert into ${names.table('failures')} (event, at, requeues, attempt, relay, outcome, error)
-  select id, clock_timestamp(), requeues, attempts, $2, outcome, error from counted),
+  select id, clock_timestamp(), requeues, attempts, $2, outcome, concat(error, stack) from counted),
 deleted_failures as (delete from ${names.table('failures')} old using (
     select id, (select kept.at from ${names.table('failures')} kept where kept.event = counted.id order by kept.at desc offset 18 limit 1) oldest_kept from counted) limits
   where old.event = limits.id and old.at < limits.oldest_kept)
@@ -120,6 +124,7 @@ select (select array_agg(id) from published), (select array_agg(id) from (select
       entries.map(({ failure }) => failure?.retryInMs ?? null),
       entries.map(({ failure }) => failure?.end ?? null),
       entries.map(({ failure }) => failure?.outcome ?? null),
+      entries.map(({ failure }) => (failure?.stack === undefined ? null : stackSeparator + failure.stack)),
     ],
   })
 }
@@ -129,19 +134,27 @@ function oneMoreSql(attempts: string): string {
   return `${attempts} + (${attempts} < 2147483647)::int`
 }
 
-/** Whether an acknowledged event stays as a published row until a purge, or is deleted immediately. */
-export type Acknowledged = 'kept' | 'deleted'
+/**
+ * Whether an acknowledged event stays as a published row until a purge, or is deleted immediately. In an inbox it is `skipped`,
+ * because a handled event was marked by the transaction of its handler.
+ */
+export type Acknowledged = 'kept' | 'deleted' | 'skipped'
 
 /** The beginning of the statement that marks or deletes acknowledged events `e`. Both settles use it. */
 export function publishedSql(names: Names, acknowledged: Acknowledged): string {
-  return acknowledged === 'deleted'
-    ? `delete from ${names.table('events')} e`
-    : `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null`
+  if (acknowledged === 'deleted') return `delete from ${names.table('events')} e`
+  const mark = acknowledged === 'skipped' ? ', failed_at = clock_timestamp()' : ''
+  return `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null${mark}`
+}
+
+/** The end of its condition. A replica with the handler may have started since the last heartbeat of the one that skips. */
+export function mayPublishSql(names: Names, acknowledged: Acknowledged): string {
+  return acknowledged === 'skipped' ? ` and not ${hasHandlerSql(names, 'any')}` : ''
 }
 
 /** Deletes the failures of deleted events. Both settles use it, after `published`. */
 export function forgetFailuresSql(names: Names, acknowledged: Acknowledged): string {
-  if (acknowledged === 'kept') return ''
+  if (acknowledged !== 'deleted') return ''
   return `,
 failures_of_published as (delete from ${names.table('failures')} f using published where f.event = published.id)`
 }

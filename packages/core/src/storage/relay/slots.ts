@@ -1,3 +1,4 @@
+import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { type Names, statementName } from '../names.ts'
@@ -12,6 +13,12 @@ export interface OwnedSlot {
   readonly crashes: number
   /** For each event id, how many of those owners died while they published it. */
   readonly suspicions: Readonly<Record<string, number>>
+}
+
+/** Another live replica of a consumer. */
+export interface OtherReplica {
+  readonly id: string
+  readonly handlers: HandlerSet
 }
 
 export interface Heartbeat {
@@ -29,6 +36,8 @@ export interface Heartbeat {
   readonly nextExpiryMs: number
   /** By this note other relays see in `pg_stat_activity` whether this one has died. Absent behind a pooler. */
   readonly process: string | undefined
+  /** Those that report other handlers than this one. Empty in an outbox. */
+  readonly replicas: readonly OtherReplica[]
 }
 
 export interface HeartbeatParameters {
@@ -74,7 +83,9 @@ select exists (select 1 from renewed),
   (select holds_version from ${names.table('settings')}),
   (select ((extract(epoch from min(r.expires_at)) - extract(epoch from clock_timestamp())) * 1000)::float8
    from ${relays} r where r.relay_group = $1 and r.id <> $2 and r.expires_at > clock_timestamp()),
-  (select process from renewed)`
+  (select process from renewed),
+  (select jsonb_agg(jsonb_build_object('id', r.id, 'handlers', r.state -> 'handlers')) from ${relays} r
+   where r.id <> $2 and r.expires_at > clock_timestamp() and r.state -> 'handlers' <> $6::jsonb -> 'handlers')`
   const name = statementName('heartbeat', text)
   return ({ group, relay, leaseMs, beatMs, renewal, state, processId }) => ({
     name,
@@ -99,6 +110,7 @@ export function readHeartbeat(rows: readonly Row[]): Heartbeat {
     holdsVersion: row[7] as string,
     nextExpiryMs: typeof row[8] === 'string' ? Number(row[8]) : Infinity,
     process: (row[9] ?? undefined) as string | undefined,
+    replicas: typeof row[10] === 'string' ? (JSON.parse(row[10]) as OtherReplica[]) : [],
   }
 }
 

@@ -1,0 +1,30 @@
+import type { OutboxEvent } from './event.ts'
+
+/** The handlers of one replica of a consumer. */
+export interface HandlerSet {
+  /** False for a name of its registry that has no handler. Such a type does not go to the handler of its topic. */
+  readonly named: Readonly<Record<string, boolean>>
+  readonly otherwise: boolean
+}
+
+/** What decides which handler gets an event. */
+export type EventKind = Pick<OutboxEvent, 'topic' | 'type'>
+
+/** The named handler of an event: that of its type, or else of its topic. `storage/skipped.ts` has the same rule in SQL. */
+export function handlerIn({ named }: HandlerSet, { type, topic }: EventKind): string | undefined {
+  const name = type !== null && Object.hasOwn(named, type) ? type : topic
+  return named[name] === true ? name : undefined
+}
+
+export function canHandle(handlers: HandlerSet, kind: EventKind): boolean {
+  return handlers.otherwise || handlerIn(handlers, kind) !== undefined
+}
+
+export function handlerNames({ named }: HandlerSet): string[] {
+  return Object.keys(named).filter((name) => named[name])
+}
+
+/** `type order.paid`, or `topic orders` for events without a type. */
+export function kindText({ type, topic }: EventKind): string {
+  return type === null ? `topic ${topic}` : `type ${type}`
+}

@@ -1,0 +1,40 @@
+import { withCauses } from './reason-of.ts'
+
+const mostFrames = 30
+const mostCharacters = 500
+
+/**
+ * Where an error and its causes were thrown, the innermost first, as lines that begin with `    at `. Empty if none has a stack.
+ * It has no message, because that may quote a payload.
+ */
+export function stackOf(error: unknown): string {
+  const frames = new Set(withCauses(error).reverse().flatMap(framesOf))
+  return [...frames].slice(0, mostFrames).join('\n')
+}
+
+function framesOf(error: unknown): string[] {
+  try {
+    const { stack, message } = error as Error
+    if (typeof stack !== 'string') return []
+    const lines = stack.replace(message, '').split('\n')
+    return lines
+      .filter((line) => line.startsWith('    at ') && !/[ (]node:/.test(line))
+      .map((line) => line.slice(0, mostCharacters).toWellFormed().replaceAll('\0', '\uFFFD'))
+  } catch {
+    return []
+  }
+}
+
+/** The stack, if it has a line of the application. That of a broker's rejection would only fill the table. */
+export function stackToStore(error: unknown): string | undefined {
+  const stack = stackOf(error)
+  return stack.split('\n').some((line) => /:\d+/.test(line) && !line.includes('node_modules')) ? stack : undefined
+}
+
+/** In `failures.error` the stack follows the text. So an erase of every release removes it, and no table needs a new column. */
+export const stackSeparator = '\n\nStack:\n'
+
+export function splitStack(stored: string): { readonly error: string; readonly stack?: string } {
+  const at = stored.lastIndexOf(`${stackSeparator}    at `)
+  return at < 0 ? { error: stored } : { error: stored.slice(0, at), stack: stored.slice(at + stackSeparator.length) }
+}

@@ -1,0 +1,103 @@
+import { slotCount } from '../contract/lane.ts'
+import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
+import type { Vocabulary } from '../contract/vocabulary.ts'
+
+/** One line of a log. */
+export interface LogEntry {
+  readonly level: 'info' | 'warn' | 'error'
+  readonly message: string
+  /** The same for programs; ids are text. */
+  readonly fields: Readonly<Record<string, string | number | boolean | null>>
+  /** Of the entries of a series, only the first of each minute is worth a line. */
+  readonly series?: string
+}
+
+/**
+ * The log line of a signal; undefined for polls and successful calls, which happen all the time. `textOf` turns a cause into
+ * text.
+ */
+export function logEntryOf(
+  signal: RelaySignal,
+  terms: Vocabulary,
+  textOf: (cause: unknown) => string,
+): LogEntry | undefined {
+  const { relay, published } = terms
+  const entry = (level: LogEntry['level'], message: string, fields: LogEntry['fields'] = {}): LogEntry => ({
+    level,
+    message,
+    fields: { signal: signal.kind, ...fields },
+  })
+  switch (signal.kind) {
+    case 'started':
+    case 'stopped':
+      return entry('info', `the ${relay} ${signal.relay} has ${signal.kind}`, { relay: signal.relay })
+    case 'slots': {
+      const { owned, gained, lost } = signal
+      return entry('info', `owns ${owned} of ${slotCount} slots`, { owned, gained, lost })
+    }
+    case 'isolation': {
+      const { slots } = signal
+      if (slots === 0)
+        return entry('info', `${relay}s no longer crash: events are ${published} in batches again`, { slots })
+      const what = `${relay}s crashed repeatedly while they owned ${counted(slots, 'slot')}`
+      return entry('warn', `${what}: their events are ${published} one at a time`, { slots })
+    }
+    case 'lease-lost':
+      return entry('warn', `the lease expired before it was renewed: other ${relay}s may own its slots`)
+    case 'purged': {
+      const { events } = signal
+      if (events === 0) return undefined
+      return entry('info', `deleted ${counted(events, `${published} event`)} past the retention`, { events })
+    }
+    case 'failed': {
+      const { event, held } = signal
+      const { id, eventId, topic, key, attempts } = event
+      const cause = textOf(signal.cause)
+      const ended = held ? 'and blocks its key' : 'and its key continues'
+      const message = `${nameOf(event)} failed after ${counted(attempts, 'attempt')} ${ended}: ${cause}`
+      return entry('error', message, { id, eventId, topic, key, attempts, held, cause })
+    }
+    case 'breaker': {
+      const { destination, open, unused } = signal
+      const name = destination === '*' ? terms.broker : destination
+      if (!open) {
+        const message = unused === true ? `no event waits for ${name} any more` : `${name} is available again`
+        return entry('info', message, { destination, open })
+      }
+      const cause = textOf(signal.cause)
+      const message = `${name} is unavailable: ${cause}. Its events wait, which costs no attempt`
+      return entry('warn', message, { destination, open, cause })
+    }
+    case 'database': {
+      const { use, ok } = signal
+      if (ok) return entry('info', `the database works again (${use})`, { use, ok })
+      const cause = textOf(signal.cause)
+      const message = `the database fails (${use}): ${cause.replace(/\.$/, '')}. The ${relay} retries`
+      return entry('warn', message, { use, ok, cause })
+    }
+    case 'notice':
+      return entry('warn', `${signal.what} ${signal.fix}`, { what: signal.what, fix: signal.fix })
+    case 'fault': {
+      const cause = textOf(signal.cause)
+      return entry('error', `${signal.what}: ${cause}`, { what: signal.what, cause })
+    }
+    case 'published': {
+      const { destination, events, acknowledged, failure } = signal
+      const event = events[acknowledged]
+      // An outage has its own line.
+      if (failure === undefined || failure.kind === 'unavailable' || event === undefined) return undefined
+      const { id, eventId, topic, key } = event
+      const cause = textOf(failure.cause)
+      const message = `an attempt to ${terms.publish} ${nameOf(event)} ${terms.isInbox ? 'in' : 'to'} ${destination} failed: ${cause}`
+      return { ...entry('warn', message, { destination, id, eventId, topic, key, cause }), series: destination }
+    }
+    case 'found':
+    case 'idle':
+    case 'settled':
+      return undefined
+  }
+}
+
+const nameOf = ({ id, topic, key }: SignalEvent): string => `event ${id} (${topic}/${key ?? 'no key'})`
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`

@@ -1,0 +1,129 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import type { Logger } from '../../src/contract/logger.ts'
+import { permanent, transient } from '../../src/handlers/handler-answer.ts'
+import { consumerFixture, effect, labelOf, message, type Options } from '../support/consumer-fixture.ts'
+
+/** `customer` is not a property of an event. */
+const withTypo = (event: object): unknown => (event as { customer: { address: string } }).customer.address
+const failing: Options = { handlers: { orders: withTypo }, maxAttempts: 3, backoffMinMs: 0 }
+const lineOfTypo = /at (?:\w+\.)?withTypo .*log\.test\.ts:8:/
+
+function textLogger(): Logger & { readonly lines: string[] } {
+  const lines: string[] = []
+  return { lines, warn: (text) => lines.push(`warn ${text}`), error: (text) => lines.push(`error ${text}`) }
+}
+
+function warnings(): string[] {
+  const texts: string[] = []
+  const note = ({ name, message: text }: Error): void => void (name === 'InorderWarning' && texts.push(text))
+  process.on('warning', note)
+  onTestFinished(() => void process.off('warning', note))
+  return texts
+}
+
+describe('the error of a handler', () => {
+  it.each<[string, Options, number]>([
+    ['is a process warning by default, also next to telemetry', { onSignal: undefined as never }, 2],
+    ['is no output of a program with onSignal', {}, 0],
+    ['goes only to a logger, if there is one', { logger: textLogger(), onSignal: undefined as never }, 0],
+  ])('%s', async (_, options, count) => {
+    await using fixture = await consumerFixture()
+    const texts = warnings()
+    const observer = (): void => undefined
+    subscribe('inorder:relay', observer)
+    onTestFinished(() => void unsubscribe('inorder:relay', observer))
+    const consumer = await fixture.started({ ...failing, ...options })
+    await consumer.store([message('a1')])
+    await consumer.drain()
+    await consumer.stop()
+    expect(texts).toEqual(Array.from({ length: count }, () => expect.stringMatching(lineOfTypo) as string))
+  })
+
+  it('is logged with event, key, cause and stack: at the first attempt, and when the event is held', async () => {
+    await using fixture = await consumerFixture()
+    const logger = textLogger()
+    const consumer = await fixture.started({ ...failing, logger })
+    const sent = message('a1')
+    await consumer.store([sent])
+    await consumer.drain()
+    expect(logger.lines.map((line) => line.split('\n', 2))).toEqual(
+      [
+        'warn Consumer billing: an attempt to handle event 1 (orders/a) in orders failed',
+        'error Consumer billing: event 1 (orders/a) failed after 3 attempts and blocks its key',
+      ].map((what) => [
+        `${what}: TypeError: Cannot read properties of undefined (reading 'address')`,
+        `See: inorder why ${sent.eventId} --schema inbox_billing`,
+      ]),
+    )
+  })
+
+  it('reaches pino as fields, without payload, password or properties of the error', async () => {
+    await using fixture = await consumerFixture()
+    const calls: unknown[][] = []
+    const note = (...given: unknown[]): number => calls.push(given)
+    const error = Object.assign(new Error('no postgres://shop:hunter2@db\nparams: 4111\n    at 4111'), { row: 4111 })
+    const logger = { warn: note, error: note, bindings: () => ({}) }
+    const consumer = await fixture.started({ handlers: { orders: () => permanent(error) }, logger })
+    await consumer.store([message('4111', { key: 'a', eventId: '00000000-0000-4000-8000-000000000001' })])
+    await consumer.drain()
+    expect(calls.at(-1)).toEqual([
+      expect.objectContaining({ consumer: 'billing', key: 'a', held: true, stack: expect.any(String) as string }),
+      expect.stringContaining('no postgres://***@db'),
+    ])
+    expect(JSON.stringify(calls)).not.toMatch(/hunter2|\b4111\b/)
+  })
+
+  it('is logged at a bounded rate, and the last line says that there are more', async () => {
+    await using fixture = await consumerFixture()
+    const logger = textLogger()
+    const consumer = await fixture.started({ ...failing, logger })
+    await consumer.store(Array.from({ length: 100 }, (_, n) => message(`${String(n)}-1`)))
+    expect(await consumer.drain()).toMatchObject({ failed: 100 })
+    expect(logger.lines).toHaveLength(21)
+    expect(logger.lines.at(-1)).toContain('more lines of this kind are left out')
+  })
+
+  it('that counts no attempt is logged only if it repeats', async () => {
+    await using fixture = await consumerFixture()
+    const logger = textLogger()
+    const left: Record<string, number> = { a1: 1, b1: 2 }
+    const consumer = await fixture.started({
+      logger,
+      backoffMinMs: 1,
+      handlers: {
+        orders(event, context) {
+          const label = labelOf(event)
+          left[label] = (left[label] ?? 0) - 1
+          return left[label] >= 0 ? transient(new Error(`${label} must wait`)) : effect(event, context)
+        },
+      },
+    })
+    await consumer.store([message('a1'), message('b1')])
+    await fixture.when(() => consumer.counts().handled === 2)
+    expect(logger.lines).toEqual([expect.stringContaining('b1 must wait')])
+  })
+
+  it('is stored with its stack, which an erase removes', async () => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started(failing)
+    const operator = consumer.operator({ actor: 'jane' })
+    await consumer.store([message('a1')])
+    await consumer.drain()
+    const { event, failures } = await operator.why({ id: '1' })
+    expect(failures[0]).toMatchObject({ error: event?.lastError, stack: expect.stringMatching(lineOfTypo) as string })
+    await operator.erase({ ids: ['1'] })
+    const { rows } = await fixture.pool.query('select error from inbox_billing.failures')
+    expect(JSON.stringify([rows, await operator.why({ id: '1' })])).not.toContain('withTypo')
+  })
+
+  it('changes no outcome if the logger throws', async () => {
+    await using fixture = await consumerFixture()
+    const texts = warnings()
+    const broken = (): never => expect.unreachable('the disk is full')
+    const consumer = await fixture.started({ ...failing, logger: { warn: broken, error: broken } })
+    await consumer.store([message('a1')])
+    expect(await consumer.drain()).toMatchObject({ failed: 1 })
+    expect(texts).toEqual([expect.stringContaining('the disk is full')])
+  })
+})
