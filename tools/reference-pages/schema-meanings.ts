@@ -23,7 +23,7 @@ export const tableMeanings: Readonly<
       ready_at: 'When it was written, became due or was requeued. The age of the backlog counts from here.',
       created_at: 'When it was written.',
       published_at: 'When a relay stored its acknowledgement.',
-      failed_at: 'When it became `failed` or `held`.',
+      failed_at: 'When it became `failed` or `held`. A `published` event has it only if an inbox skipped it.',
       last_error: 'Error of its last failure.',
     },
   },
@@ -90,7 +90,7 @@ export const tableMeanings: Readonly<
       attempt: 'Number of the attempt.',
       relay: 'The relay that made the attempt.',
       outcome: '`rejected`, `permanent` or `unknown`.',
-      error: 'Text of the error.',
+      error: 'Text of the error. Its stack may follow, after a line `Stack:`.',
     },
   },
   processed_events: {

@@ -1,6 +1,11 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type ConsumerFixture, consumerFixture, poisoned } from '../../core/test/support/consumer-fixture.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  poisoned,
+  withSkipped,
+} from '../../core/test/support/consumer-fixture.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
 
 let fixture: ConsumerFixture
@@ -24,6 +29,7 @@ describe('the command line on an inbox', () => {
     ['events', /orders +a +- +handled/],
     ['why 1', /No key waits for it.*content: \{"body":"hello jane"\}/s],
     ['why 2', 'handled: It was handled at'],
+    ['why 3', /stack of the last attempt:\n +at .*consumer-fixture\.ts:\d+/],
     ['why 4', 'It is blocked by #3'],
     ['migrate status', /inbox-0001 +applied/],
     ['requeue 3 --dry-run', /^requeue would change 1 event.\n$/],
@@ -54,6 +60,20 @@ describe('the command line on an inbox', () => {
 
   it('keeps the states of an outbox in JSON', async () => {
     expect(objects(await inBilling('why 2 --json'))).toMatchObject([{ state: 'published' }])
+  })
+})
+
+describe('a skipped event', () => {
+  it('is shown by status, why and events, and the replay that status prints takes only it', async () => {
+    await using own = await consumerFixture()
+    const text = async (line: string): Promise<string> => textOf(await run(`${line} --schema inbox_billing`, own))
+    await withSkipped(own)
+    expect(await text('why 1')).toMatch(/^skipped: It was skipped.*\nskipped, 0 attempts/s)
+    expect(await text('events --skipped')).toMatch(/^[^\n]*\n +1 +orders +a +paid +skipped[^\n]*\n$/)
+    const status = await text('status')
+    expect(status).toMatch(/skipped +handled\norders[ 0]+1 +~1\n.*skipped 1 event of type paid/s)
+    await run(`${/`inorder (replay.*?)`/.exec(status)?.[1] ?? ''} --yes`, own)
+    await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])
   })
 })
 

@@ -3,9 +3,12 @@ import { withCauses } from './reason-of.ts'
 const mostFrames = 30
 const mostCharacters = 500
 
+/** The folder of these sources, as stacks name it. A bundle has none, and `import.meta` does not exist in CommonJS. */
+const ownFolder = /([^\s(]+)contract[\\/]stack\.[jt]s:/.exec(new Error().stack ?? '')?.[1] ?? '@inorder'
+
 /**
  * Where an error and its causes were thrown, the innermost first, as lines that begin with `    at `. Empty if none has a stack.
- * It has no message, because that may quote a payload.
+ * It leaves out Node.js, Inorder, and the message, which may quote a payload.
  */
 export function stackOf(error: unknown): string {
   const frames = new Set(withCauses(error).reverse().flatMap(framesOf))
@@ -18,7 +21,7 @@ function framesOf(error: unknown): string[] {
     if (typeof stack !== 'string') return []
     const lines = stack.replace(message, '').split('\n')
     return lines
-      .filter((line) => line.startsWith('    at ') && !/[ (]node:/.test(line))
+      .filter((line) => line.startsWith('    at ') && !/[ (]node:/.test(line) && !line.includes(ownFolder))
       .map((line) => line.slice(0, mostCharacters).toWellFormed().replaceAll('\0', '\uFFFD'))
   } catch {
     return []

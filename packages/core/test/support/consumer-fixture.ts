@@ -170,3 +170,14 @@ export async function poisoned(fixture: ConsumerFixture, options: Options = {}):
   await replica.drain()
   return { ...replica, fix: () => void (isFixed = true) }
 }
+
+/** Leaves a running replica that handles the type `paid`. Of that type `a1` #1 was skipped before, and `b1` #2 is handled. */
+export async function withSkipped(fixture: ConsumerFixture): Promise<void> {
+  const before = await fixture.started({ handlers: { placed: effect } })
+  await before.store([message('a1', { type: 'paid' })])
+  await before.drain()
+  await before.stop()
+  const after = await fixture.started({ handlers: { paid: effect } })
+  await after.store([message('b1', { type: 'paid' })])
+  await after.drain()
+}
