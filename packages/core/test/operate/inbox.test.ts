@@ -80,6 +80,15 @@ describe('an action in an inbox', () => {
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'p1', 'p2'])
   })
 
+  it('reports no success of a recovery whose event is skipped, because its handler was removed', async () => {
+    await using fixture = await consumerFixture()
+    await (await poisoned(fixture)).stop()
+    const operator = (await fixture.started({ handlers: { bills: effect } })).operator(jane)
+    const { groups } = await operator.failures({ topic: 'orders' })
+    const report = await operator.recover({ fingerprint: groups[0]?.fingerprint ?? '' })
+    expect(report).toMatchObject({ end: 'failed again', published: 0 })
+  })
+
   it('refuses another ordering and verify, and purges nothing within the retention of the consumer', async () => {
     await using fixture = await consumerFixture()
     const operator = (await poisoned(fixture)).operator(jane)

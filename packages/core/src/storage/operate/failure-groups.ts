@@ -5,6 +5,7 @@ import type { Row, Statement } from '../../contract/sql-client.ts'
 import { millisSql, readFacts } from './event-facts.ts'
 import { uncountedSql } from './list-relays.ts'
 import type { Names } from '../names.ts'
+import { isSkippedSql } from '../skipped.ts'
 
 /** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
 export const maxGrouped = 100_000
@@ -136,18 +137,20 @@ export interface Progress {
  * Parameters: $1 their ids, $2 time in ms after which a failure is a new one. Indexes: primary key; `discarded` for each id
  * that no longer exists. Locks: none.
  *
- * A deleted event that no operator discarded was published by a relay that does not retain published events.
+ * A deleted event that no operator discarded was published by a relay that does not retain published events. One that an
+ * inbox skipped has failed again.
  */
 export function progressStatement(names: Names): (ids: readonly string[], sinceMs: number) => Statement {
   const text = `with existing_events as materialized (
   select e.id, e.status, ${fingerprintSql()} fingerprint,
-    (e.status in ('failed', 'held') and e.failed_at > to_timestamp($2::float8 / 1000)) or (e.status = 'pending' and e.attempts > 0) failed_again
+    (e.status in ('failed', 'held') and e.failed_at > to_timestamp($2::float8 / 1000)) or (e.status = 'pending' and e.attempts > 0)
+      or ${isSkippedSql} failed_again
   from ${names.table('events')} e where e.id = any(array(select unnest($1::bigint[])))),
 discarded as materialized (
   select count(*) events from unnest($1::bigint[]) given(id) where given.id <> all(array(select id from existing_events))
     and exists (select 1 from ${names.table('audit')} a where a.verb = 'discard' and a.detail @> jsonb_build_object('ids', jsonb_build_array(given.id::text))))
 select jsonb_build_object(
-  'published', cardinality($1::bigint[]) - (select count(*) from existing_events where status <> 'published') - (select events from discarded),
+  'published', cardinality($1::bigint[]) - (select count(*) from existing_events where status <> 'published' or failed_again) - (select events from discarded),
   'open', (select count(*) from existing_events where status <> 'published' and not failed_again), 'discarded', (select events from discarded),
   'failedAgain', (select count(*) from existing_events where failed_again),
   'causes', coalesce((select jsonb_agg(distinct fingerprint) from existing_events where failed_again), '[]'))`
