@@ -195,7 +195,10 @@ module.exports = {
       severity: 'error',
       // Core's own tests may look inside.
       from: { pathNot: '^packages/core/' },
-      to: { path: core, pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch)\\.ts$` },
+      to: {
+        path: core,
+        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/redact)\\.ts$`,
+      },
     },
     {
       name: 'adapters-are-islands',

@@ -32,6 +32,7 @@ const BUDGETS = {
   '@inorder/nestjs': 5,
   '@inorder/core/cloudevents': 3,
   '@inorder/core/handlers': 5,
+  '@inorder/core/redact': 1,
   '@inorder/core/consumer': 90,
   '@inorder/cli': 1,
 }

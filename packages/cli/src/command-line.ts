@@ -1,6 +1,8 @@
+import { redact } from '@inorder/core/redact'
+
 /** A command line to copy into a shell. Passwords in URLs are removed, because it is shown and logged. */
 export function commandLine(args: readonly string[]): string {
-  return ['inorder', ...args.map((word) => quoted(word.replace(/:\/\/\S*@/, '://***@')))].join(' ')
+  return ['inorder', ...args.map((word) => quoted(redact(word)))].join(' ')
 }
 
 function quoted(word: string): string {

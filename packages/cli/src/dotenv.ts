@@ -10,7 +10,11 @@ const entry =
 /** Sets the variables of a file, also for the configuration. They replace those of the shell: the user named this file. */
 export async function loadDotenv(file: string, { cwd, env }: Io): Promise<void> {
   const bytes = await readFile(resolve(cwd, file)).catch((error: unknown) => {
-    throw new CliError(`Cannot read the file of --dotenv: ${messageOf(error)}`, exitCodes.usage)
+    // In the resolved path an address would not be recognised.
+    throw new CliError(
+      `Cannot read the file of --dotenv: ${messageOf(error).replace(/'.*/, () => `'${file}'`)}`,
+      exitCodes.usage,
+    )
   })
   const variables = variablesOf(file, textOf(bytes))
   const otherAddress = 'DATABASE_URL' in variables ? { INORDER_DATABASE_URL: '' } : {}

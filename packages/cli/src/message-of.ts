@@ -1,9 +1,8 @@
-/** The text of an error, in one line without the credentials of a URL or the parameters that Drizzle appends. */
+import { redact } from '@inorder/core/redact'
+
+/** The text of an error, in one line without the password of an address or the parameters that Drizzle appends. */
 export function messageOf(error: unknown): string {
-  return textOf(error)
-    .replace(/\nparams: .*/s, '')
-    .replaceAll(/\s*\n\s*/g, ' ')
-    .replaceAll(/:\/\/\S*@/g, '://***@')
+  return redact(textOf(error).replace(/\nparams: .*/s, '')).replaceAll(/\s*\n\s*/g, ' ')
 }
 
 /** The same with the innermost cause, unless the message quotes it. */

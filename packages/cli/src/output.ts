@@ -1,3 +1,4 @@
+import { redact } from '@inorder/core/redact'
 import Table from 'cli-table3'
 import { createColors } from 'picocolors'
 import type { Io } from './io.ts'
@@ -42,7 +43,7 @@ export function createOutput(io: Io, { json, color }: { readonly json: boolean; 
       if (json) stdout.write(`${JSON.stringify(value)}\n`)
     },
     note(text, alarm) {
-      const shown = printable(text)
+      const shown = printable(redact(text))
       stderr.write(`${alarm === undefined ? shown : colors.red(shown)}\n`)
     },
   }

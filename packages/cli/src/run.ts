@@ -1,3 +1,4 @@
+import { redact } from '@inorder/core/redact'
 import { Command, CommanderError, InvalidArgumentError } from 'commander'
 import { checkFlags, obeyedFlagsOf } from './check-flags.ts'
 import { createLocalRunner, createRunner } from './command.ts'
@@ -65,7 +66,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
     .option('--no-color', 'no colours')
     .exitOverride()
     .configureHelp({ showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
-    .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(text) })
+    .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(redact(text)) })
     .showHelpAfterError('(inorder --help lists the commands)')
   const runner = createRunner(io, words, ended)
   addDashboardCommand(program, runner)

@@ -12,6 +12,7 @@ import {
   optionProblems,
   refuseProblems,
   required,
+  schemaOption,
   textOption,
   underCurrentNames,
 } from './contract/option-table.ts'
@@ -189,7 +190,7 @@ const ms = (min: number): ReturnType<typeof numberOption> => numberOption({ min,
 
 const outboxTable: OptionTable = {
   client: required(clientOption()),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
   maxPayloadBytes: numberOption({ min: 1, max: 64 * mebibyte }),
   serialize: syncFunctionOption(),
   events: objectOption('definitions', 'parse', 'decode'),

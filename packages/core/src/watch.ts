@@ -5,6 +5,7 @@ import {
   objectOption,
   type OptionTable,
   required,
+  schemaOption,
   textOption,
 } from './contract/option-table.ts'
 import type { SqlConnector } from './contract/sql-client.ts'
@@ -55,7 +56,7 @@ export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
 
 const watchedTable: OptionTable = {
   client: required(objectOption('connect')),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
 }
 
 const backlogTable: OptionTable = {

@@ -44,7 +44,7 @@ const shortestSecret = 16
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function readDashboardOptions(options: DashboardOptions): DashboardOptions {
-  checkOptions('createDashboard', withMaskedSecret(options), {
+  checkOptions('createDashboard', options, {
     client: required(objectOption('connect', 'session', 'transaction')),
     schema: textOption({ maxBytes: 63 }),
     schemas:
@@ -59,12 +59,6 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
     basePath: textOption({ maxBytes: 1024 }),
   })
   return options
-}
-
-/** The error for an invalid option shows its value. */
-function withMaskedSecret(options: DashboardOptions | undefined): object {
-  const secret: unknown = options?.secret
-  return typeof secret === 'string' ? { ...options, secret: '*'.repeat(secret.trim().length) } : (options as object)
 }
 
 function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {

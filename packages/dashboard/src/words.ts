@@ -1,4 +1,5 @@
 import type { Count, EventFacts, VerbReport } from '@inorder/core'
+import { redact } from '@inorder/core/redact'
 import type { Vocabulary } from '@inorder/core/watch'
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
@@ -67,5 +68,5 @@ export function consequence(
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
+  return redact(error instanceof Error ? error.message : String(error))
 }

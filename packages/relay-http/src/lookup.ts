@@ -1,5 +1,6 @@
 import { inspect, types } from 'node:util'
 import { type Failure, orAbort, type OutboxEvent, textOption } from '@inorder/core'
+import { redactForeign } from '@inorder/core/redact'
 import { endpointProblems, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
 import type { Settings } from './options.ts'
 import { createRecent } from './recent.ts'
@@ -81,7 +82,10 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
       // A relay calls the whole publisher `*`.
       const wrong = name === '*' ? 'must not be *' : nameRule.check(name)
       if (wrong === undefined) return name as string
-      return failure('rejected', `The result of the function destination ${wrong}, got ${inspect(name)}`)
+      return failure(
+        'rejected',
+        `The result of the function destination ${wrong}, got ${redactForeign(inspect(name, { depth: -1 }))}`,
+      )
     } catch (cause) {
       return failure('transient', 'The function destination failed', { cause })
     }

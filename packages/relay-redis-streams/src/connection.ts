@@ -143,11 +143,21 @@ const notInCluster = ['host', 'port', 'path', 'db', 'sentinels', 'name'] as cons
  */
 const sentinelDefaults = { failoverDetector: true, disconnectTimeout: 100 } as const satisfies RedisOptions
 
+/** ioredis attaches the arguments of a command to its error, so a logger would print a password or payloads. */
+class RedisWithoutSecrets extends Redis {
+  override sendCommand(...given: Parameters<Redis['sendCommand']>): unknown {
+    given[0].promise.catch((error: unknown) => {
+      delete (error as { command?: { args?: unknown } } | undefined)?.command?.args
+    })
+    return super.sendCommand(...given)
+  }
+}
+
 /** A client that can neither resend, queue nor reorder. It connects once, on request. */
 export async function clientOf(where: Where, connectionName: string, at?: Required<Address>): Promise<Redis> {
   const options = await optionsNow(where)
   const defaults = options.sentinels == null ? {} : sentinelDefaults
-  return new Redis({ ...defaults, ...options, ...at, ...safeOptions, connectionName })
+  return new RedisWithoutSecrets({ ...defaults, ...options, ...at, ...safeOptions, connectionName })
 }
 
 /** With the current password. */

@@ -170,8 +170,9 @@ export function decodeEntry(fields: readonly Buffer[]): StreamEntry {
 function parseHeaders(text: string): Record<string, string> {
   try {
     return JSON.parse(text) as Record<string, string>
-  } catch (cause) {
-    throw new Error('Not an entry of this publisher: the field headers is not JSON', { cause })
+  } catch {
+    // Without the cause, which quotes the headers.
+    throw new Error('Not an entry of this publisher: the field headers is not JSON')
   }
 }
 

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { exampleEvent as event } from '@inorder/conformance'
 import { startRedis } from '@inorder/harness'
 import { afterEach, describe, expect, test } from 'vitest'
@@ -146,6 +147,18 @@ describe('permissions', () => {
   test('a wrong password is refused at connect, with the reply of the server', async () => {
     await as(['~*', '+@all'])
     await expect(connected({ connection: { ...connection, password: 'wrong' } })).rejects.toThrow(/WRONGPASS/)
+  })
+
+  test('a refusal keeps neither the password nor a payload in its causes', async () => {
+    await as(['~*', '+@all', '-xadd'])
+    const login = await connected({ connection: { ...connection, password: 'hunter2' } }).catch(
+      (error: unknown) => error,
+    )
+    const events = [event({ topic: 'orders', payload: Buffer.from('hunter2') })]
+    const { failure } = await publish(await connected({ connection }), events)
+    const shown = inspect([login, failure], { depth: 8 })
+    expect(shown).toMatch(/WRONGPASS.*unavailable/s)
+    expect(shown).not.toMatch(/hunter2|68 75 6e 74/)
   })
 
   test.each<[string, () => Promise<unknown>]>([

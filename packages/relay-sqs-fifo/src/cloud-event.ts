@@ -27,7 +27,7 @@ export function cloudEventBody(
  * @throws Error when it is none, or was rewritten on the way.
  */
 export function payloadOfCloudEvent(body: string): Buffer | null {
-  const event = JSON.parse(body) as { datacontenttype?: unknown; data?: unknown; data_base64?: unknown }
+  const event = parsed(body, 'its body') as { datacontenttype?: unknown; data?: unknown; data_base64?: unknown }
   if (typeof event.data_base64 === 'string') return Buffer.from(event.data_base64, 'base64')
   if (!('data' in event)) return null
   if (!isJsonType(String(event.datacontenttype))) return Buffer.from(String(event.data))
@@ -56,5 +56,14 @@ function isJson(text: string): boolean {
     return true
   } catch {
     return false
+  }
+}
+
+/** @throws Error without a cause, because that of `JSON.parse` quotes the text. */
+export function parsed(text: string, what: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    throw new Error(`Not an event of an outbox: ${what} is not JSON`)
   }
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type OutboxEvent, readWireHeaders, type Rejection, wireHeaders, type WireEvent } from '@inorder/core'
 import type { Envelope } from '@inorder/core/cloudevents'
-import { cloudEventBody, payloadOfCloudEvent } from './cloud-event.ts'
+import { cloudEventBody, parsed, payloadOfCloudEvent } from './cloud-event.ts'
 
 /** How identity and headers are sent: as attributes of the message, or in a body that is a JSON object. */
 export type Format = 'attributes' | 'structured'
@@ -205,7 +205,10 @@ export function decodeMessage(message: {
     return { ...readWireHeaders(headers), payload: payload === null ? null : decoded(payload, encoding) }
   }
   const { [moreName]: more, [encodingName]: encoding, ...own } = attributes
-  const headers = { ...own, ...(more === undefined ? {} : (JSON.parse(more) as Record<string, string>)) }
+  const headers = {
+    ...own,
+    ...(more === undefined ? {} : (parsed(more, `the attribute ${moreName}`) as Record<string, string>)),
+  }
   return { ...readWireHeaders(headers), payload: decoded(body, encoding as Encoding | undefined) }
 }
 

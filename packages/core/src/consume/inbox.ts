@@ -8,6 +8,7 @@ import {
   objectOption,
   type OptionTable,
   required,
+  schemaOption,
   textOption,
 } from '../contract/option-table.ts'
 import { explainSchema } from '../contract/schema-fault.ts'
@@ -84,7 +85,7 @@ const purgeTimeoutMs = 30_000
 const consumerOption = required(textOption({ maxBytes: 255 }))
 const inboxTable: OptionTable = {
   client: required(clientOption()),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
 }
 const claimTable: OptionTable = { consumer: consumerOption, eventId: required({ check: () => undefined }) }
 const purgeTable: OptionTable = {

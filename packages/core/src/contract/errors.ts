@@ -1,3 +1,5 @@
+import { redact } from './redact.ts'
+
 /** Every reason for an error of this library, as a closed list. Match on the code, never on message text. */
 export type OutboxErrorCode =
   | 'OPTIONS_INVALID'
@@ -38,7 +40,7 @@ export function pointerStep(name: string): string {
 
 /**
  * Every error of this library. The message says what happened, to which event or option, and what to do; `problems`
- * lists the parts when there are several.
+ * lists the parts when there are several. Neither has the password of an address.
  */
 export class OutboxError extends Error {
   override readonly name: string = 'OutboxError'
@@ -50,9 +52,13 @@ export class OutboxError extends Error {
     message: string,
     details: { cause?: unknown; problems?: readonly Problem[] } = {},
   ) {
-    super(message, 'cause' in details ? { cause: details.cause } : undefined)
+    super(redact(message), 'cause' in details ? { cause: details.cause } : undefined)
     this.code = code
-    this.problems = details.problems ?? []
+    this.problems = (details.problems ?? []).map((each) => ({
+      ...each,
+      path: redact(each.path),
+      message: redact(each.message),
+    }))
   }
 
   /**

@@ -8,6 +8,7 @@ import {
   required,
   textOption,
 } from './option-table.ts'
+import { reasonOf } from './reason-of.ts'
 import { type OutputOf, type StandardSchema, validate } from './standard-schema.ts'
 import { awaited, syncFunctionOption } from './user-functions.ts'
 
@@ -154,7 +155,7 @@ function parseUsual(bytes: Uint8Array, contentType: string): unknown {
 }
 
 export function textOf(cause: unknown): string {
-  if (cause instanceof Error) return cause.message
+  if (cause instanceof Error) return reasonOf(cause)
   return typeof cause === 'object' && cause !== null ? 'an object that is not an error' : String(cause)
 }
 

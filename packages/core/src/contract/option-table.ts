@@ -1,4 +1,5 @@
 import { OutboxError, type Problem } from './errors.ts'
+import { redact, redactForeign } from './redact.ts'
 
 /** The rule for one option. A checker returns the problem of a value, or undefined. */
 export interface OptionRule {
@@ -50,6 +51,13 @@ export function textOption(limits: { maxBytes: number }): OptionRule {
       return undefined
     },
   }
+}
+
+/** An address is a valid name for PostgreSQL, whose errors would then show its password. */
+export function schemaOption(): OptionRule {
+  const text = textOption({ maxBytes: 63 })
+  const isAddress = (value: unknown): boolean => typeof value === 'string' && redact(value) !== value
+  return { check: (value) => (isAddress(value) ? 'must be the name of a schema, not an address' : text.check(value)) }
 }
 
 /** A name that is safe in logs, in names of connections and of queues. */
@@ -119,10 +127,13 @@ export function optionProblems(given: object, table: OptionTable): Problem[] {
     const current = newName ?? name
     const rule = Object.hasOwn(table, current) ? table[current] : undefined
     if (rule === undefined)
-      problems.push({ path: name, message: `is not an option; the options are ${Object.keys(table).join(', ')}` })
+      problems.push({
+        path: redact(name),
+        message: `is not an option; the options are ${Object.keys(table).join(', ')}`,
+      })
     else if (value !== undefined) {
       const wrong = rule.check(value)
-      if (wrong !== undefined) problems.push({ path: name, message: `${wrong}, got ${show(value)}` })
+      if (wrong !== undefined) problems.push({ path: name, message: `${wrong}, got ${show(value, name)}` })
       if (newName !== undefined) problems.push(...contradiction(given, name, newName))
     }
   }
@@ -166,10 +177,14 @@ function quote(text: string): string {
   return `'${text}'`
 }
 
-/** A recognisable form of a value, short enough for an error line. */
-function show(value: unknown): string {
-  if (typeof value === 'string') return value.length > 60 ? `'${value.slice(0, 60)}…'` : `'${value}'`
+/** A recognisable form of a value, short enough for an error line. Of an option with the name of a secret, only its type. */
+function show(value: unknown, option = ''): string {
   if (typeof value === 'function') return 'a function'
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object'
-  return String(value)
+  const isSecret = redactForeign(`${option}=value`).endsWith('***')
+  if (isSecret && value !== null && value !== '') return `a ${typeof value}`
+  if (typeof value !== 'string') return String(value)
+  // Only an address shows where its password ends.
+  const text = redactForeign(value).replace(/\*{3}(?!@).*/s, '***')
+  return quote(text.length > 60 ? `${text.slice(0, 60)}…` : text)
 }

@@ -1,8 +1,15 @@
+import { redact } from './redact.ts'
+
 /** Drizzle ends its message with the parameters of the statement, which may be a payload or personal data. */
 export const parametersStart = '\nparams: '
 
-/** The message of an error. Node wraps the errors of a host's addresses in one that has no message itself. */
+/** The message of an error, without passwords and payloads. */
 export function reasonOf(error: unknown): string {
+  return redact(messageOf(error))
+}
+
+/** Node wraps the errors of a host's addresses in one that has no message itself. */
+function messageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   if (error.message !== '' || !(error instanceof AggregateError)) return error.message.split(parametersStart, 1).join()
   return error.errors.map((inner) => (inner instanceof Error ? inner.message : String(inner))).join('; ')

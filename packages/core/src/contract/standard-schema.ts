@@ -40,14 +40,31 @@ export async function validate(schema: StandardSchema, payload: unknown): Promis
   try {
     const result = await awaited('The schema', schema['~standard'].validate(payload))
     if (result.issues === undefined) return { kind: 'valid', value: result.value }
-    return { kind: 'invalid', problems: result.issues.map(toProblem) }
+    return { kind: 'invalid', problems: Array.from(result.issues, (issue) => toProblem(issue, payload)) }
   } catch (cause) {
     return { kind: 'threw', cause }
   }
 }
 
-function toProblem({ path = [], message }: StandardIssue): Problem {
+function toProblem({ path = [], message }: StandardIssue, payload: unknown): Problem {
   // Not `map`: the path of arktype is a custom list, whose `map` returns the same kind.
   const steps = Array.from(path, (step) => String(typeof step === 'object' ? step.key : step))
-  return { path: ['/payload', ...steps.map(pointerStep)].join('/'), message }
+  const value = steps.reduce((holder, step) => (holder as Record<string, unknown> | null | undefined)?.[step], payload)
+  return { path: ['/payload', ...steps.map(pointerStep)].join('/'), message: withoutValue(message, value) }
+}
+
+/** A shorter text may be a word of the message, so it is removed only in quotes. */
+const shortestBare = 8
+
+/**
+ * Valibot and arktype quote the value that they refuse, also after they have changed it, and so may the message of a
+ * refinement. A number after "received" or "was" stays unless the value is one, because it is a length.
+ */
+function withoutValue(message: string, value: unknown): string {
+  const text = message.replace(/\b(received|was) ["'{[].*["'}\]]/is, '$1 ***')
+  if (typeof value === 'number' || typeof value === 'bigint')
+    return text.replace(/(\breceived |\bwas |\()-?\d[\d.e+-]*/gi, '$1***')
+  if (typeof value !== 'string' || value === '') return text
+  const forms = [JSON.stringify(value), `'${value}'`, ...(value.length < shortestBare ? [] : [value])]
+  return forms.reduce((rest, form) => rest.replaceAll(form, '***'), text)
 }

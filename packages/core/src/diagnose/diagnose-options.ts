@@ -8,6 +8,7 @@ import {
   type OptionRule,
   type OptionTable,
   required,
+  schemaOption,
   textOption,
 } from '../contract/option-table.ts'
 import type { Publisher } from '../contract/publisher.ts'
@@ -103,7 +104,7 @@ const roleTable: OptionTable = {
 
 const diagnoseTable: OptionTable = {
   client: required(objectOption('connect')),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),
   inboxes: emptyOr(fields(inboxTable)),
   roles: emptyOr(fields(roleTable)),

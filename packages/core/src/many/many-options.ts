@@ -7,6 +7,7 @@ import {
   optionProblems,
   refuseProblems,
   required,
+  schemaOption,
   textOption,
 } from '../contract/option-table.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
@@ -72,7 +73,7 @@ const manyTable: OptionTable = {
 
 const listedTable: OptionTable = {
   client: required(clientOption()),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
   name: textOption({ maxBytes: 255 }),
 }
 

@@ -1,3 +1,6 @@
+import { inspect } from 'node:util'
+import { type } from 'arktype'
+import * as v from 'valibot'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { z } from 'zod'
 import { OutboxError } from '../../src/contract/errors.ts'
@@ -155,5 +158,35 @@ describe('defineEvents', () => {
       }),
     )
     expect(() => defineEvents(undefined as never)).toThrow(expect.objectContaining({ code: 'OPTIONS_INVALID' }))
+  })
+})
+
+describe('the error for a payload', () => {
+  const card = '{"card":"hunter2 hunter2"}'
+
+  it.each<[string, unknown, string]>([
+    ['that is not JSON', z.unknown(), '{"card": hunter2}'],
+    ['that is not JSON from its start', z.unknown(), 'hunter2'],
+    ['with a wrong type, from valibot', v.object({ card: v.number() }), card],
+    ['that valibot changed first', v.object({ card: v.pipe(v.string(), v.toUpperCase(), v.email()) }), card],
+    ['with a wrong number, from valibot', v.object({ card: v.string() }), '{"card":424242}'],
+    ['with a wrong text, from arktype', type({ card: 'string.email' }), card],
+    ['with two faults in a field, from arktype', type({ card: 'string.email > 50' }), card],
+    ['with a wrong number, from arktype', type({ card: 'number < 5' }), '{"card":424242}'],
+    [
+      'that a refinement quotes',
+      z.object({ card: z.string().refine(() => false, { error: ({ input }) => `${String(input)} is taken` }) }),
+      card,
+    ],
+  ])('%s shows none of its content', async (_, given, text) => {
+    const events = defineEvents({ cards: { schema: given as z.ZodString, key: () => null } })
+    const error = await refusal(events.decode({ topic: 'cards', payload: Buffer.from(text) }))
+    expect(inspect(error, { depth: 8 })).not.toMatch(/hunter2|424242/i)
+  })
+
+  it('keeps what the schema expects, and the length that it found', async () => {
+    const events = defineEvents({ cards: { schema: v.pipe(v.string(), v.minLength(5)), key: () => null } })
+    const { message } = await refusal(events.decode({ topic: 'cards', payload: json('abc') }))
+    expect(message).toContain('Expected >=5 but received 3')
   })
 })

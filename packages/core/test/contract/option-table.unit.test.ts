@@ -88,6 +88,13 @@ describe('options', () => {
     expect(shown(Symbol('x'))).toMatch(/got Symbol\(x\)$/)
     expect(shown(1n)).toMatch(/got 1$/)
     expect(shown(null)).toMatch(/got null$/)
+    expect(shown('postgres://shop:a b@db/shop')).toContain(`got 'postgres://***@db/shop'`)
+    expect(shown('host=db password=a b')).toContain(`got 'host=db password=***'`)
+  })
+
+  it.each(['password', 'secret', 'sessionToken'])('show only the type of a wrong %s', (name) => {
+    expect(optionProblems({ [name]: 1234 }, { [name]: table.name })[0]?.message).toMatch(/got a number$/)
+    expect(optionProblems({ [name]: 'abc' }, { [name]: table.size })[0]?.message).toMatch(/got a string$/)
   })
 })
 

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util'
 import { textOption } from '@inorder/core'
+import { redactForeign } from '@inorder/core/redact'
 import type { Guard } from './access.ts'
 import type { DashboardOptions } from '../options.ts'
 import { refusalPage } from './refusal-page.ts'
@@ -44,7 +45,7 @@ async function decide(authorize: Authorize, request: Request, deadlineMs: number
   } catch (error) {
     // Quoted, because the text may come from the visitor and have line breaks.
     const text = error instanceof Error ? error.message : inspect(error, { depth: -1 })
-    return { fault: `threw ${JSON.stringify(text.slice(0, 300))}` }
+    return { fault: `threw ${JSON.stringify(redactForeign(text).slice(0, 300))}` }
   } finally {
     clearTimeout(timer)
   }

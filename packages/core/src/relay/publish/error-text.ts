@@ -1,5 +1,6 @@
 import { causeSeparator, errorStart } from '../../contract/innermost-cause.ts'
 import { reasonOf, withCauses } from '../../contract/reason-of.ts'
+import { redactForeign } from '../../contract/redact.ts'
 
 /** Longest stored text. PostgreSQL could store more, but longer texts rarely explain more. */
 const maxCharacters = 2000
@@ -67,7 +68,7 @@ function withoutQuote(message: string, quote: string): string {
 
 /** Readers find a cause by its start. So every cause gets one, and no message may look like two. */
 function textOfPart({ start, message }: Part, depth: number): string {
-  const text = redact(start + message)
+  const text = redactForeign(start + message)
     .toWellFormed()
     .replaceAll('\0', '\uFFFD')
     .replace(new RegExp(`${causeSeparator}(?=${errorStart})`, 'g'), causeSeparator.trimEnd())
@@ -109,18 +110,3 @@ function textOfObject(value: object | null): string {
   const text: unknown = JSON.stringify(value)
   return typeof text === 'string' ? text : 'an error without a text'
 }
-
-/**
- * Removes credentials in URLs, and the values of fields, parameters and headers with names of secrets. It rather
- * removes too much: an error text without a harmless word still explains the error.
- */
-function redact(text: string): string {
-  return text
-    .replace(/\b([a-z][a-z0-9+.-]{0,20}:\/\/)\S{0,512}@/gi, '$1***@')
-    .replace(/\b(bearer|basic)\s+[\w.~+/=-]+/gi, '$1 ***')
-    .replace(secretField, '$1$2***')
-}
-
-/** A name with one of these words in it, `=` or `:`, and a value: quoted, or up to the next separator. */
-const secretField =
-  /([\w-]{0,40}(?:password|passwd|secret|token|api[-_]?key|access[-_]?key|account[-_]?key|signature|authorization)[\w-]{0,40})(["']?\s{0,8}[:=]\s{0,8})(?:"[^"]*"?|'[^']*'?|(?:bearer|basic)\s+\S+|[^\s"',;&]+)/gi

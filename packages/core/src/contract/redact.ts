@@ -1,0 +1,50 @@
+// The entry point `@inorder/core/redact`: the only code that removes secrets from texts. It imports nothing, so that the
+// command line can load it for its help.
+
+/** The longest user name and password that are found, in characters. A token of AWS IAM has up to 2,000. */
+const longest = '4096'
+
+/** The @ before a host. Errors of this library also have one in advice, and in the names of its packages. */
+const beforeHost = String.raw`@(?!\s|inorder/)`
+
+/** A password may have any character, so it ends at the last @ before the end of the line or the next address. */
+const inUrl = new RegExp(
+  String.raw`://(?:[^\s:/]{0,256}:(?:(?!://).){0,${longest}}|\S{0,${longest}})${beforeHost}`,
+  'g',
+)
+
+/** Only before a port or a path, because a key may be `user:jane@example.com`. */
+const withoutScheme = /(?<![\w.-])[\w.-]{0,64}:(?!\/\/)[^\s*]{1,256}@(?=[\w.-]+(?::\d|\/))/g
+
+/** As libpq, a query and ADO.NET write it: in quotes, up to a semicolon before the next setting, or up to a space. */
+const inSettings =
+  /((?:password|pwd) {0,8}= {0,8})(?:'(?:\\.|[^'\\])*'|"[^"]*"|[^;=\n]{1,256}(?=;[\w ]+=)|\S{1,4096}?(?=['".,:)]{0,4}(?:\s|$)))/gi
+
+/** V8 quotes the text around the fault, which is a part of a payload. */
+const quotedByJsonParse = /(?:Unexpected token '.{1,2}', (?:\.{3})?)?".{0,64}"(?:\.{3})? is not valid JSON/gs
+
+/**
+ * Removes the passwords of addresses and connection strings from a text, and what `JSON.parse` quotes of its input. Keys,
+ * topics and names stay. Cut a text only afterwards, because half of an address is not recognised.
+ */
+export function redact(text: string): string {
+  return text
+    .replace(inUrl, '://***@')
+    .replace(withoutScheme, '***@')
+    .replace(inSettings, '$1***')
+    .replace(quotedByJsonParse, '"***" is not valid JSON')
+}
+
+/** A name with one of these words in it, `=` or `:`, and a value: quoted, or up to the next separator. */
+const secretField =
+  /([\w-]{0,40}(?:password|passwd|secret|token|api[-_]?key|access[-_]?key|account[-_]?key|signature|authorization)[\w-]{0,40})(["']?\s{0,8}[:=]\s{0,8})(?:"[^"]*"?|'[^']*'?|(?:bearer|basic)\s+\S+|[^\s"',;&]+)/gi
+
+/**
+ * The same for a text of a broker, a driver or a user. It also removes the values of fields, parameters and headers with
+ * names of secrets. It rather removes too much: an error without a harmless word still explains the fault.
+ */
+export function redactForeign(text: string): string {
+  return redact(text)
+    .replace(/\b(bearer|basic)\s+[\w.~+/=-]+/gi, '$1 ***')
+    .replace(secretField, '$1$2***')
+}
