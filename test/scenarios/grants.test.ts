@@ -3,11 +3,11 @@ import { Readable } from 'node:stream'
 import { exampleEvent } from '@inorder/conformance'
 import { createInbox, createOutbox, fromPg, type Operator } from '@inorder/core'
 import { type Consumer, createConsumer } from '@inorder/core/consumer'
-import { diagnose } from '@inorder/core/doctor'
+import { type CheckFinding, diagnose, type RoleUse } from '@inorder/core/doctor'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
 const grants = /```sql\n([\s\S]+?)```/.exec(page)?.[1] ?? ''
@@ -21,9 +21,19 @@ function as(role: string): pg.Pool {
   if (known !== undefined) return known
   const url = new URL(server.url())
   url.username = role
-  const pool = new pg.Pool({ connectionString: url.href })
+  const pool = new pg.Pool({ connectionString: url.href, idleTimeoutMillis: 500 })
   pools.set(role, pool)
   return pool
+}
+
+function consumerAs(role: string, broker = memoryBroker()): Consumer {
+  return createConsumer({
+    name: 'billing',
+    client: fromPg(as(role)),
+    db: as(role),
+    receiver: memoryReceiver(broker),
+    handlers: { orders: () => undefined },
+  })
 }
 
 beforeAll(async () => {
@@ -34,6 +44,13 @@ beforeAll(async () => {
     'create role shop login; create role relay login; create role consumer login; create role operator login',
   )
   await as('postgres').query(grants)
+  await consumerAs('postgres').migrate()
+  const onInbox = grants
+    .replaceAll(/\boutbox\b/g, 'inbox_billing')
+    .replaceAll(/to (shop|consumer);/g, 'to postgres;')
+    .replaceAll(/to (relay|operator);/g, 'to inbox_$1;')
+  await as('postgres').query(`create role inbox_relay login; create role inbox_operator login; ${onInbox}
+    grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay`)
 })
 
 afterAll(async () => {
@@ -43,22 +60,7 @@ afterAll(async () => {
 
 test('the rights listed in SECURITY.md are sufficient for a consumer, and for an operator to discard its events', async () => {
   const broker = memoryBroker()
-  const consumerAs = (role: string): Consumer =>
-    createConsumer({
-      name: 'billing',
-      client: fromPg(as(role)),
-      db: as(role),
-      receiver: memoryReceiver(broker),
-      handlers: { orders: () => undefined },
-    })
-  await consumerAs('postgres').migrate()
-  const onInbox = grants
-    .replaceAll(/\boutbox\b/g, 'inbox_billing')
-    .replaceAll(/to (shop|consumer);/g, 'to postgres;')
-    .replaceAll(/to (relay|operator);/g, 'to inbox_$1;')
-  await as('postgres').query(`create role inbox_relay login; create role inbox_operator login; ${onInbox}
-    grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay`)
-  await using consumer = consumerAs('inbox_relay')
+  await using consumer = consumerAs('inbox_relay', broker)
   await consumer.migrate()
   await consumer.start()
   const publisher = memoryPublisher(broker)
@@ -121,25 +123,112 @@ test('the doctor accepts these rights, and reports each that is revoked', async 
   await as('postgres').query('grant delete on outbox.holds to operator')
 })
 
-async function rightsOf(role: string): Promise<object[]> {
-  const { rows } = await as('postgres').query<object>(
-    `select table_name, privilege_type from information_schema.table_privileges where grantee = $1
-union select table_name, privilege_type from information_schema.column_privileges where grantee = $1 order by 1, 2`,
+/** Every right of a role on a schema, its tables, their columns and its sequences. */
+async function rightsOf(role: string): Promise<string[]> {
+  const { rows } = await as('postgres').query<{ right: string }>(
+    `select privilege_type || ' on ' || name "right" from (
+  select nspname::text, nspacl from pg_namespace union all select oid::regclass::text, relacl from pg_class
+  union all select attrelid::regclass || '.' || attname, attacl from pg_attribute) objects(name, acl), aclexplode(acl)
+where grantee = $1::regrole order by 1`,
     [role],
   )
-  return rows
+  return rows.map(({ right }) => right)
 }
 
-test.each(Object.entries({ shop: 'writer', relay: 'relay', consumer: 'consumer', operator: 'operator' } as const))(
-  'the doctor asks for exactly the rights on tables that SECURITY.md grants to %s',
-  async (role, use) => {
-    const fresh = `fresh_${role}`
-    await as('postgres').query(`create role ${fresh}`)
-    const { findings } = await diagnose({ client: fromPg(as('postgres')), roles: [{ role: fresh, use }] })
-    for (const line of findings.find(({ id }) => id === 'rights')?.fix?.lines ?? []) await as('postgres').query(line)
-    expect(await rightsOf(fresh)).toEqual(await rightsOf(role))
+async function rightsFindings(schema: string, role: string, use: RoleUse['use']): Promise<CheckFinding[]> {
+  const { findings } = await diagnose({ client: fromPg(as('postgres')), schema, roles: [{ role, use }] })
+  return findings.filter(({ id }) => id === 'rights')
+}
+
+async function follow(findings: readonly CheckFinding[]): Promise<void> {
+  for (const line of findings.flatMap(({ fix }) => fix?.lines ?? [])) await as('postgres').query(line)
+}
+
+async function newRole(): Promise<string> {
+  const role = `role_${crypto.randomUUID().slice(0, 8)}`
+  await as('postgres').query(`create role ${role} login`)
+  return role
+}
+
+test.each([
+  ['outbox', 'writer', 'shop'],
+  ['outbox', 'relay', 'relay'],
+  ['outbox', 'consumer', 'consumer'],
+  ['outbox', 'operator', 'operator'],
+  ['inbox_billing', 'consumer', 'inbox_relay'],
+  ['inbox_billing', 'relay', 'inbox_relay'],
+  ['inbox_billing', 'operator', 'inbox_operator'],
+] as const)(
+  'in %s the doctor prints and accepts exactly the rights of SECURITY.md for the use %s',
+  async (schema, use, listed) => {
+    const role = await newRole()
+    await follow(await rightsFindings(schema, role, use))
+    expect(await rightsOf(role)).toEqual(await rightsOf(listed))
+    expect(await rightsFindings(schema, listed, use)).toMatchObject([{ severity: 'ok' }])
   },
 )
+
+test('the doctor finds the column that a writer lacks, and only notes a sequence that a relay may not read', async () => {
+  const [writer, relay] = [await newRole(), await newRole()]
+  await follow([
+    ...(await rightsFindings('outbox', writer, 'writer')),
+    ...(await rightsFindings('outbox', relay, 'relay')),
+  ])
+  await as('postgres').query(
+    `revoke select (event_id) on outbox.events from ${writer}; revoke select on outbox.events_id_seq from ${relay}`,
+  )
+  expect(await rightsFindings('outbox', writer, 'writer')).toMatchObject([{ severity: 'error' }])
+  expect(await rightsFindings('outbox', relay, 'relay')).toMatchObject([{ severity: 'info' }])
+})
+
+/** Starts and stops a relay or a consumer, and resolves with its refusal. */
+async function refusalOf(schema: string, role: string): Promise<Error | undefined> {
+  await using outbox = createOutbox({ client: fromPg(as(role)) })
+  await using started =
+    schema === 'outbox' ? outbox.relay({ publisher: memoryPublisher(memoryBroker()) }) : consumerAs(role)
+  return await started.start().then(
+    () => undefined,
+    (error: unknown) => error as Error,
+  )
+}
+
+describe.each([
+  ['outbox', 'relay', 'relay'],
+  ['inbox_billing', 'consumer', 'inbox_relay'],
+] as const)('in %s a %s', (schema, use, listed) => {
+  test('that lacks rights prints those of SECURITY.md, without the optional one', async () => {
+    const role = await newRole()
+    await as('postgres').query((await refusalOf(schema, role))?.message.split('run: ')[1] ?? '')
+    expect(await rightsOf(role)).toEqual((await rightsOf(listed)).filter((right) => !right.endsWith('_seq')))
+  })
+
+  test.each(['doctor', 'refusal'])('whose role is also a writer starts after the grants of the %s', async (source) => {
+    const role = await newRole()
+    await as('postgres').query(
+      `grant usage on schema ${schema} to ${role}; grant insert, select (id, event_id) on ${schema}.events to ${role}`,
+    )
+    if (source === 'doctor') await follow(await rightsFindings(schema, role, use))
+    else await as('postgres').query((await refusalOf(schema, role))?.message.split('run: ')[1] ?? '')
+    expect(await rightsOf(role)).toContain(`SELECT on ${schema}.events`)
+    expect(await refusalOf(schema, role)).toBeUndefined()
+  })
+
+  test('that row-level security stops is an error of the doctor, whose statement lets it start', async () => {
+    const role = await newRole()
+    await follow(await rightsFindings(schema, role, use))
+    await as('postgres').query(`alter table ${schema}.events enable row level security`)
+    onTestFinished(
+      async () => void (await as('postgres').query(`alter table ${schema}.events disable row level security`)),
+    )
+    expect(await refusalOf(schema, role)).toMatchObject({ code: 'SCHEMA_HIDDEN' })
+    expect(await rightsFindings(schema, 'postgres', use)).toMatchObject([{ severity: 'ok' }])
+    const found = await rightsFindings(schema, role, use)
+    expect(found).toMatchObject([{ severity: 'error', evidence: { hidden: ['events'] } }])
+    await follow(found)
+    expect(await rightsFindings(schema, role, use)).toMatchObject([{ severity: 'ok' }])
+    expect(await refusalOf(schema, role)).toBeUndefined()
+  })
+})
 
 const topic = 'bills'
 const eventId = crypto.randomUUID()

@@ -43,7 +43,7 @@ import { judgeOverdue, judgeOverridden } from './judge-retention.ts'
 import { judgeDrift, judgeInboxTrigger } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
 import { judgeVacuum } from './judge-vacuum.ts'
-import { judgeRights, neededRights } from './needed-rights.ts'
+import { judgeHiddenRows, judgeRights, neededRights, usefulSequences } from './needed-rights.ts'
 import { lookAtRemoteRows } from './remote-rows.ts'
 
 /** What a check works with. */
@@ -313,8 +313,13 @@ async function lookAtRights({ ask, names, settings, terms }: CheckParts): Promis
   const roles = asked ? settings.roles : [{ role: null, use: 'operator' as const }]
   const found: Found[] = []
   for (const { role, use } of roles) {
-    const rights = readRoleRights(await ask(roleRightsStatement(names, role, neededRights(use, terms))))
+    const needed = neededRights(use, terms)
+    const rights = readRoleRights(
+      await ask(roleRightsStatement(names, role, needed, usefulSequences(use, terms))),
+      needed,
+    )
     found.push(...judgeRights(names, use, rights, asked ? 'by name' : 'by default'))
+    found.push(...judgeHiddenRows(names, use, rights, terms))
   }
   return found
 }
