@@ -45,11 +45,13 @@ export type Own = Readonly<Record<string, unknown>>
 /** For a pool that is never used. */
 const nowhere = 'postgres://localhost'
 
+type DatabaseUse = 'needs no database' | 'runs a relay' | undefined
+
 /** Runs a command on a connection that is closed afterwards, and returns its exit code. */
 export type Runner = (
   command: Command,
   work: (context: Context, args: readonly string[], own: Record<string, unknown>) => Promise<number>,
-  database?: 'needs no database' | 'runs a relay',
+  database?: DatabaseUse | ((own: Own) => DatabaseUse),
 ) => void
 
 /** The same for a command without a database or configuration. */
@@ -59,8 +61,9 @@ export type LocalRunner = (
 ) => void
 
 export function createRunner(io: Io, words: readonly string[], ended: (code: number) => void): Runner {
-  return (command, work, database) => {
+  return (command, work, use) => {
     command.action(async () => {
+      const database = typeof use === 'function' ? use(command.opts()) : use
       const local = localContext(io, words, command)
       const { options } = local
       let read: Promise<Configuration> | undefined

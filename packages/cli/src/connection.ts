@@ -19,7 +19,7 @@ export interface ConnectionOptions {
 }
 
 export interface Connection extends AsyncDisposable {
-  readonly outbox: Pick<Outbox<PgClient, PgPool | PgClient>, 'migrate' | 'migrationSql' | 'relay'>
+  readonly outbox: Pick<Outbox<PgClient, PgPool | PgClient>, 'relay'>
   readonly operator: Operator
   readonly client: SqlConnector
   readonly schema: string

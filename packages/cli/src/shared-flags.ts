@@ -25,7 +25,7 @@ const unaudited: SharedFlags = { obeys: [...showing, ...database, ...consent], t
 /** By the names of a command, as in `failed list`. A command without an entry accepts none of the flags. */
 export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
   ...each(reads, 'status', 'relays', 'doctor', 'health', 'why', 'events', 'event', 'audit', 'blocked', 'tail', 'top'),
-  ...each(reads, 'failed groups', 'failed list', 'failed show', 'migrate status', 'ordering show'),
+  ...each(reads, 'failed groups', 'failed list', 'failed show', 'migrate status', 'migrate sql', 'ordering show'),
   ...each(changes, 'requeue', 'discard', 'erase', 'replay', 'reschedule', 'pause', 'resume', 'purge'),
   ...each(changes, 'failed requeue', 'failed discard', 'failed recover', 'ordering set'),
   ...each(unaudited, 'migrate up', 'verify'),
@@ -40,10 +40,6 @@ export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
     conflicts: { '--schema': 'schemas' },
     warns: { '--statement-timeout': 'The pages have their own time limits.' },
     advises: { '--dry-run': 'For pages that change nothing, give --read-only.' },
-  },
-  'migrate sql': {
-    obeys: [...showing, '--schema', '--dotenv'],
-    tolerates: ['--url', '--statement-timeout', '--actor', ...consent],
   },
   init: {
     obeys: [...showing, '--dry-run'],

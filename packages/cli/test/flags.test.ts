@@ -29,6 +29,7 @@ const uses: Readonly<Record<string, readonly string[]>> = {
   event: ['1'],
   pause: ['--topic orders --reason repair'],
   resume: ['--topic bills'],
+  'migrate sql': ['--missing'],
   'ordering set': ['none'],
   top: ['--once'],
   init: ['--broker kafka'],

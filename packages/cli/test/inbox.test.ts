@@ -1,5 +1,9 @@
 import { createOutbox, fromPg } from '@inorder/core'
+import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { history, inboxHistory } from '../../core/src/migrations/history.ts'
+import { migrationSql } from '../../core/src/migrations/migrate.ts'
+import { namesOf } from '../../core/src/storage/names.ts'
 import { type ConsumerFixture, consumerFixture, poisoned } from '../../core/test/support/consumer-fixture.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
 
@@ -75,16 +79,148 @@ describe('the command line without a schema', () => {
 })
 
 describe('migrate', () => {
-  it('keeps an inbox one, and makes an outbox of any other schema, which a consumer can still migrate', async () => {
+  const steps = inboxHistory.map(({ name }) => name)
+  const inboxSteps = steps.slice(history.length)
+  const outboxIn = ({ pool }: ConsumerFixture, schema: string) => createOutbox({ client: fromPg(pool), schema })
+  const json = async (line: string, own: ConsumerFixture): Promise<object> => {
+    const ended = await run(`${line} --json`, own)
+    return { code: ended.code, ...objects(ended)[0] }
+  }
+
+  /** Each gets the consumer `new` from what exists in inbox_new to a start. */
+  const ways: Record<string, (own: ConsumerFixture) => Promise<unknown>> = {
+    up: (own) => run('migrate up --yes --schema inbox_new', own),
+    'sql --missing': async (own) => own.pool.query((await run('migrate sql --missing --schema inbox_new', own)).stdout),
+  }
+
+  const beginnings: [string, (own: ConsumerFixture) => Promise<unknown>, readonly string[]][] = [
+    ['no schema', () => Promise.resolve(), steps],
+    ['an outbox that was never used', (own) => outboxIn(own, 'inbox_new').migrate(), inboxSteps],
+    ...steps
+      .slice(1)
+      .map((step, at): (typeof beginnings)[number] => [
+        `an inbox from before ${step}`,
+        ({ pool }) => pool.query(migrationSql(namesOf('inbox_new'), inboxHistory.slice(0, at + 1))),
+        steps.slice(at + 1),
+      ]),
+    ...['migrations', 'settings'].map((table): (typeof beginnings)[number] => [
+      `a used inbox whose table ${table} was emptied`,
+      async (own) => {
+        await own.replica({ name: 'new' }).migrate()
+        await (await own.started({ name: 'new' })).stop()
+        await own.pool.query(`delete from inbox_new.${table}`)
+      },
+      steps,
+    ]),
+  ]
+
+  describe.each(Object.entries(ways))('%s', (_, migrate) => {
+    it.each(beginnings)('makes an inbox that its consumer accepts from %s', async (_, begin, missing) => {
+      await using own = await consumerFixture()
+      await begin(own)
+      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ code: 1, kind: 'inbox', missing })
+      expect(await json('migrate up --dry-run --schema inbox_new', own)).toMatchObject({ code: 0, missing })
+      await migrate(own)
+      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ code: 0, state: 'current' })
+      await own.started({ name: 'new' })
+    })
+  })
+
+  it('sql prints the statements of the consumer without a database, and nothing if no step is missing', async () => {
+    const { stdout, stderr } = await inorder(['migrate', 'sql', '--schema', 'inbox_billing'])
+    expect([stdout, stderr]).toEqual([
+      `${fixture.replica().migrationSql()}\n`,
+      expect.stringContaining('--kind outbox'),
+    ])
+    expect(await inBilling('migrate sql --missing')).toMatchObject({ code: 0, stdout: '' })
+  })
+
+  it.each<[string, (own: ConsumerFixture) => Promise<unknown>]>([
+    ['has an event', ({ pool }) => pool.query(`insert into inbox_mail.events (topic, key) values ('mails', 'jane')`)],
+    [
+      'had a relay',
+      (own) =>
+        outboxIn(own, 'inbox_mail')
+          .relay({ publisher: memoryPublisher(memoryBroker()) })
+          .drain(),
+    ],
+  ])('keeps an outbox with the name of an inbox that %s, until --kind inbox', async (_, use) => {
     await using own = await consumerFixture()
-    await createOutbox({ client: fromPg(own.pool), schema: 'inbox_old' }).migrate()
-    await own.pool.query((await run('migrate sql --schema inbox_printed', own)).stdout)
-    const steps = []
-    for (const schema of ['inbox_new', 'inbox_printed', 'inbox_billing', 'inbox_old']) {
-      expect(await run(`migrate up --yes --schema ${schema}`, own)).toMatchObject({ code: 0 })
-      steps.push((await run(`migrate status --schema ${schema}`, own)).stdout.includes('inbox-0001'))
-    }
-    expect(steps).toEqual([false, false, true, false])
-    expect(await own.replica({ name: 'new' }).migrate()).toEqual({ applied: ['inbox-0001'] })
+    await run('migrate up --yes --schema inbox_mail --kind outbox', own)
+    expect(await json('migrate status --schema inbox_mail --kind outbox', own)).toMatchObject({ code: 0 })
+    await use(own)
+    expect(await json('migrate up --yes --schema inbox_mail', own)).toEqual({ code: 0, applied: [] })
+    await expect(own.replica({ name: 'mail' }).migrate()).rejects.toMatchObject({ code: 'SCHEMA_TAKEN' })
+    expect(await json('migrate status --schema inbox_mail', own)).toMatchObject({ code: 0, kind: 'outbox' })
+    expect((await run('migrate status --schema inbox_mail', own)).stderr).toContain('A consumer refuses it')
+    expect(await json('migrate status --schema inbox_mail --kind inbox', own)).toMatchObject({ code: 1 })
+    expect(await json('migrate up --yes --schema inbox_mail --kind inbox', own)).toEqual({
+      code: 0,
+      applied: inboxSteps,
+    })
+    await own.started({ name: 'mail' })
+  })
+
+  it('makes an outbox of the schema for which a relay is configured, whatever its name', async () => {
+    await using own = await consumerFixture()
+    const env = { DATABASE_URL: own.url, INORDER_SCHEMA: 'inbox_mail', INORDER_BROKER_URL: 'redis://broker' }
+    for (const line of [
+      'migrate up --yes',
+      'migrate status',
+      'relay run --dry-run',
+      'migrate up --yes --schema inbox_new',
+    ])
+      expect(await inorder(line.split(' '), { env }), line).toMatchObject({ code: 0 })
+    await own.started({ name: 'new' })
+  })
+
+  it.each([
+    ['migrate up --yes --schema inbox_billing --kind outbox', 2, 'is the inbox of a consumer'],
+    ['migrate sql --missing --schema inbox_billing --kind outbox', 2, 'is the inbox of a consumer'],
+    ['migrate status --schema inbox_billing --kind outbox', 1, 'is the inbox of a consumer'],
+    ['doctor --schema inbox_billing --kind outbox', 1, 'is the inbox of a consumer'],
+    ['doctor --schema inbox_mail --kind outbox', 1, 'migrate up --kind outbox --schema inbox_mail'],
+    ['migrate up --yes --kind inbox', 2, 'inbox_NAME'],
+    ['migrate status --kind inbox', 2, 'inbox_NAME'],
+  ])('refuses %s', async (line, code, text) => {
+    const ended = await run(line)
+    expect([ended.code, textOf(ended)]).toEqual([code, expect.stringContaining(text)])
+  })
+})
+
+describe.each(['outbox', 'inbox_billing'])('a schema %s that start refuses', (schema) => {
+  it.each([
+    ['another hash function', 'update $.settings set hash_check = 1'],
+    ['no settings', 'delete from $.settings'],
+    ['an older version', 'update $.settings set version = 0'],
+    [
+      'a sequence behind its events',
+      `insert into $.events (id, topic, key) overriding system value values (99, 'a', 'b')`,
+    ],
+    ['a missing table', 'drop table $.slots'],
+    [
+      'a foreign table',
+      `create foreign data wrapper far; create server far foreign data wrapper far;
+create foreign table $.more_holds () inherits ($.holds) server far`,
+    ],
+  ])('for %s fails migrate status, doctor and health', async (_, fault) => {
+    await using own = await consumerFixture()
+    await using outbox = createOutbox({ client: fromPg(own.pool) })
+    await outbox.migrate()
+    await own.pool.query(
+      `insert into ${schema}.relays (id, relay_group, host, pid, version, expires_at) values ('one', 'default', 'host', 1, '1.0.0', now() + interval '1 hour')`,
+    )
+    const codes = (): Promise<number[]> =>
+      Promise.all(
+        ['migrate status', 'doctor', 'health'].map(async (line) => (await run(`${line} --schema ${schema}`, own)).code),
+      )
+    expect(await codes()).toEqual([0, expect.any(Number), 0])
+    await own.pool.query(fault.replaceAll('$', schema))
+    const refusing = schema === 'outbox' ? outbox.relay({ publisher: memoryPublisher(memoryBroker()) }) : own.replica()
+    await expect(refusing.start()).rejects.toThrow()
+    expect(await codes()).toEqual([1, 1, 1])
+    const findings = objects(await run(`doctor --json --schema ${schema}`, own))
+    const ofSchema = /^(schema|remote-rows|id-sequence)/
+    expect(findings.filter(({ id, severity }) => severity === 'error' && ofSchema.test(String(id)))).not.toEqual([])
   })
 })

@@ -52,6 +52,8 @@ export type { Enqueued, EnqueueOptions } from './write/enqueue.ts'
 export type { InputFor, TypedInput } from './write/typed-event.ts'
 export type { EventInput } from './write/validate-event.ts'
 export type { MigrateOptions, MigrationResult } from './migrations/migrate.ts'
+export { createMigrator, type Migrator, type MigratorOptions } from './migrations/migrator.ts'
+export type { SchemaKind } from './migrations/schema-kind.ts'
 
 // Naming events once, for writing and for consuming
 export {

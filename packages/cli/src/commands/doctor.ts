@@ -1,7 +1,7 @@
 import type { CheckFinding, InboxUse, RoleUse, Severity } from '@inorder/core/doctor'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
-import { isInbox, noteInboxes } from '../inboxes.ts'
+import { isInbox, kindGiven, kindOption, noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
 import { type Output, plural } from '../output.ts'
 import { dayMs, parseDays } from '../days.ts'
@@ -24,6 +24,7 @@ export function addDoctorCommand(program: Command, runner: Runner): void {
     .description('find faults and print their fixes; changes nothing')
     .option('--all', 'also show passed checks')
     .option('--no-broker', 'skip the broker of the configuration')
+    .addOption(kindOption())
   for (const use of ['writer', 'relay', 'consumer', 'operator'] as const)
     doctor.addOption(several(`--${use}-role <role>`, `check the rights of this database role, used by ${use}s`))
   doctor
@@ -60,8 +61,9 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
     given[`${use}Role`].map((role) => ({ role, use })),
   )
   const doctor = await import('@inorder/core/doctor')
+  const kind = await kindGiven(context, own)
   // The configured relay belongs to an outbox.
-  const isOutbox = !(await isInbox(context))
+  const isOutbox = kind === undefined ? !(await isInbox(context)) : kind === 'outbox'
   const none = { relay: undefined, unused: [] }
   // With --no-broker the doctor also works where the configuration cannot be read.
   const { relay, unused } = isOutbox ? await context.config().catch(() => none) : none
@@ -70,6 +72,7 @@ async function diagnose(context: Context, _: readonly string[], own: object): Pr
   const { severity, findings } = await doctor.diagnose({
     client,
     schema,
+    ...(kind && { kind }),
     roles,
     inboxes: given.inbox,
     publishers: checked === undefined ? [] : [checked.publisher],

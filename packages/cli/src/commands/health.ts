@@ -24,18 +24,19 @@ async function probe(context: Context, _: readonly string[], own: object): Promi
   const { group, strict = false } = own as Own
   const { readMigrationStatus } = await import('@inorder/core/doctor')
   const { overview, vocabularyOf } = await import('@inorder/core/watch')
-  const { state } = await readMigrationStatus({ client, schema, ...reading })
-  const usable = state === 'current' || state === 'ahead'
+  const { state, refusals } = await readMigrationStatus({ client, schema, ...reading })
+  const usable = (state === 'current' || state === 'ahead') && refusals.length === 0
   const seen = usable ? await overview({ client, schema }, { ...reading, limit: 1000, published: false }) : undefined
   const { verdict } = seen ?? {}
   const alive = (seen?.relays ?? []).filter((relay) => group === undefined || relay.group === group)
   const stopped = verdict?.problems.flatMap(({ stoppedGroups }) => stoppedGroups) ?? []
   const isCritical = verdict?.level === 'critical'
   const healthy = alive.some((relay) => !stopped.includes(relay.group)) && !(strict && isCritical)
-  output.object({ healthy, schema: state, relays: alive.length, verdict })
+  output.object({ healthy, schema: state, relays: alive.length, verdict, ...(refusals.length > 0 && { refusals }) })
   const word = healthy ? (isCritical ? 'running, but an operator is needed' : 'healthy') : 'not healthy'
   const terms = vocabularyOf({ schema, isInbox: seen?.isInbox })
   output.line(`${word}: the schema is ${state}, ${terms.relay}s alive: ${alive.length}`)
+  for (const { what } of refusals) output.line(`critical: ${what}`)
   for (const { severity, sentence, error } of verdict?.problems ?? [])
     output.line(`${severity}: ${sentence}${error === null ? '' : ` ${short(error, 300)}`}`)
   if (state === 'missing') await noteInboxes(context)

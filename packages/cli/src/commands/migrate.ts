@@ -1,10 +1,9 @@
-import type { Outbox, SqlClient } from '@inorder/core'
+import type { Migrator, SchemaKind } from '@inorder/core'
 import type { MigrationStatus } from '@inorder/core/doctor'
-import type { Vocabulary } from '@inorder/core/watch'
 import type { Command } from 'commander'
 import { agree } from '../change.ts'
-import type { Context, Runner } from '../command.ts'
-import { isInbox, noteInboxes } from '../inboxes.ts'
+import type { Context, Own, Runner } from '../command.ts'
+import { hasInboxName, isInbox, kindGiven, kindOption, noteInboxes, refuseInbox } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
 
 /** Shorter than the default of core, because a person is waiting. */
@@ -12,78 +11,82 @@ const answerMs = 10_000
 
 export function addMigrateCommands(program: Command, runner: Runner): void {
   const migrate = program.command('migrate').description('create and upgrade the tables of the outbox, or of an inbox')
-  runner(migrate.command('up').description('create the tables, or run the missing steps'), up)
-  runner(migrate.command('status').description('show the steps; the exit code says whether one is missing'), status)
-  runner(migrate.command('sql').description('print the steps as SQL, for psql'), sql, 'needs no database')
+  const add = (name: string, about: string): Command => migrate.command(name).description(about).addOption(kindOption())
+  runner(add('up', 'create the tables, or run the missing steps'), up)
+  runner(add('status', 'show the steps; exit 1 if one is missing, or a relay or consumer refuses the schema'), status)
+  runner(
+    add('sql', 'print the steps as SQL, for psql').option('--missing', 'print only the steps that the database lacks'),
+    sql,
+    (own) => (own.missing === true ? undefined : 'needs no database'),
+  )
 }
 
-type Migrating = Pick<Outbox<never, never>, 'migrate'>
+const forAnOutbox = 'For an outbox with this name, give --kind outbox.'
 
-/** A consumer that never starts, for the steps of its inbox. */
-async function consumerOf({ client, schema }: Context): Promise<Migrating> {
-  const { createConsumer } = await import('@inorder/core/consumer')
-  const unused = (): Promise<void> => Promise.resolve()
-  return createConsumer({
-    name: schema.slice('inbox_'.length),
-    client: client as SqlClient<never, object>,
-    db: {},
-    receiver: { receive: unused },
-    handlers: {},
-    otherwise: unused,
-  })
-}
-
-/** By the name alone. */
-async function termsOf({ schema }: Context): Promise<Vocabulary> {
-  return (await import('@inorder/core/watch')).vocabularyOf({ schema })
-}
-
-/** A schema that does not exist becomes an outbox, whatever its name: only its consumer makes it an inbox. */
-async function hasInbox(context: Context): Promise<boolean> {
-  if (!(await isInbox(context))) return false
+/** Notes how it reads a name of an inbox, unless the schema is an inbox already. */
+async function statusOf(context: Context, given: SchemaKind | undefined): Promise<MigrationStatus> {
+  const { client, schema, reading, output } = context
   const { readMigrationStatus } = await import('@inorder/core/doctor')
-  const { client, schema, reading } = context
-  if ((await readMigrationStatus({ client, schema, ...reading })).state !== 'missing') return true
-  context.output.note(forAnInbox)
-  return false
+  const found = await readMigrationStatus({ client, schema, ...reading, ...(given && { kind: given }) })
+  if (given !== undefined || !(await hasInboxName(schema))) return found
+  if (found.kind === 'outbox')
+    output.note(
+      `The schema "${schema}" is an outbox: it has events, or had a relay. A consumer refuses it. To make it an inbox, stop its writers and relays, and give --kind inbox.`,
+    )
+  else if (found.state === 'missing' || !(await isInbox(context)))
+    output.note(`The schema "${schema}" has the name of an inbox, and counts as one. ${forAnOutbox}`)
+  return found
 }
 
-const forAnInbox = 'This makes an outbox. For the inbox of a consumer, call its migrate() or migrationSql().'
+/** Asks the database only about a name that an inbox can have. */
+async function kindToMigrate(context: Context, own: Own): Promise<SchemaKind> {
+  const given = await kindGiven(context, own)
+  if (!(await hasInboxName(context.schema))) return given ?? 'outbox'
+  const { kind, state } = await statusOf(context, given)
+  if (given === 'outbox' && state !== 'missing')
+    await refuseInbox(context, 'It cannot become an outbox. Choose another schema.')
+  return kind
+}
 
-async function up(context: Context): Promise<number> {
-  const { client, outbox, output, schema, options, reading, io } = context
+async function migratorOf({ client, schema }: Context, kind: SchemaKind): Promise<Migrator> {
+  return (await import('@inorder/core')).createMigrator({ client, schema, kind })
+}
+
+function limitsOf({ io, options }: Context): { readonly signal: AbortSignal; readonly timeoutMs: number } {
+  return { signal: io.signal, timeoutMs: options.statementTimeout ?? answerMs }
+}
+
+/** A command for the same schema, as the same kind. */
+async function commandFor({ schema }: Context, own: Own, line: string): Promise<string> {
+  const { vocabularyOf } = await import('@inorder/core/watch')
+  return vocabularyOf({ schema }).command(typeof own.kind === 'string' ? `${line} --kind ${own.kind}` : line)
+}
+
+async function up(context: Context, _: readonly string[], own: Own): Promise<number> {
+  const { output, schema, options } = context
+  const kind = await kindToMigrate(context, own)
   if (options.dryRun) {
-    const { readMigrationStatus } = await import('@inorder/core/doctor')
-    const { missing } = await readMigrationStatus({ client, schema, ...reading })
-    const { command } = await termsOf(context)
+    const { missing } = await statusOf(context, kind)
+    const print = await commandFor(context, own, 'inorder migrate sql --missing')
     output.object({ missing })
-    output.line(
-      missing.length === 0
-        ? 'Nothing to do.'
-        : `Would run ${missing.join(', ')}. Their SQL: ${command('inorder migrate sql')}`,
-    )
+    output.line(missing.length === 0 ? 'Nothing to do.' : `Would run ${missing.join(', ')}. Their SQL: ${print}`)
     return exitCodes.fine
   }
-  const consumer = (await hasInbox(context)) ? await consumerOf(context) : undefined
+  const migrator = await migratorOf(context, kind)
   await agree(
     context,
-    `Create or upgrade the ${consumer === undefined ? 'tables' : "consumer's inbox"} in schema "${schema}"?`,
+    `Create or upgrade the ${kind === 'inbox' ? "consumer's inbox" : 'tables'} in schema "${schema}"?`,
   )
-  const result = await (consumer ?? outbox).migrate({
-    signal: io.signal,
-    timeoutMs: options.statementTimeout ?? answerMs,
-  })
+  const result = await migrator.migrate(limitsOf(context))
   output.object(result)
   output.line(result.applied.length === 0 ? 'The schema is up to date.' : `Ran ${result.applied.join(', ')}.`)
   return exitCodes.fine
 }
 
-async function status(context: Context): Promise<number> {
-  const { client, schema, output, reading } = context
-  const { outbox, command, isInbox: hasItsName } = await termsOf(context)
-  const { readMigrationStatus } = await import('@inorder/core/doctor')
-  const found = await readMigrationStatus({ client, schema, ...reading })
-  const { state, applied, missing } = found
+async function status(context: Context, _: readonly string[], own: Own): Promise<number> {
+  const { schema, output } = context
+  const found = await statusOf(context, await kindGiven(context, own))
+  const { state, kind, applied, missing, refusals } = found
   output.object(found)
   const steps = [...applied, ...missing].map((step) => ({ step }))
   output.rows(
@@ -94,9 +97,18 @@ async function status(context: Context): Promise<number> {
     ],
     '',
   )
+  if (refusals.length > 0) {
+    for (const { what } of refusals) output.line(what)
+    const doctor = await commandFor(context, own, 'inorder doctor')
+    output.line(
+      `No step is missing, but a ${kind === 'inbox' ? 'consumer' : 'relay'} refuses the schema. For the fix, run: ${doctor}`,
+    )
+    return exitCodes.finding
+  }
+  const migrateUp = await commandFor(context, own, 'inorder migrate up')
   const texts = {
-    missing: `There is no ${outbox} in schema "${schema}": ${hasItsName ? 'call migrate() of its consumer' : command('inorder migrate up')}`,
-    behind: `The schema is behind this version: ${command('inorder migrate up')}`,
+    missing: `There is no ${kind} in schema "${schema}": ${migrateUp}`,
+    behind: `The schema is behind this version: ${migrateUp}`,
     current: 'The schema is up to date.',
     ahead:
       'The schema is ahead: a later version ran steps that this version does not know. This version works with it.',
@@ -111,11 +123,23 @@ function stepState(step: string, { missing, unknown }: MigrationStatus): string 
   return unknown.includes(step) ? 'of a later version' : 'applied'
 }
 
-async function sql(context: Context): Promise<number> {
-  const { outbox, output, io } = context
-  const text = outbox.migrationSql()
-  if ((await termsOf(context)).isInbox) output.note(forAnInbox)
+async function sql(context: Context, _: readonly string[], own: Own): Promise<number> {
+  const { output, io } = context
+  const text = await (own.missing === true ? missingSql : allSql)(context, own)
   if (output.json) output.object({ sql: text })
+  else if (text === '') output.note('No step is missing.')
   else io.stdout.write(`${text}\n`)
   return exitCodes.fine
+}
+
+async function missingSql(context: Context, own: Own): Promise<string> {
+  return (await migratorOf(context, await kindToMigrate(context, own))).missingSql(limitsOf(context))
+}
+
+/** Without a database only the name can decide. */
+async function allSql(context: Context, own: Own): Promise<string> {
+  const given = await kindGiven(context, own)
+  const isByName = given === undefined && (await hasInboxName(context.schema))
+  if (isByName) context.output.note(`These statements create the inbox of a consumer. ${forAnOutbox}`)
+  return (await migratorOf(context, isByName ? 'inbox' : (given ?? 'outbox'))).migrationSql()
 }

@@ -2,6 +2,7 @@ import type { RelayOptions } from '@inorder/core'
 import { readMigrationStatus } from '@inorder/core/doctor'
 import { findOutboxes } from '@inorder/core/many'
 import type { Context } from '../command.ts'
+import { hasInboxName } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { brokerOf } from './environment-publisher.ts'
 import { relayVariables } from './variables.ts'
@@ -52,10 +53,11 @@ async function outboxesOf({ client, schema, reading }: Context, schemas: Planned
   const found =
     schemas === undefined ? [schema] : (await findOutboxes({ client, schemas })).flatMap((each) => each.schema ?? [])
   for (const name of found) {
-    const { state } = await readMigrationStatus({ client, schema: name, ...reading })
+    const { state, refusals } = await readMigrationStatus({ client, schema: name, kind: 'outbox', ...reading })
+    if (refusals.length > 0) throw new CliError(refusals.map(({ what }) => what).join(' '), exitCodes.finding)
     if (state === 'missing' || state === 'behind')
       throw new CliError(
-        `The outbox in schema "${name}" is ${state}. Run: inorder --schema ${name} migrate up`,
+        `The outbox in schema "${name}" is ${state}. Run: inorder --schema ${name} migrate up${(await hasInboxName(name)) ? ' --kind outbox' : ''}`,
         exitCodes.finding,
       )
   }

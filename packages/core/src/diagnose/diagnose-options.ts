@@ -7,6 +7,7 @@ import {
   optionProblems,
   type OptionRule,
   type OptionTable,
+  refuseProblems,
   required,
   schemaOption,
   textOption,
@@ -15,6 +16,7 @@ import type { Publisher } from '../contract/publisher.ts'
 import { type RelayRetention, retentionOptions } from '../contract/retention.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { syncFunctionOption, syncResult } from '../contract/user-functions.ts'
+import { kindProblems, type SchemaKind } from '../migrations/schema-kind.ts'
 
 /** A database role and its purpose. */
 export interface RoleUse {
@@ -51,6 +53,11 @@ export interface DiagnoseOptions {
   /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
   readonly schema?: string
   /**
+   * What the schema is meant to be. Default: an inbox if it is one, or if it has the name of one and is not an outbox that has
+   * events or had a relay. Otherwise an outbox.
+   */
+  readonly kind?: SchemaKind
+  /**
    * Publishers whose brokers are checked, as relays get them. Default: none. Each is connected, checked and closed, so
    * do not pass one that a relay of this process uses.
    */
@@ -74,7 +81,8 @@ export interface DiagnoseOptions {
   readonly now?: () => number
 }
 
-export type DiagnoseSettings = Required<Omit<DiagnoseOptions, 'limits' | 'retainPublishedMs'>> & {
+export type DiagnoseSettings = Required<Omit<DiagnoseOptions, 'kind' | 'limits' | 'retainPublishedMs'>> & {
+  readonly kind: SchemaKind | undefined
   readonly limits: Required<DiagnoseLimits>
   /** Undefined: use the wishes of the relay groups. */
   readonly retainPublishedMs: number | undefined
@@ -105,6 +113,7 @@ const roleTable: OptionTable = {
 const diagnoseTable: OptionTable = {
   client: required(objectOption('connect')),
   schema: schemaOption(),
+  kind: choiceOption('inbox', 'outbox'),
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),
   inboxes: emptyOr(fields(inboxTable)),
   roles: emptyOr(fields(roleTable)),
@@ -118,10 +127,12 @@ const diagnoseTable: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
   checkOptions('diagnose', given, diagnoseTable)
-  const { limits = {}, now = Date.now } = given
+  const { schema = 'outbox', kind, limits = {}, now = Date.now } = given
+  refuseProblems('diagnose', kindProblems(schema, kind))
   return {
     client: given.client,
-    schema: given.schema ?? 'outbox',
+    schema,
+    kind,
     publishers: given.publishers ?? [],
     inboxes: given.inboxes ?? [],
     roles: given.roles ?? [],

@@ -3,7 +3,8 @@ import { lookAgain } from '../connection/connection-errors.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import { type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
-import { history, inboxHistory } from '../migrations/history.ts'
+import { history } from '../migrations/history.ts'
+import { historyOf, isOutboxInUse, type SchemaKind } from '../migrations/schema-kind.ts'
 import { backendPidStatement, readBackendPid } from '../storage/backend-pid.ts'
 import { listMigrationsStatement, readMigrations } from '../storage/diagnose/list-migrations.ts'
 import { namesOf } from '../storage/names.ts'
@@ -14,7 +15,8 @@ import { type Check, type CheckParts, checks } from './checks.ts'
 import { type DiagnoseOptions, type DiagnoseSettings, readDiagnoseOptions } from './diagnose-options.ts'
 import { type CheckFinding, type Found, type Severity, worstOf } from './finding.ts'
 import { judgePooler } from './judge-server.ts'
-import { judgeSteps, judgeVersion, type MigrationStatus } from './judge-version.ts'
+import { judgeSteps, judgeVersion, type MigrationStatus, type Steps } from './judge-version.ts'
+import { refusalChecks } from './refusals.ts'
 
 /** The result of the doctor for one outbox. */
 export interface Diagnosis {
@@ -42,17 +44,31 @@ export async function diagnose(options: DiagnoseOptions): Promise<Diagnosis> {
 }
 
 /**
- * Lists the applied and missing steps of the schema. Changes nothing.
+ * Lists the applied and missing steps of the schema, and the other faults for which a relay or consumer refuses it. Changes nothing.
  *
  * @throws OutboxError OPTIONS_INVALID, DATABASE_UNREACHABLE.
  */
 export async function readMigrationStatus(
-  options: Pick<DiagnoseOptions, 'client' | 'schema' | 'statementTimeoutMs'>,
+  options: Pick<DiagnoseOptions, 'client' | 'schema' | 'kind' | 'statementTimeoutMs'>,
 ): Promise<MigrationStatus> {
   const settings = readDiagnoseOptions(options)
-  return connected(settings, async (connection) =>
-    statusOf(createAsk(connection, settings.statementTimeoutMs), settings),
-  )
+  const { schema, statementTimeoutMs } = settings
+  return connected(settings, async (connection) => {
+    const ask = createAsk(connection, statementTimeoutMs)
+    const status = await statusOf(ask, settings)
+    if (status.missing.length > 0) return { ...status, refusals: [] }
+    const { kind } = status
+    const parts = { ask, names: namesOf(schema), settings, terms: vocabularyOf({ schema, isInbox: kind === 'inbox' }) }
+    const findings: CheckFinding[] = []
+    for (const check of [schemaCheck, ...refusalChecks]) findings.push(...(await look({ well: '', ...check }, parts)))
+    // Without settings, `migrate` runs every step again.
+    if (findings.some(isMissing)) return { ...stepsOf(kind, []), kind, refusals: [] }
+    return { ...status, refusals: findings.filter(({ severity }) => severity === 'error') }
+  })
+}
+
+function isMissing({ evidence }: CheckFinding): boolean {
+  return evidence.state === 'missing'
 }
 
 async function askDatabase(connection: Connection, settings: DiagnoseSettings): Promise<CheckFinding[]> {
@@ -61,7 +77,7 @@ async function askDatabase(connection: Connection, settings: DiagnoseSettings): 
   const parts: CheckParts = { ask, names: namesOf(schema), settings, terms: await termsOf(ask, settings) }
   const findings = await look(schemaCheck, parts)
   const pooler = await look(poolerCheck(connection), parts)
-  if (findings.some(({ evidence }) => evidence.state === 'missing')) return [...findings, ...pooler]
+  if (findings.some(isMissing)) return [...findings, ...pooler]
   for (const check of checks) findings.push(...(await look(check, parts)))
   return [...findings, ...pooler]
 }
@@ -94,8 +110,7 @@ function inSchema(found: Found, { command }: Vocabulary): Found {
 async function termsOf(ask: Ask, settings: DiagnoseSettings): Promise<Vocabulary> {
   const { schema, statementTimeoutMs } = settings
   try {
-    const { applied, missing } = await statusOf(ask, settings)
-    return vocabularyOf({ schema, isInbox: [...applied, ...missing].includes(inboxStep) })
+    return vocabularyOf({ schema, isInbox: (await statusOf(ask, settings)).kind === 'inbox' })
   } catch (error) {
     if (couldNotLook(error, statementTimeoutMs) === undefined) throw error
     return vocabularyOf({ schema })
@@ -134,17 +149,23 @@ function poolerCheck(connection: Connection): Check {
   }
 }
 
-async function statusOf(ask: Ask, { schema }: DiagnoseSettings): Promise<MigrationStatus> {
-  const applied = await ask(listMigrationsStatement(namesOf(schema))).then(
-    readMigrations,
-    (error: unknown): string[] => {
-      if (sqlFault(error) !== 'schema') throw error
-      return []
-    },
-  )
-  const isInbox = applied.length === 0 ? vocabularyOf({ schema }).isInbox : applied.includes(inboxStep)
+async function statusOf(
+  ask: Ask,
+  { schema, kind: given }: DiagnoseSettings,
+): Promise<Omit<MigrationStatus, 'refusals'>> {
+  const names = namesOf(schema)
+  const applied = await ask(listMigrationsStatement(names)).then(readMigrations, (error: unknown): string[] => {
+    if (sqlFault(error) !== 'schema') throw error
+    return []
+  })
+  if (applied.includes(inboxStep)) return { ...stepsOf('inbox', applied), kind: given ?? 'inbox' }
+  const kind = given ?? (vocabularyOf({ schema }).isInbox && !(await isOutboxInUse(ask, names)) ? 'inbox' : 'outbox')
+  return { ...stepsOf(kind, applied), kind }
+}
+
+function stepsOf(kind: SchemaKind, applied: readonly string[]): Steps {
   return judgeSteps(
-    (isInbox ? inboxHistory : history).map(({ name }) => name),
+    historyOf(kind).map(({ name }) => name),
     applied,
   )
 }

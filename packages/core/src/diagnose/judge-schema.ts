@@ -20,7 +20,7 @@ const asPrinted = advice('Restore it as `inorder migrate sql` prints it.')
 export function judgeDrift(names: Names, objects: readonly SchemaObject[]): Found[] {
   const made = madeBy(names)
   return [
-    ...judgeTables(names, objects, made),
+    ...judgeTables(names, objects),
     ...judgeColumns(objects),
     ...judgeIndexes(names, objects, made),
     ...judgeChecks(names, objects),
@@ -51,13 +51,16 @@ function error(what: string, evidence: Evidence, fix: Found['fix'] = asPrinted):
   return { severity: 'error', what, evidence, fix }
 }
 
-function judgeTables(names: Names, objects: readonly SchemaObject[], by: MadeBy): Found[] {
+export function judgeMissingTable(names: Names, table: TableName): Found {
+  const made = madeBy(names).table(table)
+  return error(`The table ${table} is missing.`, { table }, made === undefined ? asPrinted : sql(made))
+}
+
+function judgeTables(names: Names, objects: readonly SchemaObject[]): Found[] {
   const tables = of(objects, 'table')
   return (Object.keys(madeColumns) as TableName[]).flatMap((table) => {
     const there = tables.find(({ name }) => name === table)
-    const made = by.table(table)
-    if (there === undefined)
-      return [error(`The table ${table} is missing.`, { table }, made === undefined ? asPrinted : sql(made))]
+    if (there === undefined) return [judgeMissingTable(names, table)]
     if (there.definition !== 'u') return []
     const what = `The table ${table} is unlogged: a server crash empties it.`
     return [error(what, { table, persistence: 'unlogged' }, sql(setLoggedSql(names, table)))]

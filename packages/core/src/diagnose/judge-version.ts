@@ -1,11 +1,12 @@
-import type { Vocabulary } from '../contract/vocabulary.ts'
-import type { SchemaState } from '../storage/schema-state.ts'
-import { advice, command, type Found } from './finding.ts'
+import { type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
+import type { SchemaKind } from '../migrations/schema-kind.ts'
+import { neededVersion, type SchemaState } from '../storage/schema-state.ts'
+import { advice, type CheckFinding, command, type Found } from './finding.ts'
 
 /** The applied steps of the schema, compared with those that this version knows. */
-export interface MigrationStatus {
+export interface Steps {
   /**
-   * `missing`: there is no outbox, or its list of steps was deleted. `ahead`: a later version has applied steps that
+   * `missing`: there is no outbox, or its list of steps or its settings were deleted. `ahead`: a later version has applied steps that
    * this one does not know.
    */
   readonly state: 'missing' | 'behind' | 'current' | 'ahead'
@@ -17,8 +18,19 @@ export interface MigrationStatus {
   readonly unknown: readonly string[]
 }
 
+/** The steps of a schema, and whether a relay or consumer can start on it. */
+export interface MigrationStatus extends Steps {
+  /** What the schema was checked as: see the option `kind`. */
+  readonly kind: SchemaKind
+  /**
+   * Why no relay or consumer starts although no step is missing, as the doctor's errors. It leaves out what this role may not
+   * read, and the rights of other roles.
+   */
+  readonly refusals: readonly CheckFinding[]
+}
+
 /** @param applied undefined when there is no outbox. */
-export function judgeSteps(known: readonly string[], applied: readonly string[] | undefined): MigrationStatus {
+export function judgeSteps(known: readonly string[], applied: readonly string[] | undefined): Steps {
   const ran = applied ?? []
   const missing = known.filter((step) => !ran.includes(step))
   const unknown = ran.filter((step) => !known.includes(step))
@@ -26,15 +38,14 @@ export function judgeSteps(known: readonly string[], applied: readonly string[] 
   return { state, applied: ran, missing, unknown }
 }
 
-const migrateUp = command('inorder migrate up')
-
 /** The first of all checks. @param state undefined when there is no outbox, or its settings were deleted. */
 export function judgeVersion(
-  { schema, outbox, relay }: Vocabulary,
-  status: MigrationStatus,
+  { schema, outbox, relay, isInbox }: Vocabulary,
+  status: Steps,
   state: SchemaState | undefined,
 ): Found[] {
   const found: Found[] = []
+  const migrateUp = command(`inorder migrate up${vocabularyOf({ schema }).isInbox && !isInbox ? ' --kind outbox' : ''}`)
   if (status.state === 'missing') {
     const what = `There is no ${outbox} in schema "${schema}".`
     return [{ severity: 'error', what, evidence: { schema, state: status.state }, fix: migrateUp }]
@@ -55,6 +66,15 @@ export function judgeVersion(
   if (status.missing.length === 0 && state === undefined) {
     const what = `The settings table has no row: ${relay}s cannot start, and the function enqueue fails.`
     found.push({ severity: 'error', what, evidence: { settings: 0, state: 'missing' }, fix: migrateUp })
+  }
+  if (state?.isInbox === true && !isInbox) {
+    const what = `The schema "${schema}" is the inbox of a consumer, so relays refuse it.`
+    found.push({ severity: 'error', what, evidence: { isInbox: true }, fix: advice('Give the outbox another schema.') })
+  }
+  if (state !== undefined && state.version < neededVersion) {
+    const what = `The settings have version ${state.version}, but this code needs ${neededVersion}.`
+    const fix = advice('No migration sets such a version. Restore the column version of the table settings.')
+    found.push({ severity: 'error', what, evidence: { version: state.version }, fix })
   }
   if (state?.hashMatches === false) {
     const what =

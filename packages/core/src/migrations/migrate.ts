@@ -3,12 +3,14 @@ import { pause } from '../connection/pace.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { checkOptions, numberOption, objectOption, type OptionTable } from '../contract/option-table.ts'
-import type { SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
+import type { Row, SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
 import { type Names, quoteBody, quoteLiteral } from '../storage/names.ts'
+import { inboxStep } from '../storage/schema-state.ts'
 import { explainDenied } from './explain-denied.ts'
 import { history } from './history.ts'
 import type { Migration } from './migration.ts'
+import { isOutboxInUse } from './schema-kind.ts'
 import { schemaStateOf } from './schema-state.ts'
 
 export interface MigrateOptions {
@@ -48,6 +50,7 @@ export interface MigrationResult {
  * reads, so a role that may not create anything can call it too.
  *
  * @param afterwards statements that run after the steps, also if none was missing.
+ * @param outboxInUse what the steps of an inbox do to an outbox that has events, or had a relay.
  * @throws OutboxError SCHEMA_TAKEN, TABLE_BUSY, DATABASE_UNREACHABLE, OPTIONS_INVALID
  */
 export async function migrate(
@@ -56,6 +59,7 @@ export async function migrate(
   options: MigrateOptions,
   afterwards: readonly Statement[] = [],
   steps: readonly Migration[] = history,
+  outboxInUse: 'refuse' | 'convert' = 'refuse',
 ): Promise<MigrationResult> {
   checkOptions('migrate', options, optionsTable)
   const { timeoutMs = 20_000, signal } = options
@@ -66,6 +70,10 @@ export async function migrate(
     const applied: string[] = []
     try {
       const state = await brief(() => schemaStateOf(connection, names, steps))
+      const makesInbox = state?.isInbox !== true && steps.some(({ name }) => name === inboxStep)
+      const ask = async (statement: Statement): Promise<readonly Row[]> =>
+        (await brief(() => connection.run(statement))).rows
+      if (makesInbox && outboxInUse === 'refuse' && (await isOutboxInUse(ask, names))) throw takenByOutbox(names)
       for (const step of state?.missing.length === 0 ? [] : steps)
         if (await attempt(() => applyStep(connection, names, step))) applied.push(step.name)
       for (const statement of afterwards) await brief(() => connection.run(statement))
@@ -117,6 +125,27 @@ export function migrationSql(names: Names, steps: readonly Migration[] = history
   return `${parts.join('\n\n')}\n`
 }
 
+/** The same for the steps that `migrate` would run; empty when there is none. Changes nothing. */
+export async function missingSql(
+  client: SqlConnector,
+  names: Names,
+  options: MigrateOptions,
+  steps: readonly Migration[],
+): Promise<string> {
+  checkOptions('missingSql', options, optionsTable)
+  const { timeoutMs = 20_000, signal } = options
+  return withConnection(client, { timeoutMs, signal }, async (connection) => {
+    const { made, done } = await readNotes(connection, names)
+    const missing = steps.filter(({ name }) => !done.has(name)).map((step) => (made ? forTables(step) : step))
+    return missing.length === 0 ? '' : migrationSql(names, missing)
+  })
+}
+
+/** The step for a schema that has its tables, and may have lost only the record of the step. */
+function forTables(step: Migration): Migration {
+  return { name: step.name, statements: (names) => step.again?.(names) ?? step.statements(names) }
+}
+
 /**
  * Runs a step unless it was applied. Every step holds the same transaction-scoped lock, which works through a
  * transaction pooler. READ COMMITTED whatever the default is: at a higher level the snapshot is older than the lock,
@@ -134,7 +163,7 @@ async function applyStep(connection: Connection, names: Names, step: Migration):
     for (const text of foundationSql(names)) await run(connection, text)
     const { made, done } = await readNotes(connection, names)
     if (!done.has(step.name)) {
-      for (const text of (made ? step.again?.(names) : undefined) ?? step.statements(names)) await run(session, text)
+      for (const text of (made ? forTables(step) : step).statements(names)) await run(session, text)
       await run(connection, recordSql(names, step))
     }
     return !done.has(step.name)
@@ -155,6 +184,13 @@ function taken({ schema }: Names, cause: unknown): OutboxError {
   )
 }
 
+function takenByOutbox({ schema }: Names): OutboxError {
+  return new OutboxError(
+    'SCHEMA_TAKEN',
+    `The schema "${schema}" is an outbox that has events, or had a relay. Nothing was changed. Give the consumer another name. Or stop its writers and relays, and run: inorder migrate up --kind inbox --schema ${schema}`,
+  )
+}
+
 /**
  * Whether the tables of an outbox exist, and which steps were applied. Tests that empty every table delete the list of
  * steps and the settings: without settings the list is ignored.
@@ -163,15 +199,17 @@ async function readNotes(
   session: SqlSession,
   names: Names,
 ): Promise<{ readonly made: boolean; readonly done: ReadonlySet<string> }> {
-  const [events, settings] = [names.table('events'), names.table('settings')]
+  const [events, settings, migrations] = [names.table('events'), names.table('settings'), names.table('migrations')]
   const { rows: found } = await session.run({
-    text: `select 1 from pg_attribute where attrelid = to_regclass($1) and attname = 'lane' and to_regclass($2) is not null`,
-    values: [events, settings],
+    text: `select exists (select from pg_attribute where attrelid = to_regclass($1) and attname = 'lane' and to_regclass($2) is not null),
+  to_regclass($3) is not null`,
+    values: [events, settings, migrations],
   })
-  const made = found.length > 0
+  const made = found[0]?.[0] === 't'
+  if (found[0]?.[1] !== 't') return { made, done: new Set() }
   const { rows } = await run(
     session,
-    `select migrations.name, migrations.applied_at from ${names.table('migrations')}${made ? ` where exists (select from ${settings})` : ''}`,
+    `select migrations.name, migrations.applied_at from ${migrations}${made ? ` where exists (select from ${settings})` : ''}`,
   )
   return { made, done: new Set(rows.map(([name]) => String(name))) }
 }

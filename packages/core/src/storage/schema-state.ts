@@ -10,6 +10,9 @@ export interface SchemaState {
   readonly isInbox: boolean
 }
 
+/** Version of the schema that this code needs. A newer one is fine, because migrations only add. */
+export const neededVersion = 1
+
 /** The migration step whose record marks an inbox. */
 export const inboxStep = 'inbox-0001'
 

@@ -22,10 +22,7 @@ import {
   type RelayNeeds,
   replicaAccesses,
 } from '../../storage/relay/schema-access.ts'
-import type { SchemaState } from '../../storage/schema-state.ts'
-
-/** Version of the schema that this code needs. A newer one is fine, because migrations only add. */
-const neededVersion = 1
+import { neededVersion, type SchemaState } from '../../storage/schema-state.ts'
 
 /**
  * Refuses a schema that is missing, older than this code, has another hash function or a sequence behind its events.

@@ -53,3 +53,12 @@ export function readSchemaObjects(rows: readonly Row[]): SchemaObject[] {
     valid: valid === 't',
   }))
 }
+
+/** Lists which of these tables do not exist. Parameters: $1 schema, $2 tables. Reads only the catalog. Locks: none. */
+export function missingTablesStatement(names: Names, tables: readonly string[]): Statement {
+  return {
+    text: `select wanted from unnest($2::text[]) wanted
+where not exists (select from pg_class join pg_namespace n on n.oid = relnamespace where nspname = $1 and relname = wanted::name)`,
+    values: [names.schema, tables],
+  }
+}

@@ -1,0 +1,52 @@
+import {
+  checkOptions,
+  choiceOption,
+  objectOption,
+  refuseProblems,
+  required,
+  schemaOption,
+} from '../contract/option-table.ts'
+import type { SqlConnector } from '../contract/sql-client.ts'
+import { namesOf } from '../storage/names.ts'
+import { migrate, type MigrateOptions, type MigrationResult, migrationSql, missingSql } from './migrate.ts'
+import { historyOf, kindProblems, type SchemaKind } from './schema-kind.ts'
+
+export interface MigratorOptions {
+  /** The PostgreSQL client: `fromPg(pool)`. */
+  readonly client: SqlConnector
+  /** The schema, at most 63 bytes. That of an inbox is `inbox_` and the name of its consumer. */
+  readonly schema: string
+  /** What the schema is to be. `inbox` also turns an outbox that is in use into one, after which relays refuse it. */
+  readonly kind: SchemaKind
+}
+
+/** The migration steps of one schema, for a deployment that has no outbox or consumer at hand. */
+export interface Migrator {
+  /** As `migrate` of an outbox or a consumer. */
+  migrate(options?: MigrateOptions): Promise<MigrationResult>
+  /** All steps as text. It does not connect. */
+  migrationSql(): string
+  /** The steps that `migrate` would run, as text; empty if none is missing. Changes nothing. */
+  missingSql(options?: Omit<MigrateOptions, 'waitMs'>): Promise<string>
+}
+
+/**
+ * Creates, upgrades and prints an outbox or an inbox.
+ *
+ * @throws OutboxError OPTIONS_INVALID
+ */
+export function createMigrator(options: MigratorOptions): Migrator {
+  checkOptions('createMigrator', options, {
+    client: required(objectOption('connect')),
+    schema: required(schemaOption()),
+    kind: required(choiceOption('inbox', 'outbox')),
+  })
+  const { client, schema, kind } = options
+  refuseProblems('createMigrator', kindProblems(schema, kind))
+  const [names, steps] = [namesOf(schema), historyOf(kind)]
+  return {
+    migrate: (given = {}) => migrate(client, names, given, [], steps, 'convert'),
+    migrationSql: () => migrationSql(names, steps),
+    missingSql: (given = {}) => missingSql(client, names, given, steps),
+  }
+}
