@@ -217,9 +217,9 @@ describe.each([
     const role = await newRole()
     await follow(await rightsFindings(schema, role, use))
     await as('postgres').query(`alter table ${schema}.events enable row level security`)
-    onTestFinished(
-      async () => void (await as('postgres').query(`alter table ${schema}.events disable row level security`)),
-    )
+    onTestFinished(async () => {
+      await as('postgres').query(`alter table ${schema}.events disable row level security`)
+    })
     expect(await refusalOf(schema, role)).toMatchObject({ code: 'SCHEMA_HIDDEN' })
     expect(await rightsFindings(schema, 'postgres', use)).toMatchObject([{ severity: 'ok' }])
     const found = await rightsFindings(schema, role, use)

@@ -51,8 +51,9 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
     fix: 'For the hash: let the outbox drain on the old server, then create a new one here. For the sequence: run the statement that `inorder doctor` prints before the next write. [Upgrade PostgreSQL](../how-to/upgrade.md#upgrade-postgresql) shows how to avoid both.',
   },
   SCHEMA_TAKEN: {
-    happened: 'The outbox needs a name that a table, view or index of yours already has. `migrate` changed nothing.',
-    fix: 'Choose another schema with the option [`schema`](options.md#createoutbox), or rename the existing object.',
+    happened:
+      'The outbox needs a name that a table, view or index of yours already has. Or the inbox of a consumer needs the name of an outbox that is in use. `migrate` changed nothing.',
+    fix: 'Choose another schema with the option [`schema`](options.md#createoutbox), or rename the existing object. Give a consumer another name.',
   },
   SCHEMA_DENIED: {
     happened:

@@ -1,10 +1,12 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { history, inboxHistory } from '../../core/src/migrations/history.ts'
-import { migrationSql } from '../../core/src/migrations/migrate.ts'
-import { namesOf } from '../../core/src/storage/names.ts'
-import { type ConsumerFixture, consumerFixture, poisoned } from '../../core/test/support/consumer-fixture.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  consumerSql,
+  poisoned,
+} from '../../core/test/support/consumer-fixture.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
 
 let fixture: ConsumerFixture
@@ -79,8 +81,8 @@ describe('the command line without a schema', () => {
 })
 
 describe('migrate', () => {
-  const steps = inboxHistory.map(({ name }) => name)
-  const inboxSteps = steps.slice(history.length)
+  const steps = [...consumerSql.matchAll(/^-- ([\w-]+)$/gm)].map(([, step = '']) => step)
+  const inboxSteps = steps.filter((step) => step.startsWith('inbox-'))
   const outboxIn = ({ pool }: ConsumerFixture, schema: string) => createOutbox({ client: fromPg(pool), schema })
   const json = async (line: string, own: ConsumerFixture): Promise<object> => {
     const ended = await run(`${line} --json`, own)
@@ -100,8 +102,8 @@ describe('migrate', () => {
       .slice(1)
       .map((step, at): (typeof beginnings)[number] => [
         `an inbox from before ${step}`,
-        ({ pool }) => pool.query(migrationSql(namesOf('inbox_new'), inboxHistory.slice(0, at + 1))),
-        steps.slice(at + 1),
+        (own) => own.pool.query(own.replica({ name: 'new' }).migrationSql().split(`-- ${step}\n`)[0] ?? ''),
+        steps.slice(steps.indexOf(step)),
       ]),
     ...['migrations', 'settings'].map((table): (typeof beginnings)[number] => [
       `a used inbox whose table ${table} was emptied`,

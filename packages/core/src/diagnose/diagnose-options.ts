@@ -53,8 +53,8 @@ export interface DiagnoseOptions {
   /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
   readonly schema?: string
   /**
-   * What the schema is meant to be. Default: an inbox if it is one, or if it has the name of one and is not an outbox that has
-   * events or had a relay. Otherwise an outbox.
+   * What the schema is meant to be. Default: what it is. A schema named `inbox_NAME` counts as an inbox, unless it is an
+   * outbox that has events, or had a relay.
    */
   readonly kind?: SchemaKind
   /**

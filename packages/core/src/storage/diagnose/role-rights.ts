@@ -69,8 +69,8 @@ export function readRoleRights(rows: readonly Row[], accesses: readonly Access[]
       table: table as TableName,
       privileges: privileges.split(',') as Privilege[],
     })),
-    sequences: sequences?.split(',') ?? [],
-    hidden: (hidden?.split(',') ?? []) as TableName[],
+    sequences: typeof sequences === 'string' ? sequences.split(',') : [],
+    hidden: typeof hidden === 'string' ? (hidden.split(',') as TableName[]) : [],
   }
 }
 
