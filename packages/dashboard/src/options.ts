@@ -63,6 +63,6 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
 
 function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {
   if (authorize !== undefined) return 'must be left out when `authorize` decides who may enter'
-  if (typeof secret === 'string' && secret.length >= shortestSecret) return undefined
+  if (typeof secret === 'string' && secret.trim().length >= shortestSecret) return undefined
   return `must be a text of at least ${shortestSecret} characters, as from \`openssl rand -hex 16\``
 }
