@@ -39,3 +39,14 @@ function causeOf(error: unknown): unknown {
     return undefined
   }
 }
+
+/** Drizzle, Sequelize and TypeORM attach the values of a statement to its error. The error keeps its class and its code. */
+export function removeParameters(error: unknown): void {
+  for (const each of withCauses(error)) {
+    if (!(each instanceof Error)) continue
+    for (const name of ['params', 'parameters']) Reflect.deleteProperty(each, name)
+    const { message, stack = '' } = each
+    const [start = ''] = message.split(parametersStart, 1)
+    if (start !== message) Object.assign(each, { message: start, stack: stack.replace(message, () => start) })
+  }
+}

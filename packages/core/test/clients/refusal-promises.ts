@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createOutbox } from '../../src/outbox.ts'
 import { event, type OpenLibrary, openShop, type Shop } from './library.ts'
@@ -58,6 +59,18 @@ export function refusalPromises(open: OpenLibrary): void {
       await shop.outbox.enqueue(tx, event)
     })
     expect(await shop.take()).toEqual({ orders: 1, events: 1 })
+  })
+
+  it('an event that the server refuses leaves no payload in the error', async () => {
+    await shop.admin.query(`create function refuse() returns trigger language plpgsql as $$ begin raise 'closed today'; end $$;
+create trigger refuse before insert on outbox.events for each row when (new.topic = 'closed') execute function refuse()`)
+    const refused = { ...event, topic: 'closed', payload: 'personal' }
+    const error = await shop.outbox
+      .transaction(shop.library.db, (tx) => shop.outbox.enqueue(tx, refused))
+      .catch((thrown: unknown) => thrown)
+    const shown = inspect(error, { depth: 8 })
+    expect(shown).toContain('closed today')
+    expect(shown).not.toMatch(/personal|70 ?65 ?72 ?73 ?6f/)
   })
 
   it('a missing schema is reported with its remedy', async () => {
