@@ -49,6 +49,7 @@ const unseen: Readonly<Record<string, string>> = {
   'purge --actor': 'is sent after a write, which the database refuses here',
   'ordering set --actor': 'the same',
   'backoff --schema': 'matters only for an inbox, as in inbox.test.ts',
+  'migrate sql --statement-timeout': 'limits the wait in the client, so the database does not see it',
   'verify --limit': 'needs more keys with faults than its limit',
 }
 
