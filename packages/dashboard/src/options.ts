@@ -44,7 +44,7 @@ const shortestSecret = 16
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function readDashboardOptions(options: DashboardOptions): DashboardOptions {
-  checkOptions('createDashboard', withMaskedSecret(options), {
+  checkOptions('createDashboard', options, {
     client: required(objectOption('connect', 'session', 'transaction')),
     schema: textOption({ maxBytes: 63 }),
     schemas:
@@ -61,14 +61,8 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
   return options
 }
 
-/** The error for an invalid option shows its value. */
-function withMaskedSecret(options: DashboardOptions | undefined): object {
-  const secret: unknown = options?.secret
-  return typeof secret === 'string' ? { ...options, secret: '*'.repeat(secret.trim().length) } : (options as object)
-}
-
 function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {
   if (authorize !== undefined) return 'must be left out when `authorize` decides who may enter'
-  if (typeof secret === 'string' && secret.length >= shortestSecret) return undefined
+  if (typeof secret === 'string' && secret.trim().length >= shortestSecret) return undefined
   return `must be a text of at least ${shortestSecret} characters, as from \`openssl rand -hex 16\``
 }

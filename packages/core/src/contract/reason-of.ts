@@ -1,8 +1,15 @@
+import { redact } from './redact.ts'
+
 /** Drizzle ends its message with the parameters of the statement, which may be a payload or personal data. */
 export const parametersStart = '\nparams: '
 
-/** The message of an error. Node wraps the errors of a host's addresses in one that has no message itself. */
+/** The message of an error, without passwords and payloads. */
 export function reasonOf(error: unknown): string {
+  return redact(messageOf(error))
+}
+
+/** Node wraps the errors of a host's addresses in one that has no message itself. */
+function messageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   if (error.message !== '' || !(error instanceof AggregateError)) return error.message.split(parametersStart, 1).join()
   return error.errors.map((inner) => (inner instanceof Error ? inner.message : String(inner))).join('; ')
@@ -30,5 +37,16 @@ function causeOf(error: unknown): unknown {
     return cause ?? [original, driverError].find((inner) => inner instanceof Error)
   } catch {
     return undefined
+  }
+}
+
+/** Drizzle, Sequelize and TypeORM attach the values of a statement to its error. The error keeps its class and its code. */
+export function removeParameters(error: unknown): void {
+  for (const each of withCauses(error)) {
+    if (!(each instanceof Error)) continue
+    for (const name of ['params', 'parameters']) Reflect.deleteProperty(each, name)
+    const { message, stack = '' } = each
+    const [start = ''] = message.split(parametersStart, 1)
+    if (start !== message) Object.assign(each, { message: start, stack: stack.replace(message, () => start) })
   }
 }

@@ -7,13 +7,16 @@ import {
   optionProblems,
   type OptionRule,
   type OptionTable,
+  refuseProblems,
   required,
+  schemaOption,
   textOption,
 } from '../contract/option-table.ts'
 import type { Publisher } from '../contract/publisher.ts'
 import { type RelayRetention, retentionOptions } from '../contract/retention.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { syncFunctionOption, syncResult } from '../contract/user-functions.ts'
+import { kindProblems, type SchemaKind } from '../migrations/schema-kind.ts'
 
 /** A database role and its purpose. */
 export interface RoleUse {
@@ -50,6 +53,11 @@ export interface DiagnoseOptions {
   /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
   readonly schema?: string
   /**
+   * What the schema is meant to be. Default: what it is. A schema named `inbox_NAME` counts as an inbox, unless it is an
+   * outbox that has events, or had a relay.
+   */
+  readonly kind?: SchemaKind
+  /**
    * Publishers whose brokers are checked, as relays get them. Default: none. Each is connected, checked and closed, so
    * do not pass one that a relay of this process uses.
    */
@@ -73,7 +81,8 @@ export interface DiagnoseOptions {
   readonly now?: () => number
 }
 
-export type DiagnoseSettings = Required<Omit<DiagnoseOptions, 'limits' | 'retainPublishedMs'>> & {
+export type DiagnoseSettings = Required<Omit<DiagnoseOptions, 'kind' | 'limits' | 'retainPublishedMs'>> & {
+  readonly kind: SchemaKind | undefined
   readonly limits: Required<DiagnoseLimits>
   /** Undefined: use the wishes of the relay groups. */
   readonly retainPublishedMs: number | undefined
@@ -103,7 +112,8 @@ const roleTable: OptionTable = {
 
 const diagnoseTable: OptionTable = {
   client: required(objectOption('connect')),
-  schema: textOption({ maxBytes: 63 }),
+  schema: schemaOption(),
+  kind: choiceOption('inbox', 'outbox'),
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),
   inboxes: emptyOr(fields(inboxTable)),
   roles: emptyOr(fields(roleTable)),
@@ -117,10 +127,12 @@ const diagnoseTable: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
   checkOptions('diagnose', given, diagnoseTable)
-  const { limits = {}, now = Date.now } = given
+  const { schema = 'outbox', kind, limits = {}, now = Date.now } = given
+  refuseProblems('diagnose', kindProblems(schema, kind))
   return {
     client: given.client,
-    schema: given.schema ?? 'outbox',
+    schema,
+    kind,
     publishers: given.publishers ?? [],
     inboxes: given.inboxes ?? [],
     roles: given.roles ?? [],
