@@ -40,7 +40,7 @@ import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-hori
 import { type HotPlan, judgePlans } from './judge-plans.ts'
 import { judgeAlive, judgeBrokers, judgeOrdering, judgeSettings, judgeTopics, judgeVersions } from './judge-relays.ts'
 import { judgeOverdue, judgeOverridden } from './judge-retention.ts'
-import { judgeDrift, judgeInboxTrigger } from './judge-schema.ts'
+import { judgeDrift, judgeInboxDrift } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
 import { judgeVacuum } from './judge-vacuum.ts'
 import { judgeHiddenRows, judgeRights, neededRights, usefulSequences } from './needed-rights.ts'
@@ -103,7 +103,7 @@ export const checks: readonly Check[] = [
     well: 'Tables, columns, indexes, checks and functions match the migrations.',
     look: async ({ ask, names, terms }) => {
       const objects = readSchemaObjects(await ask(describeSchemaStatement(names)))
-      return [...judgeDrift(names, objects), ...(terms.isInbox ? judgeInboxTrigger(names, objects) : [])]
+      return [...judgeDrift(names, objects), ...(terms.isInbox ? judgeInboxDrift(names, objects) : [])]
     },
   },
   {

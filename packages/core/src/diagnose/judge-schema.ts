@@ -1,4 +1,5 @@
 import { inbox } from '../migrations/inbox.ts'
+import { inboxSkips } from '../migrations/inbox-0002-skips.ts'
 import { madeBy, type MadeBy } from '../migrations/made-by.ts'
 import { madeChecks, madeColumns, madeFunctions, madeIndexes, unvalidatedCheck } from '../migrations/made-schema.ts'
 import { orReplace } from '../migrations/migration.ts'
@@ -14,6 +15,8 @@ import {
 import type { Names, TableName } from '../storage/names.ts'
 import { advice, type Evidence, type Found, sql } from './finding.ts'
 
+const ofInboxes = 'processed_events.second_id'
+
 const asPrinted = advice('Restore it as `inorder migrate sql` prints it.')
 
 /** Differences from the schema that the applied steps create. */
@@ -28,15 +31,34 @@ export function judgeDrift(names: Names, objects: readonly SchemaObject[]): Foun
   ]
 }
 
-/** The statements of the step replace the trigger and its function, which also enables the trigger. */
-export function judgeInboxTrigger(names: Names, objects: readonly SchemaObject[]): Found[] {
-  const made = inbox.statements(names)
-  const own = objects.filter(({ name }) => name === 'remember_discarded')
-  const fires = of(own, 'trigger').some(({ table, valid }) => table === 'events' && valid)
-  if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
-  const what =
-    'The trigger remember_discarded is missing, disabled or changed, so a duplicate of a discarded event would take effect.'
-  return [error(what, { trigger: 'remember_discarded' }, sql(...made))]
+/** Each has a function of the same name. */
+const inboxTriggers = [
+  ['remember_discarded', inbox, 'a duplicate of a discarded event would take effect'],
+  ['remember_deleted', inboxSkips, 'the history of a lost group would take effect again'],
+  ['mark_skipped', inboxSkips, 'the skips of older replicas would look like handled events'],
+] as const
+
+/** What only an inbox has. The statements of its steps can run again, which also enables a trigger. */
+export function judgeInboxDrift(names: Names, objects: readonly SchemaObject[]): Found[] {
+  const triggers = inboxTriggers.flatMap(([trigger, step, harm]) => {
+    const made = step.statements(names).filter((text) => text.includes(trigger))
+    const own = objects.filter(({ name }) => name === trigger)
+    const fires = of(own, 'trigger').some(({ table, valid }) => table === 'events' && valid)
+    if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
+    return error(`The trigger ${trigger} is missing, disabled or changed, so ${harm}.`, { trigger }, sql(...made))
+  })
+  const indexes = ['skipped', 'skipped_kinds'].flatMap((index) => {
+    const there = of(objects, 'index').find(({ name }) => name === index)
+    if (there?.valid === true) return []
+    const made = inboxSkips.statements(names).filter((text) => text.includes(` ${index} on `))
+    const fix = there === undefined ? made.map(concurrently) : [reindexSql(names, index)]
+    return error(
+      `The index ${index} is missing or invalid, so operators cannot find skipped events.`,
+      { index },
+      sql(...fix),
+    )
+  })
+  return [...triggers, ...indexes]
 }
 
 function of(objects: readonly SchemaObject[], kind: SchemaObject['kind']): SchemaObject[] {
@@ -87,7 +109,9 @@ function judgeColumns(objects: readonly SchemaObject[]): Found[] {
       const what = `The column ${column} is ${shown(there.definition)} but should be ${shown(type)}.`
       return [error(what, { column, found: there.definition, wanted: type })]
     })
-  const extra = [...columns].filter(([name, { table }]) => Object.hasOwn(madeColumns, table ?? '') && !made.has(name))
+  const extra = [...columns].filter(
+    ([name, { table }]) => Object.hasOwn(madeColumns, table ?? '') && !made.has(name) && name !== ofInboxes,
+  )
   return [
     ...missing,
     ...extra.map(

@@ -44,9 +44,9 @@ begin
   insert into ${names.quotedSchema}.purged_topics as known
   select topic, max(created_at) from deleted where status = 'published' group by topic order by topic
   on conflict (topic) do update set newest_created_at = greatest(known.newest_created_at, excluded.newest_created_at);
-  insert into ${names.table('processed_events')} (consumer, event_id, second_id)
-  select ${quoteLiteral(names.schema)}, event_id, ${secondIdSql} from deleted where status <> 'published'
-  on conflict (consumer, event_id) do update set second_id = excluded.second_id;
+  update ${names.table('processed_events')} p set second_id = discarded.second_id
+  from (select event_id, ${secondIdSql} second_id from deleted where status <> 'published') discarded
+  where p.consumer = ${quoteLiteral(names.schema)} and p.event_id = discarded.event_id;
   return null;
 end
 `)}`,

@@ -55,12 +55,18 @@ describe('the doctor of an inbox', () => {
     'alter table inbox_billing.events disable trigger remember_discarded',
     'drop function inbox_billing.remember_discarded cascade',
     `create or replace function inbox_billing.remember_discarded() returns trigger language plpgsql as 'begin return null; end'`,
+    'alter table inbox_billing.events disable trigger remember_deleted',
+    'drop function inbox_billing.mark_skipped cascade',
+    'drop index inbox_billing.skipped_kinds',
   ])('finds and fixes: %s', async (statement) => {
     await using fixture = await inbox()
     await fixture.started()
     await fixture.pool.query(statement)
     const found = await problems(fixture)
-    expect(found).toMatchObject([{ id: 'schema-drift', evidence: { trigger: 'remember_discarded' } }])
+    const [name] = /remember_\w+|mark_skipped|skipped_kinds/.exec(statement) ?? []
+    expect(found.map(({ id, evidence }) => [id, evidence['trigger'] ?? evidence['index']])).toEqual([
+      ['schema-drift', name],
+    ])
     for (const line of found[0]?.fix?.lines ?? []) await fixture.pool.query(line)
     expect(await problems(fixture)).toEqual([])
   })
