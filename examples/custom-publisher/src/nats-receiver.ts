@@ -1,5 +1,5 @@
 import type { Receiver } from '@inorder/core'
-import { AckPolicy, connect, nanos } from 'nats'
+import { AckPolicy, connect, millis, nanos } from 'nats'
 import { readMessage } from './message.ts'
 
 export interface NatsReceiverOptions {
@@ -34,7 +34,9 @@ export function natsReceiver({ servers, stream, ackWaitMs = 3000 }: NatsReceiver
           if (message === null) continue
           const { seq, subject, headers: header, data } = message
           const raw = { stream, seq, subject, headers: [...(header ?? [])], data }
-          await store([{ raw, decode: () => readMessage({ header, data }) }])
+          // The stream keeps acknowledged messages, so a consumer that was deleted reads them again.
+          const storedAt = new Date(millis(message.info.timestampNanos))
+          await store([{ raw, storedAt, decode: () => readMessage({ header, data }) }])
           await message.ackAck()
         }
       } finally {

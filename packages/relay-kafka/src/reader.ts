@@ -67,6 +67,8 @@ export interface Fetched {
 
 export interface ReadRecord {
   readonly offset: string
+  /** When it was sent or, with `LogAppendTime`, appended, in ms since 1970. Absent or -1 if it has no time. */
+  readonly timestamp?: string
   readonly key: Buffer | null
   readonly value: Buffer | null
   readonly headers: RecordHeaders

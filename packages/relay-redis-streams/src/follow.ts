@@ -19,6 +19,8 @@ interface Followed extends Request {
 const takenMs = 500
 /** A waiting read does not notice a deleted group. */
 const idleMs = 1000
+/** Other producers can put any number into an id, such as microseconds. */
+const latestTimeMs = Date.UTC(9999, 0)
 
 /** Stores and acknowledges the entries of streams that can share a command, until that fails or the signal aborts. */
 export async function follow(link: Link, streams: readonly string[], context: ReceiverContext): Promise<never> {
@@ -75,8 +77,14 @@ function messagesOf(stream: string, group: string, { state, id, entries, lost }:
           { stream, removed: entryId },
           `The entry ${entryId} of the stream ${stream} was removed while it was pending`,
         )
-      : { raw: { stream, id: entryId, fields }, decode: () => decodeEntry(fields) },
+      : { raw: { stream, id: entryId, fields }, ...timeOf(entryId), decode: () => decodeEntry(fields) },
   )
+}
+
+/** An id that Redis chooses begins with its clock, in ms. */
+function timeOf(id: string): Pick<ReceivedMessage, 'storedAt'> {
+  const timeMs = Number.parseInt(id, 10)
+  return timeMs < latestTimeMs ? { storedAt: new Date(timeMs) } : {}
 }
 
 /** The inbox keeps it as an unreadable message, where an operator sees it. */

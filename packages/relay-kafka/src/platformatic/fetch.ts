@@ -6,6 +6,8 @@ import { consumable, type TransactionalRecord } from '../transactions.ts'
 import { inKafkaTerms } from './errors.ts'
 
 const readCommitted = 1
+/** The attribute of a batch whose `maxTimestamp` is the broker's, and holds for all its records. */
+const logAppendTime = 0b1000
 
 /**
  * Fetches partitions of one leader. The results have the order of `places`. Undefined when one of the partitions has no
@@ -57,15 +59,12 @@ function codecFailure(cause: Error): Error {
   return new KafkaError(`${what}. ${fix}`, { type: 'UNSUPPORTED_COMPRESSION_TYPE', code: 76, retriable: false, cause })
 }
 
-function recordsOf({
-  firstOffset,
-  attributes,
-  producerId,
-  records,
-}: RecordsBatch): (ReadRecord & TransactionalRecord)[] {
+function recordsOf(batch: RecordsBatch): (ReadRecord & TransactionalRecord)[] {
+  const { firstOffset, firstTimestamp, maxTimestamp, attributes, producerId, records } = batch
   const batchContext = { producerId: String(producerId), inTransaction: (attributes & IS_TRANSACTIONAL) !== 0 }
-  return records.map(({ offsetDelta, key, value, headers }) => ({
+  return records.map(({ offsetDelta, timestampDelta, key, value, headers }) => ({
     offset: String(firstOffset + BigInt(offsetDelta)),
+    timestamp: String((attributes & logAppendTime) === 0 ? firstTimestamp + timestampDelta : maxTimestamp),
     key,
     value,
     headers: new Map(headers),

@@ -26,6 +26,8 @@ const leaderTries = 5
 const leaderPauseMs = 200
 /** An attempt that has lasted this long has worked, so its failure is a new fault. */
 const workedMs = 5000
+/** Other producers can put any number into a timestamp, such as microseconds. */
+const latestTimeMs = Date.UTC(9999, 0)
 
 /**
  * Stores the records of a generation's partitions until it ends.
@@ -133,7 +135,9 @@ async function readLeader(
 }
 
 function receivedOf({ topic, partition }: Place, record: ReadRecord): ReceivedMessage {
+  const timeMs = Number(record.timestamp)
   return {
+    ...(timeMs > 0 && timeMs < latestTimeMs ? { storedAt: new Date(timeMs) } : {}),
     get raw() {
       const { offset, key, value, headers } = record
       return { topic, partition, offset, key, headers: headerPairs(headers), value }
