@@ -82,6 +82,8 @@ const table: OptionTable = {
 
 /** With pauses of at most a second these attempts outlast the election of a leader. */
 const tries = 15
+/** Kafka delays an empty answer by `maxWaitMs`, so these outlast its longest transaction, by default 15 minutes. */
+const mostEmptyAnswers = 2000
 
 /**
  * Refuses wrong options. `clientProblems` is what the client finds wrong.
@@ -120,9 +122,11 @@ async function* read(
       for (const range of await connection.ask(topic, (client) => client.ranges(topic)))
         places.push({ ...range, topic })
     for (const { topic, partition, from, end } of places) {
-      for (let next = from; next < end; ) {
+      for (let next = from, empty = 0; next < end; ) {
         const piece = await connection.ask(topic, (client) => fetchFrom(client, topic, partition, next))
         for (const record of piece.records) if (BigInt(record.offset) < end) yield arrivalOf(topic, partition, record)
+        empty = piece.next > next ? 0 : empty + 1
+        if (empty === mostEmptyAnswers) throw stalled({ topic, partition, from: next })
         next = piece.next
         if (piece.waitMs > 0) await delay(piece.waitMs, undefined, { signal })
       }
@@ -139,6 +143,12 @@ async function fetchFrom(client: ReaderClient, topic: string, partition: number,
   const left = (await client.ranges(topic)).find((range) => range.partition === partition)
   if (left === undefined || left.end < from) throw new Error(`Partition ${partition} lost its records from ${from} on`)
   return { records: [], next: left.from > from ? left.from : from, waitMs: 0 }
+}
+
+function stalled({ topic, partition, from }: Place): Error {
+  const what = `Kafka returned nothing from offset ${from} of partition ${partition}, ${mostEmptyAnswers} times in a row`
+  const fix = 'End the open transaction there, or raise remote.fetch.max.wait.ms if the topic has tiered storage'
+  return new Error(`The topic ${topic} could not be read: ${what}. ${fix}`)
 }
 
 function arrivalOf(topic: string, partition: number, record: ReadRecord): Arrival {

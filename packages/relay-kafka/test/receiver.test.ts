@@ -9,7 +9,8 @@ import pg from 'pg'
 import { afterAll, describe, expect, test, type TestContext } from 'vitest'
 import type { KafkaReceiverOptions } from '../src/index.ts'
 import { clients } from './clients.ts'
-import { observe } from './fixture.ts'
+import { all, observe } from './fixture.ts'
+import { emptyFirstFetch } from './wire-tap.ts'
 
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs
 
@@ -23,6 +24,7 @@ interface Connection {
   /** For each call of `store`: event ids, and the value of other records. */
   readonly batches: string[][]
   readonly ids: () => string[]
+  readonly storedAt: (Date | undefined)[]
   readonly notices: string[]
   /** Resolves with the error of `receive`. */
   readonly ended: Promise<unknown>
@@ -46,8 +48,10 @@ function connect(
   const stopping = new AbortController()
   const { signal } = stopping
   const batches: string[][] = []
+  const storedAt: (Date | undefined)[] = []
   async function store(messages: readonly ReceivedMessage[]): Promise<void> {
     batches.push(messages.map(idOf))
+    storedAt.push(...messages.map((message) => message.storedAt))
     await wait(signal)
     signal.throwIfAborted()
   }
@@ -61,7 +65,7 @@ function connect(
   onTestFinished(async () => {
     await stop()
   })
-  return { batches, ids: () => batches.flat(), notices, ended, stop }
+  return { batches, ids: () => batches.flat(), storedAt, notices, ended, stop }
 }
 
 const untilStop = (signal: AbortSignal): Promise<unknown> => once(signal, 'abort')
@@ -230,6 +234,32 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       opened.abort()
       await context.expect.poll(ids).toEqual([...first, ...later.slice(3)])
       expect(notices).toEqual([expect.stringContaining('deleted the offsets 1 to 3 before they were read')])
+    })
+
+    test('it says when a record was sent or appended, and nothing if its time is none', async (context) => {
+      const [topic, stamped] = [await newTopic(), await newTopic(1, { 'message.timestamp.type': 'LogAppendTime' })]
+      const startedAt = Date.now()
+      const messages = ['1000', '5000', '-1'].map((timestamp) => ({ value: '', timestamp }))
+      await plainProducer.send({ topic, messages })
+      await plainProducer.send({ topic: stamped, messages })
+      await publish(topic, 1, ['a'], { createdAt: new Date(0) })
+      const recent: unknown = expect.toSatisfy((time: Date) => +time >= startedAt && +time <= Date.now())
+      const sent = connect(context, receiverOf(client, topic), topic)
+      const appended = connect(context, receiverOf(client, stamped), stamped)
+      await context.expect.poll(() => sent.storedAt).toEqual([new Date(1000), new Date(5000), undefined, recent])
+      await context.expect.poll(() => appended.storedAt).toEqual([recent, recent, recent])
+    })
+
+    test('it asks for the same offset again after an answer without records, and so does the reader', async (context) => {
+      const topic = await newTopic()
+      const sent = await publish(topic, 3)
+      using first = emptyFirstFetch(topic, 3n)
+      const read = await all(clients[client].kafkaReader({ config, topics: [topic] }))
+      using second = emptyFirstFetch(topic, 3n)
+      const { ids } = connect(context, receiverOf(client, topic), topic)
+      await context.expect.poll(() => offsetsOf(topic)).toEqual(['3'])
+      expect([first.isDone(), second.isDone()]).toEqual([true, true])
+      expect({ received: ids(), read: read.length }).toEqual({ received: sent, read: 3 })
     })
 
     test('it omits aborted transactions, and waits for an open one', async (context) => {

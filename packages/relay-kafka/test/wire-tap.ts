@@ -14,6 +14,7 @@ export interface WireTap extends Disposable {
 }
 
 const produceKey = 0
+const fetchKey = 1
 
 /** Watches the sockets opened from now on that lead to this port. */
 export function tapWire(port: number): WireTap {
@@ -75,6 +76,34 @@ export function tapWire(port: number): WireTap {
     openSockets: () => sockets.size,
     [Symbol.dispose]: () => void unsubscribe('net.client.socket', onSocket),
   }
+}
+
+/**
+ * Makes Kafka answer one fetch of a topic without records and without an error, as it does when tiered storage is slow. It
+ * changes the offset in the request to `end`, where the only partition ends. It acts on sockets that are opened from now on.
+ */
+export function emptyFirstFetch(topic: string, end: bigint): Disposable & { readonly isDone: () => boolean } {
+  let isDone = false
+
+  function change(frame: Buffer): void {
+    if (isDone || frame.length < 8 || frame.readInt16BE(4) !== fetchKey || !frame.includes(topic)) return
+    // Behind the name are the number of partitions, which has one byte from version 12 on, the partition and its epoch.
+    frame.writeBigInt64BE(end, frame.indexOf(topic) + topic.length + (frame.readInt16BE(6) >= 12 ? 1 : 4) + 4 + 4)
+    isDone = true
+  }
+
+  function onSocket(message: unknown): void {
+    const { socket } = message as { readonly socket: Socket }
+    socket.once('connect', () => {
+      const write = socket.write.bind(socket)
+      socket.write = (frame: Buffer | string, ...rest: []) => {
+        if (Buffer.isBuffer(frame)) change(frame)
+        return write(frame, ...rest)
+      }
+    })
+  }
+  subscribe('net.client.socket', onSocket)
+  return { isDone: () => isDone, [Symbol.dispose]: () => void unsubscribe('net.client.socket', onSocket) }
 }
 
 /** Topic and partition of a Produce request of version 3 to 12 with one partition. */
