@@ -1,5 +1,12 @@
 import { createHash } from 'node:crypto'
-import { type OutboxEvent, readWireHeaders, type Rejection, wireHeaders, type WireEvent } from '@inorder/core'
+import {
+  type OutboxEvent,
+  readWireHeaders,
+  type Rejection,
+  wireHeaders,
+  type WireEvent,
+  wireNames,
+} from '@inorder/core'
 import type { Envelope } from '@inorder/core/cloudevents'
 import { cloudEventBody, payloadOfCloudEvent } from './cloud-event.ts'
 
@@ -200,13 +207,14 @@ export function decodeMessage(message: {
   const attributes = Object.fromEntries(
     Object.entries(given).map(([name, { StringValue }]) => [name, StringValue ?? '']),
   )
-  if (Object.keys(attributes).length === 0) {
-    const { headers, payload, encoding } = structureOf(body)
-    return { ...readWireHeaders(headers), payload: payload === null ? null : decoded(payload, encoding) }
-  }
   const { [moreName]: more, [encodingName]: encoding, ...own } = attributes
   const headers = { ...own, ...(more === undefined ? {} : (JSON.parse(more) as Record<string, string>)) }
-  return { ...readWireHeaders(headers), payload: decoded(body, encoding as Encoding | undefined) }
+  // A middleware may add attributes to either format, so only ours tell them apart.
+  if (wireNames.eventId in headers)
+    return { ...readWireHeaders(headers), payload: decoded(body, encoding as Encoding | undefined) }
+  const whole = structureOf(body)
+  const payload = whole.payload === null ? null : decoded(whole.payload, whole.encoding)
+  return { ...readWireHeaders(whole.headers), payload }
 }
 
 function structureOf(body: string): Structured {
@@ -218,8 +226,10 @@ function structureOf(body: string): Structured {
   }
   const { headers, payload } = (whole ?? {}) as Partial<Record<keyof Structured, unknown>>
   const fits = typeof headers === 'object' && headers !== null && (typeof payload === 'string' || payload === null)
-  if (!fits) throw new Error('Not an event of an outbox: no attributes, and a body without headers and payload')
-  return whole as Structured
+  if (fits) return whole as Structured
+  throw new Error(
+    `Not an event of an outbox: no attribute ${wireNames.eventId}, and a body without headers and payload`,
+  )
 }
 
 function decoded(text: string, encoding: Encoding | undefined): Buffer | null {

@@ -69,6 +69,15 @@ describe('the attributes', () => {
     }
   })
 
+  it.each(['attributes', 'structured'] as const)('that a middleware adds leave the format %s readable', (format) => {
+    // A payload that looks like a structured body must not decide the format.
+    const payload = Buffer.from('{"headers":{},"payload":"other"}')
+    const made = entry({ payload, headers: { tenant: 'a' } }, format)
+    const traced = readBack({ ...made, attributes: { ...made.attributes, traceparent: '00-1-2-01' } })
+    expect(traced).toMatchObject(readBack(made))
+    expect(traced.payload).toEqual(payload)
+  })
+
   it('count towards the size with name, type and value', () => {
     const [small, large] = [entry({}), entry({ headers: { abc: 'é'.repeat(10) } })]
     expect(large.bytes - small.bytes).toBe(3 + 'String'.length + 20)
