@@ -15,6 +15,7 @@ const streamsOfConnection = 64
 const outliveMs = 3000
 /** The publisher may create its streams after the start, so the check repeats, with pauses that double up to this. */
 const longestCheckPauseMs = 30_000
+const afterLoss = 'The receiver creates both again. If the stream was deleted, replay its unread events from the outbox'
 
 /**
  * The Redis side of `createConsumer`. It reads streams in a consumer group that has the consumer's name and begins at the
@@ -32,6 +33,8 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   const locate = createLocator(settings)
   // A cluster refuses a command with streams of several slots.
   let together = settings.where.cluster === undefined ? streamsOfConnection : 1
+  /** Each group that a check has found or created, with its stream. */
+  const known = new Set<string>()
 
   async function withLink(place: Place, signal: AbortSignal, use: (link: Link) => Promise<void>): Promise<void> {
     const link = await openLink(settings, place, signal)
@@ -46,7 +49,8 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
    * Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects.
    * Resolves with the streams that have never had an entry.
    */
-  async function check(group: string, created: ReadonlySet<string>, signal: AbortSignal): Promise<Set<string>> {
+  async function check(context: Omit<ReceiverContext, 'store'>, created: ReadonlySet<string>): Promise<Set<string>> {
+    const { name: group, signal, notice } = context
     const unused = new Set<string>()
     const placeOf = await locate(signal)
     const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
@@ -58,9 +62,11 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
           const own = streams.filter(isHere)
           await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
           for (const stream of own.filter((each) => created.has(each))) {
-            await createGroup(link, group, stream).catch((error: unknown) => {
+            const existed = await createGroup(link, group, stream).catch((error: unknown) => {
               throw explained(error, group, [stream])
             })
+            if (!existed && known.has(`${group} ${stream}`)) notice?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
+            known.add(`${group} ${stream}`)
             if (await isUnused(link, stream)) unused.add(stream)
           }
         }),
@@ -74,8 +80,9 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   }
 
   /** A mistyped name would receive nothing, silently. */
-  async function prepare({ name, notice }: Omit<ReceiverContext, 'store'>, signal: AbortSignal): Promise<void> {
-    const unused = await check(name, new Set(streams), signal)
+  async function prepare(context: Omit<ReceiverContext, 'store'>): Promise<void> {
+    const { name, notice } = context
+    const unused = await check(context, new Set(streams))
     const fix = 'That is normal before its first event. Otherwise correct the option stream.'
     for (const base of settings.bases)
       if (shardsOf(base, shards).every((stream) => unused.has(stream)))
@@ -86,7 +93,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   async function keepChecking(group: string, signal: AbortSignal): Promise<never> {
     for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestCheckPauseMs)) {
       await delay(pauseMs, undefined, { signal })
-      await check(group, new Set(), signal).catch((error: unknown) => {
+      await check({ name: group, signal }, new Set()).catch((error: unknown) => {
         if (isRefusal(error)) throw error
       })
     }
@@ -116,7 +123,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   return {
     name: settings.name,
-    check: (context) => scoped(context.signal, (own) => prepare(context, own)),
+    check: (context) => scoped(context.signal, (signal) => prepare({ ...context, signal })),
     receive: (context) =>
       scoped(context.signal, (signal, end) => receive({ ...context, signal }, end)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error
@@ -152,6 +159,9 @@ function explained(cause: unknown, group: string, streams: readonly string[]): u
     })
   if (!reply.includes('NOGROUP')) return cause
   const [, stream = streams.join(' or ')] = /No such key '(.*)' or consumer group/.exec(reply) ?? []
-  const fix = 'The receiver creates both again. If the stream was deleted, replay its unread events from the outbox'
-  return new Error(`The stream ${stream} or its group ${group} no longer exists. ${fix}`, { cause })
+  return new Error(`${lossOf(stream, group)}. ${afterLoss}`, { cause })
+}
+
+function lossOf(stream: string, group: string): string {
+  return `The stream ${stream} or its group ${group} no longer exists`
 }

@@ -59,8 +59,8 @@ export async function mustBeSafe(
   }
 }
 
-/** A new group begins at the first entry. An existing one stays as it is. */
-export async function createGroup(link: Link, group: string, stream: string): Promise<void> {
+/** A new group begins at the first entry. An existing one stays as it is. Resolves with whether the group existed. */
+export async function createGroup(link: Link, group: string, stream: string): Promise<boolean> {
   // A full Redis refuses XGROUP CREATE even for a group that exists.
   const exists = await link.call('XPENDING', [stream, group, '-', '+', 1]).then(
     () => true,
@@ -69,10 +69,11 @@ export async function createGroup(link: Link, group: string, stream: string): Pr
       throw error
     },
   )
-  if (exists) return
+  if (exists) return true
   await link.call('XGROUP', ['CREATE', stream, group, '0', 'MKSTREAM']).catch((error: unknown) => {
     if (!replyOf(error).startsWith('BUSYGROUP')) throw error
   })
+  return false
 }
 
 /** Whether a stream has never had an entry. False if Redis does not say. */

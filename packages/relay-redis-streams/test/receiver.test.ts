@@ -89,6 +89,14 @@ describe('removed entries', () => {
 })
 
 describe('a receiver', () => {
+  test('says when Redis got an entry, unless its id is no time', async () => {
+    for (const id of ['1700000000123-4', '1700000000123000-0']) await redis.xadd(stream, id, 'from', 'elsewhere')
+    const { connect, until, storedAt } = replica({ url, stream })
+    void connect()
+    await until(2)
+    expect(storedAt).toEqual([new Date(1_700_000_000_123), undefined])
+  })
+
   test('takes over the pending entries of other consumer names in order, before new ones', async () => {
     await redis.xgroup('CREATE', stream, 'billing', '0', 'MKSTREAM')
     const events = await send(1300)
@@ -140,6 +148,18 @@ describe('a receiver', () => {
     const [later] = await send(1)
     void connect()
     expect((await until(count)).at(-1)).toBe(later)
+  })
+
+  test('reports a stream that was deleted between two connections', async () => {
+    await send(1)
+    const { check, notices } = replica({ url, stream })
+    await check()
+    await check()
+    expect(notices).toEqual([])
+    await redis.del(stream)
+    await send(1)
+    await check()
+    expect(notices).toEqual([saying('The stream orders or its group billing no longer exists')])
   })
 
   test('ends a silent connection', async () => {

@@ -7,7 +7,9 @@ import { eventually } from './fixture.ts'
 export interface Replica {
   /** The event id of each message, or why it has none. */
   readonly stored: string[]
+  readonly storedAt: (Date | undefined)[]
   readonly batches: number[]
+  readonly notices: string[]
   readonly check: () => Promise<void>
   /** Checks and receives until the test ends. Resolves with the error that ends the connection. */
   readonly connect: (beforeStore?: () => unknown) => Promise<unknown>
@@ -17,8 +19,10 @@ export interface Replica {
 export function replica(options: RedisStreamsReceiverOptions): Replica {
   const receiver = redisStreamsReceiver(options)
   const stop = new AbortController()
-  const context = { name: 'billing', signal: stop.signal }
+  const notices: string[] = []
+  const context = { name: 'billing', signal: stop.signal, notice: (what: string) => notices.push(what) }
   const stored: string[] = []
+  const storedAt: (Date | undefined)[] = []
   const batches: number[] = []
   const connections: Promise<unknown>[] = []
   onTestFinished(async () => {
@@ -28,12 +32,15 @@ export function replica(options: RedisStreamsReceiverOptions): Replica {
   const check = async (): Promise<void> => receiver.check?.(context)
   return {
     stored,
+    storedAt,
     batches,
+    notices,
     check,
     connect(beforeStore) {
       async function store(messages: readonly ReceivedMessage[]): Promise<void> {
         await beforeStore?.()
         batches.push(messages.length)
+        storedAt.push(...messages.map((message) => message.storedAt))
         stored.push(...messages.map(textOf))
       }
       const ended = check()
