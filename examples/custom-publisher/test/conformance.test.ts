@@ -1,5 +1,5 @@
 import { conformanceCases, exampleEvent, receiverCases } from '@inorder/conformance'
-import type { DeliveredEvent } from '@inorder/core'
+import type { Arrival, DeliveredEvent, ReceivedMessage } from '@inorder/core'
 import { connect, DiscardPolicy, nanos } from 'nats'
 import { afterAll, describe, expect, test } from 'vitest'
 import { natsPublisher } from '../src/nats-publisher.ts'
@@ -73,6 +73,39 @@ describe('the adapter for NATS', async () => {
     expect(skipped).toEqual([
       'with total order, runs of different keys arrive in one order: its order is that of each key',
     ])
+  })
+
+  test('says when NATS got a message, and fails when its consumer was deleted', async () => {
+    await createStream('lost')
+    await nats.jetstream().publish('lost.a', 'first')
+    const { time } = await manager.streams.getMessage('lost', { seq: 1 })
+    const stored: ReceivedMessage[] = []
+    const store = async (messages: readonly ReceivedMessage[]): Promise<void> => void stored.push(...messages)
+    const ended = natsReceiver({ servers: server.url, stream: 'lost' })
+      .receive({ name: 'billing', store, signal: AbortSignal.timeout(10_000) })
+      .catch(String)
+    await expect.poll(() => stored, { timeout: 10_000 }).toHaveLength(1)
+    await manager.consumers.delete('lost', 'billing')
+    expect.soft(Math.abs(Number(stored[0]?.storedAt) - time.getTime())).toBeLessThanOrEqual(1)
+    expect(await ended).toMatch(/consumer (not found|deleted)/)
+  }, 30_000)
+
+  test('reads only messages that exist, and fails when its connection ends', async () => {
+    await createStream('gaps')
+    const own = await connect({ servers: server.url })
+    async function positions(afterEach?: () => Promise<void>): Promise<string[]> {
+      const arrivals: Arrival[] = []
+      for await (const arrival of natsReader(own, ['gaps']).read(AbortSignal.timeout(10_000))) {
+        arrivals.push(arrival)
+        await afterEach?.()
+      }
+      return arrivals.map(({ position }) => position)
+    }
+    expect.soft(await positions()).toEqual([])
+    for (const text of ['a', 'b', 'c']) await nats.jetstream().publish('gaps.a', text)
+    await manager.streams.deleteMessage('gaps', 2)
+    expect.soft(await positions()).toEqual(['1', '3'])
+    await expect(positions(() => own.close())).rejects.toThrow('CONNECTION_CLOSED')
   })
 
   test('reports a full stream as an outage, and detects a short deduplication window', async () => {
