@@ -116,7 +116,7 @@ export async function withSignals<T>(
 }
 
 /** An address with several IP addresses fails with an error for each, and no message of its own. */
-function textOf(error: unknown): string {
+export function textOf(error: unknown): string {
   if (error instanceof AggregateError) return error.errors.map(textOf).join(', ')
   return error instanceof Error ? error.message : String(error)
 }

@@ -1,8 +1,8 @@
-import { OutboxError, type ReceiverContext } from '@inorder/core'
+import { OutboxError } from '@inorder/core'
 import type { Channel } from 'amqplib'
 import { preconditionFailed } from './failure.ts'
 import { differenceIn, hazardsOf, type QueueArguments } from './queue-rules.ts'
-import type { Queue } from './receiver-options.ts'
+import type { Binding } from './receiver-options.ts'
 
 /** Runs a request on its own channel, because a refusal closes the channel. */
 export type Request = (send: (channel: Channel) => Promise<unknown>) => Promise<void>
@@ -60,21 +60,28 @@ export async function declareQueue(
   return found
 }
 
-export async function bindQueue(
-  request: Request,
-  { name, bindings }: Queue,
-  notice: ReceiverContext['notice'],
-): Promise<void> {
-  for (const { exchange, routingKey } of bindings) {
-    const bind = (): Promise<void> => request((channel) => channel.bindQueue(name, exchange, routingKey))
-    // Binding first accepts an existing exchange of any type, and needs no permission to configure it.
-    await bind().catch(async (error: unknown) => {
-      if ((error as { code?: number }).code !== notFound) throw error
-      await request((channel) => channel.assertExchange(exchange, 'topic', { durable: true }))
-      const fix = 'That is normal before its first publisher. Otherwise correct the option bindings.'
-      notice?.(`The exchange ${exchange} did not exist, so the receiver created it.`, fix)
-      await bind()
-    })
+/** Whether a queue exists. The check creates nothing. */
+export function hasQueue(request: Request, queue: string): Promise<boolean> {
+  return isFound(request((channel) => channel.checkQueue(queue)))
+}
+
+/** Adds a binding unless it exists, which AMQP does not show. Resolves with whether the exchange existed. */
+export async function bindQueue(request: Request, queue: string, { exchange, routingKey }: Binding): Promise<boolean> {
+  const bind = (): Promise<void> => request((channel) => channel.bindQueue(queue, exchange, routingKey))
+  // Binding first accepts an existing exchange of any type, and needs no permission to configure it.
+  if (await isFound(bind())) return true
+  await request((channel) => channel.assertExchange(exchange, 'topic', { durable: true }))
+  await bind()
+  return false
+}
+
+async function isFound(answer: Promise<void>): Promise<boolean> {
+  try {
+    await answer
+    return true
+  } catch (error) {
+    if ((error as { code?: number }).code !== notFound) throw error
+    return false
   }
 }
 

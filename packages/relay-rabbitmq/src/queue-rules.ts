@@ -1,7 +1,7 @@
 /** The arguments of a queue, as `assertQueue` takes them. */
 export type QueueArguments = Readonly<Record<string, unknown>>
 
-/** Each end of a connection with a message in hand counts as a delivery, and so does each `consumer_timeout`. */
+/** Each end of a connection with a message in hand counts as a delivery, and before 4.3 so does each `consumer_timeout`. */
 const leastDeliveryLimit = 1000
 /** Not -1, which RabbitMQ 3 refuses. */
 const deliveryLimit = 1_000_000
@@ -36,10 +36,15 @@ export function hazardsOf(args: QueueArguments, { hasDefaultLimit }: Circumstanc
   if (has('x-max-priority')) add('x-max-priority', 'a message can overtake earlier ones')
   if (has('x-message-ttl')) add('x-message-ttl', 'waiting events expire')
   if (has('x-expires')) add('x-expires', 'RabbitMQ deletes the queue while no replica runs')
+  // A quorum queue accepts reject-publish-dlx, but treats it as drop-head.
+  const rejects = overflow === 'reject-publish' || (overflow === 'reject-publish-dlx' && type === 'classic')
   for (const name of ['x-max-length', 'x-max-length-bytes'])
-    if (has(name) && overflow !== 'reject-publish' && overflow !== 'reject-publish-dlx')
+    if (has(name) && !rejects)
       add(name, 'a full queue drops its oldest events', 'remove it, or set x-overflow to reject-publish')
   if (type !== 'quorum') return hazards
+  // The end of a connection counts as a failure. The type `returned` delays only what a consumer returns itself.
+  if (args['x-delayed-retry-type'] === 'all' || args['x-delayed-retry-type'] === 'failed')
+    add('x-delayed-retry-type', 'later events overtake those of a replica that has stopped')
   if (limit !== undefined && Number(limit) >= 0 && Number(limit) < leastDeliveryLimit)
     add('x-delivery-limit', 'restarts of replicas can drop events', `set it to ${leastDeliveryLimit} or more`)
   if (limit === undefined && hasDefaultLimit)

@@ -32,7 +32,8 @@ export interface RabbitMqReceiverOptions {
   readonly queue: string
   /**
    * What the queue receives: the publisher's exchange, and a routing key, which by default is a topic. A missing exchange
-   * is created as a durable topic exchange. Default: no binding is added. The receiver never removes one.
+   * is created as a durable topic exchange. Default: no binding is added. The receiver never removes one, and
+   * restores a deleted one within about 10 s.
    */
   readonly bindings?: readonly { readonly exchange: string; readonly routingKey: string }[]
   /**
@@ -56,9 +57,11 @@ export interface RabbitMqReceiverOptions {
   readonly connectTimeoutMs?: number
 }
 
-export interface Queue {
+export type Binding = NonNullable<RabbitMqReceiverOptions['bindings']>[number]
+
+interface Queue {
   readonly name: string
-  readonly bindings: NonNullable<RabbitMqReceiverOptions['bindings']>
+  readonly bindings: readonly Binding[]
 }
 
 export interface ReceiverSettings extends ConnectionSettings {

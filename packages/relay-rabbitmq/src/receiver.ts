@@ -1,19 +1,29 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
 import type { Message } from 'amqplib'
-import { addressOf, discard, noop, withSignals } from './connection.ts'
-import { bindQueue, declareQueue, type Request } from './declare.ts'
+import { addressOf, discard, noop, textOf, withSignals } from './connection.ts'
+import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
 import { ask, openReading, type Reading } from './reading.ts'
-import { type RabbitMqReceiverOptions, receiverSettingsOf } from './receiver-options.ts'
+import { type Binding, type RabbitMqReceiverOptions, receiverSettingsOf } from './receiver-options.ts'
 import { decodeMessage } from './record.ts'
+
+type Notice = ReceiverContext['notice']
 
 /**
  * Not an option, and never to be changed: a quorum queue reorders returned messages when a replica takes fewer than the
  * one before it returned.
  */
 const prefetch = 200
+/**
+ * After its consumer timeout, a quorum queue of RabbitMQ 4.3 returns only the late messages and activates the next replica,
+ * which then misses the others. This argument overrides every other setting. It is 40 days, because no value means never.
+ * Earlier versions ignore it, and return all messages together. A classic queue of 4.3 has no timeout, and refuses it.
+ */
+const quorumConsumer = { arguments: { 'x-consumer-timeout': 40 * 24 * 3_600_000 } }
+/** The pauses between two rounds of binding double up to this. Events that are published without a binding never arrive. */
+const longestBindPauseMs = 10_000
 /** How long the last acknowledgements may take before the socket is destroyed. Lost ones cause only duplicates. */
 const closeMs = 500
 /** Quorum queues change these with each delivery. */
@@ -37,6 +47,8 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
   const { queues, queueArguments, connectTimeoutMs } = settings
   /** The arguments of each queue at its last check. RabbitMQ logs an error for each one that has to be learned. */
   const known = new Map<string, QueueArguments>()
+  /** The exchanges that the receiver has bound. */
+  const exchanges = new Set<string>()
 
   /** Leaves only by closing. After a cancel or a nack, later messages overtake the returned ones of a quorum queue. */
   async function connected(signal: AbortSignal, use: (reading: Reading) => Promise<void>): Promise<void> {
@@ -46,9 +58,8 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
       await use(reading)
     } catch (cause) {
       if (signal.aborted || cause instanceof OutboxError) throw cause
-      const why = cause instanceof Error ? cause.message : String(cause)
       const from = `the queue ${options.queue} at ${settings.urls.map(addressOf).join(', ')}`
-      throw new Error(`Receiving from ${from}: ${why}`, { cause })
+      throw new Error(`Receiving from ${from}: ${textOf(cause)}`, { cause })
     } finally {
       // The channel first, because the end of the connection can overtake its acknowledgements.
       const closing = (ended.aborted ? Promise.resolve() : channel.close()).then(() => model.close())
@@ -64,25 +75,64 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     })
   }
 
-  async function check(reading: Reading, notice: ReceiverContext['notice']): Promise<void> {
-    const request: Request = async (send) => {
+  function requestsOf(reading: Reading): Request {
+    return async (send) => {
       const channel = await inTime(reading, reading.model.createChannel())
       channel.on('error', noop)
-      await inTime(reading, send(channel))
-      await inTime(reading, channel.close())
-    }
-    const { version } = reading.model.connection.serverProperties
-    const hasDefaultLimit = Number.parseInt(version, 10) >= 4 && !settings.hasDeliveryLimitPolicy
-    for (const queue of queues) {
-      const before = known.get(queue.name)
-      const found = await declareQueue(request, queue.name, before ?? withDefaults(queueArguments), { hasDefaultLimit })
-      known.set(queue.name, found)
-      if (before === undefined) warnOfDifferences(queue.name, queueArguments, found)
-      await bindQueue(request, queue, notice)
+      // The channel also closes after an answer that comes too late. A refusal closes it.
+      const closed = send(channel).then(() => channel.close())
+      await inTime(reading, closed)
     }
   }
 
-  async function receive(reading: Reading, store: ReceiverContext['store']): Promise<void> {
+  async function bind(reading: Reading, queue: string, binding: Binding, notice: Notice): Promise<void> {
+    const { exchange } = binding
+    const existed = await bindQueue(requestsOf(reading), queue, binding)
+    if (!existed && exchanges.has(exchange)) {
+      const fix = 'Replay the events of that time from the outbox, and check that its type should be topic.'
+      notice?.(`The exchange ${exchange} was deleted, so the receiver created and bound it again.`, fix)
+    } else if (!existed) {
+      const fix = 'That is normal before its first publisher. Otherwise correct the option bindings.'
+      notice?.(`The exchange ${exchange} did not exist, so the receiver created it.`, fix)
+    }
+    exchanges.add(exchange)
+  }
+
+  async function check(reading: Reading, notice: Notice): Promise<void> {
+    const request = requestsOf(reading)
+    const { version } = reading.model.connection.serverProperties
+    const hasDefaultLimit = Number.parseInt(version, 10) >= 4 && !settings.hasDeliveryLimitPolicy
+    for (const { name: queue, bindings } of queues) {
+      const before = known.get(queue)
+      const isLost = before !== undefined && !(await hasQueue(request, queue))
+      const found = await declareQueue(request, queue, before ?? withDefaults(queueArguments), { hasDefaultLimit })
+      known.set(queue, found)
+      if (before === undefined) reportDifferences(queue, queueArguments, found, notice)
+      const fix = 'Replay its unread events from the outbox.'
+      if (isLost) notice?.(`The queue ${queue} was deleted, so the receiver created it again.`, fix)
+      for (const binding of bindings) await bind(reading, queue, binding, notice)
+    }
+  }
+
+  /**
+   * RabbitMQ deletes a binding with its exchange, and does not notify the consumers of the queue. A failure leaves the
+   * connection open, because the queue and its other bindings still work. Rejects when the connection ends.
+   */
+  async function keepBinding(reading: Reading, notice: Notice): Promise<never> {
+    for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestBindPauseMs)) {
+      await delay(pauseMs, undefined, { signal: reading.ended })
+      for (const { name: queue, bindings } of queues)
+        for (const binding of bindings)
+          await bind(reading, queue, binding, notice).catch((error: unknown) => {
+            if (reading.signal.aborted || reading.ended.aborted) throw error
+            const what = `The receiver cannot bind the queue ${options.queue} to the exchange ${binding.exchange}`
+            const fix = 'If the exchange was deleted, create it, and replay the events of that time from the outbox.'
+            notice?.(`${what}: ${textOf(error)}.`, fix)
+          })
+    }
+  }
+
+  async function receive(reading: Reading, { store, notice }: ReceiverContext): Promise<void> {
     const { channel } = reading
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()
@@ -90,13 +140,15 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     let wake = noop
     await inTime(reading, channel.prefetch(prefetch))
     for (const { name: queue } of queues) {
-      const consuming = channel.consume(queue, (message) => {
+      const onMessage = (message: Message | null): void => {
         if (message === null) cancelled.abort(cancellation(queue))
         else waiting.push({ queue, message })
         wake()
-      })
-      await inTime(reading, consuming)
+      }
+      const isQuorum = known.get(queue)?.['x-queue-type'] === 'quorum'
+      await inTime(reading, channel.consume(queue, onMessage, isQuorum ? quorumConsumer : {}))
     }
+    keepBinding(reading, notice).catch(noop)
     for (;;) {
       if (waiting.length === 0) await until(new Promise<void>((resolve) => (wake = resolve)))
       // The other messages of the same packet join the batch.
@@ -112,9 +164,9 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
   return {
     name: settings.name,
     check: ({ signal, notice }) => connected(signal, (reading) => check(reading, notice)),
-    receive: ({ store, signal }) =>
-      connected(signal, (reading) => receive(reading, store)).catch((error: unknown) => {
-        if (!signal.aborted) throw error
+    receive: (context) =>
+      connected(context.signal, (reading) => receive(reading, context)).catch((error: unknown) => {
+        if (!context.signal.aborted) throw error
       }),
   }
 }
@@ -136,11 +188,11 @@ function cancellation(queue: string): Error {
   return new Error(`RabbitMQ cancelled the consumer of ${queue}. ${fix}`)
 }
 
-function warnOfDifferences(queue: string, given: QueueArguments, found: QueueArguments): void {
+function reportDifferences(queue: string, given: QueueArguments, found: QueueArguments, notice: Notice): void {
   const names = Object.keys(given).filter(
     (name) => !isDeepStrictEqual(given[name], found[name] ?? (name === 'x-queue-type' ? 'classic' : undefined)),
   )
   if (names.length === 0) return
-  const what = `rabbitMqReceiver: the queue ${queue} exists with other values of ${names.join(', ')}, and keeps them.`
-  process.emitWarning(`${what} Correct queueArguments, or use a new queue.`, 'InorderWarning')
+  const what = `The queue ${queue} exists with other values of ${names.join(', ')}, and keeps them.`
+  notice?.(what, 'Correct queueArguments, or use a new queue.')
 }

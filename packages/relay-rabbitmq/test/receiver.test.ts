@@ -2,7 +2,7 @@ import { receiverCases } from '@inorder/conformance'
 import type { ReceivedMessage } from '@inorder/core'
 import { available, startProxy } from '@inorder/harness'
 import type { Options } from 'amqplib'
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
 import { rabbitMqPublisher, rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
 import { eventually, idsOf, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
@@ -10,6 +10,7 @@ import { eventually, idsOf, publishUntilAcknowledged, run, setUpBench } from './
 const saying = (text: string): unknown => expect.stringContaining(text)
 const single = { 'x-single-active-consumer': true }
 const quorum = { ...single, 'x-queue-type': 'quorum' }
+const delayed = (type: string): object => ({ 'x-delayed-retry-type': type, 'x-delayed-retry-min': 1000 })
 
 describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   const { server, observer, connected } = await setUpBench()
@@ -28,7 +29,8 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     for (const { name, run, skipped } of cases) test.skipIf(skipped !== undefined)(name, run, 60_000)
   })
 
-  const major = Number.parseInt(observer.model.connection.serverProperties.version, 10)
+  const [major = 0, minor = 0] = observer.model.connection.serverProperties.version.split('.').map(Number)
+  const isAtLeast43 = major > 4 || (major === 4 && minor >= 3)
   let queues = 0
   const newName = (): string => `queue-${++queues}`
 
@@ -36,14 +38,16 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   function replica(queue: string, options: Partial<RabbitMqReceiverOptions> = {}) {
     const receiver = rabbitMqReceiver({ url: server.url, queue, ...options })
     const offered: string[] = []
-    const check = async (): Promise<void> => receiver.check?.({ name: 'billing', signal: AbortSignal.timeout(20_000) })
+    const notices: string[] = []
+    const context = { name: 'billing', notice: (what: string) => notices.push(what) }
+    const check = async (): Promise<void> => receiver.check?.({ ...context, signal: AbortSignal.timeout(20_000) })
     function connect(wait?: (stop: AbortController) => unknown): Promise<unknown> {
       const stop = new AbortController()
       async function store(messages: readonly ReceivedMessage[]): Promise<void> {
         offered.push(...messages.map((message) => message.decode().eventId))
         await wait?.(stop)
       }
-      const ended = receiver.receive({ name: 'billing', store, signal: stop.signal }).catch((error: unknown) => error)
+      const ended = receiver.receive({ ...context, store, signal: stop.signal }).catch((error: unknown) => error)
       onTestFinished(async () => {
         stop.abort()
         await ended
@@ -51,7 +55,7 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
       return ended
     }
     const until = (count: number) => eventually(`${count} messages`, () => offered.length >= count).then(() => offered)
-    return { check, connect, until }
+    return { check, connect, until, notices }
   }
 
   async function send(queue: string, count: number): Promise<string[]> {
@@ -70,11 +74,15 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     ['x-expires is 600000', { arguments: quorum, expires: 600_000 }],
     ['x-max-length is 10', { arguments: single, maxLength: 10 }],
     ['x-max-length-bytes is 9', { arguments: { ...quorum, 'x-max-length-bytes': 9, 'x-overflow': 'drop-head' } }],
+    ['x-max-length is 3', { arguments: { ...quorum, 'x-max-length': 3, 'x-overflow': 'reject-publish-dlx' } }],
     ['x-delivery-limit is 20', { arguments: { ...quorum, 'x-delivery-limit': 20 } }],
     ['x-queue-type is "stream"', { arguments: { 'x-queue-type': 'stream' } }],
-    ['durable is false', { arguments: single, durable: false }],
     ['auto-delete is true', { arguments: single, autoDelete: true }],
     ['it is exclusive', { arguments: single, exclusive: true }],
+    // RabbitMQ 4.3 has no transient queues, and earlier versions have no delayed retries.
+    isAtLeast43
+      ? ['x-delayed-retry-type is "all"', { arguments: { ...quorum, ...delayed('all') } }]
+      : ['durable is false', { arguments: single, durable: false }],
   ])('refuses a queue of which %s', async (text, options) => {
     const { queue } = await observer.channel.assertQueue(newName(), options)
     await expect(replica(queue).check()).rejects.toMatchObject({ code: 'QUEUE_UNSAFE', message: saying(text) })
@@ -83,6 +91,7 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   test.each<[string, object]>([
     ['classic', single],
     ['limited', { ...single, 'x-max-length': 10, 'x-overflow': 'reject-publish', 'x-queue-mode': 'lazy' }],
+    ['overflowing', { ...single, 'x-max-length': 10, 'x-overflow': 'reject-publish-dlx' }],
     ['dead-lettering', { ...single, 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': '404' }],
     ['quorum', { ...quorum, 'x-delivery-limit': major < 4 ? 5000 : -1, 'x-quorum-initial-group-size': 1 }],
   ])('receives from an existing %s queue with other arguments', async (_, args) => {
@@ -94,6 +103,12 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     expect(await until(2)).toEqual(events)
   })
 
+  test.each(['all', 'failed'])('creates no queue that delays %s retries', (type) => {
+    expect(() => replica(newName(), { queueArguments: { ...delayed(type) } })).toThrow(
+      `x-delayed-retry-type is "${type}"`,
+    )
+  })
+
   test('refuses the default delivery limit of RabbitMQ 4, unless a policy raises it', async () => {
     const { queue } = await observer.channel.assertQueue(newName(), { arguments: quorum })
     const outcome = await replica(queue).check().catch(String)
@@ -101,14 +116,12 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     await replica(queue, { hasDeliveryLimitPolicy: true }).check()
   })
 
-  test('warns once that an existing queue keeps its arguments', async () => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-    onTestFinished(() => warn.mockRestore())
+  test('says once that an existing queue keeps its arguments', async () => {
     const { queue } = await observer.channel.assertQueue(newName(), { arguments: single })
-    const { check } = replica(queue, { queueArguments: quorum })
+    const { check, notices } = replica(queue, { queueArguments: quorum })
     await check()
     await check()
-    expect(warn.mock.calls).toEqual([[saying('exists with other values of x-queue-type,'), 'InorderWarning']])
+    expect(notices).toEqual([saying('exists with other values of x-queue-type,')])
   })
 
   test('asks for the arguments of a queue whose long name cuts the answer of RabbitMQ', async () => {
@@ -156,18 +169,52 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     await observer.channel.checkQueue(queue)
   })
 
+  test('reports a queue that was deleted between two connections', async () => {
+    const queue = newName()
+    const { check, notices } = replica(queue)
+    await check()
+    await observer.channel.deleteQueue(queue)
+    await check()
+    await check()
+    expect(notices).toEqual([saying(`The queue ${queue} was deleted`)])
+  })
+
   test('says that it created an exchange, whose name may be mistyped', async () => {
-    const bindings = [{ exchange: newName(), routingKey: 'orders' }]
-    const receiver = rabbitMqReceiver({ url: server.url, queue: newName(), bindings })
-    const notices: string[] = []
-    const context = {
-      name: 'billing',
-      signal: AbortSignal.timeout(20_000),
-      notice: (what: string) => notices.push(what),
-    }
-    await receiver.check?.(context)
-    await receiver.check?.(context)
-    expect(notices).toEqual([expect.stringContaining(`The exchange ${bindings[0]?.exchange} did not exist`)])
+    const exchange = newName()
+    const { check, notices } = replica(newName(), { bindings: [{ exchange, routingKey: 'orders' }] })
+    await check()
+    await check()
+    expect(notices).toEqual([saying(`The exchange ${exchange} did not exist`)])
+  })
+
+  test.each<[string, (queue: string, exchange: string) => Promise<unknown>, unknown[]]>([
+    ['binding', (queue, exchange) => observer.channel.unbindQueue(queue, exchange, 'orders'), []],
+    ['exchange', (_, exchange) => observer.channel.deleteExchange(exchange), [saying('was deleted')]],
+  ])('restores a deleted %s while store waits', async (_, remove, expected) => {
+    const [queue, exchange] = [newName(), newName()]
+    await observer.channel.assertExchange(exchange, 'topic')
+    const { check, connect, until, notices } = replica(queue, { bindings: [{ exchange, routingKey: 'orders' }] })
+    await check()
+    await remove(queue, exchange)
+    const [first, second] = [await send(queue, 1), run(1, { topic: 'orders' })]
+    const publishing = publishUntilAcknowledged(await connected({ exchange }), second)
+    void connect(() => publishing.catch(forever))
+    await publishing
+    expect(await until(2)).toEqual([...first, ...idsOf(second)])
+    expect(notices).toEqual(expected)
+  })
+
+  test('reports a binding that it cannot restore, restores the others, and keeps receiving', async () => {
+    const [queue, exchange] = [newName(), newName()]
+    // No user may create an exchange with this prefix.
+    const bindings = ['amq.missing', exchange].map((each) => ({ exchange: each, routingKey: 'orders' }))
+    await replica(queue).check()
+    const { connect, until, notices } = replica(queue, { bindings })
+    void connect()
+    const events = run(1, { topic: 'orders' })
+    await publishUntilAcknowledged(await connected({ exchange }), events)
+    expect(await until(1)).toEqual(idsOf(events))
+    expect(notices[0]).toMatch(/cannot bind .* to the exchange amq\.missing: .*ACCESS.REFUSED/)
   })
 
   test('binds to an existing exchange of any type', async () => {
@@ -181,25 +228,53 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     expect(await until(1)).toEqual(idsOf(events))
   })
 
-  test('receives during an alarm, and in order after consumer_timeout has closed its channel', async () => {
-    const queue = newName()
-    const [slow, next] = [replica(queue), replica(queue)]
-    await slow.check()
-    const events = await send(queue, 210)
-    // A channel looks for late acknowledgements at each tick, by default once a minute.
-    const set = (timeoutMs: number, tickMs: number, alarm: string): Promise<string> => {
-      const values = `{consumer_timeout, ${timeoutMs}}, {channel_tick_interval, ${tickMs}}`
-      return server.ctl('eval', `application:set_env([{rabbit, [${values}]}]), rabbit_alarm:${alarm}.`)
+  test('overrides the consumer timeout, after which RabbitMQ 4.3 would return only the late messages', async () => {
+    const [queue, other] = [newName(), newName()]
+    const queueArguments = { ...quorum, 'x-consumer-timeout': 500 }
+    const { check, connect, until } = replica(queue, isAtLeast43 ? { queueArguments } : {})
+    await check()
+    const events = await send(queue, 1)
+    let resume = (): void => undefined
+    const resumed = new Promise<void>((resolve) => (resume = resolve))
+    void connect(() => resumed)
+    await until(1)
+    if (isAtLeast43) {
+      // A plain consumer with a later message shows when the timeout has expired.
+      await observer.channel.assertQueue(other, { arguments: { ...queueArguments, 'x-consumer-timeout': 1000 } })
+      await send(other, 1)
+      await new Promise((resolve) => void observer.channel.consume(other, (message) => message ?? resolve(undefined)))
     }
-    await set(2000, 200, 'set_alarm({{resource_limit, disk, node()}, []})')
-    onTestFinished(async () => {
-      await set(1_800_000, 60_000, 'clear_alarm({resource_limit, disk, node()})')
-    }, 60_000)
-    expect(String(await slow.connect(forever))).toMatch(/acknowledgement on channel \d+ timed out|cancelled/)
-    await next.check()
-    void next.connect()
-    expect(await next.until(210)).toEqual(events)
-  }, 120_000)
+    resume()
+    expect(await server.ctl('list_consumers', 'queue_name', 'arguments')).toMatch(
+      new RegExp(`${queue}\\s.*x-consumer-timeout\\D+\\d{10}`),
+    )
+    events.push(...(await send(queue, 1)))
+    expect(await until(2)).toEqual(events)
+  })
+
+  test.skipIf(isAtLeast43)(
+    'receives during an alarm, and in order after consumer_timeout has closed its channel',
+    async () => {
+      const queue = newName()
+      const [slow, next] = [replica(queue), replica(queue)]
+      await slow.check()
+      const events = await send(queue, 210)
+      // A channel looks for late acknowledgements at each tick, by default once a minute.
+      const set = (timeoutMs: number, tickMs: number, alarm: string): Promise<string> => {
+        const values = `{consumer_timeout, ${timeoutMs}}, {channel_tick_interval, ${tickMs}}`
+        return server.ctl('eval', `application:set_env([{rabbit, [${values}]}]), rabbit_alarm:${alarm}.`)
+      }
+      await set(2000, 200, 'set_alarm({{resource_limit, disk, node()}, []})')
+      onTestFinished(async () => {
+        await set(1_800_000, 60_000, 'clear_alarm({resource_limit, disk, node()})')
+      }, 60_000)
+      expect(String(await slow.connect(forever))).toMatch(/acknowledgement on channel \d+ timed out|cancelled/)
+      await next.check()
+      void next.connect()
+      expect(await next.until(210)).toEqual(events)
+    },
+    120_000,
+  )
 
   // Last, because the restart ends the connection of the observer.
   test('lets two replicas apply each event once and in order, through a stop and a restart of RabbitMQ', async () => {
