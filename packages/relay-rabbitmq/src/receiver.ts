@@ -18,7 +18,7 @@ type Notice = ReceiverContext['notice']
 const prefetch = 200
 /**
  * After its consumer timeout, a quorum queue of RabbitMQ 4.3 returns only the late messages and activates the next replica,
- * which then misses the others. This argument overrides every other setting. It is 40 days, because no value means never.
+ * which then misses the others. This argument overrides every other setting. It is 40 days, because it cannot be turned off.
  * Earlier versions ignore it, and return all messages together. A classic queue of 4.3 has no timeout, and refuses it.
  */
 const quorumConsumer = { arguments: { 'x-consumer-timeout': 40 * 24 * 3_600_000 } }
