@@ -41,6 +41,8 @@ catalog:
   "@types/express": 5.0.6
   "@types/node": 20.19.43
   "@types/pg": 8.23.1
+  "@types/pg-copy-streams": 1.2.5
+  "@types/pg-cursor": 2.7.2
   actionlint: 2.0.6
   amqplib: 2.3.1
   arktype: 2.2.10
@@ -68,14 +70,20 @@ catalog:
   knex: 3.3.0
   knip: 6.44.2
   kysely: 0.28.19
+  kysely-0.29: npm:kysely@0.29.10
   markdown-it: 14.3.3
+  mikro-orm-postgresql-7: npm:@mikro-orm/postgresql@7.2.5
   pg: 8.23.1
   pg-boss: 12.38.0
+  pg-copy-streams: 7.0.0
+  pg-cursor: 2.22.1
+  pg-query-stream: 4.17.1
   pg-transactional-outbox: 0.5.7
   picocolors: 1.1.1
   playwright-core: 1.65.1
   pnpm: 12.21.0
   postgres: 3.4.9
+  postgres-4: npm:postgres@4.3.0
   prisma: 7.10.1
   publint: 0.3.25
   reflect-metadata: 0.2.2

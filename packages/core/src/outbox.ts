@@ -9,11 +9,10 @@ import { createRelay, type Relay } from './relay/relay.ts'
 import { createWaker } from './relay/sessions/waker.ts'
 import { namesOf } from './storage/names.ts'
 import { storeSerializeWritesSql, storeSerializeWritesStatement } from './storage/write/store-serialize-writes.ts'
-import { createWrittenSlots } from './write/written-slots.ts'
 import { checkEvents, checkPlainEvents } from './write/check-events.ts'
 import { checkEnqueueOptions, type Enqueued, type EnqueueOptions, enqueueEvents } from './write/enqueue.ts'
+import { createRunningTransactions } from './write/running-transactions.ts'
 import type { InputFor } from './write/typed-event.ts'
-import { createUnawaited } from './write/unawaited.ts'
 import type { EventInput } from './write/validate-event.ts'
 
 /** One outbox: a schema, the client that reaches it, and the relays of this process. */
@@ -40,7 +39,10 @@ export interface Outbox<Tx, Db, Given extends Tx = Tx, Input = EventInput> exten
    */
   enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
   enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
-  /** Runs `work` in a transaction and wakes the relays once it has committed. */
+  /**
+   * Runs `work` in a transaction and wakes the relays once it has committed. `tx` fails every statement after that. If `work`
+   * returns an array of queries, they run in the transaction.
+   */
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /** Notifies relays of a commit, those of this process immediately and others by one coalesced NOTIFY. */
   wake(): void
@@ -75,8 +77,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const sender = randomUUID().slice(0, 13)
   const waker = createWaker(client, names, sender)
   const relays = new Map<Relay, typeof announce>()
-  const written = createWrittenSlots<Tx>()
-  const unawaited = createUnawaited<Tx>()
+  const transactions = createRunningTransactions<Tx>()
 
   function announce(slots: readonly number[] | undefined): void {
     for (const toRelay of relays.values()) toRelay(slots)
@@ -95,7 +96,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       if (client.saysRolledBack?.(error) === true) enqueued.catch(() => undefined)
       throw error
     })
-    return unawaited.add(tx, enqueued)
+    return transactions.track(tx, enqueued)
   }
 
   async function write(
@@ -110,7 +111,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
     const events =
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
-    written.add(tx, events)
+    transactions.wrote(tx, events)
     const opened = session instanceof Promise ? await session : session
     const enqueued = await enqueueEvents(opened, names, events, { ...given, serializeWrites })
     return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
@@ -137,7 +138,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     async transaction(db, work) {
       let slots: readonly number[] | undefined
       const result = await client.transaction(db, async (tx) => {
-        const done = await written.during(tx, () => unawaited.within(tx, work))
+        const done = await transactions.within(tx, work)
         slots = done.slots
         return done.result
       })

@@ -1,10 +1,15 @@
+import { behindHandle, resultOf } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
-import { fromPg, isPgPool } from './from-pg.ts'
+import { fromPg } from './from-pg.ts'
+import { guardPg } from './guard-pg.ts'
+import { guardPostgresJs } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
-import { beginner, libraryTransaction } from './library-transaction.ts'
-import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
-import { expiringPostgresJs, revocablePg, revocablePostgresJs } from './revocable.ts'
+import { type Begin, beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
+import { isPgPool, reclaimEnded } from './pg-pool.ts'
+import { type Calls, notATransaction } from './refusals.ts'
+import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
 
 /** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
 export interface DrizzleDb {
@@ -39,29 +44,27 @@ export function fromDrizzle<D extends DrizzleDb>(
   db: D,
   connector?: SqlConnector,
 ): SqlClient<DrizzleTransaction, DrizzleDb, DrizzleTransactionOf<D>> {
-  /** After its end, the handle of a transaction still answers, on whatever its connection is used for next. */
-  const over = new WeakSet<object>()
   const { $client: client } = db as { readonly $client?: unknown }
   const own = isPgPool(client) ? fromPg(client) : undefined
 
   return {
     name: 'drizzle',
-    revocable,
+    revocable: revocableBy(guard, calls),
+    saysConnectionLost,
     session(tx) {
       if (typeof (tx as Partial<DrizzleTransaction> | null)?.execute !== 'function')
         throw notATransaction(calls, 'something without an execute method')
       // Only a transaction can be rolled back.
       if (typeof (tx as Partial<DrizzleTransaction>).rollback !== 'function')
         throw notATransaction(calls, 'db itself, whose statements run on any connection')
-      if (over.has(tx)) throw notInTransaction(calls)
+      behindHandle(tx)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction: (given, work) =>
-      libraryTransaction(beginner(given, 'transaction'), {
-        work: (tx: DrizzleTransactionOf<D>) => work(guardedOnPostgresJs(tx, () => over.has(tx))),
-        check,
-        onOver: (tx) => over.add(tx),
-      }),
+    transaction(given, work) {
+      const { $client: pool } = given as { readonly $client?: unknown }
+      if (isPgPool(pool)) reclaimEnded(pool)
+      return libraryTransaction(beginner(given, 'transaction'), { calls, work, guard, check })
+    },
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',
@@ -70,24 +73,29 @@ export function fromDrizzle<D extends DrizzleDb>(
   }
 }
 
-/** Each transaction of Drizzle has a session, whose client is that of the driver. */
-function revocable<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
-  const { session } = tx as { readonly session?: { readonly client?: object } }
-  if (session?.client === undefined) return tx
-  const client = (typeof session.client === 'function' ? revocablePostgresJs : revocablePg)(
-    session.client,
-    isOver,
-    calls,
-  )
-  const own = Object.assign(Object.create(session) as object, { client })
-  return Object.assign(Object.create(tx) as Tx, { session: own })
+interface Parts {
+  readonly session?: { readonly client?: object }
+  readonly _?: object
+  /** The builders of relational queries, by table. */
+  readonly query?: Record<string, object>
 }
 
-/** On postgres.js every transaction needs this: a late statement on a closed connection ends the process. */
-function guardedOnPostgresJs<Tx extends object>(tx: Tx, isOver: () => boolean): Tx {
-  const { session } = tx as { readonly session?: { client?: unknown } }
-  if (typeof session?.client === 'function') session.client = expiringPostgresJs(session.client, isOver, calls)
-  return tx
+const changed = (original: object, members: object): object => Object.assign(Object.create(original) as object, members)
+
+/** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
+const guard: Guard = (tx, scope) => {
+  const { session: real, _: inner, query: builders = {} }: Parts = tx
+  const driver = real?.client ?? {}
+  if (real === undefined || !('query' in driver || 'unsafe' in driver)) return handleOf(tx, scope, {})
+  const session = changed(real, { client: (typeof driver === 'function' ? guardPostgresJs : guardPg)(driver, scope) })
+  const query = Object.fromEntries(Object.entries(builders).map(([table, each]) => [table, changed(each, { session })]))
+  const transaction = (work: (tx: object) => unknown, ...rest: unknown[]): unknown =>
+    Reflect.apply((tx as { transaction: Begin<object> }).transaction, handle, [
+      (nested: object) => inScope(scope, (own) => resultOf(work(guard(nested, own)))),
+      ...rest,
+    ])
+  const handle: typeof tx = handleOf(tx, scope, { session, _: { ...inner, session }, query, transaction })
+  return handle
 }
 
 function check(tx: DrizzleTransaction): Promise<void> {

@@ -1,6 +1,7 @@
 import type { SqlClient } from '../contract/sql-client.ts'
 import { connectKnex, knexSession, type KnexTransaction, knexSessions, refuseSwallowedKnex } from './knex-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 
 /** The part of Knex that is used. */
@@ -37,7 +38,9 @@ export function fromKnex<K extends KnexDb>(knex: K): SqlClient<KnexTransaction, 
         throw notATransaction(calls, 'knex itself, whose statements run on any connection')
       return knexSession(tx, calls)
     },
-    transaction: (db, work) => libraryTransaction(beginner(db, 'transaction'), { work, check: refuseSwallowedKnex }),
+    saysConnectionLost,
+    transaction: (db, work) =>
+      libraryTransaction(beginner(db, 'transaction'), { calls, work, check: refuseSwallowedKnex }),
     connect: () => connectKnex(knex),
   }
 }

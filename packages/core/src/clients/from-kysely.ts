@@ -1,11 +1,11 @@
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
-import { refusedEndSql } from '../storage/guarded-statement.ts'
-import { endOf } from './ending-statement.ts'
-import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
+import { guardKysely as guard, kyselyQuery } from './guard-kysely.ts'
+import { guardedSession, refuseSwallowed } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
-import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
-import { sendGuarded } from './revocable.ts'
+import { saysConnectionLost } from './lost-connection.ts'
+import { type Calls, notATransaction } from './refusals.ts'
+import { revocableBy } from './scope.ts'
 
 /** The part of a Kysely instance that is used. */
 export interface KyselyDb {
@@ -42,57 +42,19 @@ export function fromKysely<K extends KyselyDb>(
 ): SqlClient<KyselyTransaction, KyselyDb, KyselyTransactionOf<K>> {
   return {
     name: 'kysely',
-    revocable,
+    revocable: revocableBy(guard, calls),
+    saysConnectionLost,
     session(tx) {
       const isTransaction = (tx as { readonly isTransaction?: unknown } | null | undefined)?.isTransaction
       if (isTransaction === false) throw notATransaction(calls, 'db itself, whose statements run on any connection')
       if (isTransaction !== true) throw notATransaction(calls, 'something that is not a transaction')
-      return guardedSession(textQuery(tx), calls)
+      return guardedSession(kyselyQuery(tx), calls)
     },
-    transaction: (db, work) => libraryTransaction(beginner(db.transaction(), 'execute'), { work, check }),
+    transaction: (db, work) => libraryTransaction(beginner(db.transaction(), 'execute'), { calls, work, guard, check }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
   }
 }
 
-interface Compiled {
-  readonly sql: string
-}
-
-/** A plugin sees each statement before Kysely compiles it, and `executeQuery` gets those that were compiled elsewhere. */
-function revocable<Tx extends object>(given: Tx, isOver: () => boolean): Tx {
-  const trx = given as { withPlugin(plugin: object): Tx; withoutPlugins(): Tx; executeQuery(query: Compiled): unknown }
-  const handle = trx.withPlugin({
-    transformQuery({ node }: { node: { readonly sqlFragments?: readonly string[] } }) {
-      if (isOver()) throw notInTransaction(calls)
-      const end = endOf(node.sqlFragments?.join(' '))
-      return end === undefined ? node : rawNode(refusedEndSql(end))
-    },
-    transformResult: ({ result }: { result: unknown }) => Promise.resolve(result),
-  })
-  return Object.assign(handle, {
-    withoutPlugins: () => revocable(trx.withoutPlugins(), isOver),
-    executeQuery: (query: Compiled) =>
-      sendGuarded(query.sql, isOver(), calls, (instead) =>
-        trx.executeQuery(instead === undefined ? query : compiled(instead, [])),
-      ),
-  })
-}
-
-const rawNode = (sql: string): object => ({ kind: 'RawNode', sqlFragments: [sql], parameters: [] })
-
-/** Loggers read the node. */
-function compiled(sql: string, parameters: readonly unknown[]): Compiled {
-  return { sql, parameters, query: rawNode(sql), queryId: { queryId: 'inorder' } } as Compiled
-}
-
 function check(trx: KyselyTransaction): Promise<void> {
-  return refuseSwallowed(textQuery(trx))
-}
-
-/** Without plugins, because they rename columns. */
-function textQuery(trx: KyselyTransaction): TextQuery {
-  return async (sql, values) => {
-    const { rows } = await trx.withoutPlugins().executeQuery(compiled(sql, values) as never)
-    return rows.map((row) => Object.values(row as object)[0] as unknown)
-  }
+  return refuseSwallowed(kyselyQuery(trx))
 }

@@ -1,15 +1,18 @@
+import { behindHandle } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector, SqlSession } from '../contract/sql-client.ts'
+import { guardPostgresJs as guard } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
 import {
   connectPostgresJs,
   type PostgresJsFactory,
   type PostgresJsSession,
   runPostgresJs,
 } from './postgres-js-session.ts'
-import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
-import { expiringPostgresJs, revocablePostgresJs } from './revocable.ts'
+import { type Calls, notATransaction } from './refusals.ts'
+import { revocableBy } from './scope.ts'
 
 /** The part of what `postgres(...)` returns that is used. */
 export interface PostgresJs {
@@ -45,38 +48,27 @@ export function fromPostgresJs<S extends PostgresJs>(
   sql: S,
   postgres?: PostgresJsFactory | SqlConnector,
 ): SqlClient<PostgresJsTransaction, PostgresJs | PostgresJsTransaction, PostgresJsTransactionOf<S>> {
-  /** After its end, the handle of a transaction still answers, on whatever its connection is used for next. */
-  const over = new WeakSet<object>()
-
-  function session(tx: PostgresJsTransaction): SqlSession {
-    if (!isSession(tx)) throw notATransaction(calls, 'something without an unsafe method')
-    if ('begin' in tx)
-      throw notATransaction(
-        calls,
-        'sql itself, whose statements run on any connection, or of postgres.js 4, which is not supported (install postgres@3)',
-      )
-    if (over.has(tx)) throw notInTransaction(calls)
-    return guardedSession(textQuery(tx), calls)
-  }
-
   return {
     name: 'postgres.js',
     session,
-    revocable: (tx, isOver) => revocablePostgresJs(tx, isOver, calls),
-    transaction(db, work) {
+    revocable: revocableBy(guard, calls),
+    saysConnectionLost,
+    transaction: (db, work) =>
       // A savepoint, inside a transaction of the caller.
-      const begin = beginner<PostgresJsTransactionOf<S>>(db, 'savepoint' in db ? 'savepoint' : 'begin')
-      const guarded: typeof begin = (run) =>
-        begin((tx) => {
-          const handle: typeof tx = expiringPostgresJs(tx, () => over.has(handle), calls)
-          return run(handle)
-        })
-      return libraryTransaction(guarded, { work, check, onOver: (tx) => over.add(tx) })
-    },
+      libraryTransaction(beginner(db, 'savepoint' in db ? 'savepoint' : 'begin'), { calls, work, guard, check }),
     ...(typeof postgres === 'function'
       ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),
   }
+}
+
+function session(tx: PostgresJsTransaction): SqlSession {
+  if (!isSession(tx)) throw notATransaction(calls, 'something without an unsafe method')
+  // In version 4 a transaction has `begin` too.
+  if ('begin' in tx && !('savepoint' in tx))
+    throw notATransaction(calls, 'sql itself, whose statements run on any connection')
+  behindHandle(tx)
+  return guardedSession(textQuery(tx), calls)
 }
 
 function isSession(value: unknown): value is PostgresJsSession {

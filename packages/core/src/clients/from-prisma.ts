@@ -1,9 +1,12 @@
 import { OutboxError } from '../contract/errors.ts'
+import { behindHandle, resultOf } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
 import { type Calls, notATransaction } from './refusals.ts'
+import { type Guard, handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
 
 /** The part of a Prisma client that is used. */
 export interface PrismaDb {
@@ -43,12 +46,47 @@ export function fromPrisma<P extends PrismaDb>(
       const { $queryRawUnsafe, $connect } = (tx as Partial<Record<keyof PrismaTransaction, unknown>> | null) ?? {}
       if (typeof $queryRawUnsafe !== 'function') throw notATransaction(calls, 'something without $queryRawUnsafe')
       if ($connect !== undefined) throw notATransaction(calls, 'prisma itself, whose statements run on any connection')
+      behindHandle(tx)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction: (db, work) => libraryTransaction(beginner(db, '$transaction'), { work, check }),
+    transaction(db, work) {
+      const guard = (db as { readonly $connect?: unknown }).$connect === undefined ? guardSavepoint : withSavepoints
+      return libraryTransaction(beginner(db, '$transaction'), { calls, work, guard, check })
+    },
+    saysConnectionLost,
     saysRolledBack: (error) => isExpiry(error instanceof OutboxError ? error.cause : error),
     ...lentSessions(connector, 'fromPrisma(prisma)', 'fromPrisma(prisma, fromPg(pool))'),
   }
+}
+
+type Call = (...given: unknown[]) => unknown
+
+/** Prisma refuses statements after the end of a transaction. Only its savepoints need a guard. */
+function withSavepoints<Tx extends object>(tx: Tx, scope: Scope): Tx {
+  const real = tx as { $transaction?: Call }
+  if (real.$transaction === undefined) return tx
+  const nested = (work: Call) => (inner: object) => inScope(scope, (own) => resultOf(work(guardSavepoint(inner, own))))
+  return handleOf(tx, scope, {
+    $transaction: (work: unknown, ...rest: unknown[]) =>
+      sendGuarded(undefined, scope, () =>
+        real.$transaction?.(typeof work === 'function' ? nested(work as Call) : work, ...rest),
+      ),
+  })
+}
+
+/** Its methods and those of its models reject after the end. Prisma lets no code see a query when it starts. */
+const guardSavepoint: Guard = (tx, scope) => {
+  const refusing = <T extends object>(owner: T, levels: number): T =>
+    new Proxy(owner, {
+      get(target, name, receiver): unknown {
+        const value: unknown = Reflect.get(target, name, receiver)
+        if (typeof name === 'symbol' || name.startsWith('_') || name === 'constructor') return value
+        const isGuarded = typeof value === 'function' || (levels > 0 && typeof value === 'object' && value !== null)
+        return isGuarded ? refusing(value, levels - 1) : value
+      },
+      apply: (method, self, given) => sendGuarded(undefined, scope, () => Reflect.apply(method as Call, self, given)),
+    })
+  return refusing(withSavepoints(tx, scope), 1)
 }
 
 function check(tx: PrismaTransaction): Promise<void> {

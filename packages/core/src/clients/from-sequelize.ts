@@ -1,6 +1,7 @@
 import type { SqlClient } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
 
@@ -66,6 +67,7 @@ export function fromSequelize<S extends SequelizeDb>(
   return {
     name: 'sequelize',
     maxSessions: sequelize.config.pool?.max ?? defaultPoolMax,
+    saysConnectionLost,
     session(tx) {
       if (!isTransaction(tx)) throw notATransaction(calls, 'something that is not a transaction')
       if (isFinished(tx)) throw notInTransaction(calls)
@@ -76,7 +78,11 @@ export function fromSequelize<S extends SequelizeDb>(
       const options = isTransaction(db) ? { transaction: db } : {}
       const given: object = isTransaction(db) ? sequelize : db
       const on = given as { transaction: BeginWith<SequelizeTransactionOf<S>> }
-      return libraryTransaction((run) => on.transaction(options, run), { work, check })
+      return libraryTransaction((run) => on.transaction(options, (tx) => run(tx).finally(() => endSavepoints(tx))), {
+        calls,
+        work,
+        check,
+      })
     },
     async connect() {
       const client = (await connectionManager.getConnection({ type: 'write' })) as PgConnection
@@ -97,6 +103,21 @@ function isTransaction(value: unknown): value is SequelizeTransaction {
 /** The value is `commit` or `rollback` as soon as that is sent. */
 function isFinished(transaction: SequelizeTransaction): boolean {
   return (transaction as { readonly finished?: unknown }).finished !== undefined
+}
+
+/**
+ * A savepoint of Sequelize does not notice the end of its transaction. It would continue on a connection that is back in the pool,
+ * and one that begins late would send its ROLLBACK TO there.
+ */
+function endSavepoints(transaction: object): void {
+  const { savepoints = [] } = transaction as { readonly savepoints?: { finished?: string }[] }
+  for (const each of savepoints) {
+    each.finished ??= 'rollback'
+    endSavepoints(each)
+  }
+  savepoints.push = () => {
+    throw notInTransaction(calls)
+  }
 }
 
 function ignore(): void {}

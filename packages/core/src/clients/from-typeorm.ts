@@ -1,10 +1,15 @@
 import { OutboxError } from '../contract/errors.ts'
+import { behindHandle } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
-import { fromPg, isPgPool, type PgPool } from './from-pg.ts'
+import { endOf } from './ending-statement.ts'
+import { fromPg } from './from-pg.ts'
+import { guardPg } from './guard-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
+import { isPgPool, type PgPool } from './pg-pool.ts'
 import { type Calls, notATransaction, notInTransaction, refuseRelease } from './refusals.ts'
-import { revocablePg, sendGuarded } from './revocable.ts'
+import { type Guard, handleOf, revocableBy, type Scope, sendGuarded } from './scope.ts'
 
 /** The part of a query runner of TypeORM that is used. */
 export interface TypeOrmQueryRunner {
@@ -51,7 +56,8 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
 ): SqlClient<TypeOrmEntityManager | TypeOrmQueryRunner, TypeOrmDb, TypeOrmManagerOf<D>> {
   return {
     name: 'typeorm',
-    revocable,
+    revocable: revocableBy(guard, calls),
+    saysConnectionLost,
     get maxSessions() {
       return poolOf(dataSource)?.options.max ?? Infinity
     },
@@ -59,7 +65,9 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       const runner = runnerOf(tx)
       if (runner === undefined)
         throw notATransaction(calls, 'something without a query runner, whose statements run on any connection')
-      if (runner.isReleased || !runner.isTransactionActive) throw notInTransaction(calls)
+      behindHandle(tx)
+      // A runner also releases itself when its connection breaks. Its first statement then fails with the cause.
+      if (!runner.isTransactionActive) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)
     },
     transaction: (db, work) => transaction(db, (tx) => work(tx as TypeOrmManagerOf<D>)),
@@ -80,6 +88,7 @@ interface OwnRunner extends TypeOrmQueryRunner {
   transactionDepth: number
   release: () => unknown
   rollbackTransaction(): Promise<void>
+  connect(): Promise<{ query: (...given: unknown[]) => unknown }>
 }
 
 /**
@@ -88,8 +97,10 @@ interface OwnRunner extends TypeOrmQueryRunner {
  */
 async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) => Promise<T>): Promise<T> {
   const held: { runner?: OwnRunner; release?: () => unknown; isDue?: true } = {}
+  const isNew = (tx: unknown): boolean =>
+    runnerOf(db) === undefined && (runnerOf(tx) as OwnRunner).transactionDepth === 1
   async function holding(tx: TypeOrmEntityManager): Promise<T> {
-    const runner = runnerOf(tx) as OwnRunner
+    const runner = runnerOf(behindHandle(tx)) as OwnRunner
     if (runner.transactionDepth !== 1) return work(tx)
     Object.assign(held, { runner, release: runner.release })
     runner.release = refuseRelease
@@ -100,7 +111,12 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
     }
   }
   try {
-    const result = await libraryTransaction(beginner(db, 'transaction'), { work: holding, check })
+    const result = await libraryTransaction(beginner(db, 'transaction'), {
+      calls,
+      work: holding,
+      guard: (tx, scope) => (isNew(tx) ? guardNewRunner(tx, scope) : guard(tx, scope)),
+      check,
+    })
     if ((held.runner?.transactionDepth ?? 0) === 0) return result
     throw new OutboxError(
       'NOT_IN_TRANSACTION',
@@ -117,28 +133,48 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
   }
 }
 
-/** TypeORM still sends statements while its ROLLBACK is in flight, and those would commit alone. */
-function revocable<Manager extends TypeOrmEntityManager>(tx: Manager, isOver: () => boolean): Manager {
-  const runner = runnerOf(tx)
+/**
+ * A runner that was created for this transaction refuses statements once it is released. But it sends them while its COMMIT or
+ * ROLLBACK is in flight, and those would commit alone. It is guarded in place, because subscribers recognise it by its identity.
+ */
+function guardNewRunner(tx: TypeOrmEntityManager, scope: Scope): TypeOrmEntityManager {
+  const runner = runnerOf(tx) as OwnRunner
+  let isEnding = false
+  const connected = runner.connect().then((real) => {
+    const client = guardPg(real, { ...scope, isOver: () => isEnding || runner.isReleased })
+    const { query } = client
+    client.query = (...given) => {
+      const answer = query(...given)
+      if (isEnding || !scope.isOver() || endOf(given[0]) === undefined) return answer
+      isEnding = true
+      return Promise.resolve(answer).finally(() => (isEnding = false))
+    }
+    return client
+  })
+  runner.connect = () => connected
+  return tx
+}
+
+/** An entity manager that ends with its scope, on a runner that continues. */
+const guard: Guard = (tx, scope) => {
+  const runner = runnerOf(tx) as OwnRunner | undefined
   if (runner === undefined) return tx
-  const manager = Object.create(tx) as Manager
-  const queryRunner: TypeOrmQueryRunner = Object.assign(Object.create(runner) as TypeOrmQueryRunner, {
+  // A cached repository belongs to the manager that created it.
+  const { repositories } = tx as { readonly repositories?: unknown }
+  const own = { repositories: Array.isArray(repositories) ? [] : new Map(), treeRepositories: [] }
+  const manager = handleOf(tx, scope, own)
+  const queryRunner = handleOf(runner, scope, {
     manager,
     release: refuseRelease,
     query: (...given: Parameters<TypeOrmQueryRunner['query']>) =>
-      sendGuarded(given[0], isOver(), calls, (instead) =>
+      sendGuarded(given[0], scope, (instead) =>
         instead === undefined ? runner.query(...given) : runner.query(instead),
       ),
     // Streams use the client of pg.
-    connect: async () =>
-      revocablePg(await (runner as unknown as { connect(): Promise<object> }).connect(), isOver, calls),
+    connect: async () => guardPg(await runner.connect(), scope),
   })
-  // Subscribers read the data of `save` from the real runner.
-  Object.defineProperty(queryRunner, 'data', {
-    get: (): unknown => Reflect.get(runner, 'data'),
-    set: (data: unknown) => Reflect.set(runner, 'data', data),
-  })
-  return Object.assign(manager, { queryRunner })
+  Object.assign(own, { queryRunner })
+  return manager
 }
 
 function runnerOf(tx: unknown): TypeOrmQueryRunner | undefined {

@@ -1,6 +1,7 @@
+import { OutboxError } from '../contract/errors.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
-import { guardedStatement, guardsItself, markStatement, readRecord } from '../storage/guarded-statement.ts'
+import { guardedStatement, markStatement, readRecord } from '../storage/guarded-statement.ts'
 import { asParameter } from './array-literal.ts'
 import { type Calls, explainStatement, notInTransaction, swallowedFailure } from './refusals.ts'
 
@@ -19,13 +20,14 @@ export function guardedSession(query: TextQuery, calls: Calls): SqlSession {
       await query(markStatement.text, markStatement.values)
     } catch (error) {
       // Not an error of the server: the library knows that the transaction or its connection has ended.
+      if (error instanceof OutboxError) throw error
       throw sqlState(error) === undefined ? notInTransaction(calls, error) : explainStatement(error, calls)
     }
   }
 
   return {
     async run(statement) {
-      if (guardsItself(statement)) return query(statement.text, []).then(() => ({ rows: [], affected: 0 }))
+      if (statement.guardsItself) return query(statement.text, []).then(() => ({ rows: [], affected: 0 }))
       marked ??= mark()
       await marked
       const { text, values, directName } = guardedStatement(statement)

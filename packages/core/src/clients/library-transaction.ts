@@ -1,4 +1,6 @@
 import { OutboxError } from '../contract/errors.ts'
+import type { Calls } from './refusals.ts'
+import { inScope, type Scope } from './scope.ts'
 
 /** Begins a transaction and ends it after `work`. */
 export type Begin<Tx> = <T>(work: (tx: Tx) => Promise<T>) => Promise<T>
@@ -18,11 +20,12 @@ export function beginner<Tx>(owner: object, method: string): Begin<Tx> {
 }
 
 export interface LibraryTransaction<Tx extends object, T> {
+  readonly calls: Calls
   readonly work: (tx: Tx) => Promise<T>
+  /** Makes the handle for `work`, where the library's own would still send statements after its end. */
+  readonly guard?: (tx: Tx, scope: Scope) => Tx
   /** Rejects when the transaction cannot be committed any more. */
   readonly check: (tx: Tx) => Promise<void>
-  /** Called when the transaction has ended, for a library whose handle still answers then. */
-  readonly onOver?: (tx: Tx) => unknown
 }
 
 /**
@@ -34,21 +37,16 @@ export interface LibraryTransaction<Tx extends object, T> {
  */
 export async function libraryTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  { work, check, onOver }: LibraryTransaction<Tx, T>,
+  { calls, work, guard, check }: LibraryTransaction<Tx, T>,
 ): Promise<T> {
-  let given: Tx | undefined
   let over = false
-
-  async function workAndCheck(tx: Tx): Promise<T> {
-    given = tx
-    const result = await work(tx)
-    if (!over) await check(tx)
-    return result
-  }
-
   try {
     return await begin((tx) => {
-      const done = workAndCheck(tx)
+      const done = inScope({ calls, isOver: () => over }, async (scope) => {
+        const result = await work(guard?.(tx, scope) ?? tx)
+        if (!over) await check(tx)
+        return result
+      })
       return new Promise((resolve, reject) => {
         done.then(
           (result) => {
@@ -64,6 +62,5 @@ export async function libraryTransaction<Tx extends object, T>(
     })
   } finally {
     over = true
-    if (given !== undefined) onOver?.(given)
   }
 }

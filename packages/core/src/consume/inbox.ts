@@ -1,6 +1,7 @@
 import { withConnection } from '../connection/connection.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
+import { resultOf } from '../contract/handle.ts'
 import {
   checkOptions,
   clientOption,
@@ -123,7 +124,7 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
       })
       if (affected === 0) return { duplicate: true }
       try {
-        return { duplicate: false, result: await effect() }
+        return { duplicate: false, result: await resultOf(effect()) }
       } catch (error) {
         // In a failed or ended transaction, the id disappears with it.
         await session.run(withdrawClaimStatement(names, claim)).catch(() => undefined)

@@ -1,20 +1,15 @@
 import { late, within } from '../connection/pace.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { orAbort } from '../contract/first-abort.ts'
+import { resultOf } from '../contract/handle.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { withCauses } from '../contract/reason-of.ts'
-import type { SqlClient, SqlSession, Statement } from '../contract/sql-client.ts'
+import type { SqlClient, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
-import { answerOf, failureOf, permanent } from '../handlers/handler-answer.ts'
+import { answerOf, failureOf } from '../handlers/handler-answer.ts'
 import { DeadlineError } from '../relay/publish/deadlines.ts'
-import {
-  allowCommitStatement,
-  endedState,
-  endSessionStatement,
-  forbidCommitStatement,
-  probeStatement,
-} from '../storage/consumer/claim-for-handler.ts'
-import { unmarkedState } from '../storage/guarded-statement.ts'
+import { probeStatement } from '../storage/consumer/claim-for-handler.ts'
+import { failedBefore, guardHandlers, type HandlerGuard, unusable } from './handler-guard.ts'
 
 export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
@@ -29,11 +24,12 @@ export interface HandlerTransaction {
 
 /**
  * - `claiming`: no handler has run, so a failure is not a fault of the event.
- * - `handling`: the handler runs, or has failed.
+ * - `handling`: the handler runs. A library may abandon it when the connection breaks.
+ * - `failed`: the handler has failed, and its connection has not.
  * - `disconnected`: the handler has failed, and so has its connection.
  * - `committing`: if the answer is lost, the row tells whether the event took effect.
  */
-type Step = 'claiming' | 'handling' | 'disconnected' | 'committing'
+type Step = 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
 
 /** After its signal, a handler has this long to end with its own answer, in ms. */
 const lastWordMs = 100
@@ -44,6 +40,7 @@ const usualWaitMs = 250
 
 /** Errors of the server that are no fault of an event: a conflict, a deadlock, a demoted primary, a full disk. */
 const passing: ReadonlySet<string | undefined> = new Set(['40001', '40P01', '25006', '53100'])
+const idleTooLong = '25P03'
 
 /**
  * Claims events and runs their handlers in one transaction. Resolves with undefined if that has committed. Never rejects.
@@ -54,11 +51,11 @@ const passing: ReadonlySet<string | undefined> = new Set(['40001', '40P01', '250
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
   const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering } = transaction
   const began = performance.now()
-  const canRevoke = client.revocable !== undefined
   let waitedMs = 0
   let step: Step = 'claiming'
+  let guard: HandlerGuard | undefined
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
-    (async () => (await client.session(tx)).run(statement))().then(() => false, saysSessionEnded)
+    (async () => (await client.session(tx)).run(statement))().then(() => false, isConnectionLost)
 
   async function work(tx: unknown): Promise<void> {
     signal.throwIfAborted()
@@ -68,46 +65,25 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     // Not a success: the next event of the key may not start before the relay has read the key again.
     if ((await session.run(claim)).rows.length < handlers.length)
       throw new Error('Another replica or an operator has locked or changed the event')
-    if (!canRevoke) await session.run(forbidCommitStatement)
+    guard = await guardHandlers(client, tx, session)
     signal.throwIfAborted()
     step = 'handling'
     waitedMs = performance.now() - began
-    let isOver = false
-    const handling = handleAll(client.revocable?.(tx, () => isOver) ?? tx)
     try {
-      await untilAbort(handling, signal)
-      isOver = true
-      await allowCommit(tx, session)
+      await untilAbort(handleAll(guard.handle), signal)
+      await guard.beforeCommit()
     } catch (error) {
-      isOver = true
-      // A handler that ignores its signal may still use `tx`. If we cannot revoke that, its statements must find no session.
-      const last = signal.aborted && !canRevoke ? endSessionStatement : probeStatement
-      if (await endsSession(tx, last)) step = 'disconnected'
+      guard.revoke()
+      step = (await endsSession(tx, signal.aborted ? guard.afterAbort : probeStatement)) ? 'disconnected' : 'failed'
       throw error
     }
     step = 'committing'
   }
 
-  /** After a ROLLBACK or a failed statement of the handler, our COMMIT would succeed and commit nothing. */
-  async function allowCommit(tx: unknown, claimedIn: SqlSession): Promise<void> {
-    try {
-      await client.session(tx)
-    } catch {
-      throw canRevoke ? unusable() : endedByHandler()
-    }
-    // Only pg knows the state of its transaction. The session of another library checks that it is still that of the claim.
-    if (client.name === 'pg') return
-    await claimedIn.run(canRevoke ? probeStatement : allowCommitStatement).catch((error: unknown) => {
-      const states = withCauses(error).map((each) => sqlState(each))
-      if (states.includes(endedState) || states.includes(unmarkedState)) throw endedByHandler()
-      throw states.includes(failedBefore) ? unusable() : error
-    })
-  }
-
   async function handleAll(tx: unknown): Promise<void> {
     for (const handle of handlers) {
       signal.throwIfAborted()
-      const returned = await handle(tx)
+      const returned = await resultOf(handle(tx))
       // It has forgotten to throw its error.
       if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
     }
@@ -116,10 +92,20 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   function failureAfter(cause: unknown): Failure {
     if (step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
     if (answerOf(cause) !== undefined) return failureOf(cause)
-    if (step !== 'committing' && signal.reason instanceof DeadlineError) return afterTimeout()
+    if (signal.reason instanceof DeadlineError) return afterTimeout()
     if (sqlState(cause) === failedBefore && !signal.aborted) return failureOf(unusable())
-    const isEnded = step === 'disconnected' || (step === 'committing' && saysSessionEnded(cause))
+    const isEnded = step === 'disconnected' || (step !== 'failed' && isConnectionLost(cause))
     return isEnded || signal.aborted || passing.has(sqlState(cause)) ? { kind: 'transient', cause } : failureOf(cause)
+  }
+
+  /** For an error of the library or the server. What a handler throws may be about any other connection. */
+  function isConnectionLost(error: unknown): boolean {
+    const causes = withCauses(error)
+    // An error of ours says that the transaction is unusable, which does not end its session.
+    if (causes.at(-1) instanceof OutboxError) return false
+    const known = causes.find((each) => sqlState(each) !== undefined)
+    if (known !== undefined) return sqlFault(known) === 'connection' || sqlState(known) === idleTooLong
+    return !isDatabaseAnswering() || (client.saysConnectionLost?.(error) ?? client.saysRolledBack?.(error) !== true)
   }
 
   function afterTimeout(): Failure {
@@ -130,11 +116,15 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   }
 
   // Knex resolves as soon as a handler calls `rollback()`.
-  const ended = (async () => client.transaction(db, work))().then(
+  const ended = (async () => client.transaction(client.isolate?.(db) ?? db, work))().then(
     () => (step === 'committing' ? undefined : failureOf(unusable())),
     failureAfter,
   )
-  const outcome = await orAbort(ended, signal).catch(() => within(ended, answerMs))
+  const outcome = await orAbort(ended, signal).catch(() => {
+    // A cursor that a handler left open also keeps the COMMIT from reaching the server.
+    if (step === 'committing') guard?.revoke()
+    return within(ended, answerMs)
+  })
   return outcome === late ? failureAfter(signal.reason) : outcome
 }
 
@@ -147,30 +137,6 @@ async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise
     throw error
   }
 }
-
-/** Each retry would repeat what has committed. */
-function endedByHandler(): Error {
-  const what =
-    'The handler ran COMMIT or ROLLBACK. That undid its transaction, but some of its statements may have committed'
-  return permanent(`${what}. Check for those before a requeue. Throw to roll back, or use a savepoint`)
-}
-
-/** Without a cause, because those advise a ROLLBACK. */
-function unusable(): Error {
-  const what = 'The handler ran ROLLBACK, or caught the error of a statement in its transaction'
-  return new Error(`${what}. Let errors reach the consumer, or use a savepoint`)
-}
-
-/** An error of this library says that the transaction is unusable, which does not end its session. */
-function saysSessionEnded(error: unknown): boolean {
-  const innermost = withCauses(error).at(-1)
-  if (innermost instanceof OutboxError) return false
-  const known = withCauses(error).find((each) => sqlState(each) !== undefined) ?? innermost
-  return sqlFault(known) === 'connection' || sqlState(known) === idleTooLong
-}
-
-const failedBefore = '25P02'
-const idleTooLong = '25P03'
 
 function unclaimed(cause: unknown): unknown {
   if (sqlFault(cause) === 'schema')

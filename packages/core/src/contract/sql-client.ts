@@ -6,6 +6,8 @@ export interface Statement {
    * pooler is in between, because a failure would end the application's transaction. The last column is the server's process id.
    */
   readonly directName?: string
+  /** It fails outside its transaction without a guard, and returns no rows. */
+  readonly guardsItself?: true
   readonly text: string
   readonly values: readonly unknown[]
 }
@@ -68,13 +70,20 @@ export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnec
   /**
    * Runs `work` in a new transaction on `db`, commits when it resolves and rolls back when it throws. Inside a
    * transaction of the caller it is a savepoint, if the library supports that. Resolves only if the server committed.
+   * The handle should fail every statement after `work`: its connection may then be in another transaction.
    */
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /**
-   * A handle for `tx` whose statements fail once `isOver` is true. For a library that would send them to a connection that is
-   * back in its pool. It also refuses COMMIT and ROLLBACK. Without it, the consumer has the server refuse a COMMIT.
+   * The guard by proxy: a handle for `tx` that refuses COMMIT and ROLLBACK, and whose statements fail once `isOver` is true.
+   * `failed` aborts before a rollback, to close open cursors. Without it, the consumer has the server refuse a COMMIT.
    */
-  revocable?(tx: Given, isOver: () => boolean): Given
+  revocable?(tx: Given, isOver: () => boolean, failed?: AbortSignal): Given
+  /** `session` and `transaction` know the state of a transaction from the server, so the consumer need not ask before a commit. */
+  readonly checksCommit?: true
+  /** What begins one attempt of a handler, for a library that keeps state in `db`. Default: `db` itself. */
+  isolate?(db: Db): Db
+  /** Whether an error without a SQLSTATE means a lost connection, which costs a handler no attempt. Default: each one does. */
+  saysConnectionLost?(error: unknown): boolean
   /** Whether an error of `session` or of a statement in it means that the transaction was already rolled back. */
   saysRolledBack?(error: unknown): boolean
 }

@@ -48,9 +48,6 @@ export function readRecord(record: string): Row {
   }
 }
 
-/** Statements that fail outside their transaction without a guard. */
-export const guardsItself = ({ text }: Statement): boolean => /^(declare|close) /.test(text)
-
 /** Why a handler may not run COMMIT or ROLLBACK, as a literal. */
 export function refusedEnd(keyword: string): string {
   return quoteLiteral(

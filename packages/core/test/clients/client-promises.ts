@@ -1,6 +1,7 @@
 import { describe } from 'vitest'
 import { consumePromises } from './consume-promises.ts'
 import { contentPromises } from './content-promises.ts'
+import { handlePromises } from './handle-promises.ts'
 import { handlerPromises } from './handler-promises.ts'
 import type { Features, OpenLibrary } from './library.ts'
 import { refusalPromises } from './refusal-promises.ts'
@@ -11,6 +12,9 @@ import { transactionPromises } from './transaction-promises.ts'
 export function clientPromises(name: string, features: Features, open: OpenLibrary): void {
   describe(`${name}: an event and its transaction`, () => {
     transactionPromises(open, features)
+  })
+  describe(`${name}: the handle of outbox.transaction`, () => {
+    handlePromises(open, features)
   })
   describe(`${name}: without an open transaction, enqueue`, () => {
     refusalPromises(open)

@@ -3,10 +3,11 @@ import { drizzle, type NodePgDatabase } from 'drizzle-orm/node-postgres'
 import { bigint, pgTable } from 'drizzle-orm/pg-core'
 import { drizzle as drizzleJs, type PostgresJsDatabase } from 'drizzle-orm/postgres-js'
 import postgres from 'postgres'
+import { expect, it } from 'vitest'
 import { fromDrizzle } from '../../src/clients/from-drizzle.ts'
 import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { clientPromises } from './client-promises.ts'
-import { type Library, patientPool } from './library.ts'
+import { type Library, openShop, patientPool } from './library.ts'
 
 const orders = pgTable('orders', { id: bigint({ mode: 'number' }).primaryKey() })
 
@@ -15,23 +16,37 @@ const inside = (tx: unknown): NodePgDatabase => tx as NodePgDatabase
 const savepoints = (tx: unknown, work: (tx: unknown) => Promise<void>): Promise<void> =>
   inside(tx).transaction((inner) => work(inner))
 
+const lazyInsert = (tx: unknown, id: number) => inside(tx).insert(orders).values({ id })
+
 function usual(db: Db): Pick<Library, 'db' | 'begin' | 'insertOrder' | 'run' | 'outside'> {
   return {
     db,
     begin: (work) => db.transaction((tx) => work(tx)),
-    insertOrder: (tx, id) => inside(tx).insert(orders).values({ id }),
+    insertOrder: lazyInsert,
     run: (tx, text) => inside(tx).execute(sql.raw(text)),
     outside: { db: ['NOT_A_TRANSACTION', db] },
   }
 }
 
-clientPromises('Drizzle on pg', { sessions: 'own', savepoints }, (url, max) => {
+function onPg(url: string, max: number): Promise<Library> {
   const pool = patientPool(url, max)
-  const db = drizzle(pool)
-  return Promise.resolve({ ...usual(db), client: fromDrizzle(db), close: () => pool.end() })
+  const db = drizzle(pool, { schema: { orders } })
+  return Promise.resolve({ ...usual(db as unknown as Db), client: fromDrizzle(db), close: () => pool.end() })
+}
+
+clientPromises('Drizzle on pg', { sessions: 'own', savepoints, lazyInsert }, onPg)
+
+it('Drizzle: a relational query ends with its transaction', async () => {
+  await using shop = await openShop(onPg)
+  const query = await shop.outbox.transaction(shop.library.db, async (tx) => {
+    const { query } = tx as NodePgDatabase<{ orders: typeof orders }>
+    expect(await query.orders.findMany()).toEqual([])
+    return query
+  })
+  await expect(query.orders.findMany()).rejects.toMatchObject({ cause: { code: 'NOT_IN_TRANSACTION' } })
 })
 
-clientPromises('Drizzle on postgres.js', { sessions: 'lent', savepoints }, (url, max) => {
+clientPromises('Drizzle on postgres.js', { sessions: 'lent', savepoints, lazyInsert }, (url, max) => {
   const client = postgres(url, { max, onnotice: () => undefined })
   const db = drizzleJs(client)
   return Promise.resolve({

@@ -38,6 +38,7 @@ clientPromises(
     sessions: 'own',
     savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
     ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
+    lazyInsert: (tx, id) => inside(tx)('orders').insert({ id }),
     isUnguarded: true,
   },
   open,

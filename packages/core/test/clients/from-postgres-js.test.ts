@@ -1,36 +1,55 @@
 import { fileURLToPath } from 'node:url'
-import postgres from 'postgres'
+import older from 'postgres'
+import newer from 'postgres-4'
 import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { clientPromises } from './client-promises.ts'
 
-const inside = (tx: unknown): postgres.TransactionSql => tx as postgres.TransactionSql
+const inside = (tx: unknown): older.TransactionSql => tx as older.TransactionSql
 
-clientPromises(
-  'postgres.js',
-  {
-    sessions: 'lent',
-    savepoints: (tx, work) => inside(tx).savepoint((inner) => work(inner)),
-    ends: {
-      tagged: (tx) => inside(tx)`commit`,
-      fragment: (tx) => inside(tx)`${inside(tx)`rollback`}`,
-      file: (tx) => inside(tx).file(fileURLToPath(new URL('rollback.sql', import.meta.url))),
+/** What version 4 adds to a transaction. */
+const inNewer = (tx: unknown): newer.TransactionSql => tx as newer.TransactionSql
+
+for (const [name, postgres] of [
+  ['postgres.js 3', older],
+  ['postgres.js 4', newer as unknown as typeof older],
+] as const)
+  clientPromises(
+    name,
+    {
+      sessions: 'lent',
+      savepoints: (tx, work) => inside(tx).savepoint((inner) => work(inner)),
+      ends: {
+        tagged: (tx) => inside(tx)`commit`,
+        fragment: (tx) => inside(tx)`${inside(tx)`rollback`}`,
+        file: (tx) => inside(tx).file(fileURLToPath(new URL('rollback.sql', import.meta.url))),
+        prepared: (tx) => inside(tx).prepare('own'),
+        ...(postgres !== older && {
+          undone: (tx: unknown) => inNewer(tx).rollback(),
+          batch: (tx: unknown) => inNewer(tx).batch([inNewer(tx)`select 1`, inNewer(tx)`commit`]),
+          nested: (tx: unknown) => inNewer(tx).begin((inner) => inner`commit`),
+        }),
+      },
+      lazyInsert: (tx, id) => inside(tx)`insert into orders values (${id})`,
+      // Version 4 also fails the transaction at the server.
+      ...(postgres === older && {
+        failsAtCommit: [(tx) => inside(tx)`select ${undefined as never}`.catch(() => 0), /UNDEFINED_VALUE/],
+      }),
+      detour(tx) {
+        const query = inside(tx)`insert into orders values (case when true then 1 ${inside(tx)`end`})`
+        return () => query
+      },
     },
-    detour(tx) {
-      const query = inside(tx)`insert into orders values (case when true then 1 ${inside(tx)`end`})`
-      return () => query
+    (url, max) => {
+      const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
+      return Promise.resolve({
+        client: fromPostgresJs(sql, postgres),
+        alone: fromPostgresJs(sql),
+        db: sql,
+        begin: (work) => sql.begin((tx) => work(tx)),
+        insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
+        run: (tx, text) => inside(tx).unsafe(text),
+        outside: { sql: ['NOT_A_TRANSACTION', sql] },
+        close: () => sql.end({ timeout: 1 }),
+      })
     },
-  },
-  (url, max) => {
-    const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
-    return Promise.resolve({
-      client: fromPostgresJs(sql, postgres),
-      alone: fromPostgresJs(sql),
-      db: sql,
-      begin: (work) => sql.begin((tx) => work(tx)),
-      insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
-      run: (tx, text) => inside(tx).unsafe(text),
-      outside: { sql: ['NOT_A_TRANSACTION', sql] },
-      close: () => sql.end({ timeout: 1 }),
-    })
-  },
-)
+  )

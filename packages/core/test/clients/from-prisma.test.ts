@@ -5,7 +5,7 @@ import { fromPg } from '../../src/clients/from-pg.ts'
 import { fromPrisma } from '../../src/clients/from-prisma.ts'
 import { clientPromises } from './client-promises.ts'
 import { generatePrisma, type PrismaClient, type Transaction } from './generated-prisma.ts'
-import { event, type Library, openShop, patientPool, type Shop } from './library.ts'
+import { consume, event, type Library, openShop, patientPool, type Shop } from './library.ts'
 
 const prisma = await generatePrisma()
 afterAll(() => prisma[Symbol.asyncDispose]())
@@ -33,7 +33,16 @@ function libraryOf(db: PrismaClient, pool: pg.Pool): Library {
 
 clientPromises(
   'Prisma',
-  { sessions: 'lent', isUnguarded: true, savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)) },
+  {
+    sessions: 'lent',
+    isUnguarded: true,
+    savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)),
+    lazyInsert: (tx, id) => inside(tx).orders.create({ data: { id: BigInt(id) } }),
+    failsAtCommit: [
+      (tx) => new Promise<void>((entered) => void inside(tx).$transaction(() => new Promise(() => entered()))),
+      /nested transaction is still active/,
+    ],
+  },
   (url, max) => {
     const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) })
     return Promise.resolve(libraryOf(db, patientPool(url, max)))
@@ -46,11 +55,12 @@ describe('Prisma: a transaction that has expired', () => {
   const unhandled: unknown[] = []
   const note = (reason: unknown): number => unhandled.push(reason)
   let shop: Shop
+  function expiring(url: string, max: number): Promise<Library> {
+    const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }), transactionOptions: { timeout } })
+    return Promise.resolve(libraryOf(db, patientPool(url, max)))
+  }
   beforeAll(async () => {
-    shop = await openShop((url, max) => {
-      const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }), transactionOptions: { timeout } })
-      return Promise.resolve(libraryOf(db, patientPool(url, max)))
-    })
+    shop = await openShop(expiring)
   })
   afterAll(() => shop[Symbol.asyncDispose]())
   beforeEach(() => {
@@ -60,12 +70,12 @@ describe('Prisma: a transaction that has expired', () => {
   afterEach(() => process.off('unhandledRejection', note))
 
   /** Resolves when the server has rolled back what was open. */
-  async function expiry(): Promise<void> {
+  async function expiry({ admin } = shop): Promise<void> {
     await expect
       .poll(
         async () =>
           (
-            await shop.admin.query(
+            await admin.query(
               "select from pg_stat_activity where datname = current_database() and state = 'idle in transaction'",
             )
           ).rowCount,
@@ -90,6 +100,22 @@ describe('Prisma: a transaction that has expired', () => {
     })
     await expect(work).rejects.toMatchObject({ code: 'P2028' })
     expect(await shop.take()).toEqual({ orders: 0, events: 0 })
+  })
+
+  it.each(['writes', 'returns'])('costs an attempt of a handler that then %s', async (how) => {
+    await using own = await openShop(expiring, 8)
+    await using consumer = await consume(
+      own,
+      ['a1'],
+      async (_, { tx }) => {
+        await expiry(own)
+        if (how === 'writes') await own.library.insertOrder(tx, 1)
+      },
+      { maxAttempts: 2, handlerTimeoutMs: 30_000 },
+    )
+    await expect.poll(() => consumer.counts().failed).toBe(1)
+    const { rows } = await own.admin.query('select attempts, last_error from inbox_billing.events')
+    expect(rows).toEqual([{ attempts: 2, last_error: expect.stringContaining('expired transaction') as string }])
   })
 
   it.each(ways)(

@@ -4,7 +4,7 @@ import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fromTypeOrm } from '../../src/clients/from-typeorm.ts'
 import { clientPromises } from './client-promises.ts'
-import { event, type Library, openShop, type Shop } from './library.ts'
+import { event, type Library, openShop, orderIds, type Shop } from './library.ts'
 
 const inside = (tx: unknown): EntityManager => tx as EntityManager
 const runnerOf = (tx: unknown): QueryRunner => (tx as { queryRunner: QueryRunner }).queryRunner
@@ -43,6 +43,8 @@ clientPromises(
       undone: (tx) => runnerOf(tx).rollbackTransaction(),
       released: (tx) => runnerOf(tx).release(),
     },
+    sharesHandle: true,
+    failsAtCommit: [(tx) => runnerOf(tx).startTransaction(), /nested transaction/],
     detour: (tx) => async () => ((await runnerOf(tx).connect()) as pg.Client).query('insert into orders values (1)'),
   },
   open,
@@ -82,6 +84,26 @@ it('TypeORM: outbox.transaction resolves after its commit, although a subscriber
   db.subscribers.push({ afterTransactionCommit: ({ queryRunner }) => void queryRunner.startTransaction() })
   await shop.outbox.transaction(db, (tx) => shop.outbox.enqueue(tx, event))
   expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
+it('TypeORM: subscribers get the query runner of a writer, and can use it before and after the commit', async () => {
+  await using shop = await openShop(open)
+  const db = shop.library.db as DataSource
+  const ids = new Map<QueryRunner, number[]>()
+  const write = ({ queryRunner }: { queryRunner: QueryRunner }) =>
+    shop.library.insertOrder(queryRunner.manager, ids.get(queryRunner)?.pop() ?? 0)
+  db.subscribers.push({ beforeTransactionCommit: write, afterTransactionCommit: write })
+  await shop.outbox.transaction(db, (tx) => Promise.resolve(ids.set(runnerOf(tx), [1, 2])))
+  expect(await orderIds(shop)).toEqual([1, 2])
+})
+
+it('TypeORM: a repository lasts as long as the savepoint or transaction that gave it', async () => {
+  await using shop = await openShop(open)
+  await shop.outbox.transaction(shop.library.db, async (tx) => {
+    const inner = await shop.outbox.transaction(tx, (nested) => Promise.resolve(inside(nested).getRepository('orders')))
+    await expect(inner.query('select 1')).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    expect(await inside(tx).getRepository('orders').query('select 1 one')).toEqual([{ one: 1 }])
+  })
 })
 
 it('TypeORM: subscribers get the data that the handler of a consumer gives its query runner', async () => {

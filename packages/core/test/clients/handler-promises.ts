@@ -1,34 +1,14 @@
+import { startProxy } from '@inorder/harness'
 import { expect, it } from 'vitest'
-import { createConsumer } from '../../src/consumer/consumer.ts'
-import type { ConsumerHandler, ConsumerOptions } from '../../src/consumer/consumer-options.ts'
-import { handReceiver, labelOf, message } from '../support/consumer-fixture.ts'
+import type { SqlConnector } from '../../src/contract/sql-client.ts'
+import { labelOf } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
-import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'
-
-/** A started consumer that has received messages with these labels. */
-async function consume(
-  { library: { client, db } }: Shop,
-  labels: readonly string[],
-  orders: ConsumerHandler<unknown>,
-  options: Partial<ConsumerOptions<unknown, unknown, unknown>> = {},
-) {
-  const receiver = handReceiver()
-  const handlers = { orders }
-  const consumer = createConsumer({ name: 'billing', client, db, receiver, handlers, backoffMinMs: 1, ...options })
-  await consumer.migrate()
-  await consumer.start()
-  await receiver.store(labels.map((label) => message(label)))
-  return consumer
-}
-
-async function orderIds({ admin }: Shop): Promise<number[]> {
-  return (await admin.query<{ id: number }>('select id::int from orders order by id')).rows.map(({ id }) => id)
-}
+import { consume, event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'
 
 /** What a handler writes commits with its event, or not at all. */
 export function handlerPromises(
   open: OpenLibrary,
-  { ends, isUnguarded, unseenRollback, detour, savepoints }: Features,
+  { ends, isUnguarded, detour, savepoints, lazyInsert, failsAtCommit }: Features,
 ): void {
   it.each(['times out', 'fails', 'fails while it writes'])('writes nothing later if it %s', async (how) => {
     await using shop = await openShop(open, 8)
@@ -119,15 +99,87 @@ export function handlerPromises(
     expect(await orderIds(shop)).toEqual([])
   })
 
-  if (isUnguarded === true || unseenRollback !== undefined)
+  if (isUnguarded === true)
     it('is not repeated if it writes after a ROLLBACK', async () => {
       await using shop = await openShop(open, 8)
       let id = 0
       await using consumer = await consume(shop, ['a1'], async (_, { tx }) => {
-        await (unseenRollback?.(tx) ?? shop.library.run(tx, 'rollback'))
+        await shop.library.run(tx, 'rollback')
         await shop.library.insertOrder(tx, ++id)
       })
       await expect.poll(() => consumer.counts()).toMatchObject({ failed: 1, handled: 0 })
       expect(await orderIds(shop)).toEqual([1])
     })
+
+  if (lazyInsert !== undefined)
+    it('runs the queries of an array that it returns', async () => {
+      await using shop = await openShop(open, 8)
+      await using consumer = await consume(shop, ['a1'], (_, { tx }) => [lazyInsert(tx, 1), lazyInsert(tx, 2)])
+      await consumer.drain()
+      expect(await orderIds(shop)).toEqual([1, 2])
+    })
+
+  if (failsAtCommit !== undefined)
+    it('spends an attempt if its library refuses to commit', async () => {
+      await using shop = await openShop(open, 8)
+      const [cause, error] = failsAtCommit
+      await using consumer = await consume(shop, ['a1'], (_, { tx }) => cause(tx), { maxAttempts: 2 })
+      await expect.poll(() => consumer.counts().failed).toBe(1)
+      const { rows } = await shop.admin.query('select status, attempts, last_error from inbox_billing.events')
+      expect(rows).toEqual([{ status: 'held', attempts: 2, last_error: expect.stringMatching(error) as string }])
+    })
+
+  it('spends no attempt on a conflict or a lost connection', async () => {
+    await using shop = await openShop(open, 8)
+    const url = new URL(shop.url)
+    await using proxy = await startProxy(Number(url.port))
+    url.port = String(proxy.port)
+    const library = await open(url.href, 1)
+    await shop.admin.query(`
+      create function fail() returns trigger language plpgsql as $$ begin
+        if new.id = 11 then raise serialization_failure; end if;
+        if new.id = 12 then perform pg_terminate_backend(pg_backend_pid()); end if;
+        if new.id = 13 then perform pg_sleep(600); end if;
+        return null;
+      end $$;
+      create constraint trigger fail after insert on orders initially deferred for each row execute function fail()`)
+    const sessions = 'from pg_stat_activity where datname = current_database()'
+    const sleeping = `select pid ${sessions} and wait_event = 'PgSleep'`
+    async function cutTheSleeper(): Promise<void> {
+      await expect.poll(async () => (await shop.admin.query(sleeping)).rowCount).toBe(1)
+      proxy.reset()
+      await shop.admin.query(`select pg_terminate_backend(pid, 5000) from (${sleeping}) found`)
+    }
+    const cuts: Promise<void>[] = []
+    const faults: ((tx: unknown) => unknown)[] = [
+      (tx) => library.run(tx, `do 'begin raise deadlock_detected; end'`),
+      (tx) => library.run(tx, 'select pg_terminate_backend(pg_backend_pid())'),
+      async (tx) => {
+        await shop.admin.query(`select pg_terminate_backend(pid, 5000) ${sessions} and state = 'idle in transaction'`)
+        await library.insertOrder(tx, 10)
+      },
+      (tx) => (cuts.push(cutTheSleeper()), library.run(tx, 'select 1 from pg_sleep(600)')),
+      (tx) => library.insertOrder(tx, 11),
+      (tx) => library.insertOrder(tx, 12),
+      (tx) => (cuts.push(cutTheSleeper()), library.insertOrder(tx, 13)),
+    ]
+    await using consumer = await consume(
+      shop,
+      ['a1'],
+      (_, { tx }) => (faults.shift() ?? (() => library.insertOrder(tx, 1)))(tx),
+      // Another pool, so that only the handlers lose their connections.
+      { db: library.db, client: { ...library.client, ...connectorOf(shop) }, maxAttempts: 1, backoffMaxMs: 2 },
+    )
+    await expect.poll(() => consumer.counts().handled + consumer.counts().failed).toBe(1)
+    await Promise.all(cuts)
+    const { rows } = await shop.admin.query('select status, last_error from inbox_billing.events')
+    expect({ rows, left: faults.length }).toEqual({ rows: [{ status: 'published', last_error: null }], left: 0 })
+    expect(await orderIds(shop)).toEqual([1])
+    await consumer.stop()
+    await library.close()
+  })
+}
+
+function connectorOf({ library: { client } }: Shop): SqlConnector {
+  return { pool: client, maxSessions: 8, connect: () => client.connect() }
 }

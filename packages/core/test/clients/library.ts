@@ -1,7 +1,10 @@
 import pg from 'pg'
+import { createConsumer } from '../../src/consumer/consumer.ts'
+import type { ConsumerHandler, ConsumerOptions } from '../../src/consumer/consumer-options.ts'
 import type { SqlClient } from '../../src/contract/sql-client.ts'
 import { createOutbox, type Outbox } from '../../src/outbox.ts'
 import type { EventInput } from '../../src/write/validate-event.ts'
+import { handReceiver, message } from '../support/consumer-fixture.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 
 /** An opened database library, as the shared tests use it. They do not depend on its type of transaction. */
@@ -29,8 +32,12 @@ export interface Features {
   readonly ends?: Record<string, (tx: unknown) => unknown>
   /** Its statements pass no code of ours, so one that follows a ROLLBACK in SQL commits on its own. */
   readonly isUnguarded?: true
-  /** A ROLLBACK that passes the guard of its handle. */
-  readonly unseenRollback?: (tx: unknown) => Promise<unknown>
+  /** Its savepoints pass on the handle of their transaction, so only those of `outbox.transaction` have their own. */
+  readonly sharesHandle?: true
+  /** A query for this order that runs only when it is awaited. */
+  readonly lazyInsert?: (tx: unknown, id: number) => unknown
+  /** Makes the library itself fail the transaction after the work, on a sound connection. With the text of its error. */
+  readonly failsAtCommit?: readonly [cause: (tx: unknown) => unknown, error: RegExp]
   /** Prepares to insert the order 1 by a detour, and returns the function that sends it. */
   readonly detour?: (tx: unknown) => () => PromiseLike<unknown>
   /** Whether it opens its own sessions, or another client must. */
@@ -77,6 +84,26 @@ export async function openShop(open: OpenLibrary, max = 3): Promise<Shop> {
       await admin.end()
     },
   }
+}
+
+/** A started consumer that has received messages with these labels. */
+export async function consume(
+  { library: { client, db } }: Shop,
+  labels: readonly string[],
+  orders: ConsumerHandler<unknown>,
+  options: Partial<ConsumerOptions<unknown, unknown, unknown>> = {},
+) {
+  const receiver = handReceiver()
+  const handlers = { orders }
+  const consumer = createConsumer({ name: 'billing', client, db, receiver, handlers, backoffMinMs: 1, ...options })
+  await consumer.migrate()
+  await consumer.start()
+  await receiver.store(labels.map((label) => message(label)))
+  return consumer
+}
+
+export async function orderIds({ admin }: Shop): Promise<number[]> {
+  return (await admin.query<{ id: number }>('select id::int from orders order by id')).rows.map(({ id }) => id)
 }
 
 /** A pool whose connections may break while a library has them: without a listener that ends the process. */

@@ -53,10 +53,11 @@ returning set_config('idle_in_transaction_session_timeout', $5::text, true), set
 export const forbidCommitStatement: Statement = {
   text: `declare inorder_handler no scroll cursor with hold for select concat(${refusedEnd('COMMIT')})::int`,
   values: [],
+  guardsItself: true,
 }
 
 /** Fails with `endedState` if the transaction of `forbidCommitStatement` has ended. */
-export const allowCommitStatement: Statement = { text: 'close inorder_handler', values: [] }
+export const allowCommitStatement: Statement = { text: 'close inorder_handler', values: [], guardsItself: true }
 export const endedState = '34000'
 
 /** Succeeds as long as the session and its transaction are usable. */

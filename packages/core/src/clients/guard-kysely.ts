@@ -1,0 +1,99 @@
+import { orAbort } from '../contract/first-abort.ts'
+import type { TextQuery } from './guarded-session.ts'
+import { notInTransaction } from './refusals.ts'
+import { type Guard, refuseIfOver, type Scope, sendGuarded } from './scope.ts'
+
+interface Compiled {
+  readonly sql: string
+}
+
+interface Connection {
+  executeQuery(query: Compiled, ...rest: unknown[]): unknown
+  streamQuery(...given: unknown[]): AsyncGenerator
+}
+
+interface Provider {
+  provideConnection(use: (connection: Connection) => Promise<unknown>, ...rest: unknown[]): Promise<unknown>
+}
+
+interface Executor extends Provider {
+  withConnectionProvider(provider: Provider): Executor
+  executeQuery(...given: unknown[]): unknown
+}
+
+interface Transaction {
+  getExecutor?(): Executor
+  withoutPlugins(): Transaction
+}
+
+/**
+ * A transaction of Kysely on a guarded connection. Not a plugin: that sees neither compiled statements nor nested fragments, and it
+ * decides before a statement has waited for its turn.
+ */
+export const guardKysely: Guard = (tx, scope) => {
+  const executor = (tx as Transaction).getExecutor?.()
+  if (executor === undefined) return tx
+  const { failed } = scope
+  const guarded = executor.withConnectionProvider({
+    provideConnection: (use, ...rest) =>
+      executor.provideConnection(
+        (connection) => {
+          const used = use(guardConnection(connection, scope))
+          // A stream or `startTransaction` keeps the connection until its caller ends it, which a failed caller never does.
+          return failed === undefined || failed.aborted ? used : orAbort(used, failed)
+        },
+        ...rest,
+      ),
+  })
+  // Kysely would refuse it first, with an error that has no code.
+  const execute = guarded.executeQuery.bind(guarded)
+  guarded.executeQuery = (...given) => sendGuarded(undefined, scope, () => execute(...given))
+  // A transaction takes another executor only from a method of its own one, so a copy lends its method.
+  const copy = (tx as Transaction).withoutPlugins()
+  Object.assign(copy.getExecutor?.() ?? {}, { withoutPlugins: () => guarded })
+  return copy.withoutPlugins() as typeof tx
+}
+
+function guardConnection(connection: Connection, scope: Scope): Connection {
+  const own: Connection = {
+    executeQuery: (query, ...rest) =>
+      sendGuarded(query.sql, scope, (instead) =>
+        connection.executeQuery(instead === undefined ? query : compiled(instead, []), ...rest),
+      ),
+    async *streamQuery(...given) {
+      refuseIfOver(scope)
+      const chunks = connection.streamQuery(...given)
+      const close = (): void => void chunks.return(undefined).catch(() => undefined)
+      scope.failed?.addEventListener('abort', close)
+      try {
+        yield* chunks
+      } finally {
+        scope.failed?.removeEventListener('abort', close)
+      }
+      if (scope.failed?.aborted === true) throw notInTransaction(scope.calls)
+    },
+  }
+  return new Proxy(connection, {
+    get(target, name): unknown {
+      const value: unknown = Reflect.get(Object.hasOwn(own, name) ? own : target, name)
+      // A connection has private fields.
+      return typeof value === 'function' ? value.bind(target) : value
+    },
+  })
+}
+
+/** Loggers read the node. */
+function compiled(sql: string, parameters: readonly unknown[]): Compiled {
+  const query = { kind: 'RawNode', sqlFragments: [sql], parameters: [] }
+  return { sql, parameters, query, queryId: { queryId: 'inorder' } } as Compiled
+}
+
+/** Without plugins, because they rename columns. */
+export function kyselyQuery(trx: {
+  withoutPlugins(): { executeQuery(query: never): Promise<{ readonly rows: readonly unknown[] }> }
+}): TextQuery {
+  return async (sql, values) => {
+    const { rows } = await trx.withoutPlugins().executeQuery(compiled(sql, values) as never)
+    return rows.map((row) => Object.values(row as object)[0] as unknown)
+  }
+}

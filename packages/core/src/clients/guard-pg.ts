@@ -1,0 +1,99 @@
+import type { Duplex } from 'node:stream'
+import { notInTransaction, refuseRelease } from './refusals.ts'
+import { type Guard, handleOf, type Scope, sendGuarded } from './scope.ts'
+
+type Call = (...given: unknown[]) => unknown
+type Callback = (error: unknown) => void
+
+/** The first argument of `query`. With `submit` it is a cursor, a stream or a COPY, which speaks to the server itself. */
+interface Request
+  extends Partial<Pick<Duplex, 'destroy' | 'resume' | 'destroyed' | 'readableEnded' | 'writableEnded'>> {
+  readonly text?: unknown
+  readonly callback?: unknown
+  readonly submit?: unknown
+  on?(event: 'error', listener: () => void): unknown
+  handleError?(error: unknown): void
+  /** Of pg-copy-streams: null after its end. */
+  readonly connection?: unknown
+  /** Of pg-query-stream. */
+  readonly cursor?: Request
+  /** Of pg-cursor. */
+  readonly state?: string
+  close?(callback: () => void): void
+}
+
+/** A client of pg that sends nothing after the end of its scope. */
+export const guardPg: Guard = (client, scope) => {
+  const real = client as { query: Call }
+  const submitted: Request[] = []
+
+  function query(...given: unknown[]): unknown {
+    const request = (given[0] ?? {}) as Request
+    const callbacks = given.filter((each) => typeof each === 'function')
+    if (scope.isOver()) return refuse(request, (callbacks[0] ?? request.callback) as Callback | undefined, scope)
+    if (request.submit !== undefined && submitted.push(request) === 1)
+      scope.failed?.addEventListener('abort', () => {
+        for (const each of submitted) abandon(each, notInTransaction(scope.calls))
+      })
+    return sendGuarded(request.text ?? request, scope, (instead) =>
+      instead === undefined ? real.query(...given) : real.query(instead, ...callbacks),
+    )
+  }
+
+  /** A method runs on the client itself while it may, because a proxy lacks the private fields of a subclass. */
+  function get(target: object, name: string | symbol): unknown {
+    const value: unknown = Reflect.get(target, name)
+    if (name === 'end' && (scope.user === 'handler' || scope.isOver())) return refuseRelease
+    if (typeof value !== 'function' || name === 'constructor' || Object.hasOwn(target, name)) return value
+    return new Proxy(value as Call, {
+      apply(method, self, given) {
+        const isOwn = self === handle && scope.user === 'writer' && !scope.isOver()
+        const result: unknown = Reflect.apply(method, isOwn ? target : self, given)
+        return result === target ? handle : result
+      },
+    })
+  }
+
+  const handle: typeof client = handleOf<typeof client>(client, scope, { query, release: refuseRelease }, { get })
+  return handle
+}
+
+/** Fails a request where its caller expects the error. */
+function refuse(request: Request, callback: Callback | undefined, { calls }: Scope): unknown {
+  const error = notInTransaction(calls)
+  if (request.submit === undefined)
+    return callback === undefined ? Promise.reject(error) : process.nextTick(callback, error)
+  // Without a listener the error would end the process. A later reader still gets it.
+  request.on?.('error', ignore)
+  process.nextTick(() => {
+    if (callback === undefined || request.state !== undefined) request.handleError?.(error)
+    else callback(error)
+  })
+  if (request.destroy === undefined) return request
+  // A stream would wait for the server, which it never reached.
+  Object.assign(request, { handleError: ignore, _destroy: (cause: unknown, done: Callback) => done(cause) })
+  return request.destroy(error)
+}
+
+/** Frees the connection from a request that is still open. Its reader or writer gets the error. */
+function abandon(request: Request, error: Error): void {
+  const { cursor = request, connection, destroyed, readableEnded, writableEnded } = request
+  if ([destroyed, readableEnded, writableEnded].includes(true) || ['done', 'error'].includes(cursor.state ?? '')) return
+  request.on?.('error', ignore)
+  if (cursor.close === undefined) {
+    // COPY TO cannot be stopped, only read to its end.
+    if (request.resume !== undefined) request.resume()
+    else if (connection !== null) request.destroy?.(error)
+    return
+  }
+  // If it is still queued, pg skips it.
+  Object.assign(request, { submit: () => error })
+  if (request.destroy !== undefined) return void request.destroy(error)
+  cursor.close(ignore)
+  Object.assign(cursor, {
+    read: (_: number, callback?: Callback) =>
+      callback === undefined ? Promise.reject(error) : process.nextTick(callback, error),
+  })
+}
+
+function ignore(): void {}

@@ -1,0 +1,25 @@
+/**
+ * The property of a guarded handle that has the library's own object. Not a WeakMap, because the outbox that gets a handle may come
+ * from another copy of this package.
+ */
+export const realHandle: unique symbol = Symbol.for('inorder.real-client') as never
+
+/** The library's own object behind a handle, or `tx` itself. @throws OutboxError NOT_IN_TRANSACTION after the end of the handle. */
+export function behindHandle<Tx>(tx: Tx): Tx {
+  return (tx as { readonly [realHandle]?: Tx } | null | undefined)?.[realHandle] ?? tx
+}
+
+const isThenable = (value: unknown): boolean => typeof (value as { then?: unknown } | null)?.then === 'function'
+
+/** A query that runs only when it is awaited. That of postgres.js is a promise with a `handler`. */
+const isLazy = (value: unknown): boolean => isThenable(value) && (!(value instanceof Promise) || 'handler' in value)
+
+/**
+ * Awaits what the work of a transaction returned, including an array of queries: they would never run, and the transaction would
+ * commit without them. An async function that returns plain promises keeps them, because they may wait for the commit.
+ */
+export async function resultOf<T>(returned: T | PromiseLike<T>): Promise<T> {
+  const result = await returned
+  const hasQueries = Array.isArray(result) && result.some(result === returned ? isThenable : isLazy)
+  return hasQueries ? (Promise.all(result) as Promise<T>) : result
+}

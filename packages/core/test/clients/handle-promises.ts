@@ -1,0 +1,153 @@
+import { startProxy } from '@inorder/harness'
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { createOutbox } from '../../src/outbox.ts'
+import { gate } from '../support/gate.ts'
+import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'
+
+const reason = new Error('no stock')
+
+/** A handle works as long as its transaction or savepoint, and no longer. */
+export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, detour, lazyInsert }: Features): void {
+  let shop: Shop
+  beforeAll(async () => {
+    // With one connection, a late statement would reach the next transaction.
+    shop = await openShop(open, 1)
+  })
+  beforeEach(async () => void (await shop.take()))
+  afterAll(() => shop[Symbol.asyncDispose]())
+
+  const transaction = <T>(work: (tx: unknown) => Promise<T>): Promise<T> =>
+    shop.outbox.transaction(shop.library.db, work)
+
+  async function expectEnded(tx: unknown): Promise<void> {
+    await expect(async () => shop.library.insertOrder(tx, 99)).rejects.toThrow()
+    await expect(shop.outbox.enqueue(tx, event)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    await expect(shop.outbox.transaction(tx, (inner) => shop.library.insertOrder(inner, 98))).rejects.toThrow()
+  }
+
+  it.each(['commit', 'rollback'])('neither writes in the next transaction nor fails it after a %s', async (end) => {
+    let kept: unknown
+    await transaction((tx) => {
+      kept = tx
+      return end === 'commit' ? Promise.resolve() : Promise.reject(reason)
+    }).catch(() => undefined)
+    await transaction(async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      await expectEnded(kept)
+      await shop.library.insertOrder(tx, 1)
+    })
+    expect(await shop.take()).toEqual({ orders: 1, events: 1 })
+  })
+
+  it('writes nothing from a step that continues during the rollback', async () => {
+    let step: Promise<unknown> | undefined
+    async function write(tx: unknown): Promise<void> {
+      for (let id = 1; id < 50; id++) await shop.library.insertOrder(tx, id)
+    }
+    await expect(transaction((tx) => Promise.all([(step = write(tx)), Promise.reject(reason)]))).rejects.toBe(reason)
+    await expect(step).rejects.toThrow()
+    expect(await orderIds(shop)).toEqual([])
+  })
+
+  it('writes nothing through a session that was opened in time', async () => {
+    const session = await transaction(async (tx) => shop.library.client.session(tx))
+    await transaction(async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      await expect(async () =>
+        session.run({ text: 'insert into orders values (1)', values: [] }),
+      ).rejects.toMatchObject({
+        code: 'NOT_IN_TRANSACTION',
+      })
+    })
+    expect(await shop.take()).toEqual({ orders: 0, events: 1 })
+  })
+
+  it('is accepted by a second outbox', async () => {
+    await using second = createOutbox({ client: shop.library.client })
+    await transaction((tx) => second.enqueue(tx, event))
+    expect(await shop.take()).toMatchObject({ events: 1 })
+  })
+
+  it('lets a writer run its own COMMIT', async () => {
+    await transaction(async (tx) => {
+      await shop.library.insertOrder(tx, 1)
+      await shop.library.run(tx, 'commit and chain')
+      throw reason
+    }).catch((error: unknown) => expect(error).toBe(reason))
+    expect(await orderIds(shop)).toEqual([1])
+  })
+
+  if (detour !== undefined)
+    it('writes nothing later by a detour', async () => {
+      const send = await transaction((tx) => Promise.resolve(detour(tx)))
+      await expect(async () => send()).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+      expect(await orderIds(shop)).toEqual([])
+    })
+
+  if (lazyInsert !== undefined)
+    it('runs the queries of an array that the work returns', async () => {
+      await transaction((tx) => Promise.resolve([lazyInsert(tx, 1), lazyInsert(tx, 2)]))
+      expect(await orderIds(shop)).toEqual([1, 2])
+    })
+
+  const nestings: [string, NonNullable<Features['savepoints']>][] = []
+  if (savepoints !== undefined) nestings.push(['outbox.transaction', (tx, work) => shop.outbox.transaction(tx, work)])
+  if (savepoints !== undefined && sharesHandle !== true) nestings.push(['the library', savepoints])
+  for (const [name, nest] of nestings) {
+    it(`ends with a savepoint of ${name}, while its transaction continues`, async () => {
+      await transaction(async (tx) => {
+        for (const id of [1, 2]) {
+          let kept: unknown
+          await nest(tx, async (inner) => {
+            await shop.library.insertOrder((kept = inner), id)
+            if (id === 2) throw reason
+          }).catch((error: unknown) => expect(error).toBe(reason))
+          await expectEnded(kept)
+        }
+        await shop.library.insertOrder(tx, 3)
+      })
+      expect(await orderIds(shop)).toEqual([1, 3])
+    })
+
+    it(`ends in a savepoint of ${name} that outlives its transaction`, async () => {
+      const [entered, next] = [gate(), gate()]
+      let nested: Promise<unknown> | undefined
+      const failed = transaction(async (tx) => {
+        nested = nest(tx, async (inner) => {
+          entered.open()
+          await next.opened
+          await shop.library.insertOrder(inner, 99)
+        })
+        await entered.opened
+        throw reason
+      })
+      await expect(failed).rejects.toBe(reason)
+      await transaction(async (tx) => {
+        next.open()
+        await expect(nested).rejects.toThrow()
+        await shop.library.insertOrder(tx, 1)
+      })
+      expect(await orderIds(shop)).toEqual([1])
+    })
+  }
+
+  it('leaves no place of the pool taken if the connection breaks at BEGIN', async () => {
+    const url = new URL(shop.url)
+    await using proxy = await startProxy(Number(url.port))
+    url.port = String(proxy.port)
+    const library = await open(url.href, 1)
+    const write = (id: number): Promise<unknown> =>
+      library.client.transaction(library.db, (tx) => library.insertOrder(tx, id))
+    await write(1)
+    proxy.freeze()
+    const refused = expect(write(2)).rejects.toThrow()
+    // A round trip of another session, so that BEGIN is in flight.
+    await shop.admin.query('select 1')
+    proxy.reset()
+    proxy.thaw()
+    await refused
+    await write(3)
+    expect(await orderIds(shop)).toEqual([1, 3])
+    await library.close()
+  })
+}
