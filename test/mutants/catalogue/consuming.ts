@@ -34,9 +34,9 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'late-handler-keeps-its-session',
     breaks: 'A handler that outlives its timeout writes without a transaction.',
-    file: transaction,
-    text: 'client.revocable?.(tx, () => isOver) ?? tx',
-    becomes: 'tx',
+    file: core('clients/guard-pg.ts'),
+    text: 'const real = client as { query: Call }',
+    becomes: 'const real = client as { query: Call }; scope = { ...scope, isOver: () => false }',
     test: effects('lets no statement of a handler take effect after its timeout'),
   },
   {

@@ -7,7 +7,7 @@ import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-sessi
 import { lentSessions } from './lent-sessions.ts'
 import { type Begin, beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
-import { isPgPool, reclaimEnded } from './pg-pool.ts'
+import { isPgPool, type PgPool } from './pg-pool.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
 
@@ -60,11 +60,7 @@ export function fromDrizzle<D extends DrizzleDb>(
       behindHandle(tx)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction(given, work) {
-      const { $client: pool } = given as { readonly $client?: unknown }
-      if (isPgPool(pool)) reclaimEnded(pool)
-      return libraryTransaction(beginner(given, 'transaction'), { calls, work, guard, check })
-    },
+    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',
@@ -81,6 +77,39 @@ interface Parts {
 }
 
 const changed = (original: object, members: object): object => Object.assign(Object.create(original) as object, members)
+
+/** Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. */
+function beginOn<Tx>(given: object): Begin<Tx> {
+  // The result of `withReplicas` passes its transactions on.
+  const db: Parts = (given as { readonly $primary?: object }).$primary ?? given
+  const { session } = db
+  const pool = session?.client
+  if (session === undefined || !isPgPool(pool)) return beginner(given, 'transaction')
+  return async (work) => {
+    const held: { release?: (destroy: true) => void } = {}
+    async function connect(): Promise<object> {
+      const client = await (pool as PgPool).connect()
+      held.release = client.release.bind(client)
+      return client
+    }
+    const lending = changed(db, { session: changed(session, { client: changed(pool, { connect }) }) })
+    try {
+      return await beginner<Tx>(
+        lending,
+        'transaction',
+      )((tx) => {
+        delete held.release
+        return work(tx)
+      })
+    } finally {
+      try {
+        held.release?.(true)
+      } catch {
+        // This version of Drizzle has released it.
+      }
+    }
+  }
+}
 
 /** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
 const guard: Guard = (tx, scope) => {

@@ -33,7 +33,9 @@ interface Internals {
 interface Controlled extends KyselyTransaction {
   readonly isCommitted: boolean
   readonly isRolledBack: boolean
+  /** MikroORM sets these two on a savepoint. It names the next one by the index. */
   readonly savepointName?: string
+  readonly index?: number
   savepoint(name: string): { execute(): Promise<Controlled> }
 }
 
@@ -139,6 +141,7 @@ function guardControlled(trx: Controlled, savepointName: string | undefined, out
   return Object.defineProperties(handle, {
     isCommitted: { get: () => trx.isCommitted },
     isRolledBack: { get: () => trx.isRolledBack },
+    ...(trx.index !== undefined && { index: { value: trx.index } }),
     ...(savepointName !== undefined && { savepointName: { value: savepointName } }),
   })
 }

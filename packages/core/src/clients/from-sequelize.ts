@@ -73,7 +73,8 @@ export function fromSequelize<S extends SequelizeDb>(
       if (isFinished(tx)) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction(db, work) {
+    async transaction(db, work) {
+      if (isTransaction(db) && isFinished(db)) throw notInTransaction(calls)
       // A savepoint, inside a transaction of the caller.
       const options = isTransaction(db) ? { transaction: db } : {}
       const given: object = isTransaction(db) ? sequelize : db
@@ -81,6 +82,7 @@ export function fromSequelize<S extends SequelizeDb>(
       return libraryTransaction((run) => on.transaction(options, (tx) => run(tx).finally(() => endSavepoints(tx))), {
         calls,
         work,
+        guard,
         check,
       })
     },
@@ -105,18 +107,24 @@ function isFinished(transaction: SequelizeTransaction): boolean {
   return (transaction as { readonly finished?: unknown }).finished !== undefined
 }
 
-/**
- * A savepoint of Sequelize does not notice the end of its transaction. It would continue on a connection that is back in the pool,
- * and one that begins late would send its ROLLBACK TO there.
- */
-function endSavepoints(transaction: object): void {
-  const { savepoints = [] } = transaction as { readonly savepoints?: { finished?: string }[] }
-  for (const each of savepoints) {
-    each.finished ??= 'rollback'
-    endSavepoints(each)
+const savepointsOf = (transaction: object): SequelizeTransaction[] =>
+  (transaction as { readonly savepoints?: SequelizeTransaction[] }).savepoints ?? []
+
+/** Sequelize refuses late statements. But a savepoint that begins late would send its ROLLBACK TO, and undo other work. */
+function guard<Tx extends SequelizeTransaction>(transaction: Tx): Tx {
+  const savepoints = savepointsOf(transaction)
+  savepoints.push = (savepoint) => {
+    if (isFinished(transaction)) throw notInTransaction(calls)
+    return Array.prototype.push.call(savepoints, guard(savepoint))
   }
-  savepoints.push = () => {
-    throw notInTransaction(calls)
+  return transaction
+}
+
+/** A savepoint does not notice the end of its transaction. It would continue on a connection that is back in the pool. */
+function endSavepoints(transaction: object): void {
+  for (const each of savepointsOf(transaction)) {
+    if (!isFinished(each)) Object.assign(each, { finished: 'rollback' })
+    endSavepoints(each)
   }
 }
 

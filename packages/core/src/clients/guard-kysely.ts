@@ -35,15 +35,17 @@ export const guardKysely: Guard = (tx, scope) => {
   if (executor === undefined) return tx
   const { failed } = scope
   const guarded = executor.withConnectionProvider({
-    provideConnection: (use, ...rest) =>
-      executor.provideConnection(
-        (connection) => {
-          const used = use(guardConnection(connection, scope))
-          // A stream or `startTransaction` keeps the connection until its caller ends it, which a failed caller never does.
-          return failed === undefined || failed.aborted ? used : orAbort(used, failed)
-        },
-        ...rest,
-      ),
+    provideConnection(use, ...rest) {
+      // A handler's statement that was started in time may still run: the consumer's check before the commit waits behind it.
+      const isInTime = scope.user === 'handler' && !scope.isOver()
+      const turn = isInTime ? { ...scope, isOver: () => failed?.aborted === true } : scope
+      function lend(connection: Connection): Promise<unknown> {
+        const used = use(guardConnection(connection, turn))
+        // A stream or `startTransaction` keeps the connection until its caller ends it, which a failed caller never does.
+        return failed === undefined || failed.aborted ? used : orAbort(used, failed)
+      }
+      return executor.provideConnection(lend, ...rest)
+    },
   })
   // Kysely would refuse it first, with an error that has no code.
   const execute = guarded.executeQuery.bind(guarded)

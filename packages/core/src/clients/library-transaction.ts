@@ -43,8 +43,9 @@ export async function libraryTransaction<Tx extends object, T>(
   try {
     return await begin((tx) => {
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
-        const result = await work(guard?.(tx, scope) ?? tx)
-        if (!over) await check(tx)
+        const handle = guard?.(tx, scope) ?? tx
+        const result = await work(handle)
+        if (!over) await check(handle)
         return result
       })
       return new Promise((resolve, reject) => {

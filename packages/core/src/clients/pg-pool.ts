@@ -48,8 +48,8 @@ function takesIdleClients(pool: PgPool & { waitingCount?: number; listenerCount?
 }
 
 /**
- * From now on, a client whose connection ends gives up its place in the pool. Drizzle never releases a client whose BEGIN failed,
- * and MikroORM 7 none whose BEGIN or ROLLBACK failed.
+ * From now on, a client whose connection ends gives up its place in the pool. MikroORM 7 never releases a client whose BEGIN or
+ * ROLLBACK failed, and does not show which one that is.
  */
 export function reclaimEnded(given: PgPool): void {
   const pool = given as Partial<Pick<EventEmitter, 'on' | 'listeners'>>

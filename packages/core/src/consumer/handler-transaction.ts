@@ -94,7 +94,9 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     if (answerOf(cause) !== undefined) return failureOf(cause)
     if (signal.reason instanceof DeadlineError) return afterTimeout()
     if (sqlState(cause) === failedBefore && !signal.aborted) return failureOf(unusable())
-    const isEnded = step === 'disconnected' || (step !== 'failed' && isConnectionLost(cause))
+    // A library also ends early, with any error, when a handler calls its `rollback`.
+    const isOfLibrary = step === 'committing' || (step === 'handling' && client.saysConnectionLost !== undefined)
+    const isEnded = step === 'disconnected' || (isOfLibrary && isConnectionLost(cause))
     return isEnded || signal.aborted || passing.has(sqlState(cause)) ? { kind: 'transient', cause } : failureOf(cause)
   }
 

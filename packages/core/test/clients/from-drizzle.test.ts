@@ -1,7 +1,9 @@
+import { freshDatabase } from '@inorder/harness'
 import { sql } from 'drizzle-orm'
 import { drizzle, type NodePgDatabase } from 'drizzle-orm/node-postgres'
 import { bigint, pgTable } from 'drizzle-orm/pg-core'
 import { drizzle as drizzleJs, type PostgresJsDatabase } from 'drizzle-orm/postgres-js'
+import pg from 'pg'
 import postgres from 'postgres'
 import { expect, it } from 'vitest'
 import { fromDrizzle } from '../../src/clients/from-drizzle.ts'
@@ -35,6 +37,17 @@ function onPg(url: string, max: number): Promise<Library> {
 }
 
 clientPromises('Drizzle on pg', { sessions: 'own', savepoints, lazyInsert }, onPg)
+
+it('Drizzle: a client whose BEGIN fails on a sound connection leaves the pool', async () => {
+  const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 1 })
+  const db = drizzle(pool)
+  const leaked = await pool.connect()
+  await expect(leaked.query('begin; select 1 / 0')).rejects.toThrow('division by zero')
+  leaked.release()
+  await expect(fromDrizzle(db).transaction(db, () => Promise.resolve())).rejects.toThrow('begin')
+  expect(pool.totalCount).toBe(0)
+  await pool.end()
+})
 
 it('Drizzle: a relational query ends with its transaction', async () => {
   await using shop = await openShop(onPg)

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { fromKysely } from '../../src/clients/from-kysely.ts'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import { clientPromises } from './client-promises.ts'
-import { event, type Library, openShop, patientPool } from './library.ts'
+import { consume, event, type Library, openShop, orderIds, patientPool } from './library.ts'
 
 interface Tables {
   orders: { id: number }
@@ -67,6 +67,17 @@ for (const [name, kysely] of [
       await expect(shop.outbox.enqueue(trx, event)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
       expect(await shop.take()).toMatchObject({ events: 1 })
     })
+  })
+
+  it(`${name}: statements that a writer or a handler has started commit, although they are not awaited`, async () => {
+    await using shop = await openShop(open, 8)
+    const started: Promise<unknown>[] = []
+    const start = (tx: unknown, ids: number[]) => started.push(...ids.map((id) => shop.library.insertOrder(tx, id)))
+    await shop.outbox.transaction(shop.library.db, (tx) => Promise.resolve(start(tx, [1, 2, 3])))
+    await using consumer = await consume(shop, ['a1'], (_, { tx }) => start(tx, [4, 5, 6]))
+    await consumer.drain()
+    await Promise.all(started)
+    expect(await orderIds(shop)).toEqual([1, 2, 3, 4, 5, 6])
   })
 
   it(`${name}: a stream works in a transaction, and does not keep it from rolling back`, async () => {

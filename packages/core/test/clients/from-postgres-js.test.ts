@@ -1,8 +1,12 @@
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
 import { fileURLToPath } from 'node:url'
 import older from 'postgres'
 import newer from 'postgres-4'
+import { expect, it } from 'vitest'
 import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { clientPromises } from './client-promises.ts'
+import { type Library, openShop, orderIds } from './library.ts'
 
 const inside = (tx: unknown): older.TransactionSql => tx as older.TransactionSql
 
@@ -12,7 +16,21 @@ const inNewer = (tx: unknown): newer.TransactionSql => tx as newer.TransactionSq
 for (const [name, postgres] of [
   ['postgres.js 3', older],
   ['postgres.js 4', newer as unknown as typeof older],
-] as const)
+] as const) {
+  function open(url: string, max: number): Promise<Library> {
+    const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
+    return Promise.resolve({
+      client: fromPostgresJs(sql, postgres),
+      alone: fromPostgresJs(sql),
+      db: sql,
+      begin: (work) => sql.begin((tx) => work(tx)),
+      insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
+      run: (tx, text) => inside(tx).unsafe(text),
+      outside: { sql: ['NOT_A_TRANSACTION', sql] },
+      close: () => sql.end({ timeout: 1 }),
+    })
+  }
+
   clientPromises(
     name,
     {
@@ -39,17 +57,19 @@ for (const [name, postgres] of [
         return () => query
       },
     },
-    (url, max) => {
-      const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
-      return Promise.resolve({
-        client: fromPostgresJs(sql, postgres),
-        alone: fromPostgresJs(sql),
-        db: sql,
-        begin: (work) => sql.begin((tx) => work(tx)),
-        insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
-        run: (tx, text) => inside(tx).unsafe(text),
-        outside: { sql: ['NOT_A_TRANSACTION', sql] },
-        close: () => sql.end({ timeout: 1 }),
-      })
-    },
+    open,
   )
+
+  it.each<[string, (tx: older.TransactionSql) => Promise<unknown>]>([
+    ['a cursor', (tx) => Readable.from(tx`insert into orders values (1) returning id`.cursor()).toArray()],
+    ['COPY', async (tx) => pipeline(Readable.from(['1\n']), await tx`copy orders from stdin`.writable())],
+  ])(`${name}: %s works until the end of its transaction, and then fails`, async (_, use) => {
+    await using shop = await openShop(open)
+    const [kept] = await shop.outbox.transaction(
+      shop.library.db,
+      async (tx) => [inside(tx), await use(inside(tx))] as const,
+    )
+    await expect(use(kept)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    expect(await orderIds(shop)).toEqual([1])
+  })
+}

@@ -1,5 +1,6 @@
 import { startProxy } from '@inorder/harness'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { createInbox, type Inbox } from '../../src/consume/inbox.ts'
 import { createOutbox } from '../../src/outbox.ts'
 import { gate } from '../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'
@@ -9,9 +10,12 @@ const reason = new Error('no stock')
 /** A handle works as long as its transaction or savepoint, and no longer. */
 export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, detour, lazyInsert }: Features): void {
   let shop: Shop
+  let inbox: Inbox<unknown>
   beforeAll(async () => {
     // With one connection, a late statement would reach the next transaction.
     shop = await openShop(open, 1)
+    inbox = createInbox({ client: shop.library.client })
+    await inbox.migrate()
   })
   beforeEach(async () => void (await shop.take()))
   afterAll(() => shop[Symbol.asyncDispose]())
@@ -62,10 +66,17 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     expect(await shop.take()).toEqual({ orders: 0, events: 1 })
   })
 
-  it('is accepted by a second outbox', async () => {
+  it('is accepted by a second outbox and by an inbox', async () => {
     await using second = createOutbox({ client: shop.library.client })
-    await transaction((tx) => second.enqueue(tx, event))
+    const claim = { consumer: 'billing', eventId: crypto.randomUUID() }
+    await transaction((tx) => inbox.processOnce(tx, claim, () => second.enqueue(tx, event)))
     expect(await shop.take()).toMatchObject({ events: 1 })
+  })
+
+  it('returns promises that wait for the commit', async () => {
+    const committed = gate()
+    const [kept] = await transaction(() => Promise.resolve([committed.opened]))
+    expect(kept).toBe(committed.opened)
   })
 
   it('lets a writer run its own COMMIT', async () => {
@@ -85,9 +96,11 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     })
 
   if (lazyInsert !== undefined)
-    it('runs the queries of an array that the work returns', async () => {
+    it('runs the queries of an array that the work or an effect returns', async () => {
       await transaction((tx) => Promise.resolve([lazyInsert(tx, 1), lazyInsert(tx, 2)]))
-      expect(await orderIds(shop)).toEqual([1, 2])
+      const claim = { consumer: 'billing', eventId: crypto.randomUUID() }
+      await transaction((tx) => inbox.processOnce(tx, claim, () => Promise.resolve([lazyInsert(tx, 3)])))
+      expect(await orderIds(shop)).toEqual([1, 2, 3])
     })
 
   const nestings: [string, NonNullable<Features['savepoints']>][] = []
@@ -107,6 +120,22 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
         await shop.library.insertOrder(tx, 3)
       })
       expect(await orderIds(shop)).toEqual([1, 3])
+    })
+
+    it(`undoes all of a savepoint of ${name} in which another one has failed`, async () => {
+      const failing = (tx: unknown, id: number, more?: (inner: unknown) => Promise<void>): Promise<void> =>
+        expect(
+          nest(tx, async (inner) => {
+            await shop.library.insertOrder(inner, id)
+            await more?.(inner)
+            throw reason
+          }),
+        ).rejects.toBe(reason)
+      await transaction(async (tx) => {
+        await shop.library.insertOrder(tx, 1)
+        await failing(tx, 2, (inner) => failing(inner, 3))
+      })
+      expect(await orderIds(shop)).toEqual([1])
     })
 
     it(`ends in a savepoint of ${name} that outlives its transaction`, async () => {

@@ -2,8 +2,11 @@ import type { SqlEntityManager } from '@mikro-orm/postgresql'
 import type { NodePgDatabase } from 'drizzle-orm/node-postgres'
 import type { Knex } from 'knex'
 import type { Kysely, Transaction as KyselyTransaction } from 'kysely'
+import type * as kysely from 'kysely-0.29'
+import type { SqlEntityManager as NewerEntityManager } from 'mikro-orm-postgresql-7'
 import type pg from 'pg'
 import type { Sql, TransactionSql } from 'postgres'
+import type * as newer from 'postgres-4'
 import type { Sequelize, Transaction as SequelizeTransaction } from 'sequelize'
 import type { DataSource, EntityManager, QueryRunner } from 'typeorm'
 import { describe, expectTypeOf, it } from 'vitest'
@@ -51,6 +54,11 @@ describe('the handle that outbox.transaction gives', () => {
     expectTypeOf<Given<TypeOrmClient>>().toEqualTypeOf<EntityManager>()
     expectTypeOf<Given<MikroOrmClient>>().toEqualTypeOf<SqlEntityManager>()
     expectTypeOf<Given<SequelizeClient>>().toEqualTypeOf<SequelizeTransaction>()
+    expectTypeOf<Given<ReturnType<typeof fromPostgresJs<newer.Sql>>>>().toEqualTypeOf<newer.TransactionSql>()
+    expectTypeOf<Given<ReturnType<typeof fromKysely<kysely.Kysely<Tables>>>>>().toEqualTypeOf<
+      kysely.Transaction<Tables>
+    >()
+    expectTypeOf<Given<ReturnType<typeof fromMikroOrm<NewerEntityManager>>>>().toEqualTypeOf<NewerEntityManager>()
     // Two types that could not be resolved are equal as well.
     expectTypeOf<Given<KnexClient> | Given<DrizzleClient> | Given<MikroOrmClient>>().not.toBeAny()
     expectTypeOf<Given<PostgresJsClient> | Given<TypeOrmClient> | Given<SequelizeClient>>().not.toBeAny()

@@ -83,6 +83,15 @@ describe('a handler that fails', () => {
         tx.query('create table late (n int unique deferrable initially deferred); insert into late values (1), (1)'),
       /duplicate key/,
     ],
+    [
+      'makes its COMMIT too slow',
+      (_, { tx }) =>
+        tx.query(`create table slow (n int);
+create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(3); raise no_data; end';
+create constraint trigger slow after insert on slow initially deferred for each row execute function slow();
+insert into slow values (1)`),
+      /within 1000 ms/,
+    ],
     ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 1000 ms/],
     ['never ends', () => never, /within 1000 ms/],
     ['hangs after a failed statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => never), /within 1000 ms/],
