@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { SqlClient } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { libraryTransaction } from './library-transaction.ts'
@@ -115,6 +116,9 @@ function guard<Tx extends SequelizeTransaction>(transaction: Tx): Tx {
   const savepoints = savepointsOf(transaction)
   savepoints.push = (savepoint) => {
     if (isFinished(transaction)) throw notInTransaction(calls)
+    // Sequelize gives savepoints of different levels one name, so the rollback of the outer one would stop at the inner one.
+    const name = randomUUID()
+    Object.defineProperty(savepoint, 'name', { get: () => name, set: ignore })
     return Array.prototype.push.call(savepoints, guard(savepoint))
   }
   return transaction

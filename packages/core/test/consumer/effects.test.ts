@@ -87,7 +87,7 @@ describe('a handler that fails', () => {
       'makes its COMMIT too slow',
       (_, { tx }) =>
         tx.query(`create table slow (n int);
-create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(3); raise no_data; end';
+create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(3); raise no_data_found; end';
 create constraint trigger slow after insert on slow initially deferred for each row execute function slow();
 insert into slow values (1)`),
       /within 1000 ms/,
