@@ -61,8 +61,7 @@ export const guardPg: Guard = (client, scope) => {
 /** Fails a request where its caller expects the error. */
 function refuse(request: Request, callback: Callback | undefined, { calls }: Scope): unknown {
   const error = notInTransaction(calls)
-  if (request.submit === undefined)
-    return callback === undefined ? Promise.reject(error) : process.nextTick(callback, error)
+  if (request.submit === undefined) return failWith(error, callback)
   // Without a listener the error would end the process. A later reader still gets it.
   request.on?.('error', ignore)
   process.nextTick(() => {
@@ -90,10 +89,13 @@ function abandon(request: Request, error: Error): void {
   Object.assign(request, { submit: () => error })
   if (request.destroy !== undefined) return void request.destroy(error)
   cursor.close(ignore)
-  Object.assign(cursor, {
-    read: (_: number, callback?: Callback) =>
-      callback === undefined ? Promise.reject(error) : process.nextTick(callback, error),
-  })
+  Object.assign(cursor, { read: (_: number, callback?: Callback) => failWith(error, callback) })
+}
+
+function failWith(error: Error, callback: Callback | undefined): Promise<never> | undefined {
+  if (callback === undefined) return Promise.reject(error)
+  process.nextTick(callback, error)
+  return undefined
 }
 
 function ignore(): void {}

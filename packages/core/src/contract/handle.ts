@@ -21,5 +21,5 @@ const isLazy = (value: unknown): boolean => isThenable(value) && (!(value instan
 export async function resultOf<T>(returned: T | PromiseLike<T>): Promise<T> {
   const result = await returned
   const hasQueries = Array.isArray(result) && result.some(result === returned ? isThenable : isLazy)
-  return hasQueries ? (Promise.all(result) as Promise<T>) : result
+  return hasQueries ? Promise.all(result) : result
 }

@@ -17,7 +17,9 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     inbox = createInbox({ client: shop.library.client })
     await inbox.migrate()
   })
-  beforeEach(async () => void (await shop.take()))
+  beforeEach(async () => {
+    await shop.take()
+  })
   afterAll(() => shop[Symbol.asyncDispose]())
 
   const transaction = <T>(work: (tx: unknown) => Promise<T>): Promise<T> =>
@@ -168,12 +170,11 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     const write = (id: number): Promise<unknown> =>
       library.client.transaction(library.db, (tx) => library.insertOrder(tx, id))
     await write(1)
-    proxy.freeze()
+    proxy.holdBack()
     const refused = expect(write(2)).rejects.toThrow()
-    // A round trip of another session, so that BEGIN is in flight.
-    await shop.admin.query('select 1')
+    const begun = `select from pg_stat_activity where datname = current_database() and state = 'idle in transaction'`
+    await expect.poll(async () => (await shop.admin.query(begun)).rowCount).toBe(1)
     proxy.reset()
-    proxy.thaw()
     await refused
     await write(3)
     expect(await orderIds(shop)).toEqual([1, 3])
