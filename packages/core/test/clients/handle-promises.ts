@@ -170,11 +170,12 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     const write = (id: number): Promise<unknown> =>
       library.client.transaction(library.db, (tx) => library.insertOrder(tx, id))
     await write(1)
-    proxy.holdBack()
+    proxy.dropReplies = true
     const refused = expect(write(2)).rejects.toThrow()
     const begun = `select from pg_stat_activity where datname = current_database() and state = 'idle in transaction'`
     await expect.poll(async () => (await shop.admin.query(begun)).rowCount).toBe(1)
     proxy.reset()
+    proxy.dropReplies = false
     await refused
     await write(3)
     expect(await orderIds(shop)).toEqual([1, 3])
