@@ -1,4 +1,4 @@
-import { behindHandle, resultOf } from '../contract/handle.ts'
+import { refuseEnded, resultOf } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
 import { fromPg } from './from-pg.ts'
 import { guardPg } from './guard-pg.ts'
@@ -57,7 +57,7 @@ export function fromDrizzle<D extends DrizzleDb>(
       // Only a transaction can be rolled back.
       if (typeof (tx as Partial<DrizzleTransaction>).rollback !== 'function')
         throw notATransaction(calls, 'db itself, whose statements run on any connection')
-      behindHandle(tx)
+      refuseEnded(tx)
       return guardedSession(textQuery(tx), calls)
     },
     transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check }),

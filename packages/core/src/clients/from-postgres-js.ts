@@ -1,4 +1,4 @@
-import { behindHandle } from '../contract/handle.ts'
+import { refuseEnded } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector, SqlSession } from '../contract/sql-client.ts'
 import { guardPostgresJs as guard } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
@@ -67,7 +67,7 @@ function session(tx: PostgresJsTransaction): SqlSession {
   // In version 4 a transaction has `begin` too.
   if ('begin' in tx && !('savepoint' in tx))
     throw notATransaction(calls, 'sql itself, whose statements run on any connection')
-  behindHandle(tx)
+  refuseEnded(tx)
   return guardedSession(textQuery(tx), calls)
 }
 

@@ -1,5 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
-import { behindHandle, resultOf } from '../contract/handle.ts'
+import { refuseEnded, resultOf } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
@@ -46,7 +46,7 @@ export function fromPrisma<P extends PrismaDb>(
       const { $queryRawUnsafe, $connect } = (tx as Partial<Record<keyof PrismaTransaction, unknown>> | null) ?? {}
       if (typeof $queryRawUnsafe !== 'function') throw notATransaction(calls, 'something without $queryRawUnsafe')
       if ($connect !== undefined) throw notATransaction(calls, 'prisma itself, whose statements run on any connection')
-      behindHandle(tx)
+      refuseEnded(tx)
       return guardedSession(textQuery(tx), calls)
     },
     transaction(db, work) {
@@ -74,7 +74,7 @@ function withSavepoints<Tx extends object>(tx: Tx, scope: Scope): Tx {
   })
 }
 
-/** Its methods and those of its models reject after the end. Prisma lets no code see a query when it starts. */
+/** After the end, its methods and those of its models reject when they are called. A query has no hook for its start. */
 const guardSavepoint: Guard = (tx, scope) => {
   const refusing = <T extends object>(owner: T, levels: number): T =>
     new Proxy(owner, {

@@ -1,5 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
-import { behindHandle } from '../contract/handle.ts'
+import { behindHandle, refuseEnded } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
 import { endOf } from './ending-statement.ts'
 import { fromPg } from './from-pg.ts'
@@ -65,7 +65,7 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       const runner = runnerOf(tx)
       if (runner === undefined)
         throw notATransaction(calls, 'something without a query runner, whose statements run on any connection')
-      behindHandle(tx)
+      refuseEnded(tx)
       // A runner also releases itself when its connection breaks. Its first statement then fails with the cause.
       if (!runner.isTransactionActive) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)

@@ -19,8 +19,8 @@ export function guardedSession(query: TextQuery, calls: Calls): SqlSession {
     try {
       await query(markStatement.text, markStatement.values)
     } catch (error) {
-      // Not an error of the server: the library knows that the transaction or its connection has ended.
       if (error instanceof OutboxError) throw error
+      // Not an error of the server: the library knows that the transaction or its connection has ended.
       throw sqlState(error) === undefined ? notInTransaction(calls, error) : explainStatement(error, calls)
     }
   }

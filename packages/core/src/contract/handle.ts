@@ -9,6 +9,11 @@ export function behindHandle<Tx>(tx: Tx): Tx {
   return (tx as { readonly [realHandle]?: Tx } | null | undefined)?.[realHandle] ?? tx
 }
 
+/** @throws OutboxError NOT_IN_TRANSACTION if `tx` is a handle that has ended. */
+export function refuseEnded(tx: unknown): void {
+  behindHandle(tx)
+}
+
 const isThenable = (value: unknown): boolean => typeof (value as { then?: unknown } | null)?.then === 'function'
 
 /** A query that runs only when it is awaited. That of postgres.js is a promise with a `handler`. */

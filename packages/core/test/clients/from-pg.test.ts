@@ -9,10 +9,12 @@ import Cursor from 'pg-cursor'
 import QueryStream from 'pg-query-stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import { behindHandle } from '../../src/contract/handle.ts'
 import { createOutbox } from '../../src/outbox.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 import { clientPromises } from './client-promises.ts'
+import { handlerPromises } from './handler-promises.ts'
 import { consume, event, type Library, openShop, patientPool } from './library.ts'
 
 const inside = (tx: unknown): pg.PoolClient => tx as pg.PoolClient
@@ -59,6 +61,24 @@ clientPromises(
   },
   open,
 )
+
+for (const guard of ['revocable', 'the server'])
+  describe(`a client of your own, guarded by ${guard}: the handler of a consumer`, () => {
+    async function openOwn(url: string, max: number): Promise<Library> {
+      const library = await open(url, max)
+      const { client: base } = library
+      const client: Library['client'] = {
+        name: 'own',
+        connect: () => base.connect(),
+        session: (tx) => base.session(tx),
+        // Without `revocable`, only its own handle can refuse the late statements of a handler that has failed.
+        transaction: (db, work) => base.transaction(db, (tx) => work(guard === 'revocable' ? behindHandle(tx) : tx)),
+        ...(guard === 'revocable' && { revocable: (tx, isOver) => base.revocable?.(tx, isOver) }),
+      }
+      return { ...library, client }
+    }
+    handlerPromises(openOwn, { sessions: 'own', ...(guard === 'the server' && { isUnguarded: true }) })
+  })
 
 describe('pg: the handle of a transaction', () => {
   const series = 'select generate_series(1, 1000) n'
