@@ -117,7 +117,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     return { kind: 'rejected', cause: tooSlow(timeoutMs) }
   }
 
-  // Knex resolves as soon as a handler calls `rollback()`.
+  // Some libraries resolve as soon as a handler calls `rollback()`.
   const ended = (async () => client.transaction(client.isolate?.(db) ?? db, work))().then(
     () => (step === 'committing' ? undefined : failureOf(unusable())),
     failureAfter,
