@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto'
 import type { SqlClient } from '../contract/sql-client.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
 import { type Calls, notATransaction, notInTransaction } from './refusals.ts'
 
@@ -66,17 +68,24 @@ export function fromSequelize<S extends SequelizeDb>(
   return {
     name: 'sequelize',
     maxSessions: sequelize.config.pool?.max ?? defaultPoolMax,
+    saysConnectionLost,
     session(tx) {
       if (!isTransaction(tx)) throw notATransaction(calls, 'something that is not a transaction')
       if (isFinished(tx)) throw notInTransaction(calls)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction(db, work) {
+    async transaction(db, work) {
+      if (isTransaction(db) && isFinished(db)) throw notInTransaction(calls)
       // A savepoint, inside a transaction of the caller.
       const options = isTransaction(db) ? { transaction: db } : {}
       const given: object = isTransaction(db) ? sequelize : db
       const on = given as { transaction: BeginWith<SequelizeTransactionOf<S>> }
-      return libraryTransaction((run) => on.transaction(options, run), { work, check })
+      return libraryTransaction((run) => on.transaction(options, (tx) => run(tx).finally(() => endSavepoints(tx))), {
+        calls,
+        work,
+        guard,
+        check,
+      })
     },
     async connect() {
       const client = (await connectionManager.getConnection({ type: 'write' })) as PgConnection
@@ -97,6 +106,30 @@ function isTransaction(value: unknown): value is SequelizeTransaction {
 /** The value is `commit` or `rollback` as soon as that is sent. */
 function isFinished(transaction: SequelizeTransaction): boolean {
   return (transaction as { readonly finished?: unknown }).finished !== undefined
+}
+
+const savepointsOf = (transaction: object): SequelizeTransaction[] =>
+  (transaction as { readonly savepoints?: SequelizeTransaction[] }).savepoints ?? []
+
+/** Sequelize refuses late statements. But a savepoint that begins late would send its ROLLBACK TO, and undo other work. */
+function guard<Tx extends SequelizeTransaction>(transaction: Tx): Tx {
+  const savepoints = savepointsOf(transaction)
+  savepoints.push = (savepoint) => {
+    if (isFinished(transaction)) throw notInTransaction(calls)
+    // Sequelize gives savepoints of different levels one name, so the rollback of the outer one would stop at the inner one.
+    const name = randomUUID()
+    Object.defineProperty(savepoint, 'name', { get: () => name, set: ignore })
+    return Array.prototype.push.call(savepoints, guard(savepoint))
+  }
+  return transaction
+}
+
+/** A savepoint does not notice the end of its transaction. It would continue on a connection that is back in the pool. */
+function endSavepoints(transaction: object): void {
+  for (const each of savepointsOf(transaction)) {
+    if (!isFinished(each)) Object.assign(each, { finished: 'rollback' })
+    endSavepoints(each)
+  }
 }
 
 function ignore(): void {}
