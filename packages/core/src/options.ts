@@ -39,6 +39,8 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   readonly maxPayloadBytes?: number
   /** Encodes a payload that is neither bytes nor null. Default: strict JSON. */
   readonly serialize?: Serialize
+  /** The `logger` of its relays. Default: none. */
+  readonly logger?: Logger
   /**
    * Every event that may be enqueued, from `defineEvents`: its schema, key and topic. Default: any event, with topic
    * and key in the call. Costs two validations of each event, one of them of the stored bytes.
@@ -201,6 +203,7 @@ const outboxTable: OptionTable = {
   events: objectOption('definitions', 'parse', 'decode'),
   serializeWrites: flagOption(),
   traceContext: functionOption(),
+  logger: loggerOption(),
 }
 
 const retryTable: OptionTable = {

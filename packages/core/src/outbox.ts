@@ -147,10 +147,11 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     },
     wake,
     relay(given) {
+      const own = readRelayOptions(given)
       const relay = createRelay({
         client,
         names,
-        settings: readRelayOptions(given),
+        settings: { ...own, logger: own.logger ?? settings.logger },
         sender,
         onRunning(running, toRelay) {
           if (running) relays.set(relay, toRelay)

@@ -1,7 +1,7 @@
 import { late, within } from '../connection/pace.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { orAbort } from '../contract/first-abort.ts'
-import { resultOf } from '../contract/handle.ts'
+import { isBuilder, resultOf } from '../contract/handle.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { withCauses } from '../contract/reason-of.ts'
 import type { SqlClient, Statement } from '../contract/sql-client.ts'
@@ -86,6 +86,8 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
       const returned = await resultOf(handle(tx))
       // It has forgotten to throw its error.
       if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
+      if ([returned].flat().some(isBuilder))
+        throw new Error('The handler returned a query builder, which has not run. Call its execute(), and await that')
     }
   }
 

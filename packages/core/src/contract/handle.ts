@@ -28,3 +28,9 @@ export async function resultOf<T>(returned: T | PromiseLike<T>): Promise<T> {
   const hasQueries = Array.isArray(result) && result.some(result === returned ? isThenable : isLazy)
   return hasQueries ? Promise.all(result) : result
 }
+
+/** A query builder of Kysely or TypeORM. It does not run when it is awaited. */
+export function isBuilder(value: unknown): boolean {
+  const { execute, compile, getQuery } = (value ?? {}) as Record<string, unknown>
+  return typeof execute === 'function' && (typeof compile === 'function' || typeof getQuery === 'function')
+}

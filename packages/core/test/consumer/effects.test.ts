@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import { freshDatabase, startProxy } from '@inorder/harness'
+import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
+import { DataSource } from 'typeorm'
 import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import type { ConsumerHandler } from '../../src/consumer/consumer-options.ts'
@@ -53,10 +55,20 @@ describe('three replicas of a consumer', () => {
 })
 
 describe('a handler that fails', () => {
+  // Neither connects.
+  const kysely = new Kysely<{ effects: object }>({ dialect: new PostgresDialect({ pool: new pg.Pool() }) })
+  const typeOrm = new DataSource({ type: 'postgres' })
+
   it.each<[string, ConsumerHandler<Tx>, RegExp]>([
     ['throws', () => Promise.reject(new Error('no stock')), /no stock/],
     ['throws nothing', () => Promise.reject(nothing), /threw nothing/],
     ['returns an error', () => new Error('no stock'), /no stock/],
+    ['returns a builder of Kysely without running it', () => kysely.deleteFrom('effects'), /Call its execute/],
+    [
+      'returns a builder of TypeORM without running it',
+      () => typeOrm.createQueryBuilder().delete(),
+      /Call its execute/,
+    ],
     ['returns permanent', () => permanent('no such customer'), /no such customer/],
     ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
     ['swallows the error of a statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => 0), /statement/],

@@ -1,5 +1,8 @@
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { relayMany } from '../../src/many/relay-many.ts'
+import { createOutbox } from '../../src/outbox.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 
@@ -27,4 +30,22 @@ it('a relay without onSignal warns once that it cannot connect to its broker', a
   expect(warnings).toEqual([
     expect.stringMatching(/^Outbox outbox: test is unavailable: .*ECONNREFUSED redis:\/\/\*\*\*@localhost/),
   ])
+})
+
+it.each(['createOutbox', 'relay', 'relayMany'])('the logger of %s gets the failure of an event', async (owner) => {
+  await using fixture = await outboxFixture()
+  const lines: string[] = []
+  const logger = { warn: () => undefined, error: (text: string) => lines.push(text) }
+  const client = fromPg(fixture.pool)
+  const publisher = testPublisher(() => ({ acknowledged: 0, failure: { kind: 'permanent', cause: 'too large' } }))
+  await using outbox = createOutbox({ client, ...(owner === 'createOutbox' && { logger }) })
+  await outbox.transaction(fixture.pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: {} }))
+  await using relay =
+    owner === 'relayMany'
+      ? relayMany({ outboxes: [{ client }], publisher, logger })
+      : outbox.relay({ publisher, ...(owner === 'relay' && { logger }) })
+  await relay.start()
+  await expect
+    .poll(() => lines)
+    .toEqual([expect.stringMatching(/^Outbox outbox: event 1 \(orders\/a\) failed.*too large/)])
 })
