@@ -17,7 +17,10 @@ const sampledPages = 1600
  * - To count 2 million entries of an index takes seconds.
  * - The planner's own estimate is as old as the last ANALYZE: after one of the empty table it is 0.
  */
-export function estimatePublishedStatement(names: Names, { isInbox = false } = {}): Statement {
+export function estimatePublishedStatement(
+  names: Names,
+  { isInbox = false }: { readonly isInbox?: boolean } = {},
+): Statement {
   const events = names.table('events')
   const pages = `(select greatest(1, pg_relation_size('${events.replaceAll("'", "''")}'::regclass) / current_setting('block_size')::bigint))`
   return {
