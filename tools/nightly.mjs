@@ -20,6 +20,10 @@ runParts('nightly', {
     does: 'the campaign from commit to effect on each broker: -- effects redis',
     run: ['test/chaos/chaos.ts', 'effects'],
   },
+  deployments: {
+    does: 'the campaign that deploys and rolls back versions of a consumer',
+    run: ['test/chaos/chaos.ts', 'deployments'],
+  },
   mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
   newcomer: {
     does: 'the commands of the README and of one example, in a fresh clone',

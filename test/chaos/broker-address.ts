@@ -42,10 +42,12 @@ export async function publisherFor(address: BrokerAddress, name: string): Promis
 }
 
 /** Each broker waits at most 6 s for a silent receiver, so that another replica takes over during a freeze. */
-export async function receiverFor(address: BrokerAddress, topic: string): Promise<Receiver> {
+export async function receiverFor(address: BrokerAddress, topics: readonly string[]): Promise<Receiver> {
+  const [topic = '', ...more] = topics
+  if (more.length > 0 && address.kind !== 'redis') throw new Error('Campaigns receive several topics only from Redis')
   switch (address.kind) {
     case 'redis':
-      return (await load.redis()).redisStreamsReceiver({ url: address.url, stream: topic })
+      return (await load.redis()).redisStreamsReceiver({ url: address.url, stream: topics })
     case 'kafka':
       return (await load.kafka()).kafkaReceiver({
         config: { brokers: [...address.brokers] },

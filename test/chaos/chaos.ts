@@ -1,5 +1,6 @@
 import { available } from '@inorder/harness'
 import { readChaosOptions } from './chaos-options.ts'
+import { runDeploymentsCommand } from './deployments/command.ts'
 import { runEffectsCommand } from './effects/command.ts'
 import { neededServers } from './fixture-options.ts'
 import { judge } from './judge.ts'
@@ -13,6 +14,7 @@ import { runPreset } from './run-preset.ts'
 // `npm run campaign -- NAME`. Exit codes: 0 every promise was kept, 1 one was not, 2 wrong options, 130 interrupted.
 
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
+if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
 
 const list = presets.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join('\n')
 const options = readChaosOptions(process.argv.slice(2), list)

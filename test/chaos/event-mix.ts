@@ -12,6 +12,8 @@ export interface EventMix {
   readonly total: number
   /** Share of events that are scheduled for later, by up to half a second. */
   readonly delayed: number
+  /** Each event of the first topic has one of these types, if there are any. Bulk transactions have none. */
+  readonly types: readonly string[]
 }
 
 /** An event of the mix, with the facts that its writer must remember. */
@@ -29,7 +31,7 @@ export const topics = ['a', 'b', 'c']
 export function mixEvent(
   eventId: string,
   random: Random,
-  { topics: count, keys, hotKeys, total, delayed: later }: EventMix,
+  { topics: count, keys, hotKeys, total, delayed: later, types }: EventMix,
 ): MixedEvent {
   const topic = random.pick(topics.slice(0, count))
   const ordering = random.chance(total) ? 'total' : random.chance(0.04) ? 'none' : 'key'
@@ -41,6 +43,7 @@ export function mixEvent(
     key,
     ordering,
     payload: payloadOf(eventId, random),
+    ...(topic === topics[0] && types.length > 0 ? { type: random.pick(types) } : {}),
     ...(delayed ? { delayMs: random.below(500) } : {}),
   }
   const lane = ordering === 'total' ? 'total' : ordering === 'none' || key === null ? eventId : `${topic}/${key}`

@@ -22,6 +22,8 @@ export interface FixtureOptions {
   readonly total: number
   /** Share of events for later. */
   readonly delayed: number
+  /** Types of the events of the first topic. */
+  readonly types: readonly string[]
   readonly pauseMs: number
   readonly openMs: number
   readonly serializeWrites: boolean
@@ -58,6 +60,7 @@ export const defaultFixture: FixtureOptions = {
   bulkPauseMs: 20_000,
   total: 0.03,
   delayed: 0.08,
+  types: [],
   pauseMs: 25,
   openMs: 150,
   serializeWrites: false,

@@ -1,17 +1,15 @@
 import { setMaxListeners } from 'node:events'
-import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg } from '@inorder/core'
 import { startPostgres } from '@inorder/harness'
 import pg from 'pg'
-import { readBookings } from '../business-rows.ts'
-import type { Placed } from '../causal-order.ts'
 import { defaultFixture, type FixtureOptions } from '../fixture-options.ts'
-import { type Fixture, openFixture, serverSettings } from '../fixture.ts'
+import { openFixture, serverSettings } from '../fixture.ts'
 import { countEach } from '../judge.ts'
 import type { Program } from '../program.ts'
+import { createSteps, readCommitted } from '../steps.ts'
 import { marked, writeMarked } from '../write-marked.ts'
 import { type ConsumerCounts, createConsumers } from './consumers.ts'
-import { breakProcesses, breakServers, type Durations, type FaultParts } from './faults.ts'
+import { breakProcesses, breakServers, type Durations, type FaultParts, version } from './faults.ts'
 import type { EffectsEvidence } from './judge.ts'
 import { consumerName, countAccounted, createTables, poisonHeader, readEffects, readUnhandled } from './tables.ts'
 
@@ -53,29 +51,9 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
   db.on('error', () => undefined)
   await using _db = { [Symbol.asyncDispose]: () => db.end() }
   await createTables(db)
-  const orders = { databaseUrl, broker: realBroker.address, topic: marked.topic, seed, ...timing }
+  const orders = { databaseUrl, broker: realBroker.address, seed, ...timing }
   await using consumers = createConsumers(orders, say)
-  const unexpected: string[] = []
-
-  /** Resolves when `left` is 0. Rejects when it has not fallen for `standstillMs`. */
-  async function until(what: string, left: () => Promise<number>, ended = signal): Promise<void> {
-    for (let least = Infinity, deadline = 0; ; await delay(200, 0, { signal: ended })) {
-      const now = await left()
-      if (now <= 0) return
-      if (now < least) deadline = performance.now() + standstillMs
-      least = Math.min(least, now)
-      if (performance.now() > deadline) throw new Error(`${now} events were still not ${what} after ${standstillMs} ms`)
-    }
-  }
-
-  /** A step that fails must not hide what the judge can find. */
-  async function noting(step: Promise<unknown>): Promise<void> {
-    await step.catch((error: unknown) => {
-      signal.throwIfAborted()
-      say(String(error))
-      unexpected.push(String(error))
-    })
-  }
+  const { until, noting, unexpected } = createSteps(standstillMs, { say, signal })
 
   async function flow(ended: AbortSignal): Promise<void> {
     const steps = {
@@ -106,7 +84,7 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
 
   await Promise.all([
     ...Array.from({ length: options.relays }, () => relays.start()),
-    ...Array.from({ length: replicas }, () => consumers.start()),
+    ...Array.from({ length: replicas }, () => consumers.start(version)),
   ])
   await Promise.all(Array.from({ length: options.writers }, () => writers.start()))
   say(`${options.writers} writers, ${options.relays} relays and ${replicas} consumers are at work`)
@@ -144,16 +122,6 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
     consumers: consumers.counts,
     unexpected: [...unexpected, ...writers.unexpected, ...relays.unexpected, ...consumers.unexpected],
   }
-}
-
-/** A transaction has committed if the producer's database has its business row. */
-async function readCommitted({ db, writers }: Fixture): Promise<Placed[]> {
-  const bookings = await readBookings(db)
-  return [...writers.ledger.transactions.values()]
-    .filter(({ tx }) => bookings.has(tx))
-    .flatMap(({ tx, events, committedAt }) =>
-      events.filter(({ withdrawn }) => !withdrawn).map((event) => ({ ...event, tx, committedAt })),
-    )
 }
 
 function repeat(act: () => Promise<void>): Disposable {

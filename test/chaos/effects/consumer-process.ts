@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { fromPg, type Receiver } from '@inorder/core'
-import { type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
+import { type ConsumerHandler, type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
 import pg from 'pg'
 import { receiverFor } from '../broker-address.ts'
 import { chance } from '../chance.ts'
@@ -45,8 +45,22 @@ function watched(receiver: Receiver): Receiver {
 function report(signal: ConsumerSignal): void {
   if (signal.kind === 'received' || signal.kind === 'lease-lost') tell(signal)
   else if (signal.kind === 'fault') tell({ kind: 'fault', what: `${signal.what}: ${String(signal.cause)}` })
+  else if (signal.kind === 'published' && signal.failure?.kind === 'unavailable')
+    tell({ kind: 'waiting', eventIds: signal.events.map(({ eventId }) => eventId) })
   else if (signal.kind === 'receiver' && signal.cause instanceof Error)
     tell({ kind: 'note', what: `is ${signal.status}: ${signal.cause.message}` })
+}
+
+const handle: ConsumerHandler<pg.ClientBase> = async ({ eventId, headers }, { tx }) => {
+  // The effect comes first, so that every failure has something to roll back.
+  await tx.query('insert into effects (event_id, replica) values ($1, $2)', [eventId, orders.name])
+  await reach('in a handler')
+  if (poisonHeader in headers && (await tx.query('select from fixes')).rows.length === 0)
+    throw new Error('poison on purpose')
+  const drawn = chance(orders.seed, orders.name, ++calls)
+  if (drawn < 0.01) throw new Error('failed on purpose')
+  // A slow handler lets the next event of its key overtake it, if anything does.
+  if (drawn > 0.95) await delay(20)
 }
 
 const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 16, application_name: orders.name })
@@ -55,20 +69,8 @@ const consumer = createConsumer({
   name: consumerName,
   client: fromPg(pool),
   db: pool,
-  receiver: watched(await receiverFor(orders.broker, orders.topic)),
-  handlers: {
-    async [orders.topic]({ eventId, headers }, { tx }) {
-      // The effect comes first, so that every failure has something to roll back.
-      await tx.query('insert into effects (event_id, replica) values ($1, $2)', [eventId, orders.name])
-      await reach('in a handler')
-      if (poisonHeader in headers && (await tx.query('select from fixes')).rows.length === 0)
-        throw new Error('poison on purpose')
-      const drawn = chance(orders.seed, orders.name, ++calls)
-      if (drawn < 0.01) throw new Error('failed on purpose')
-      // A slow handler lets the next event of its key overtake it, if anything does.
-      if (drawn > 0.95) await delay(20)
-    },
-  },
+  receiver: watched(await receiverFor(orders.broker, orders.topics)),
+  handlers: Object.fromEntries(orders.handlers.map((name) => [name, handle])),
   leaseMs: orders.leaseMs,
   handlerTimeoutMs: orders.handlerTimeoutMs,
   eventsPerTransaction: orders.eventsPerTransaction,

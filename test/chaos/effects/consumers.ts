@@ -6,11 +6,16 @@ import { isReplacedPublisher } from '../relays.ts'
 export const places = ['before storing', 'before acknowledging', 'in a handler'] as const
 export type Place = (typeof places)[number]
 
-export interface ConsumerOrders {
+/** A version of the consumer's code: the topics that it receives, and the names of its handlers. */
+export interface Version {
+  readonly topics: readonly string[]
+  readonly handlers: readonly string[]
+}
+
+export interface ConsumerOrders extends Version {
   readonly name: string
   readonly databaseUrl: string
   readonly broker: BrokerAddress
-  readonly topic: string
   readonly seed: number
   readonly leaseMs: number
   readonly handlerTimeoutMs: number
@@ -25,6 +30,7 @@ export type FromConsumer =
   | { readonly kind: 'reached'; readonly place: Place }
   | { readonly kind: 'received'; readonly messages: number; readonly duplicates: number }
   | { readonly kind: 'lease-lost' }
+  | { readonly kind: 'waiting'; readonly eventIds: readonly string[] }
   | { readonly kind: 'fault' | 'note'; readonly what: string }
 
 export type Replica = Child<ToConsumer>
@@ -41,8 +47,11 @@ export interface Consumers extends AsyncDisposable {
   readonly counts: Readonly<ConsumerCounts>
   readonly unexpected: readonly string[]
   readonly running: readonly Replica[]
+  /** Ids of the events that a replica has left to another one, which had their handler. */
+  readonly waiting: ReadonlySet<string>
   /** Starts another one. Resolves when it runs. */
-  start(): Promise<void>
+  start(version: Version): Promise<Replica>
+  kill(replica: Replica): void
   /** Kills or freezes the next replica that reaches the place, and resolves with it. */
   strike(how: 'kill' | 'pause', place: Place): Promise<Replica>
   /** Resolves when it has stopped on request. */
@@ -55,7 +64,7 @@ const program = new URL('./consumer-process.ts', import.meta.url)
 const eventsPerTransaction = (number: number): number => (number % 2 === 0 ? 10 : 1)
 
 export function createConsumers(
-  orders: Omit<ConsumerOrders, 'name' | 'eventsPerTransaction'>,
+  orders: Omit<ConsumerOrders, 'name' | 'eventsPerTransaction' | keyof Version>,
   say: (line: string) => void,
 ): Consumers {
   const running = new Set<Replica>()
@@ -63,6 +72,7 @@ export function createConsumers(
   const ends = new Map<Replica, string>()
   const counts: ConsumerCounts = { received: 0, duplicates: 0, leasesLost: 0 }
   const unexpected: string[] = []
+  const waiting = new Set<string>()
   let next: { readonly place: Place; readonly strike: (replica: Replica) => void } | undefined
   let count = 0
 
@@ -79,6 +89,7 @@ export function createConsumers(
       counts.received += news.messages
       counts.duplicates += news.duplicates
     } else if (news.kind === 'lease-lost') counts.leasesLost += 1
+    else if (news.kind === 'waiting') for (const eventId of news.eventIds) waiting.add(eventId)
     else {
       say(`${replica.name} ${news.what}`)
       if (news.kind === 'fault' && !isReplacedPublisher(news.what)) unexpected.push(`${replica.name} ${news.what}`)
@@ -93,12 +104,15 @@ export function createConsumers(
   return {
     counts,
     unexpected,
+    waiting,
+    kill,
     get running() {
       return [...running]
     },
-    async start() {
+    async start(version) {
       const given: ConsumerOrders = {
         ...orders,
+        ...version,
         name: `consumer-${++count}`,
         eventsPerTransaction: eventsPerTransaction(count),
       }
@@ -109,6 +123,7 @@ export function createConsumers(
         if (how !== ends.get(replica)) unexpected.push(`${replica.name} ended with ${how}`)
       })
       await replica.started
+      return replica
     },
     strike: (how, place) =>
       new Promise((resolve) => {

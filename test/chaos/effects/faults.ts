@@ -4,7 +4,11 @@ import { type Breakage, serverBreakages } from '../brokers/real-broker.ts'
 import type { Fixture } from '../fixture.ts'
 import { deal } from '../random.ts'
 import { lasting } from '../tempo.ts'
-import { type Consumers, places } from './consumers.ts'
+import { marked } from '../write-marked.ts'
+import { type Consumers, places, type Version } from './consumers.ts'
+
+/** The code of every replica. */
+export const version: Version = { topics: [marked.topic], handlers: [marked.topic] }
 
 export interface Durations {
   /** Longer than a lease, and than the timeout of a handler with the extra second of the server. */
@@ -80,7 +84,7 @@ function relayFaults({ fixture: { relays, random }, freezeMs, signal }: FaultPar
 function consumerFaults({ fixture: { random }, consumers, freezeMs, signal }: FaultParts): Fault[] {
   return [
     ...places.flatMap((place): Fault[] => [
-      [`consumer killed ${place}`, () => consumers.strike('kill', place).then(() => consumers.start())],
+      [`consumer killed ${place}`, () => consumers.strike('kill', place).then(() => consumers.start(version))],
       [
         `consumer paused ${place}`,
         async () => {
@@ -90,6 +94,6 @@ function consumerFaults({ fixture: { random }, consumers, freezeMs, signal }: Fa
         },
       ],
     ]),
-    ['consumer stopped', () => consumers.stop(random.pick(consumers.running)).then(() => consumers.start())],
+    ['consumer stopped', () => consumers.stop(random.pick(consumers.running)).then(() => consumers.start(version))],
   ]
 }

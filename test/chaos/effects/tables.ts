@@ -4,7 +4,7 @@ import type pg from 'pg'
 // The consumer's database. Its table of effects has no unique constraint, so nothing hides a doubled effect.
 
 export const consumerName = 'chaos'
-const inbox = `inbox_${consumerName}.events`
+export const inbox = `inbox_${consumerName}.events`
 
 /** Header of the event whose handler fails until the table `fixes` has a row. */
 export const poisonHeader = 'chaos-poison'
