@@ -6,9 +6,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { lacking } from '@inorder/harness'
 
-export const latestRelease = '03a5604'
+export const latestRelease = 'c042da9e'
 /** The commit of each release, the oldest first. */
-export const releases = ['f8c6282', latestRelease] as const
+export const releases = ['f8c6282', '03a5604', latestRelease] as const
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
 /** False in a shallow clone, with one line that explains how to get the commit. */
