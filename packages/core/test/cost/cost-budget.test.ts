@@ -2,9 +2,11 @@ import { type PostgresServer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import { createConsumer } from '../../src/consumer/consumer.ts'
 import type { RelayOptions } from '../../src/options.ts'
 import { createOutbox } from '../../src/outbox.ts'
 import { fill } from '../plans/plan-database.ts'
+import { consumerSql, handReceiver, message } from '../support/consumer-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 import { budgetFaults } from './budget.ts'
 import budgets from './budget.json' with { type: 'json' }
@@ -110,6 +112,35 @@ describe('an event costs the server no more than its budget', () => {
   test.each(Object.entries(modes))('%s', { timeout: 120_000 }, async (mode, measure) => {
     const cost = await measure()
     expect(budgetFaults(mode, cost, known[mode])).toEqual([])
+  })
+})
+
+describe('a consumer with a backlog', () => {
+  // A handled event needs BEGIN, its claim and COMMIT. Events share all other statements.
+  test.each([
+    ['handled', 3.9],
+    ['skipped', 0.5],
+  ] as const)('sends for each %s event fewer statements than %d', async (type, limit) => {
+    const events = 1000
+    const url = await migrated((pool) => pool.query(consumerSql))
+    const { statements } = await measureCost(url, 'without polls', () =>
+      withOutbox(url, async (_, pool) => {
+        const receiver = handReceiver()
+        await using consumer = createConsumer({
+          name: 'billing',
+          client: fromPg(pool),
+          db: pool,
+          receiver,
+          handlers: { handled: () => undefined },
+          onSignal: () => undefined,
+        })
+        await consumer.start()
+        await receiver.store(Array.from({ length: events }, (_event, n) => message(`${n % 100}-${n}`, { type })))
+        expect(await consumer.drain()).toMatchObject({ [type]: events })
+        return events
+      }),
+    )
+    expect(statements).toBeLessThan(limit)
   })
 })
 
