@@ -5,6 +5,7 @@ const claim = core('storage/consumer/claim-for-handler.ts')
 const store = core('storage/consumer/store-events.ts')
 const effects = (title: string): NamedTest => at('consumer/effects.test.ts', title)
 const receiving = (title: string): NamedTest => at('consumer/receiving.test.ts', title)
+const skips = (title: string): NamedTest => at('consumer/skips.test.ts', title)
 
 const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
@@ -62,6 +63,46 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     text: 'await pause(retryPauseMs(faults++), signal)',
     becomes: 'return',
     test: receiving('keeps a batch while the database is away, and spends no attempt'),
+  },
+  {
+    name: 'skip-never-refused',
+    breaks: 'An event is skipped although a replica with its handler has just started.',
+    file: core('storage/relay/settle.ts'),
+    text: "` and not ${hasHandlerSql(names, 'any')}`",
+    becomes: "''",
+    test: skips('waits with its key if that replica has started since the last heartbeat'),
+  },
+  {
+    name: 'key-continues-after-a-refused-skip',
+    breaks: 'The next event of a key overtakes one whose skip the table has refused.',
+    file: core('relay/outcomes.ts'),
+    text: 'return skipped.length < skips.length',
+    becomes: 'return false',
+    test: skips('waits with its key if that replica has started since the last heartbeat'),
+  },
+  {
+    name: 'skip-without-its-mark',
+    breaks: 'Only the trigger for earlier releases marks a skip, with a second write of its row.',
+    file: core('storage/relay/settle.ts'),
+    text: "', failed_at = clock_timestamp()'",
+    becomes: "', failed_at = null'",
+    test: skips('is marked by the statement that skips it, without the trigger for earlier releases'),
+  },
+  {
+    name: 'no-second-id',
+    breaks: 'An event with the id of another event is dropped as a duplicate.',
+    file: store,
+    text: 'from compared where is_same is not true',
+    becomes: 'from compared where is_same is null',
+    test: receiving('handles an event whose id belongs to one that has not committed yet, or was discarded'),
+  },
+  {
+    name: 'old-message-not-held',
+    breaks: 'An old message takes effect again after its event was purged.',
+    file: store,
+    text: 'is_old = 1 and exists',
+    becomes: 'is_old = 2 and exists',
+    test: receiving('holds an old message that it may have purged'),
   },
 ]
 

@@ -29,6 +29,15 @@ async function expectAllInOrder(fixture: ConsumerFixture, ...numbers: readonly n
     )
 }
 
+/** The replica `new` has the handlers of `after`. It is alive, takes no slots and notifies no other replica. */
+async function addSilentReplica({ pool }: ConsumerFixture): Promise<void> {
+  await pool.query(
+    `insert into inbox_billing.relays (id, relay_group, host, pid, version, expires_at, state)
+     values ('new', 'default', 'h', 1, '1', now() + interval '1 hour', $1)`,
+    [{ handlers: { named: { placed: true, paid: true }, otherwise: false } }],
+  )
+}
+
 describe('an event whose handler only another replica has', () => {
   it.each<[string, Options, Options]>([
     ['a handler for its type', before, after],
@@ -49,15 +58,22 @@ describe('an event whose handler only another replica has', () => {
     expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toEqual([])
   })
 
+  it('waits with its key if that replica has started since the last heartbeat', async () => {
+    await using fixture = await consumerFixture()
+    const old = await fixture.started({ ...before, leaseMs: 600_000 })
+    await old.store([message('b1', { type: 'placed' })])
+    await old.drain()
+    await addSilentReplica(fixture)
+    await old.store([message('a1', { type: 'paid' }), message('a2', { type: 'placed' })])
+    await expect.poll(() => fixture.signals).toContainEqual(expect.objectContaining({ kind: 'breaker', open: true }))
+    await old.stop()
+    expect(await fixture.rows()).toMatchObject({ a1: { status: 'pending' }, a2: { status: 'pending' } })
+  })
+
   it('blocks only its key, is explained, and is skipped a lease after that replica has stopped', async () => {
     await using fixture = await consumerFixture()
     const old = await fixture.started({ ...before, ...quick })
-    // It is alive and takes no slots, like a replica that has just started.
-    await fixture.pool.query(
-      `insert into inbox_billing.relays (id, relay_group, host, pid, version, expires_at, state)
-       values ('new', 'default', 'h', 1, '1', now() + interval '1 hour', $1)`,
-      [{ handlers: { named: { placed: true, paid: true }, otherwise: false } }],
-    )
+    await addSilentReplica(fixture)
     await old.store([...ofKeys('paid', 'placed'), message('x1', { type: 'seen' }), message('x2', { type: 'placed' })])
     await expect.poll(() => fixture.effects()).toEqual(['x2'])
     await expect
@@ -129,6 +145,13 @@ describe('a skipped event', () => {
     await old.drain()
     return old
   }
+
+  it('is marked by the statement that skips it, without the trigger for earlier releases', async () => {
+    await using fixture = await consumerFixture()
+    await fixture.pool.query('drop trigger mark_skipped on inbox_billing.events')
+    const operator = (await withSkips(fixture)).operator(jane)
+    expect((await operator.events({ skipped: true })).rows.map(({ id }) => id)).toEqual(['3', '1'])
+  })
 
   it('is told from a handled one by why, lists and counts, and leaves the verdict well', async () => {
     await using fixture = await consumerFixture()
