@@ -133,7 +133,7 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
           types.map((type) => ({ topic: 'orders', type, key, payload })),
         ),
       )
-    const patience = { timeoutMs: 60_000 }
+    const patience = { timeoutMs: 60_000, everyMs: 100 }
     const applied = (key: string, count: number) =>
       until(async () => expect((await effectsOf(key)).length).toBeGreaterThanOrEqual(count), patience)
     let isWriting = true
@@ -169,8 +169,7 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
     expect(await newOwner.migrate()).toEqual({ applied: ['inbox-0002'] })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
-    await moreApplied()
-    await moreApplied()
+    await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))
     const second = await deploy(upgraded, first)
     await enqueue('refund', 7, 'refunded')
     await expect.poll(() => skipsOf('refund')).toEqual([7])
@@ -187,10 +186,9 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
       expect(await effectsOf(key)).toEqual(all)
       expect((await skipsOf(key)).filter(isRecorded)).toEqual(all.filter(isRecorded))
     }
-    const { rows: wrong } =
-      await owner.query(`select type, status, attempts, last_error, failed_at from inbox_billing.events
+    const wrong = await owner.query(`select type, status, attempts, last_error from inbox_billing.events
       where status <> 'published' or attempts > 0 or (type = 'placed' and failed_at is not null)`)
-    expect(wrong).toEqual([])
+    expect(wrong.rows).toEqual([])
     for (const replicas of [first, second, third])
       for (const count of ['handled', 'skipped'] as const)
         expect(replicas.reduce((sum, replica) => sum + replica.counts()[count], 0)).toBeGreaterThan(0)
