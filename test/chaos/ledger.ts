@@ -58,6 +58,7 @@ export interface WriterOrders {
   /** Share of events in the lane of total order. */
   readonly total: number
   readonly delayed: number
+  readonly types: readonly string[]
   readonly serializeWrites: boolean
 }
 

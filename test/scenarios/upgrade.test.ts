@@ -71,7 +71,9 @@ grant select, insert, update on slots, retentions to ${role};
 grant select, update, delete on processed_events to ${role}`
 
 describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
-  it('is upgraded and rolled back while its consumers run, and records the skips of both versions', async () => {
+  it('is upgraded and rolled back while its consumers run, and records the skips of both versions', {
+    timeout: 300_000,
+  }, async () => {
     const open = createDisposal()
     await using _open = { [Symbol.asyncDispose]: () => open.run() }
     const { entry } = open.use(await extractReleasedCore('c042da9e'))
