@@ -116,7 +116,7 @@ describe('migrate', () => {
     ['an outbox that was never used', (own) => outboxIn(own, 'inbox_new').migrate(), inboxSteps],
     ...steps
       .slice(1)
-      .map((step, at): (typeof beginnings)[number] => [
+      .map((step): (typeof beginnings)[number] => [
         `an inbox from before ${step}`,
         (own) => own.pool.query(own.replica({ name: 'new' }).migrationSql().split(`-- ${step}\n`)[0] ?? ''),
         steps.slice(steps.indexOf(step)),

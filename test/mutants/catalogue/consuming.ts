@@ -5,6 +5,7 @@ const claim = core('storage/consumer/claim-for-handler.ts')
 const store = core('storage/consumer/store-events.ts')
 const effects = (title: string): NamedTest => at('consumer/effects.test.ts', title)
 const receiving = (title: string): NamedTest => at('consumer/receiving.test.ts', title)
+const duplicates = (title: string): NamedTest => at('consumer/duplicates.test.ts', title)
 const skips = (title: string): NamedTest => at('consumer/skips.test.ts', title)
 
 const mutants: readonly Omit<Mutant, 'promise'>[] = [
@@ -94,7 +95,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     file: store,
     text: 'from compared where is_same is not true',
     becomes: 'from compared where is_same is null',
-    test: receiving('handles an event whose id belongs to one that has not committed yet, or was discarded'),
+    test: duplicates('handles an event whose id belongs to one that has not committed yet, or was discarded'),
   },
   {
     name: 'old-message-not-held',
@@ -102,7 +103,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     file: store,
     text: 'is_old = 1 and exists',
     becomes: 'is_old = 2 and exists',
-    test: receiving('holds an old message that it may have purged'),
+    test: duplicates('holds an old message that it may have purged'),
   },
 ]
 

@@ -227,7 +227,8 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
 
 /** Without names that no event can have, because the database could not store them. */
 export function handlerSetOf({ handlers, events, otherwise }: ConsumerSettings): HandlerSet {
-  const names = Object.keys(events?.definitions ?? handlers).filter(
+  const registry: EventRegistry | undefined = events
+  const names = Object.keys(registry?.definitions ?? handlers).filter(
     (name) => name.isWellFormed() && !name.includes('\0'),
   )
   return {

@@ -16,7 +16,9 @@ function textLogger(): Logger & { readonly lines: string[] } {
 
 function warnings(): string[] {
   const texts: string[] = []
-  const note = ({ name, message: text }: Error): void => void (name === 'InorderWarning' && texts.push(text))
+  const note = ({ name, message: text }: Error): void => {
+    if (name === 'InorderWarning') texts.push(text)
+  }
   process.on('warning', note)
   onTestFinished(() => void process.off('warning', note))
   return texts

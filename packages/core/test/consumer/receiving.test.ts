@@ -3,7 +3,6 @@ import { available, freshDatabase, startPgBouncer, startProxy } from '@inorder/h
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
-import type { DeliveredEvent } from '../../src/contract/destination-reader.ts'
 import { OutboxError } from '../../src/contract/errors.ts'
 import type { ReceivedMessage, Receiver } from '../../src/contract/receiver.ts'
 import { permanent, transient } from '../../src/handlers/handler-answer.ts'
@@ -22,7 +21,6 @@ import { testPublisher } from '../support/test-publisher.ts'
 const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 const statuses = ({ signals }: ConsumerFixture): string[] =>
   signals.flatMap((signal) => (signal.kind === 'receiver' ? [signal.status] : []))
-const waitsForLock = `select from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()`
 const idle: Receiver['receive'] = ({ signal }) => once(signal, 'abort').then(() => undefined)
 
 describe('the inbox of a consumer', () => {
@@ -114,82 +112,6 @@ describe('the inbox of a consumer', () => {
     }
     expect(await deliverAfter(13)).toEqual(['a2'])
     expect(await deliverAfter(15)).toEqual(['a2', 'a1'])
-  })
-
-  describe.each<[string, Partial<DeliveredEvent>]>([
-    ['topic', { topic: 'invoices' }],
-    ['key', { key: 'b' }],
-    ['type', { type: 'sent' }],
-  ])('with two events of one id that differ in their %s', (_, other) => {
-    const first = message('a1')
-    const second = message('a2', { ...other, eventId: first.eventId })
-    const third = message('a3', other)
-
-    it.each([
-      ['in one batch', [[first, second, third]]],
-      ['in two batches', [[first], [second, third]]],
-    ])('handles both %s, and drops their duplicates', async (_name, batches) => {
-      await using fixture = await consumerFixture()
-      const consumer = await fixture.started({ otherwise: effect })
-      for (const batch of [...batches, [second, first, second]]) await consumer.store(batch)
-      expect(await consumer.drain()).toMatchObject({ handled: 3, duplicates: 3 })
-      expect((await fixture.effects()).filter((label) => label !== 'a1')).toEqual(['a2', 'a3'])
-      expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toHaveLength(1)
-    })
-  })
-
-  it('handles an event whose id belongs to one that has not committed yet, or was discarded', async () => {
-    await using fixture = await consumerFixture()
-    const ids: string[] = []
-    const consumer = await fixture.started({
-      handlers: { invoices: ({ headers }) => ids.push(headers['outbox-event-id'] ?? 'its own') },
-    })
-    const { eventId } = message('a1')
-    const rival = await fixture.pool.connect()
-    await rival.query('begin')
-    await rival.query(`insert into inbox_billing.events (event_id, topic, status) values ($1, 'orders', 'held')`, [
-      eventId,
-    ])
-    const storing = consumer.store([
-      message('a1', { topic: 'invoices', eventId }),
-      message('a2', { topic: 'invoices' }),
-    ])
-    await expect.poll(async () => (await fixture.pool.query(waitsForLock)).rowCount).toBe(1)
-    await rival.query('commit').finally(() => rival.release())
-    await storing
-    await consumer.drain()
-    await consumer.operator({ actor: 'jane' }).discard({ eventIds: [eventId] })
-    await consumer.store([message('b1', { topic: 'invoices', eventId }), message('c1', { eventId, key: null })])
-    expect(await consumer.drain()).toMatchObject({ duplicates: 1 })
-    expect(ids).toEqual([eventId, 'its own', eventId])
-    expect(statuses(fixture)).not.toContain('not-storing')
-  })
-
-  it.each<[string, { topic?: string; created: number; stored?: number }, string]>([
-    ['holds an old message that it may have purged', { created: 30, stored: 30 }, 'held'],
-    ['handles an old message that is newer than all purged ones', { created: 19, stored: 19 }, 'published'],
-    ['handles the history of a new topic', { topic: 'bills', created: 30, stored: 30 }, 'published'],
-    ['handles an event that was scheduled long ago', { created: 30, stored: 0 }, 'published'],
-    ['handles an old event from a broker without history', { created: 30 }, 'published'],
-  ])('%s', async (_, { topic = 'orders', created, stored }, status) => {
-    await using fixture = await consumerFixture()
-    const daysAgo = (days: number): Date => new Date(Date.now() - days * 86_400_000)
-    await fixture.pool.query(
-      `insert into inbox_billing.events (topic, status, created_at, published_at) values ('orders', 'published', $1, $1)`,
-      [daysAgo(20)],
-    )
-    const failed: string[] = []
-    const consumer = await fixture.started({ otherwise: effect, onFailed: ({ key }) => void failed.push(key ?? '') })
-    await consumer.operator({ actor: 'jane' }).purge()
-    const storedAt = stored === undefined ? {} : { storedAt: daysAgo(stored) }
-    await consumer.store([
-      { ...message('a1', { topic, createdAt: daysAgo(created) }), ...storedAt },
-      message('a2', { topic }),
-    ])
-    await consumer.drain()
-    expect([(await fixture.rows())['a1']?.status, failed]).toEqual([status, status === 'held' ? ['a'] : []])
-    await consumer.operator({ actor: 'jane' }).requeue({ cause: 'from its history' })
-    await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2'])
   })
 
   it('has no deadlock when replicas store the same keys in opposite orders', async () => {
