@@ -53,3 +53,8 @@ export function table<T>(caption: string, rows: readonly T[], columns: readonly 
 <tbody>${rows.map((row) => html`<tr>${columns.map((column) => html`<td${classOf(column)} data-title="${column.title}"><div>${column.of(row)}</div></td>`)}</tr>`)}</tbody>
 </table></div>`
 }
+
+/** Advice, whose commands are between backticks. */
+export function withCode(text: string): Html {
+  return html`${text.split('`').map((part, index) => (index % 2 === 0 ? given(part, 600) : html`<code>${given(part, 600)}</code>`))}`
+}

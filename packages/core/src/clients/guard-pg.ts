@@ -35,9 +35,10 @@ export const guardPg: Guard = (client, scope) => {
       scope.failed?.addEventListener('abort', () => {
         for (const each of submitted) abandon(each, notInTransaction(scope.calls))
       })
-    return sendGuarded(request.text ?? request, scope, (instead) =>
+    const answer = sendGuarded(request.text ?? request, scope, (instead) =>
       instead === undefined ? real.query(...given) : real.query(instead, ...callbacks),
     )
+    return scope.user === 'handler' && answer instanceof Promise ? withCaller(answer, query) : answer
   }
 
   /** A method runs on the client itself while it may, because a proxy lacks the private fields of a subclass. */
@@ -56,6 +57,16 @@ export const guardPg: Guard = (client, scope) => {
 
   const handle: typeof client = handleOf<typeof client>(client, scope, { query, release: refuseRelease }, { get })
   return handle
+}
+
+/** The stack of pg has no line of a handler that returns its query without awaiting it. */
+function withCaller(answer: Promise<unknown>, called: Call): Promise<unknown> {
+  const caller: { stack?: string } = {}
+  Error.captureStackTrace(caller, called)
+  return answer.catch((error: unknown) => {
+    if (error instanceof Error) error.stack = `${error.stack ?? ''}${caller.stack?.replace(/^.*/, '') ?? ''}`
+    throw error
+  })
 }
 
 /** Fails a request where its caller expects the error. */

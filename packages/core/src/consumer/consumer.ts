@@ -200,10 +200,10 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
 
   function onStored({ added, renamed, forgotten }: Written): void {
     if (added > 0) wake()
-    for (const topic of renamed)
+    for (const { topic, eventId, secondId } of renamed)
       notices.ofUsual(
         `An event of the topic ${topic} has the id of another event. The consumer ${name} handles both, and gives the second a new id.`,
-        `Its header ${wireNames.eventId} has the id that was sent. To keep ids, let the producer give each event its own.`,
+        `For example, ${eventId} became ${secondId}. Its header ${wireNames.eventId} has the id that was sent. To keep ids, let the producer give each event its own.`,
       )
     for (const event of forgotten) {
       const cause = new Error(forgottenError)

@@ -38,6 +38,9 @@ const mostBytes = 8 * 1024 * 1024
 /** More come from a unique index of the user, or from a sequence that is behind. */
 const mostConflicts = 3
 
+/** How far the clock of the broker may be ahead of the database's. */
+const skewMs = 300_000
+
 const countEveryMs = 1000
 const forgetEveryMs = 3_600_000
 
@@ -92,10 +95,10 @@ export function createInboxWriter(
     }
   }
 
-  /** Half of the retention, because the clock of the broker may be ahead. A scheduled or replayed event is new at the broker. */
   function entryOf(message: ReceivedMessage): Entry {
-    const isOld = Date.now() - (message.storedAt?.getTime() ?? Infinity) > retainPublishedMs / 2
-    return { message, event: { ...receivedEvent(message), isOld } }
+    const offeredMs = (message.storedAt?.getTime() ?? Number.NaN) - Math.min(skewMs, retainPublishedMs / 2)
+    const offeredAt = Number.isNaN(offeredMs) ? undefined : new Date(offeredMs).toISOString()
+    return { message, event: { ...receivedEvent(message), offeredAt } }
   }
 
   /** The relay purges handled events. These are the ids of discarded ones. A failure waits for the next turn. */

@@ -23,8 +23,12 @@ const inSettings =
 /** V8 quotes the text around the fault, which is a part of a payload. */
 const quotedByJsonParse = /(?:Unexpected token '.{1,2}', (?:\.{3})?)?".{0,64}"(?:\.{3})? is not valid JSON/gs
 
+/** PostgreSQL quotes a value that it cannot convert. */
+const quotedByPostgres =
+  /((?:invalid input (?:syntax|value) for [^:\n]{1,128}|out of range|malformed \w+ literal): |value (?="[^"]*" is out of range))".*"/gs
+
 /**
- * Removes the passwords of addresses and connection strings from a text, and what `JSON.parse` quotes of its input. Keys,
+ * Removes the passwords of addresses and connection strings from a text, and what `JSON.parse` and PostgreSQL quote of their input. Keys,
  * topics and names stay. Cut a text only afterwards, because half of an address is not recognised.
  */
 export function redact(text: string): string {
@@ -33,6 +37,7 @@ export function redact(text: string): string {
     .replace(withoutScheme, '***@')
     .replace(inSettings, '$1***')
     .replace(quotedByJsonParse, '"***" is not valid JSON')
+    .replace(quotedByPostgres, '$1"***"')
 }
 
 /** A name with one of these words in it, `=` or `:`, and a value: quoted, or up to the next separator. */

@@ -5,7 +5,7 @@ export const unreadableTopic = 'inorder.unreadable'
 export const forgottenError =
   'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'
 export const forgottenAdvice =
-  "Discard the events that this consumer had before, as after a lost group, and requeue the others. `--error 'from its history'` selects them."
+  "If the consumer has read this topic before and has lost its group, these are duplicates: discard them. Requeue only events that never took effect. `--error 'from its history'` selects all that are held for this reason."
 
 /** A schema with the tables of Inorder: an outbox, or the inbox of a consumer. */
 export interface FoundSchema {

@@ -38,7 +38,15 @@ import type { CheckId, Found } from './finding.ts'
 import { judgeFailed, judgeInbox, judgeStopped, judgeTooOld, judgeUnreadable } from './judge-events.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-horizon.ts'
 import { type HotPlan, judgePlans } from './judge-plans.ts'
-import { judgeAlive, judgeBrokers, judgeOrdering, judgeSettings, judgeTopics, judgeVersions } from './judge-relays.ts'
+import {
+  judgeAlive,
+  judgeBrokers,
+  judgeHandlers,
+  judgeOrdering,
+  judgeSettings,
+  judgeTopics,
+  judgeVersions,
+} from './judge-relays.ts'
 import { judgeOverdue, judgeOverridden } from './judge-retention.ts'
 import { judgeDrift, judgeInboxDrift } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
@@ -179,7 +187,10 @@ export const checks: readonly Check[] = [
   {
     id: 'relay-settings',
     well: ({ relay }) => `The ${relay}s of each group have the same maxAttempts.`,
-    look: async (parts) => judgeSettings(await relaysOf(parts), parts.terms),
+    async look(parts) {
+      const relays = await relaysOf(parts)
+      return [...judgeSettings(relays, parts.terms), ...judgeHandlers(relays)]
+    },
   },
   {
     id: 'relay-publishers',

@@ -1,3 +1,4 @@
+import { handlerNames } from '../contract/handler-set.ts'
 import { receiverFault } from '../contract/receiver-fault.ts'
 import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import type { CountedEvents } from '../storage/operate/count-events.ts'
@@ -68,6 +69,23 @@ export function judgeSettings(relays: readonly RelayFacts[], terms: Vocabulary):
       },
     ]
   })
+}
+
+/** An event that several replicas can handle goes to one of them, so no event shows that two consumers share a name. */
+export function judgeHandlers(relays: readonly RelayFacts[]): Found[] {
+  const sets = aliveOf(relays).flatMap(({ state }) => state.handlers ?? [])
+  const lists = new Set(
+    sets.map((set) => [...handlerNames(set).sort(), ...(set.otherwise ? ['otherwise'] : [])].join(', ')),
+  )
+  if (lists.size < 2) return []
+  return [
+    {
+      severity: 'warning',
+      what: 'Live replicas have different handlers. That is normal only during a deployment.',
+      evidence: { handlers: [...lists] },
+      fix: advice('Finish the deployment. If these are two consumers, give each its own name.'),
+    },
+  ]
 }
 
 /** What relays reported about their brokers in the last heartbeat. */

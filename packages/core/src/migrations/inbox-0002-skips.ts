@@ -24,7 +24,8 @@ begin
   perform set_config('lock_timeout', usual, true);
 end`)}`,
     `create index if not exists skipped on ${names.table('events')} (id) where status = 'published' and failed_at is not null`,
-    `create index if not exists skipped_kinds on ${names.table('events')} (topic, coalesce(type, '')) where status = 'published' and failed_at is not null`,
+    `create index if not exists skipped_kinds on ${names.table('events')} (topic, coalesce(type, ''))
+where status = 'published' and failed_at is not null and last_error is distinct from 'The error text was erased with the content of the event'`,
     `create or replace function ${names.quotedSchema}.mark_skipped() returns trigger
 language plpgsql set search_path = pg_catalog, pg_temp as ${quoteBody(`
 begin
@@ -35,15 +36,16 @@ end
     `create or replace trigger mark_skipped after update of status on ${names.table('events')} for each row
 when (new.status = 'published' and new.failed_at is null and strpos(current_query(), 'owned_slots as materialized') > 0)
 execute function ${names.quotedSchema}.mark_skipped()`,
-    `create table if not exists ${names.quotedSchema}.purged_topics (topic text collate "C" primary key, newest_created_at timestamptz not null)`,
+    `create table if not exists ${names.quotedSchema}.purged_topics (topic text collate "C" primary key, newest_created_at timestamptz not null, newest_published_at timestamptz)`,
     `grant select on ${names.quotedSchema}.purged_topics to public`,
     `alter table ${names.table('processed_events')} add column if not exists second_id uuid`,
     `create or replace function ${names.quotedSchema}.remember_deleted() returns trigger
 language plpgsql security definer set search_path = pg_catalog, pg_temp as ${quoteBody(`
 begin
   insert into ${names.quotedSchema}.purged_topics as known
-  select topic, max(created_at) from deleted where status = 'published' group by topic order by topic
-  on conflict (topic) do update set newest_created_at = greatest(known.newest_created_at, excluded.newest_created_at);
+  select topic, max(created_at), max(published_at) from deleted where status = 'published' group by topic order by topic
+  on conflict (topic) do update set newest_created_at = greatest(known.newest_created_at, excluded.newest_created_at),
+    newest_published_at = greatest(known.newest_published_at, excluded.newest_published_at);
   update ${names.table('processed_events')} p set second_id = discarded.second_id
   from (select event_id, ${secondIdSql} second_id from deleted where status <> 'published') discarded
   where p.consumer = ${quoteLiteral(names.schema)} and p.event_id = discarded.event_id;

@@ -43,12 +43,15 @@ export async function resendingOf(
   resending: 'in an outbox' | 'requeue in an inbox' | 'replay in an inbox',
 ): Promise<{ readonly laterPublished: LaterPublished; readonly duplicateRisk?: DuplicateRisk }> {
   const laterPublished = await countLater(session, names, ids)
-  // The transactions of its failed attempts were rolled back, however old the event is.
-  if (resending === 'requeue in an inbox' || ids.length === 0) return { laterPublished }
-  const oldestAgeMs = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
+  if (ids.length === 0) return { laterPublished }
+  const { oldestAgeMs, hasForgotten } = readOldestTried((await session.run(oldestTriedStatement(names, ids))).rows)
   if (resending === 'in an outbox') return { laterPublished, ...duplicateRiskAt(oldestAgeMs) }
+  // The transactions of its failed attempts were rolled back, however old the event is.
+  if (resending === 'requeue in an inbox' && !hasForgotten) return { laterPublished }
   const sentence =
-    'Duplicates: a replay runs the handlers again. Each event that was handled takes effect a second time. The filter `skipped` takes only the others.'
+    resending === 'requeue in an inbox'
+      ? 'Duplicates: events from the history of the broker take effect a second time if the consumer had them before.'
+      : 'Duplicates: a replay runs the handlers again. Each event that was handled takes effect a second time. The filter `skipped` takes only the others.'
   return { laterPublished, duplicateRisk: { oldestAgeMs, sentence } }
 }
 

@@ -43,7 +43,7 @@ export interface StateCounts {
   readonly scheduled: Count
   readonly held: Count
   readonly failed: Count
-  /** Only in an inbox: events for which no replica had a handler. */
+  /** Only in an inbox: events for which no replica had a handler, unless they were erased. */
   readonly skipped?: Count
   /** An approximate number, without skipped events: exact in a small table, otherwise estimated from a sample. */
   readonly published: { readonly about: number }

@@ -14,7 +14,7 @@ import { blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries
  * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
  *
  * - `published`: the broker has acknowledged it.
- * - `skipped`: no replica of the consumer had a handler for it, and its key continued.
+ * - `skipped`: no replica of the consumer had a handler for it, or it was erased first. Its key continued.
  * - `ready`: it is pending, nothing in the database blocks it, and a live relay serves its key.
  * - `retrying`: it failed, and its key waits for its next attempt.
  * - `blocked`: an earlier event of its key is retrying or held.
@@ -136,11 +136,14 @@ function answer(facts: WhyFacts, terms: Vocabulary): Answer {
 }
 
 const isErased = ({ lastError: error }: EventFacts): boolean => error === erasedError
+const neverAgain = 'No handler runs for it again, also not in a replay.'
 const wouldBeEmpty = 'Discard it, or requeue it without its content: it then arrives as a tombstone.'
 
 /** Rows of an inbox that no handler has got. */
 function withoutHandler(event: EventFacts, terms: Vocabulary): Answer | undefined {
   const { id, status: state, topic } = event
+  if (event.skipped === true && isErased(event))
+    return { state: 'skipped', sentence: 'It had no effect.', action: neverAgain }
   if (event.skipped === true)
     return {
       state: 'skipped',
@@ -151,7 +154,7 @@ function withoutHandler(event: EventFacts, terms: Vocabulary): Answer | undefine
     return {
       state,
       sentence: 'It took effect only if it was handled before that.',
-      action: 'No handler runs for it again, also not in a replay.',
+      action: neverAgain,
     }
   if (state !== 'held' && state !== 'failed') return undefined
   if (event.lastError === forgottenError) return { state, sentence: `${forgottenError}.`, action: forgottenAdvice }

@@ -53,7 +53,7 @@ export function logEntryOf(
       const { event, held } = signal
       const { id, eventId, topic, key, attempts } = event
       const cause = textOf(signal.cause)
-      const ended = held ? 'and blocks its key' : 'and its key continues'
+      const ended = held ? (key === null ? 'and is held' : 'and blocks its key') : 'and its key continues'
       const message = `${nameOf(event)} failed after ${counted(attempts, 'attempt')} ${ended}: ${cause}`
       return entry('error', message, { id, eventId, topic, key, attempts, held, cause })
     }
@@ -61,7 +61,9 @@ export function logEntryOf(
       const { destination, open, unused } = signal
       const name = destination === '*' ? terms.broker : destination
       if (!open) {
-        const message = unused === true ? `no event waits for ${name} any more` : `${name} is available again`
+        // In an inbox the wait for a handler also ends when its last replica has stopped.
+        const message =
+          unused === true || terms.isInbox ? `no event waits for ${name} any more` : `${name} is available again`
         return entry('info', message, { destination, open })
       }
       const cause = textOf(signal.cause)

@@ -80,7 +80,8 @@ export class Log {
 
   /** A deadlock or a moved key passes with the next try. So a failure that does not count is a fault only when it repeats. */
   #isFault({ failure, events, acknowledged }: RelaySignal & { kind: 'published' }): boolean {
-    if (failure === undefined) return false
+    // A permanent one has the line of its failed event.
+    if (failure === undefined || failure.kind === 'permanent') return false
     const { eventId = '' } = events[acknowledged] ?? {}
     if ((failure.kind !== 'transient' && failure.kind !== 'unknown') || this.#uncounted.has(eventId)) return true
     if (this.#uncounted.size >= mostUncounted) this.#uncounted.clear()

@@ -3,7 +3,7 @@ import type { Names } from './names.ts'
 /**
  * Whether event `e` of an inbox was skipped: it is published, and has the time at which its key continued without it.
  *
- * Not a column of its own, and not `last_error`: a replay or an erase of every release clears `failed_at`. So the mark never
+ * Not a column of its own, and not `last_error`: a replay of every release clears `failed_at`. So the mark never
  * stays on an event that took effect later. It is the predicate of the indexes `skipped` and `skipped_kinds`.
  */
 export const isSkippedSql = "(e.status = 'published' and e.failed_at is not null)"

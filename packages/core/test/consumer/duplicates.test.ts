@@ -54,22 +54,27 @@ describe('the inbox of a consumer', () => {
     expect(fixture.signals).not.toContainEqual(expect.objectContaining({ status: 'not-storing' }))
   })
 
-  it.each<[string, { topic?: string; created: number; stored?: number }, string]>([
+  it.each<[string, { topic?: string; created: number; stored?: number; retains?: number }, string]>([
     ['holds an old message that it may have purged', { created: 30, stored: 30 }, 'held'],
+    ['holds an old message after the retention was raised', { created: 30, stored: 30, retains: 365 }, 'held'],
     ['handles an old message that is newer than all purged ones', { created: 19, stored: 19 }, 'published'],
     ['handles the history of a new topic', { topic: 'bills', created: 30, stored: 30 }, 'published'],
     ['handles an event that was scheduled long ago', { created: 30, stored: 0 }, 'published'],
     ['handles an old event from a broker without history', { created: 30 }, 'published'],
-  ])('%s', async (_, { topic = 'orders', created, stored }, status) => {
+  ])('%s', async (_, { topic = 'orders', created, stored, retains = 14 }, status) => {
     await using fixture = await consumerFixture()
     const daysAgo = (days: number): Date => new Date(Date.now() - days * 86_400_000)
     await fixture.pool.query(
       `insert into inbox_billing.events (topic, status, created_at, published_at) values ('orders', 'published', $1, $1)`,
       [daysAgo(20)],
     )
+    await fixture.pool.query('delete from inbox_billing.events')
     const failed: string[] = []
-    const consumer = await fixture.started({ otherwise: effect, onFailed: ({ key }) => void failed.push(key ?? '') })
-    await consumer.operator({ actor: 'jane' }).purge()
+    const consumer = await fixture.started({
+      retainPublishedMs: retains * 86_400_000,
+      otherwise: effect,
+      onFailed: ({ key }) => void failed.push(key ?? ''),
+    })
     const storedAt = stored === undefined ? {} : { storedAt: daysAgo(stored) }
     await consumer.store([
       { ...message('a1', { topic, createdAt: daysAgo(created) }), ...storedAt },
@@ -77,7 +82,8 @@ describe('the inbox of a consumer', () => {
     ])
     await consumer.drain()
     expect([(await fixture.rows())['a1']?.status, failed]).toEqual([status, status === 'held' ? ['a'] : []])
-    await consumer.operator({ actor: 'jane' }).requeue({ cause: 'from its history' })
+    const { duplicateRisk } = await consumer.operator({ actor: 'jane' }).requeue({ cause: 'from its history' })
+    expect(duplicateRisk !== undefined).toBe(status === 'held')
     await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2'])
   })
 })

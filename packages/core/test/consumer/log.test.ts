@@ -76,6 +76,25 @@ describe('the error of a handler', () => {
     expect(JSON.stringify(calls)).not.toMatch(/hunter2|\b4111\b/)
   })
 
+  it.each([
+    ['select totl, $1::text', /column "totl" does not exist/],
+    ['select $1::int', /invalid input syntax for type integer/],
+    ['select ($1::text)::date', /for type date/],
+  ])('has its line and no value, if it returns the query: %s', async (text, cause) => {
+    await using fixture = await consumerFixture()
+    const logger = textLogger()
+    const consumer = await fixture.started({
+      handlers: { orders: (event, { tx }) => tx.query(text, [labelOf(event)]) },
+      maxAttempts: 1,
+      logger,
+    })
+    await consumer.store([message('secret1', { key: 'a' })])
+    await consumer.drain()
+    expect(logger.lines.at(-1)).toMatch(cause)
+    expect(logger.lines.at(-1)).toMatch(/log\.test\.ts:\d+/)
+    expect(JSON.stringify([logger.lines, Object.values(await fixture.rows())])).not.toContain('secret1')
+  })
+
   it('is logged at a bounded rate, and the last line says that there are more', async () => {
     await using fixture = await consumerFixture()
     const logger = textLogger()

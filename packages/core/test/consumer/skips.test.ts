@@ -192,6 +192,7 @@ describe('a skipped event', () => {
       await added.drain()
     }
     expect(await fixture.effects()).toEqual(effects)
+    expect((await added.operator(jane).why({ id: '1' })).state).toBe(verb === 'erase' ? 'skipped' : 'published')
     await expect.poll(() => verdictOf(fixture)).toMatchObject({ level: 'well' })
   })
 

@@ -32,6 +32,18 @@ describe('the doctor of an inbox', () => {
     expect(await problems(fixture)).toEqual([])
   })
 
+  it('warns of replicas with different handlers', async () => {
+    await using fixture = await inbox()
+    await fixture.started()
+    await fixture.started({ otherwise: () => undefined })
+    expect(await problems(fixture)).toMatchObject([
+      {
+        id: 'relay-settings',
+        evidence: { handlers: expect.arrayContaining(['orders', 'orders, otherwise']) as unknown },
+      },
+    ])
+  })
+
   it('tells an unreadable message from a blocked key, in commands that name the schema', async () => {
     await using fixture = await inbox()
     await poisoned(fixture)

@@ -18,7 +18,8 @@ describe('erase in an inbox', () => {
     replica.fix()
     await replica.store([message('p1', { eventId: event?.eventId ?? '' })])
     expect(await replica.drain()).toMatchObject({ duplicates: 1, handled: 2 })
-    expect((await operator.why({ id: '3' })).action).toMatch(/^No handler runs/)
+    const { state, action } = await operator.why({ id: '3' })
+    expect([state, action]).toEqual(['skipped', expect.stringMatching(/^No handler runs/)])
   })
 
   it('keeps events from their handler that a replica has read already, and skips the one in its handler', async () => {

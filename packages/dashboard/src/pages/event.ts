@@ -3,7 +3,7 @@ import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
 import { buttonOf, type EventVerb, eventPreview, type Preview } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, keyLink } from '../links.ts'
-import { ago, badge, card, errorChain, table, type Tone } from '../parts.ts'
+import { ago, badge, card, errorChain, table, type Tone, withCode } from '../parts.ts'
 import { readable, stateName, statusOf, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
@@ -56,7 +56,7 @@ export function eventPage({ why, readOnly, content, terms }: EventPageParts): Ht
   const { event, failures, state, sentence, action, nowMs } = why
   const [, what = readable(sentence), error] = /^(.*? Last error(?: of #\d+)?:) (.*)$/s.exec(readable(sentence)) ?? []
   const answer = html`<section class="verdict answer ${tones[state]}"><div class="line">${badge(stateName(state, terms), tones[state])}${event !== undefined && html`<b>Event #${event.id}</b> ${keyLink(event.topic, event.key)}`}</div>
-<h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${errorChain(error)}</span>`}</h1><p>${given(action, 600)}</p></section>`
+<h1>${given(what, 2400)}${error !== undefined && html` <span class="error">${errorChain(error)}</span>`}</h1><p>${withCode(action)}</p></section>`
   if (event === undefined) return answer
   const { id } = event
   const stack = failures[0]?.stack

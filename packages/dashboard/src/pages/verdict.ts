@@ -2,7 +2,7 @@ import { OutboxError } from '@inorder/core'
 import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
 import { given, type Html, html } from '../html.ts'
 import { address } from '../links.ts'
-import { badge, errorChain, type Tone } from '../parts.ts'
+import { badge, errorChain, type Tone, withCode } from '../parts.ts'
 import { messageOf, span, time } from '../words.ts'
 
 export const levels: Readonly<Record<Verdict['level'], { readonly name: string; readonly tone: Tone }>> = {
@@ -24,7 +24,7 @@ export function verdictPart({ level, headline, problems }: Verdict, atMs: number
     const { severity, sentence, sinceMs, error, action } = problem
     return html`<section class="verdict ${levels[severity].tone}${index > 0 && ' minor'}"><div class="line">${levelBadge(severity)}${index === 0 ? html`<h1>${given(sentence)}</h1>` : html`<h2>${given(sentence)}</h2>`}
 ${sinceMs !== null && html`<small>for ${span(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
-${error !== null && html`<p class="error">${errorChain(error)}</p>`}<p>${action} ${nextStep(problem)}</p></section>`
+${error !== null && html`<p class="error">${errorChain(error)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
   })}`
 }
 

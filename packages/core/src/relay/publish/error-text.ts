@@ -27,7 +27,7 @@ export function errorText(error: unknown, characters: number = maxCharacters): s
   return outer + causeSeparator + cut(innermost, room - lengthOf(outer))
 }
 
-/** Knex, MikroORM and Prisma put the statement before the cause, in one message of an error with a code. */
+/** Knex, MikroORM and Prisma put the statement before the cause, in one message of an error with a code. MikroORM includes its values. */
 function apartFromStatement({ start, message }: Part): Part[] {
   const [, statement, cause] =
     /^((?:select|insert|update|delete|with) .*) - (.+)$/is.exec(message) ??
@@ -35,7 +35,7 @@ function apartFromStatement({ start, message }: Part): Part[] {
     []
   if (statement === undefined || cause === undefined || !start.includes('[')) return [{ start, message }]
   return [
-    { start: '', message: statement.trimEnd() },
+    { start: '', message: statement.trimEnd().replace(/'(?:[^']|'')*'/g, "'***'") },
     { start, message: cause },
   ]
 }

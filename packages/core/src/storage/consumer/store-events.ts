@@ -17,8 +17,8 @@ export interface ReceivedEvent {
   readonly headers: string
   /** In ISO form. */
   readonly createdAt: string
-  /** Whether the broker has had the message for so long that the inbox may have handled and purged it. */
-  readonly isOld?: boolean
+  /** The earliest time at which an inbox can have received the message, in ISO form. Absent if its broker has no history. */
+  readonly offeredAt?: string | undefined
 }
 
 /** After this long the server ends the transaction of a frozen receiver, where the session needs one. */
@@ -27,8 +27,8 @@ const idleMs = 10_000
 /** What a batch added to the inbox. */
 export interface StoredEvents {
   readonly added: number
-  /** Topics of events that got their second id. */
-  readonly renamed: readonly string[]
+  /** Events that got their second id: one of each topic. */
+  readonly renamed: readonly { readonly topic: string; readonly eventId: string; readonly secondId: string }[]
   /** Events that are held or failed, because they may be duplicates of purged ones. */
   readonly forgotten: readonly SignalEvent[]
 }
@@ -41,7 +41,8 @@ export interface StoredEvents {
  *
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
  * - No conflict clause: it would drop such an event if its rival has not committed yet.
- * - An old message may have been handled and purged, unless its event is newer than all purged ones of its topic.
+ * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
+ *   or at the broker. A scheduled or replayed event is new only there.
  * - Sorted by key, or two batches that overlap deadlock.
  * - One statement and no BEGIN, so that a process that freezes here holds no lock.
  * - The snapshot has a discarded event in one of the two tables.
@@ -55,14 +56,15 @@ export function storeEventsStatement(
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
   const text = `with given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
-    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::int[]) with ordinality
-      listed(event_id, topic, key, type, payload, content_type, headers, created_at, is_old, position)) listed
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[]) with ordinality
+      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, position)) listed
   order by second_id, position),
 compared as materialized (
   select given.*, coalesce(
       (select (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type) from ${events} e where e.event_id = given.event_id),
       (select p.second_id = given.second_id is not false from ${discarded} p where p.consumer = $10::text and p.event_id = given.event_id)) is_same,
-    is_old = 1 and exists (select from ${names.quotedSchema}.purged_topics t where t.topic = given.topic and t.newest_created_at >= given.created_at) is_forgotten
+    exists (select from ${names.quotedSchema}.purged_topics t
+      where t.topic = given.topic and t.newest_created_at >= given.created_at and t.newest_published_at >= given.offered_at) is_forgotten
   from given where not exists (select from ${events} e where e.event_id = given.second_id offset 0)
     and not exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = given.second_id offset 0)),
 fresh as materialized (
@@ -75,7 +77,8 @@ stored as (
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
   from fresh order by topic collate "C", coalesce(key, event_id::text) collate "C", position
   returning id, event_id, topic, key, attempts)
-select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(distinct topic), '[]') from fresh where is_renamed),
+select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
+      select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
       'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
   set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
@@ -86,7 +89,7 @@ from stored`
     text,
     values: [
       ...properties.map((property) => given.map((event) => event[property])),
-      given.map(({ isOld }) => Number(isOld === true)),
+      given.map(({ offeredAt }) => offeredAt ?? null),
       names.schema,
       forgotten,
     ],

@@ -15,14 +15,15 @@ export function eraseStatement(names: Names): (parameters: TakeParameters) => St
 }
 
 /**
- * The same in an inbox, where it also marks the events as published: a handler would take an empty event for a real one. The
+ * The same in an inbox, where it also marks unhandled events as skipped: a handler would take an empty event for a real one. The
  * claim of a replica that has read such an event fails from now on.
  *
  * The answer has the lanes that lost a pending or held event, as that of `discardStatement`.
  */
 export function eraseInInboxStatement(names: Names): (parameters: TakeParameters) => Statement {
   const ended = `,
-    status = 'published', published_at = coalesce(e.published_at, now()), available_at = null, failed_at = null`
+    status = 'published', published_at = coalesce(e.published_at, now()), available_at = null,
+    failed_at = case when e.status = 'published' then e.failed_at else now() end`
   const answer = `, opened_lanes as materialized (select lane, min(id) first_id from taken where status in ('pending', 'held') group by lane)
 select ${takenColumns}, (select array_agg(lane order by lane) from opened_lanes), (select array_agg(first_id order by lane) from opened_lanes)`
   return statementOf(names, ended, answer)

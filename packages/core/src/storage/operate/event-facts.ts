@@ -33,7 +33,7 @@ export interface EventFacts {
   readonly publishedAtMs: number | null
   readonly failedAtMs: number | null
   readonly lastError: string | null
-  /** Present if an inbox skipped it for lack of a handler. Its status is `published`. */
+  /** Present if an inbox skipped it for lack of a handler, or because it was erased. Its status is `published`. */
   readonly skipped?: true
 }
 

@@ -1,6 +1,7 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Statement } from '../../contract/sql-client.ts'
-import type { Names } from '../names.ts'
+import { erasedError } from '../erased.ts'
+import { type Names, quoteLiteral } from '../names.ts'
 import { isSkippedSql } from '../skipped.ts'
 
 /** The skipped events of one topic and type. */
@@ -17,7 +18,7 @@ const mostKinds = 1000
 const searchedRows = 10_000
 
 /**
- * Counts the skipped events of an inbox by topic and type.
+ * Counts the skipped events of an inbox by topic and type, without erased ones.
  *
  * Parameters: $1 events to count, which the kinds share; $2 name of the index. Index: `skipped_kinds`, with one jump from each
  * kind to the next. So a rare kind is found among millions of another. Locks: none.
@@ -25,7 +26,7 @@ const searchedRows = 10_000
  * An inbox that lacks the index has recorded no skip, and each jump would read the whole table.
  */
 export function skippedKindsStatement(names: Names, limit: number): Statement {
-  const skipped = `${names.table('events')} e where ${isSkippedSql}`
+  const skipped = `${names.table('events')} e where ${isSkippedSql} and e.last_error is distinct from ${quoteLiteral(erasedError)}`
   const kind = "e.topic, coalesce(e.type, '')"
   const text = `with recursive all_kinds(topic, type, id) as (
   (select ${kind}, e.id from ${skipped} and (select to_regclass($2::text) is not null) order by 1, 2 limit 1)
