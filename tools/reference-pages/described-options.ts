@@ -55,6 +55,12 @@ export const described: readonly Described[] = [
     interface: 'MigrateOptions',
   },
   {
+    title: 'createMigrator',
+    text: 'Migrates an outbox or an inbox, without a relay or a consumer.',
+    file: `${core}/migrations/migrator.ts`,
+    interface: 'MigratorOptions',
+  },
+  {
     title: 'createConsumer',
     text: 'From `@inorder/core/consumer`: applies each event once, in the order of its key.',
     file: `${core}/consumer/consumer-options.ts`,

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { EventSchemas } from './contract/event-registry.ts'
+import { keepOpenFor, transactionInTurn } from './contract/open-transactions.ts'
 import { withoutPromise } from './contract/user-functions.ts'
 import type { MigrateOptions, MigrationResult } from './migrations/migrate.ts'
 import { migrate, migrationSql } from './migrations/migrate.ts'
@@ -91,7 +92,9 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     input: EventInput | readonly EventInput[],
     given: EnqueueOptions = {},
   ): Promise<Enqueued | Enqueued[]> {
-    const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch((error: unknown) => {
+    const written = write(tx, input, given)
+    keepOpenFor(tx, written)
+    const enqueued: Promise<Enqueued | Enqueued[]> = written.catch((error: unknown) => {
       // The caller of the transaction gets the error from its end. It must not appear a second time as unhandled.
       if (client.saysRolledBack?.(error) === true) enqueued.catch(() => undefined)
       throw error
@@ -137,7 +140,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
     async transaction(db, work) {
       let slots: readonly number[] | undefined
-      const result = await client.transaction(db, async (tx) => {
+      const result = await transactionInTurn(client, db, async (tx) => {
         const done = await transactions.within(tx, work)
         slots = done.slots
         return done.result

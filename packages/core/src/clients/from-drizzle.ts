@@ -60,7 +60,8 @@ export function fromDrizzle<D extends DrizzleDb>(
       refuseEnded(tx)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check }),
+    transaction: (given, work) =>
+      libraryTransaction(beginOn(given), { calls, work, guard, check, driver: (tx) => (tx as Parts).session?.client }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',

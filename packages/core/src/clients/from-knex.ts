@@ -1,5 +1,12 @@
 import type { SqlClient } from '../contract/sql-client.ts'
-import { connectKnex, knexSession, type KnexTransaction, knexSessions, refuseSwallowedKnex } from './knex-session.ts'
+import {
+  connectKnex,
+  knexDriver,
+  knexSession,
+  type KnexTransaction,
+  knexSessions,
+  refuseSwallowedKnex,
+} from './knex-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { type Calls, notATransaction } from './refusals.ts'
@@ -40,7 +47,7 @@ export function fromKnex<K extends KnexDb>(knex: K): SqlClient<KnexTransaction, 
     },
     saysConnectionLost,
     transaction: (db, work) =>
-      libraryTransaction(beginner(db, 'transaction'), { calls, work, check: refuseSwallowedKnex }),
+      libraryTransaction(beginner(db, 'transaction'), { calls, work, check: refuseSwallowedKnex, driver: knexDriver }),
     connect: () => connectKnex(knex),
   }
 }

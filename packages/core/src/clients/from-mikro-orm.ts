@@ -3,7 +3,14 @@ import type { SqlClient, SqlSession } from '../contract/sql-client.ts'
 import type { KyselyTransaction } from './from-kysely.ts'
 import { guardKysely, kyselyQuery } from './guard-kysely.ts'
 import { guardedSession, refuseSwallowed } from './guarded-session.ts'
-import { connectKnex, knexSession, type KnexTransaction, knexSessions, refuseSwallowedKnex } from './knex-session.ts'
+import {
+  connectKnex,
+  knexDriver,
+  knexSession,
+  type KnexTransaction,
+  knexSessions,
+  refuseSwallowedKnex,
+} from './knex-session.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { connectPg, isPgPool, type PgPool, reclaimEnded } from './pg-pool.ts'
@@ -69,7 +76,7 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
     async transaction(db, work) {
       const pool = own.getKnex === undefined ? await poolOf(db).catch(() => undefined) : undefined
       if (pool !== undefined) reclaimEnded(pool)
-      return libraryTransaction(beginner(db, 'transactional'), { calls, work, guard, check })
+      return libraryTransaction(beginner(db, 'transactional'), { calls, work, guard, check, driver })
     },
     connect: async () => (own.getKnex === undefined ? connectPg(await poolOf(em)) : connectKnex(own.getKnex())),
   }
@@ -109,6 +116,11 @@ async function check(em: AnyVersion): Promise<void> {
   if (trx !== undefined) await (isKnex(trx) ? refuseSwallowedKnex(trx) : refuseSwallowed(kyselyQuery(trx)))
 }
 
+function driver(em: AnyVersion): unknown {
+  const trx = transactionOf(em)
+  return trx !== undefined && isKnex(trx) ? knexDriver(trx) : undefined
+}
+
 /** Knex guards itself. MikroORM flushes after the work, so the handle ends only with its COMMIT or ROLLBACK. */
 function guard<E extends AnyVersion>(em: E, scope: Scope): E {
   const trx = transactionOf(em)
@@ -123,7 +135,8 @@ function guard<E extends AnyVersion>(em: E, scope: Scope): E {
  */
 function guardControlled(trx: Controlled, savepointName: string | undefined, outer: Scope): Controlled {
   let hasEnded = false
-  const scope = { ...outer, isOver: () => hasEnded || outer.isOver() }
+  const onError = savepointName === undefined ? outer.onError : undefined
+  const scope = { ...outer, onError, isOver: () => hasEnded || outer.isOver() }
   const handle = guardKysely(trx, scope)
   for (const method of ['commit', 'rollback', 'releaseSavepoint', 'rollbackToSavepoint']) {
     const end = (Reflect.get(trx, method) as (name?: string) => unknown).bind(trx)

@@ -85,6 +85,7 @@ export function fromSequelize<S extends SequelizeDb>(
         work,
         guard,
         check,
+        driver: (tx) => (tx as { readonly connection?: unknown }).connection,
       })
     },
     async connect() {

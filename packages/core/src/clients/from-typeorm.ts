@@ -116,6 +116,7 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
       work: holding,
       guard: (tx, scope) => (isNew(tx) ? guardNewRunner(tx, scope) : guard(tx, scope)),
       check,
+      driver: (tx) => (runnerOf(tx) as { readonly databaseConnection?: unknown }).databaseConnection,
     })
     if ((held.runner?.transactionDepth ?? 0) === 0) return result
     throw new OutboxError(

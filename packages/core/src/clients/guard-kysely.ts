@@ -8,7 +8,7 @@ interface Compiled {
 }
 
 interface Connection {
-  executeQuery(query: Compiled, ...rest: unknown[]): unknown
+  executeQuery(query: Compiled, ...rest: unknown[]): Promise<unknown>
   streamQuery(...given: unknown[]): AsyncGenerator
 }
 
@@ -57,12 +57,17 @@ export const guardKysely: Guard = (tx, scope) => {
 }
 
 function guardConnection(connection: Connection, scope: Scope): Connection {
-  const own: Connection = {
-    executeQuery: (query, ...rest) =>
+  const own = {
+    executeQuery: (query: Compiled, ...rest: unknown[]) =>
       sendGuarded(query.sql, scope, (instead) =>
-        connection.executeQuery(instead === undefined ? query : compiled(instead, []), ...rest),
+        connection
+          .executeQuery(instead === undefined ? query : compiled(instead, []), ...rest)
+          .catch((error: unknown) => {
+            scope.onError?.(error)
+            throw error
+          }),
       ),
-    async *streamQuery(...given) {
+    async *streamQuery(...given: unknown[]) {
       refuseIfOver(scope)
       const chunks = connection.streamQuery(...given)
       const close = (): void => void chunks.return(undefined).catch(() => undefined)

@@ -28,9 +28,10 @@ function textOf({ strings, args, parts }: LazyQuery): string {
  * Version 3 reports the error of a socket before its close, which follows in the same turn of the event loop. A statement in between,
  * such as the ROLLBACK, stays in the queue of that connection, and the pool can never use it again.
  */
-function rejectAfterClose(query: LazyQuery): void {
+function rejectAfterClose(query: LazyQuery, { onError }: Scope): void {
   const reject = query.reject.bind(query)
   query.reject = (error) => {
+    onError?.(error)
     if (error instanceof Error && 'syscall' in error) setImmediate(() => setImmediate(reject, error))
     else reject(error)
   }
@@ -56,7 +57,7 @@ function guard<Tx extends object>(tx: Tx, scope: Scope, level: 'transaction' | '
     const { handler } = query
     async function send(sent: LazyQuery): Promise<void> {
       if (path !== undefined) sent.strings = [readFileSync(path, 'utf8')]
-      rejectAfterClose(sent)
+      rejectAfterClose(sent, scope)
       const answer = sendGuarded(scope.user === 'handler' && textOf(sent), scope, (instead) =>
         instead === undefined ? handler(sent) : call('unsafe', instead),
       )

@@ -42,6 +42,10 @@ export async function refuseSwallowedKnex(trx: KnexTransaction): Promise<void> {
   await refuseSwallowed(async (text, values) => (await runKnex(trx, { text, values })).rows)
 }
 
+export function knexDriver(trx: KnexTransaction): unknown {
+  return trx.isCompleted() ? undefined : (trx as { readonly client?: KnexPool }).client?.acquireConnection()
+}
+
 async function runKnex(trx: KnexTransaction, { text, values }: Statement): Promise<RowSet> {
   const bindings: unknown[] = []
   const sql = text.replace(/\?|\$(\d+)/g, (found, number?: string) => {

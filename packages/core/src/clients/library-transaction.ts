@@ -1,4 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
+import { LateFailure } from './late-failure.ts'
 import type { Calls } from './refusals.ts'
 import { inScope, type Scope } from './scope.ts'
 
@@ -26,6 +27,8 @@ export interface LibraryTransaction<Tx extends object, T> {
   readonly guard?: (tx: Tx, scope: Scope) => Tx
   /** Rejects when the transaction cannot be committed any more. */
   readonly check: (tx: Tx) => Promise<void>
+  /** The client of pg on which the transaction runs, or a promise of it. */
+  readonly driver?: (tx: Tx) => unknown
 }
 
 /**
@@ -37,14 +40,17 @@ export interface LibraryTransaction<Tx extends object, T> {
  */
 export async function libraryTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  { calls, work, guard, check }: LibraryTransaction<Tx, T>,
+  { calls, work, guard, check, driver }: LibraryTransaction<Tx, T>,
 ): Promise<T> {
   let over = false
+  let failure: { readonly error: unknown } | undefined
+  const late = new LateFailure()
   try {
-    return await begin((tx) => {
+    const committed = await begin<T>((tx) => {
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
-        const handle = guard?.(tx, scope) ?? tx
+        const handle = guard?.(tx, { ...scope, onError: late.onError }) ?? tx
         const result = await work(handle)
+        if (!over) late.watch(await driver?.(tx))
         if (!over) await check(handle)
         return result
       })
@@ -54,6 +60,7 @@ export async function libraryTransaction<Tx extends object, T>(
             if (!over) resolve(result)
           },
           (error: unknown) => {
+            failure = { error }
             // Whatever the caller threw comes back as it is.
             // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors
             if (!over) reject(error)
@@ -61,7 +68,12 @@ export async function libraryTransaction<Tx extends object, T>(
         )
       })
     })
+    // Knex resolves if the work has rejected without an error.
+    if (failure !== undefined && failure.error === undefined) throw failure.error
+    late.refuse()
+    return committed
   } finally {
+    late.stop()
     over = true
   }
 }

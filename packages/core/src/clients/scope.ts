@@ -11,6 +11,8 @@ export interface Scope {
   readonly isOver: () => boolean
   /** Aborts before a rollback. An open cursor or stream would keep that from reaching the server. */
   readonly failed?: AbortSignal | undefined
+  /** Gets the errors of statements, except those in a savepoint. Only drivers other than pg must call it. */
+  readonly onError?: ((error: unknown) => void) | undefined
 }
 
 export type Guard = <Tx extends object>(tx: Tx, scope: Scope) => Tx
@@ -32,7 +34,7 @@ export async function inScope<T>(
   let hasEnded = false
   const isOver = (): boolean => hasEnded || outer.isOver?.() === true
   try {
-    return await work({ user: 'writer', ...outer, isOver, failed: failure.signal })
+    return await work({ user: 'writer', ...outer, isOver, failed: failure.signal, onError: undefined })
   } catch (error) {
     failure.abort(notInTransaction(outer.calls))
     throw error

@@ -14,6 +14,7 @@ import {
 } from '../contract/option-table.ts'
 import { explainSchema } from '../contract/schema-fault.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
+import { removeParameters } from '../contract/reason-of.ts'
 import { sqlState } from '../contract/sql-state.ts'
 import { isUuid } from '../contract/uuid.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
@@ -170,5 +171,6 @@ function refuseBadClaim(claim: Claim): void {
 function explainCopy(error: unknown, { eventId }: Claim): void {
   if (sqlState(error) !== '40001' || !(error instanceof Error)) return
   const advice = `Another transaction processed event ${eventId} at the same time. Run this one again: it will report a duplicate`
+  removeParameters(error)
   Reflect.set(error, 'message', `${error.message}. ${advice}`)
 }

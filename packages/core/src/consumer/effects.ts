@@ -1,12 +1,15 @@
+import { shareOf } from '../connection/shared-pool.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
 import { orAbort } from '../contract/first-abort.ts'
 import { handlerIn, type HandlerSet, kindText } from '../contract/handler-set.ts'
 import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../contract/publisher.ts'
+import { reasonOf } from '../contract/reason-of.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import { undecoded } from '../handlers/named-handlers.ts'
-import { claimStatement } from '../storage/consumer/claim-for-handler.ts'
+import { createSession } from '../relay/sessions/session.ts'
+import { claimStatement, endClaimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
 import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
 import { runHandlers } from './handler-transaction.ts'
@@ -23,6 +26,7 @@ const capabilities: PublisherCapabilities = {
   tombstones: true,
   headers: true,
   confirms: 'durable',
+  runsHandlers: true,
 }
 
 /** The server's timeouts are for a frozen process. One that runs ends its transaction before them. */
@@ -61,6 +65,18 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     return name === undefined ? undefined : handlers.get(name)
   }
 
+  async function endStuck(claimed: readonly unknown[]): Promise<void> {
+    const session = createSession(shareOf(client, 'work'), { timeoutMs })
+    try {
+      await session.run(endClaimStatement(claimed))
+    } catch (error) {
+      const what = `The transaction of a handler is stuck, and the consumer ${consumer} could not end it: ${reasonOf(error)}.`
+      replica.warn(what, 'Let handlers close their streams and cursors.')
+    } finally {
+      await session.close()
+    }
+  }
+
   async function apply(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
     const calls: ((tx: unknown) => unknown)[] = []
     for (const event of events) {
@@ -84,6 +100,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
       timeoutMs,
       signal,
       isDatabaseAnswering,
+      endStuck: (claimed) => void endStuck(claimed),
     })
     return outcome
   }

@@ -1,7 +1,8 @@
 import { late, within } from '../connection/pace.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { orAbort } from '../contract/first-abort.ts'
-import { isBuilder, resultOf } from '../contract/handle.ts'
+import { isBuilder } from '../contract/handle.ts'
+import { holdOpen } from '../contract/open-transactions.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { withCauses } from '../contract/reason-of.ts'
 import type { SqlClient, Statement } from '../contract/sql-client.ts'
@@ -20,6 +21,8 @@ export interface HandlerTransaction {
   readonly timeoutMs: number
   readonly signal: AbortSignal
   readonly isDatabaseAnswering: () => boolean
+  /** Ends the transaction from another session. It gets the first row of the claim. */
+  readonly endStuck: (claimed: readonly unknown[]) => void
 }
 
 /**
@@ -49,11 +52,12 @@ const idleTooLong = '25P03'
  * once it can lock it, and every retry must win the claim.
  */
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
-  const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering } = transaction
+  const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
   const began = performance.now()
   let waitedMs = 0
   let step: Step = 'claiming'
   let guard: HandlerGuard | undefined
+  let claimed: readonly unknown[] | undefined
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
     (async () => (await client.session(tx)).run(statement))().then(() => false, isConnectionLost)
 
@@ -62,16 +66,21 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
     const opened = client.session(tx)
     const session = opened instanceof Promise ? await opened : opened
+    const { rows } = await session.run(claim)
+    claimed = rows[0]
     // Not a success: the next event of the key may not start before the relay has read the key again.
-    if ((await session.run(claim)).rows.length < handlers.length)
-      throw new Error('Another replica or an operator has locked or changed the event')
+    if (rows.length < handlers.length) throw new Error('Another replica or an operator has locked or changed the event')
     guard = await guardHandlers(client, tx, session)
     signal.throwIfAborted()
     step = 'handling'
     waitedMs = performance.now() - began
     try {
-      await untilAbort(handleAll(guard.handle), signal)
-      await guard.beforeCommit()
+      const { handle } = guard
+      await untilAbort(
+        holdOpen(handle, () => handleAll(handle)),
+        signal,
+      )
+      await orAbort(guard.beforeCommit(), signal)
     } catch (error) {
       guard.revoke()
       step = (await endsSession(tx, signal.aborted ? guard.afterAbort : probeStatement)) ? 'disconnected' : 'failed'
@@ -83,7 +92,8 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   async function handleAll(tx: unknown): Promise<void> {
     for (const handle of handlers) {
       signal.throwIfAborted()
-      const returned = await resultOf(handle(tx))
+      const result = await handle(tx)
+      const returned = Array.isArray(result) ? await Promise.all(result) : result
       // It has forgotten to throw its error.
       if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
       if ([returned].flat().some(isBuilder))
@@ -129,7 +139,10 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     if (step === 'committing') guard?.revoke()
     return within(ended, answerMs)
   })
-  return outcome === late ? failureAfter(signal.reason) : outcome
+  if (outcome !== late) return outcome
+  // A stream that a handler left open blocks its connection, and the server has no timeout for that.
+  if (claimed !== undefined && isDatabaseAnswering()) endStuck(claimed)
+  return failureAfter(signal.reason)
 }
 
 /** After the signal it rejects, also if the handler still resolves. */

@@ -146,6 +146,8 @@ export interface PublisherCapabilities {
   readonly headers: boolean
   /** What an acknowledgement means: on disk or replicated, or only in the broker's memory. */
   readonly confirms: 'durable' | 'memory'
+  /** Whether its failures come from code of the application. The relay then stores their stacks. Default: false. */
+  readonly runsHandlers?: boolean
   /**
    * How long a publish call may take on a healthy broker, in ms, including a failover or a quota. A relay without
    * `publishTimeoutMs` waits at least this long. Default: 0.

@@ -11,6 +11,8 @@ export function reasonOf(error: unknown): string {
 /** Node wraps the errors of a host's addresses in one that has no message itself. */
 function messageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
+  // Prisma prints the arguments of the call between its first line and its reason.
+  if (error.name === 'PrismaClientValidationError') return error.message.trim().replace(/\n.*\n/s, ' ')
   if (error.message !== '' || !(error instanceof AggregateError)) return error.message.split(parametersStart, 1).join()
   return error.errors.map((inner) => (inner instanceof Error ? inner.message : String(inner))).join('; ')
 }

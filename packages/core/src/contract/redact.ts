@@ -23,9 +23,13 @@ const inSettings =
 /** V8 quotes the text around the fault, which is a part of a payload. */
 const quotedByJsonParse = /(?:Unexpected token '.{1,2}', (?:\.{3})?)?".{0,64}"(?:\.{3})? is not valid JSON/gs
 
-/** PostgreSQL quotes a value that it cannot convert. */
+/** PostgreSQL quotes a value that it cannot convert. The refusal of a handler's COMMIT arrives in that form too, and stays. */
 const quotedByPostgres =
-  /((?:invalid input (?:syntax|value) for [^:\n]{1,128}|out of range|malformed \w+ literal): |value (?="[^"]*" is out of range))".*"/gs
+  /((?:invalid input (?:syntax|value) for [^:\n]{1,128}|out of range|malformed \w+ literal): |value (?="[^"]*" is out of range))"(?!A handler cannot run [A-Z]+: ).*"/gs
+
+/** The detail of a violated constraint has the values of the key, or the whole row. */
+const rowByPostgres =
+  /([Kk]ey \([^\n]{1,256}?\)=|Failing row contains )\(.{0,8192}?\)(?= already | is | conflicts |\.(?:\W|$)|$)/gs
 
 /**
  * Removes the passwords of addresses and connection strings from a text, and what `JSON.parse` and PostgreSQL quote of their input. Keys,
@@ -38,6 +42,7 @@ export function redact(text: string): string {
     .replace(inSettings, '$1***')
     .replace(quotedByJsonParse, '"***" is not valid JSON')
     .replace(quotedByPostgres, '$1"***"')
+    .replace(rowByPostgres, '$1(***)')
 }
 
 /** A name with one of these words in it, `=` or `:`, and a value: quoted, or up to the next separator. */

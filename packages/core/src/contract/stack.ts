@@ -28,12 +28,6 @@ function framesOf(error: unknown): string[] {
   }
 }
 
-/** The stack, if it has a line of the application. That of a broker's rejection would only fill the table. */
-export function stackToStore(error: unknown): string | undefined {
-  const stack = stackOf(error)
-  return stack.split('\n').some((line) => /:\d+/.test(line) && !line.includes('node_modules')) ? stack : undefined
-}
-
 /** In `failures.error` the stack follows the text. So an erase of every release removes it, and no table needs a new column. */
 export const stackSeparator = '\n\nStack:\n'
 

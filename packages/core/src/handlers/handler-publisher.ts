@@ -54,6 +54,7 @@ const capabilities: PublisherCapabilities = {
   headers: true,
   // As durable as the handler's own writes before it resolved.
   confirms: 'durable',
+  runsHandlers: true,
   // Handlers often use the pool. Thousands of them wait for it until they time out, and then run again. Each handler gets
   // a quarter, so one that hangs leaves connections in a pool of 10.
   defaults: { maxInFlight: 16 },

@@ -199,7 +199,10 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       if (outcome.failure !== undefined) options.onFailure()
       if (decision.entries.length === 0) finish(run)
       else if (outcome.isSettled === true) settled(run, rows.slice(written, stored))
-      else save(run, rows.slice(written, stored), withStack(decision.entries, outcome.failure?.cause), decision.ended)
+      else {
+        const thrown = publisher.capabilities.runsHandlers === true ? outcome.failure?.cause : undefined
+        save(run, rows.slice(written, stored), withStack(decision.entries, thrown), decision.ended)
+      }
     },
   }
 }

@@ -36,6 +36,7 @@ clientPromises(
   'Knex',
   {
     sessions: 'own',
+    openStream: (tx) => inside(tx).raw('select generate_series(1, 5000)').stream()[Symbol.asyncIterator]().next(),
     savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
     ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
     lazyInsert: (tx, id) => inside(tx)('orders').insert({ id }),

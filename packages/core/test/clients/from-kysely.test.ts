@@ -50,6 +50,7 @@ for (const [name, kysely] of [
           started: async (tx: unknown) => (await inside(tx).startTransaction().execute()).commit().execute(),
         }),
       },
+      openStream: (tx) => inside(tx).selectFrom(sql`generate_series(1, 50)`.as('g')).selectAll().stream(10).next(),
       detour: (tx) => () => inside(tx).executeQuery(CompiledQuery.raw('insert into orders values (1)')),
     },
     open,

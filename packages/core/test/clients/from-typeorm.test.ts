@@ -37,6 +37,8 @@ clientPromises(
   'TypeORM',
   {
     sessions: 'own',
+    openStream: async (tx) =>
+      (await runnerOf(tx).stream('select generate_series(1, 5000)'))[Symbol.asyncIterator]().next(),
     savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
     ends: {
       committed: (tx) => runnerOf(tx).commitTransaction(),

@@ -68,6 +68,56 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
     expect(await shop.take()).toEqual({ orders: 0, events: 1 })
   })
 
+  it('reports no commit if a step that was not awaited fails at the last moment', async () => {
+    const { library } = shop
+    let step: Promise<unknown> | undefined
+    const outcome = transaction(async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      const slow = library.run(tx, 'select 1 from pg_sleep(0.02)')
+      step = slow.then(() => library.run(tx, 'select 1 / 0')).catch(() => undefined)
+    })
+    const events = await outcome.then(
+      () => 1,
+      () => 0,
+    )
+    await step
+    expect(await shop.take()).toEqual({ orders: 0, events })
+  })
+
+  it('rejects if its work rejects without an error', async () => {
+    // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors
+    const [outcome] = await Promise.allSettled([transaction(() => Promise.reject(undefined))])
+    expect(outcome.status).toBe('rejected')
+  })
+
+  if (savepoints !== undefined) {
+    it('keeps the work of savepoints that were started together, if one of them fails', async () => {
+      async function insert(inner: unknown, id: number): Promise<void> {
+        await shop.library.insertOrder(inner, id)
+        await shop.outbox.transaction(inner, (innermost) => shop.library.insertOrder(innermost, 10 + id))
+        if (id === 2) throw reason
+      }
+      await transaction((tx) =>
+        Promise.allSettled([1, 2, 3].map((id) => shop.outbox.transaction(tx, (inner) => insert(inner, id)))),
+      )
+      expect(await orderIds(shop)).toEqual([1, 3, 11, 13])
+    })
+
+    it('commits all of a savepoint that was not awaited', async () => {
+      const entered = gate()
+      let nested: Promise<unknown> | undefined
+      await transaction(async (tx) => {
+        nested = shop.outbox.transaction(tx, async (inner) => {
+          entered.open()
+          for (const id of [1, 2, 3]) await shop.library.insertOrder(inner, id)
+        })
+        await entered.opened
+      })
+      await nested
+      expect(await orderIds(shop)).toEqual([1, 2, 3])
+    })
+  }
+
   it('is accepted by a second outbox and by an inbox', async () => {
     await using second = createOutbox({ client: shop.library.client })
     const claim = { consumer: 'billing', eventId: crypto.randomUUID() }

@@ -8,7 +8,7 @@ import { consume, event, type Features, type OpenLibrary, openShop, orderIds, ty
 /** What a handler writes commits with its event, or not at all. */
 export function handlerPromises(
   open: OpenLibrary,
-  { ends, isUnguarded, detour, savepoints, lazyInsert, failsAtCommit }: Features,
+  { ends, isUnguarded, detour, savepoints, lazyInsert, failsAtCommit, openStream }: Features,
 ): void {
   it.each(['times out', 'fails', 'fails while it writes'])('writes nothing later if it %s', async (how) => {
     await using shop = await openShop(open, 8)
@@ -117,6 +117,28 @@ export function handlerPromises(
       await using consumer = await consume(shop, ['a1'], (_, { tx }) => [lazyInsert(tx, 1), lazyInsert(tx, 2)])
       await consumer.drain()
       expect(await orderIds(shop)).toEqual([1, 2])
+    })
+
+  it('commits an enqueue that it has not awaited, and fails with a query of the array that it returns', async () => {
+    await using shop = await openShop(open, 8)
+    const { library, outbox } = shop
+    await using consumer = await consume(
+      shop,
+      ['a1', 'b1'],
+      ({ key }, { tx }) =>
+        Promise.resolve(key === 'a' ? void outbox.enqueue(tx, event) : [library.run(tx, 'select 1 / 0')]),
+      { maxAttempts: 1, onSignal: () => undefined },
+    )
+    expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1 })
+    expect(await shop.take()).toMatchObject({ events: 1 })
+  })
+
+  if (openStream !== undefined)
+    it('spends its attempts and gives its connection back if it leaves a stream open', async () => {
+      await using shop = await openShop(open, 8)
+      const options = { maxAttempts: 2, handlerTimeoutMs: 1000, concurrency: 1, onSignal: () => undefined }
+      await using consumer = await consume(shop, ['a1'], (_, { tx }) => openStream(tx), options)
+      await expect.poll(() => consumer.counts()).toMatchObject({ failedAttempts: 2, failed: 1 })
     })
 
   if (failsAtCommit !== undefined)

@@ -40,6 +40,8 @@ export interface Features {
   readonly failsAtCommit?: readonly [cause: (tx: unknown) => unknown, error: RegExp]
   /** Prepares to insert the order 1 by a detour, and returns the function that sends it. */
   readonly detour?: (tx: unknown) => () => PromiseLike<unknown>
+  /** Reads the first row of a long stream, and leaves it open. */
+  readonly openStream?: (tx: unknown) => Promise<unknown>
   /** Whether it opens its own sessions, or another client must. */
   readonly sessions: 'own' | 'lent'
 }

@@ -68,7 +68,7 @@ export async function addHeads({ outbox: { pool } }: PlanDatabase): Promise<Situ
   )
   await fill(pool, 100, "'head-' || n")
   const heads = await pool.query<Situation['heads'][number]>(
-    `select id, event_id "eventId", lane from outbox.events where key like 'head-%' order by id desc limit 100`,
+    `select id, event_id "eventId", key, lane from outbox.events where key like 'head-%' order by id desc limit 100`,
   )
   const pending = await pool.query<Pick<Situation, 'first'>>(
     "select min(id)::text first from outbox.events where status = 'pending'",

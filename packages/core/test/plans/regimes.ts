@@ -58,11 +58,11 @@ export const usual: Regime['expected'] = {
     indexes: { events: 'events_pkey', e: 'events_pkey' },
     buffers: pages({ scans: 2 * heads, written: heads }),
   },
-  // All but one are duplicates. Each id is looked up in two tables. The ids are random, and so is whether the planner
-  // takes a bitmap for the single row of one.
+  // All but one are duplicates. Each takes four lookups: its id, its topic, and its second id in two tables. The ids are random, and
+  // so is whether the planner takes a bitmap for the single row of one.
   store: {
     indexes: { e: ['events_event_id_key', 'a bitmap of events_event_id_key'] },
-    buffers: pages({ scans: 2 * heads, rows: heads, written: 1 }),
+    buffers: pages({ scans: 4 * heads, rows: heads, written: 1 }),
   },
 }
 

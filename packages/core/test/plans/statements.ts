@@ -24,7 +24,12 @@ export interface Situation {
   /** The first pending event of all. */
   readonly first: string
   /** The heads: one event each with its own key. */
-  readonly heads: readonly { readonly id: string; readonly eventId: string; readonly lane: string }[]
+  readonly heads: readonly {
+    readonly id: string
+    readonly eventId: string
+    readonly key: string
+    readonly lane: string
+  }[]
   /** The range that a sweep goes through: all lanes, or one slot. */
   readonly swept?: number
 }
@@ -94,7 +99,6 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
   }))
   const received = {
     topic: 'orders',
-    key: 'k',
     type: null,
     payload: null,
     contentType: 'text/plain',
@@ -129,7 +133,9 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
     }),
     claim: claim(events.slice(0, 1)),
     claim_several: claim([...events, ...events.slice(-1)]),
-    store: storeEventsStatement(names)(events.map(({ eventId }) => ({ ...received, eventId }))),
+    store: storeEventsStatement(names)(
+      events.map(({ eventId }, at) => ({ ...received, eventId, key: heads[at]?.key ?? 'k' })),
+    ),
     load: load(heads.map(({ id }) => id)),
     insert: insertEventsStatement(
       names,

@@ -144,6 +144,8 @@ describe('the text of an error', () => {
     ['a connection string', 'host=db password=a,hunter2 failed', 'hunter2'],
     ['a long URL', `amqp://app:${'hunter2'.repeat(200)}@rabbit/ failed`, 'hunter2'],
     ['JSON.parse', `Unexpected token 'h', ..."{"card": hunter2}" is not valid JSON`, 'hunter2'],
+    ['a unique key', 'Key (email)=(a (b) hunter2) already exists.', 'hunter2'],
+    ['a failing row', 'Failing row contains (1, (a), hunter2).', 'hunter2'],
     ['a longer name', 'client_secret=hunter2', 'hunter2'],
     ['a camel-cased name', '{"accessToken":"hunter2"}', 'hunter2'],
     ['an environment variable', 'PGPASSWORD=hunter2 psql', 'hunter2'],
@@ -156,6 +158,13 @@ describe('the text of an error', () => {
     const text = errorText(new Error(cause))
     expect(text).not.toContain(secret)
     expect(text).toContain('***')
+  })
+
+  it('contains the call and the reason of a validation error of Prisma, and not its arguments', () => {
+    const message =
+      '\nInvalid `prisma.user.create()` invocation:\n\n{\n  card: "hunter2"\n}\n\nArgument `name` is missing.'
+    const text = errorText(Object.assign(new Error(message), { name: 'PrismaClientValidationError' }))
+    expect(text).toContain('Invalid `prisma.user.create()` invocation: Argument `name` is missing.')
   })
 
   it('takes no longer for a broker that echoes a whole payload', () => {

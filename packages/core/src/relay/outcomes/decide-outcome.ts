@@ -1,5 +1,5 @@
 import type { Failure } from '../../contract/publisher.ts'
-import { stackToStore } from '../../contract/stack.ts'
+import { stackOf } from '../../contract/stack.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
@@ -178,7 +178,7 @@ export function withStack(entries: readonly SettleEntry[], cause: unknown): read
   const last = entries.at(-1)
   return last?.failure === undefined
     ? entries
-    : entries.with(-1, { ...last, failure: { ...last.failure, stack: stackToStore(cause) } })
+    : entries.with(-1, { ...last, failure: { ...last.failure, stack: stackOf(cause) || undefined } })
 }
 
 export function acknowledgedEntries(run: readonly EventRow[], from: number, to: number): SettleEntry[] {

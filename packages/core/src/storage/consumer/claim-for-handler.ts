@@ -12,7 +12,7 @@ type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
  *
  * Parameters: $1 ids, $2 event ids, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms. For one event
  * they are single values, which is cheaper. Index: primary key. Locks: the rows, unless another session has locked them. The
- * answer has no row for an event that is locked or has changed.
+ * answer has no row for an event that is locked or has changed. A row ends with the ids of the transaction and the session.
  *
  * - It does not wait for a lock: a frozen replica may hold it, and the wait would take the place of another key's handler.
  * - The timeouts make the server end the transaction of a process that hangs or is frozen. They end with the transaction, so
@@ -31,7 +31,7 @@ export function claimStatement(
   function statement(rows: string, expected: string): Omit<Statement, 'values'> {
     const text = `${publishedSql(names, 'kept')}
 where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true${isMine}
-returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), pg_backend_pid()`
+returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), txid_current() % 4294967296, pg_backend_pid()`
     return { text, directName: statementName('claim', text) }
   }
   const one = statement(`(${locked('$1::bigint')})`, '= ($1::bigint, $2::uuid, $3::int, $4::int)')
@@ -69,6 +69,13 @@ export const endedState = '34000'
 
 /** Succeeds as long as the session and its transaction are usable. */
 export const probeStatement: Statement = { text: 'select 1', values: [] }
+
+/** Ends the session of a claim, given a row of its answer, if it still runs that transaction. */
+export function endClaimStatement(claimed: readonly unknown[]): Statement {
+  const text =
+    'select pg_terminate_backend(pid) from pg_stat_activity where backend_xid::text = $1::text and pid = $2::int'
+  return { text, values: claimed.slice(-2) }
+}
 
 /** Ends the session in which it runs, also through a pooler. The server rolls its transaction back. */
 export const endSessionStatement: Statement = { text: 'select pg_terminate_backend(pg_backend_pid())', values: [] }

@@ -79,7 +79,7 @@ export interface FailureFacts {
   readonly relay: string
   readonly outcome: string
   readonly error: string
-  /** Where it was thrown, as lines that begin with `at`. Absent if no line is in the application, and after an erase. */
+  /** Where a handler threw it, as lines that begin with `at`. Absent for a broker, and after an erase. */
   readonly stack?: string
 }
 
