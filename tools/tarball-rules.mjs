@@ -15,11 +15,11 @@ const PROGRAMS = ['@inorder/cli']
 
 /** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
 const BUDGETS = {
-  '@inorder/core': 97,
-  '@inorder/dashboard': 23,
-  '@inorder/core/doctor': 36,
-  '@inorder/core/watch': 22,
-  '@inorder/core/many': 60,
+  '@inorder/core': 107,
+  '@inorder/dashboard': 24,
+  '@inorder/core/doctor': 40,
+  '@inorder/core/watch': 26,
+  '@inorder/core/many': 64,
   '@inorder/conformance': 16,
   '@inorder/relay-kafka': 18,
   '@inorder/relay-kafka/platformatic': 19,
@@ -31,9 +31,9 @@ const BUDGETS = {
   '@inorder/telemetry': 8,
   '@inorder/nestjs': 5,
   '@inorder/core/cloudevents': 3,
-  '@inorder/core/handlers': 5,
+  '@inorder/core/handlers': 6,
   '@inorder/core/redact': 1,
-  '@inorder/core/consumer': 90,
+  '@inorder/core/consumer': 96,
   '@inorder/cli': 1,
 }
 

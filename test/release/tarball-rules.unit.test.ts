@@ -109,8 +109,8 @@ test('core accepts every version of any client', () => {
 })
 
 test('a package stays within its size budget', () => {
-  expect(sizeFaults('@inorder/core', { module: 98_000, commonJs: 98_000 })).toEqual([
-    '98.0 kB after gzip are more than its budget of 97 kB',
+  expect(sizeFaults('@inorder/core', { module: 108_000, commonJs: 108_000 })).toEqual([
+    '108.0 kB after gzip are more than its budget of 107 kB',
   ])
   expect(sizeFaults('@inorder/core', { module: 50_000, commonJs: 51_000 })).toEqual([
     '51.0 kB as CommonJS are more than 50.6 kB',

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
+import { keepOpenFor, transactionInTurn } from './connection/open-transactions.ts'
 import type { EventSchemas } from './contract/event-registry.ts'
-import { keepOpenFor, transactionInTurn } from './contract/open-transactions.ts'
 import { withoutPromise } from './contract/user-functions.ts'
 import type { MigrateOptions, MigrationResult } from './migrations/migrate.ts'
 import { migrate, migrationSql } from './migrations/migrate.ts'

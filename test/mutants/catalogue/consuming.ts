@@ -21,8 +21,8 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     name: 'handler-without-its-claim',
     breaks: 'A handler runs although its claim has failed.',
     file: transaction,
-    text: '(await session.run(claim)).rows.length < handlers.length',
-    becomes: '(await session.run(claim)).rows.length < 0',
+    text: 'rows.length < handlers.length',
+    becomes: 'rows.length < 0',
     test: effects('runs no handler for an event that another replica has handled since it was read'),
   },
   {
@@ -101,8 +101,8 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     name: 'old-message-not-held',
     breaks: 'An old message takes effect again after its event was purged.',
     file: store,
-    text: 'is_old = 1 and exists',
-    becomes: 'is_old = 2 and exists',
+    text: 'where t.topic = given.topic and',
+    becomes: 'where false and',
     test: duplicates('holds an old message that it may have purged'),
   },
 ]

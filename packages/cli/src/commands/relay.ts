@@ -50,7 +50,7 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   const config = await context.config()
   const given = { ...(await relayOptions(context)), ...context.reading }
   const log = createRelayLog(io.stderr, options.json)
-  const { entryOf } = await import('../relay/signal-entry.ts')
+  const { entryOf } = await loadSignalEntry()
   for (const sentence of config.unused) log.write(entry('warn', sentence))
   if (options.dryRun) return await (await loadDryRun()).dryRun(context, { relay: given, schemas, dashboard })
   const watch = watchRelay()
@@ -88,6 +88,7 @@ async function run(context: Context, _: readonly string[], own: object): Promise
 /** Not in `run`: in a function with `await using`, tsc does not change the `.ts` of an import to `.js`. */
 const loadRunMany = () => import('../relay/run-many.ts')
 const loadDryRun = () => import('../relay/dry-run.ts')
+const loadSignalEntry = () => import('../relay/signal-entry.ts')
 
 async function relayOptions(context: Context): Promise<RelayOptions> {
   const relay = await configuredRelay(context)

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { behindHandle } from './handle.ts'
-import type { SqlClient } from './sql-client.ts'
+import { behindHandle } from '../contract/handle.ts'
+import type { SqlClient } from '../contract/sql-client.ts'
 
 /** A transaction or savepoint whose work is running. */
 interface Level {
