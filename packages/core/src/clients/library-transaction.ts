@@ -69,7 +69,8 @@ export async function libraryTransaction<Tx extends object, T>(
       })
     })
     // Knex resolves if the work has rejected without an error.
-    if (failure !== undefined && failure.error === undefined) throw failure.error
+    if (failure !== undefined && failure.error === undefined)
+      throw new Error('The transaction was rolled back, because its work rejected with undefined. Reject with an error')
     late.refuse()
     return committed
   } finally {
