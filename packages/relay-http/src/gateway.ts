@@ -15,13 +15,26 @@ export function createGateways(): Gateways {
   const acceptedAt = createRecent<number>()
   const failedAt = createRecent<number>()
   const questions = createShared<boolean>()
+  const down = createRecent<boolean>()
   let clock = 0
+
+  /** A receiver that was down may have returned only after the event failed. */
+  async function hasWorked(destination: string, works: () => Promise<boolean>): Promise<boolean> {
+    const wasDown = down.get(destination) === true
+    const isUp = await works()
+    down.set(destination, !isUp)
+    return isUp && !wasDown
+  }
+
   return {
-    accepted: (destination) => acceptedAt.set(destination, ++clock),
+    accepted(destination) {
+      acceptedAt.set(destination, ++clock)
+      down.set(destination, false)
+    },
     async blames(eventId, destination, works) {
       const isAlone = (acceptedAt.get(destination) ?? 0) > (failedAt.get(eventId) ?? Infinity)
       failedAt.set(eventId, clock)
-      return isAlone || questions(destination, works)
+      return isAlone || questions(destination, () => hasWorked(destination, works))
     },
   }
 }

@@ -84,6 +84,17 @@ describe('webhooks of a relay', () => {
     await expect.poll(() => enqueue('shop', others).then(() => count("status = 'failed' and attempts = 2"))).toBe(1)
   })
 
+  test('count no attempt if the receiver returns between a 502 and its HEAD request', async () => {
+    const shop = await receiverFor()
+    // POST, HEAD and POST fail.
+    shop.reply = () => ({ status: shop.requests.length <= 3 ? 502 : 200 })
+    const { relay, enqueue, count } = await openCustomers({ shop }, { breakerMinMs: 10, breakerMaxMs: 20 })
+    await enqueue('shop', 1)
+    await relay.start()
+    await expect.poll(() => count("status = 'published'")).toBe(1)
+    expect(await count('attempts > 0')).toBe(0)
+  })
+
   test('that count no attempt wait at most the longest pause that the publisher suggests', async () => {
     const shop = await receiverFor()
     shop.reply = () => ({ status: shop.requests.length === 1 ? 500 : 200 })
