@@ -1,5 +1,5 @@
 import type { OutboxEvent } from '@inorder/core'
-import { startKafka } from '@inorder/harness'
+import { createKafkaTopics, startKafka } from '@inorder/harness'
 import { kafkaPublisher } from '@inorder/relay-kafka'
 import kafkajs, { type Message } from 'kafkajs'
 import { partitionOf, recordOf } from '../../../packages/relay-kafka/src/record.ts'
@@ -18,7 +18,7 @@ export async function kafkaUnderTest(): Promise<BrokerUnderTest> {
   })
   const admin = kafka.admin()
   await admin.connect()
-  await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: partitions }] })
+  await createKafkaTopics(admin, [{ topic: 'orders', numPartitions: partitions }])
   return {
     name: 'kafka',
     server,

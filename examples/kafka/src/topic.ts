@@ -18,7 +18,9 @@ export async function createTopic(cluster: kafkajs.KafkaConfig, topic: string): 
       'unclean.leader.election.enable': false,
     }
     const configEntries = Object.entries(config).map(([name, value]) => ({ name, value: String(value) }))
-    await admin.createTopics({ topics: [{ topic, numPartitions: 6, replicationFactor: replicas, configEntries }] })
+    const topics = [{ topic, numPartitions: 6, replicationFactor: replicas, configEntries }]
+    // The wait of kafkajs fails if the broker has not learned of the topic yet. The relay waits for it anyway.
+    await admin.createTopics({ topics, waitForLeaders: false })
   } finally {
     await admin.disconnect()
   }

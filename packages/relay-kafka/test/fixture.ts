@@ -1,5 +1,5 @@
 import type { Arrival, DestinationReader } from '@inorder/core'
-import { until } from '@inorder/harness'
+import { createKafkaTopics, until } from '@inorder/harness'
 import kafkajs, { type Admin, type Kafka, type KafkaConfig } from 'kafkajs'
 import type { KafkaRecord } from '../src/index.ts'
 import { kafkaReader } from './clients.ts'
@@ -31,9 +31,7 @@ export async function observe(where: KafkaConfig): Promise<Observer> {
     arrivals,
     async createTopic(topic, partitions = 3, settings = {}) {
       const configEntries = Object.entries(settings).map(([name, value]) => ({ name, value }))
-      // kafkajs waits for leaders only when the broker reports none, not before the broker knows the topic.
-      await admin.createTopics({ topics: [{ topic, numPartitions: partitions, configEntries }], waitForLeaders: false })
-      await until(() => admin.fetchTopicOffsets(topic), { timeoutMs: 20_000, everyMs: 50 })
+      await createKafkaTopics(admin, [{ topic, numPartitions: partitions, configEntries }])
     },
     async rulesInForce(count) {
       const all = {

@@ -1,6 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { available, type KafkaServer, startKafkaCluster, until } from '@inorder/harness'
+import { available, createKafkaTopics, type KafkaServer, startKafkaCluster, until } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { partitionOf } from '../src/record.ts'
 import { kafkaPublisher } from './clients.ts'
@@ -42,17 +42,15 @@ describe.skipIf(!available('kafka'))('kafkaPublisher, while one node of the clus
     )
     const placed = (...replicas: number[][]): { partition: number; replicas: number[] }[] =>
       replicas.map((each, partition) => ({ partition, replicas: each }))
-    await direct.admin.createTopics({
-      topics: [
-        { topic: 'healthy', replicaAssignment: placed([2, 3, 1], [3, 2, 1]) },
-        { topic: 'leaderless', replicaAssignment: placed([1], [2]) },
-        {
-          topic: 'short',
-          replicaAssignment: placed([2, 1], [2, 3]),
-          configEntries: [{ name: 'min.insync.replicas', value: '2' }],
-        },
-      ],
-    })
+    await createKafkaTopics(direct.admin, [
+      { topic: 'healthy', replicaAssignment: placed([2, 3, 1], [3, 2, 1]) },
+      { topic: 'leaderless', replicaAssignment: placed([1], [2]) },
+      {
+        topic: 'short',
+        replicaAssignment: placed([2, 1], [2, 3]),
+        configEntries: [{ name: 'min.insync.replicas', value: '2' }],
+      },
+    ])
     await nodes[0]?.kill()
     await until(
       async () => {

@@ -1,4 +1,4 @@
-import { startKafka, startProxy } from '@inorder/harness'
+import { createKafkaTopics, startKafka, startProxy } from '@inorder/harness'
 import { kafkaReader } from '@inorder/relay-kafka'
 import kafkajs from 'kafkajs'
 import { topics } from '../event-mix.ts'
@@ -36,9 +36,10 @@ export async function createTopics(
   const admin = clientOf(brokers).admin()
   await admin.connect()
   const configEntries = Object.entries(config).map(([name, value]) => ({ name, value }))
-  await admin.createTopics({
-    topics: topics.map((topic) => ({ topic, numPartitions, replicationFactor, configEntries })),
-  })
+  await createKafkaTopics(
+    admin,
+    topics.map((topic) => ({ topic, numPartitions, replicationFactor, configEntries })),
+  )
   await admin.disconnect()
 }
 

@@ -1,13 +1,13 @@
 import { CreateQueueCommand, SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
 import type { DestinationReader, Publisher } from '@inorder/core'
 import {
+  createKafkaTopics,
   type OwnServer,
   startElasticMq,
   startKafka,
   startRabbitMq,
   startRedis,
   type TcpProxy,
-  until,
 } from '@inorder/harness'
 import { rabbitMqPublisher, rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'
@@ -43,9 +43,7 @@ export async function kafkaDestination(proxy?: TcpProxy): Promise<Destination> {
   const config = { brokers: [through(proxy, server, server.broker)] }
   const admin = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING }).admin()
   await admin.connect()
-  // kafkajs fails when the broker does not know the topic yet.
-  await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 3 }], waitForLeaders: false })
-  await until(() => admin.fetchTopicOffsets('orders'), { timeoutMs: 20_000, everyMs: 50 })
+  await createKafkaTopics(admin, [{ topic: 'orders', numPartitions: 3 }])
   await admin.disconnect()
   // Tests with a proxy wait for several timeouts.
   const publisher = kafkaPublisher({ config, ...(proxy && { requestTimeoutMs: 1000 }) })

@@ -1,5 +1,5 @@
 import { exampleEvent } from '@inorder/conformance'
-import { available, type KafkaServer, startKafkaCluster } from '@inorder/harness'
+import { available, createKafkaTopics, type KafkaServer, startKafkaCluster } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { consumerFixture } from '../../../packages/core/test/support/consumer-fixture.ts'
 import { clientName, kafkaReceiver } from '../../../packages/relay-kafka/test/clients.ts'
@@ -238,10 +238,7 @@ test.skipIf(!available('kafka'))(
       { fixture: replica, topic: 'replica', replicas: [2, 1, 3] },
     ]
     for (const { fixture, topic, replicas } of cases) {
-      await fixture.admin.createTopics({
-        topics: [{ topic, replicaAssignment: [{ partition: 0, replicas }] }],
-        waitForLeaders: false,
-      })
+      await createKafkaTopics(fixture.admin, [{ topic, replicaAssignment: [{ partition: 0, replicas }] }])
       await fixture.write([{ topic, key: 'k', payload: 'first' }])
       await fixture.allPublished()
     }

@@ -1,5 +1,5 @@
 import { createOutbox, type EventInput, type Failure, fromPg, type RelaySignal } from '@inorder/core'
-import { type KafkaServer } from '@inorder/harness'
+import { createKafkaTopics, type KafkaServer } from '@inorder/harness'
 import type { KafkaPublisherOptions } from '@inorder/relay-kafka'
 import kafkajs, { type Admin } from 'kafkajs'
 import pg from 'pg'
@@ -75,7 +75,7 @@ export async function openKafkaFixture(
     count,
     async createTopic(topic, partitions, settings = {}) {
       const configEntries = Object.entries(settings).map(([name, value]) => ({ name, value }))
-      await admin.createTopics({ topics: [{ topic, numPartitions: partitions, replicationFactor: 3, configEntries }] })
+      await createKafkaTopics(admin, [{ topic, numPartitions: partitions, replicationFactor: 3, configEntries }])
     },
     keepWriting(topic, keys) {
       const writing = (async () => {

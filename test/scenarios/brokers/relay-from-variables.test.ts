@@ -7,6 +7,7 @@ import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs'
 import type { DestinationReader } from '@inorder/core'
 import {
   available,
+  createKafkaTopics,
   freePort,
   type OwnServer,
   type ServerName,
@@ -14,7 +15,6 @@ import {
   startKafka,
   startRabbitMq,
   startRedis,
-  until,
 } from '@inorder/harness'
 import { kafkaReader } from '@inorder/relay-kafka'
 import { rabbitMqReader } from '@inorder/relay-rabbitmq'
@@ -40,8 +40,7 @@ async function kafka(): Promise<Broker> {
   const config = { brokers: [server.broker] }
   const admin = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING }).admin()
   await admin.connect()
-  await admin.createTopics({ topics: [{ topic: 'shop.orders', numPartitions: 2 }], waitForLeaders: false })
-  await until(() => admin.fetchTopicOffsets('shop.orders'), { timeoutMs: 20_000, everyMs: 50 })
+  await createKafkaTopics(admin, [{ topic: 'shop.orders', numPartitions: 2 }])
   await admin.disconnect()
   const variables = {
     INORDER_BROKER_URL: `kafkas://${String(server.secured?.saslTls)}`,

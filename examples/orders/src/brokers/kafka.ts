@@ -28,7 +28,8 @@ export function kafkaBroker(): Broker {
         }
         const configEntries = Object.entries(settings).map(([name, value]) => ({ name, value: String(value) }))
         const topics = [{ topic, numPartitions: partitions, replicationFactor: replicas, configEntries }]
-        await admin.createTopics({ topics })
+        // The wait of kafkajs fails if the broker has not learned of the topic yet. The relay waits for it anyway.
+        await admin.createTopics({ topics, waitForLeaders: false })
       } finally {
         await admin.disconnect()
       }
