@@ -33,7 +33,7 @@ interface Transaction {
 export const guardKysely: Guard = (tx, scope) => {
   const executor = (tx as Transaction).getExecutor?.()
   if (executor === undefined) return tx
-  const { failed } = scope
+  const failed = scope.failed?.()
   const guarded = executor.withConnectionProvider({
     provideConnection(use, ...rest) {
       // A handler's statement that was started in time may still run: the consumer's check before the commit waits behind it.
@@ -71,13 +71,13 @@ function guardConnection(connection: Connection, scope: Scope): Connection {
       refuseIfOver(scope)
       const chunks = connection.streamQuery(...given)
       const close = (): void => void chunks.return(undefined).catch(() => undefined)
-      scope.failed?.addEventListener('abort', close)
+      scope.failed?.().addEventListener('abort', close)
       try {
         yield* chunks
       } finally {
-        scope.failed?.removeEventListener('abort', close)
+        scope.failed?.().removeEventListener('abort', close)
       }
-      if (scope.failed?.aborted === true) throw notInTransaction(scope.calls)
+      if (scope.failed?.().aborted === true) throw notInTransaction(scope.calls)
     },
   }
   return new Proxy(connection, {

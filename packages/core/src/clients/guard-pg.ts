@@ -32,7 +32,7 @@ export const guardPg: Guard = (client, scope) => {
     const callbacks = given.filter((each) => typeof each === 'function')
     if (scope.isOver()) return refuse(request, (callbacks[0] ?? request.callback) as Callback | undefined, scope)
     if (request.submit !== undefined && submitted.push(request) === 1)
-      scope.failed?.addEventListener('abort', () => {
+      scope.failed?.().addEventListener('abort', () => {
         for (const each of submitted) abandon(each, notInTransaction(scope.calls))
       })
     const answer = sendGuarded(request.text ?? request, scope, (instead) =>

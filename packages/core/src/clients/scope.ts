@@ -9,8 +9,11 @@ export interface Scope {
   /** A writer may end its transaction with its own COMMIT or ROLLBACK. A handler may not. */
   readonly user: 'writer' | 'handler'
   readonly isOver: () => boolean
-  /** Aborts before a rollback. An open cursor or stream would keep that from reaching the server. */
-  readonly failed?: AbortSignal | undefined
+  /**
+   * Aborts before a rollback. An open cursor or stream would keep that from reaching the server. A function, because most
+   * transactions have neither, and Node makes a signal slowly.
+   */
+  readonly failed?: (() => AbortSignal) | undefined
   /** Gets the errors of statements, except those in a savepoint. Only drivers other than pg must call it. */
   readonly onError?: ((error: unknown) => void) | undefined
 }
@@ -21,7 +24,7 @@ export type Guard = <Tx extends object>(tx: Tx, scope: Scope) => Tx
 export function revocableBy(
   guard: Guard,
   calls: Calls,
-): <Tx extends object>(tx: Tx, isOver: () => boolean, failed?: AbortSignal) => Tx {
+): <Tx extends object>(tx: Tx, isOver: () => boolean, failed?: () => AbortSignal) => Tx {
   return (tx, isOver, failed) => guard(tx, { calls, user: 'handler', isOver, failed })
 }
 
@@ -34,7 +37,7 @@ export async function inScope<T>(
   let hasEnded = false
   const isOver = (): boolean => hasEnded || outer.isOver?.() === true
   try {
-    return await work({ user: 'writer', ...outer, isOver, failed: failure.signal, onError: undefined })
+    return await work({ user: 'writer', ...outer, isOver, failed: () => failure.signal, onError: undefined })
   } catch (error) {
     failure.abort(notInTransaction(outer.calls))
     throw error

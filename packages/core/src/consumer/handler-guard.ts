@@ -60,7 +60,11 @@ export async function guardHandlers(
   const failure = new AbortController()
   let isOver = false
   return {
-    handle: client.revocable(tx, () => isOver, failure.signal),
+    handle: client.revocable(
+      tx,
+      () => isOver,
+      () => failure.signal,
+    ),
     beforeCommit() {
       isOver = true
       return requireOpen(unusable, client.checksCommit ? undefined : probeStatement)

@@ -75,9 +75,9 @@ export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnec
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /**
    * The guard by proxy: a handle for `tx` that refuses COMMIT and ROLLBACK, and whose statements fail once `isOver` is true.
-   * `failed` aborts before a rollback, to close open cursors. Without it, the consumer has the server refuse a COMMIT.
+   * The signal of `failed` aborts before a rollback, to close open cursors. Without it, the consumer has the server refuse a COMMIT.
    */
-  revocable?(tx: Given, isOver: () => boolean, failed?: AbortSignal): Given
+  revocable?(tx: Given, isOver: () => boolean, failed?: () => AbortSignal): Given
   /** `session` and `transaction` know the state of a transaction from the server, so the consumer need not ask before a commit. */
   readonly checksCommit?: true
   /** What begins one attempt of a handler, for a library that keeps state in `db`. Default: `db` itself. */

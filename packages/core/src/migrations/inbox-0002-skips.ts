@@ -5,7 +5,7 @@ import type { Migration } from './migration.ts'
 /**
  * Lets an inbox find what it skipped, and tell a duplicate from another event.
  *
- * - The indexes have only skipped events, so a handled one costs nothing. To build them reads the table, and handlers wait for
+ * - The indexes have only skipped events, so they stay small. To build them reads the table, and handlers wait for
  *   that. `if not exists` lets an operator build them concurrently first.
  * - The lock may wait longer than others, because handlers always hold the table. No writer of the application queues behind it.
  * - `mark_skipped` records the skips of earlier releases. They mark a handled event in its own transaction, and a skipped one
