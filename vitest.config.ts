@@ -1,6 +1,7 @@
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { closingLine } from './test/harness/src/closing-line.ts'
 import { available } from './test/harness/src/require-server.ts'
+import { slowestFiles } from './test/harness/src/slowest-files.ts'
 
 const places = ['packages/*/test', 'test', 'examples', 'benchmarks/test']
 const unit = places.map((place) => `${place}/**/*.unit.test.ts`)
@@ -84,7 +85,7 @@ export default defineConfig({
   // Workspace packages are run from their sources, so that tests need no build.
   ssr: { resolve: { conditions: ['@inorder/source'] } },
   test: {
-    reporters: ['default', closingLine()],
+    reporters: ['default', slowestFiles(), closingLine()],
     // A worker keeps its process for all its files. Loading everything again for each one costs as much as a third of the
     // unit tests.
     isolate: false,
