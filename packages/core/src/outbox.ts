@@ -12,7 +12,7 @@ import { namesOf } from './storage/names.ts'
 import { storeSerializeWritesSql, storeSerializeWritesStatement } from './storage/write/store-serialize-writes.ts'
 import { checkEvents, checkPlainEvents } from './write/check-events.ts'
 import { checkEnqueueOptions, type Enqueued, type EnqueueOptions, enqueueEvents } from './write/enqueue.ts'
-import { createRunningTransactions } from './write/running-transactions.ts'
+import { WrittenSlots } from './write/written-slots.ts'
 import type { InputFor } from './write/typed-event.ts'
 import type { EventInput } from './write/validate-event.ts'
 
@@ -78,7 +78,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const sender = randomUUID().slice(0, 13)
   const waker = createWaker(client, names, sender)
   const relays = new Map<Relay, typeof announce>()
-  const transactions = createRunningTransactions<Tx>()
+  const writtenSlots = new WrittenSlots()
 
   function announce(slots: readonly number[] | undefined): void {
     for (const toRelay of relays.values()) toRelay(slots)
@@ -92,14 +92,12 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     input: EventInput | readonly EventInput[],
     given: EnqueueOptions = {},
   ): Promise<Enqueued | Enqueued[]> {
-    const written = write(tx, input, given)
-    keepOpenFor(tx, written)
-    const enqueued: Promise<Enqueued | Enqueued[]> = written.catch((error: unknown) => {
+    const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch((error: unknown) => {
       // The caller of the transaction gets the error from its end. It must not appear a second time as unhandled.
       if (client.saysRolledBack?.(error) === true) enqueued.catch(() => undefined)
       throw error
     })
-    return transactions.track(tx, enqueued)
+    return keepOpenFor(tx, enqueued)
   }
 
   async function write(
@@ -114,7 +112,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
     const events =
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
-    transactions.wrote(tx, events)
+    writtenSlots.wrote(tx, events)
     const opened = session instanceof Promise ? await session : session
     const enqueued = await enqueueEvents(opened, names, events, { ...given, serializeWrites })
     return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
@@ -139,13 +137,12 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
         : `${migrationSql(names)}\n${storeSerializeWritesSql(names, serializeWrites)};\n`,
     enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
     async transaction(db, work) {
-      let slots: readonly number[] | undefined
-      const result = await transactionInTurn(client, db, async (tx) => {
-        const done = await transactions.within(tx, work)
-        slots = done.slots
-        return done.result
+      let written: ReturnType<WrittenSlots['watch']> | undefined
+      const result = await transactionInTurn(client, db, (tx) => {
+        written = writtenSlots.watch(tx)
+        return work(tx)
       })
-      announce(slots)
+      announce(written?.())
       return result
     },
     wake,

@@ -1,14 +1,16 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { behindHandle } from '../contract/handle.ts'
+import { behindHandle, resultOf } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
 
 /** A transaction or savepoint whose work is running. */
 interface Level {
   /** The transaction around a savepoint. */
-  readonly root?: Level
-  /** Savepoints and enqueues that have not ended. None rejects. */
-  readonly pending: Set<Promise<unknown>>
-  /** The end of its last savepoint, until that has come. */
+  readonly root: Level | undefined
+  /** Those in flight, and those that have failed. */
+  readonly enqueues: Map<Promise<unknown>, Call<unknown>>
+  /** A savepoint shares those of its transaction. */
+  readonly slots: Set<number>
+  /** The end of its last savepoint, until that has come. It never rejects. */
   last?: Promise<unknown> | undefined
   hasEnded?: true
 }
@@ -25,29 +27,72 @@ const { levels, inside } = ((globalThis as Record<symbol, Shared | undefined>)[
   Symbol.for('inorder.open-transactions')
 ] ??= { levels: new WeakMap(), inside: new AsyncLocalStorage() })
 
-/** Runs the work of a transaction, and then waits for what it has not awaited. A commit would cut that in half. */
-export async function holdOpen<T>(
-  tx: unknown,
-  work: () => Promise<T>,
-  level: Level = { pending: new Set() },
-): Promise<T> {
+/**
+ * A promise that knows whether its result was ever asked for. `await` and `Promise.all` call `then` of a promise that has a class
+ * of its own.
+ */
+class Call<T> extends Promise<T> {
+  isAwaited = false
+  hasFailed = false
+
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise
+  }
+
+  override then<R = T, E = never>(
+    onResult?: ((value: T) => R | PromiseLike<R>) | null,
+    onError?: ((reason: unknown) => E | PromiseLike<E>) | null,
+  ): Promise<R | E> {
+    this.isAwaited = true
+    return super.then(onResult, onError)
+  }
+}
+
+/**
+ * Runs the work of a transaction, and then waits for the enqueues and savepoints that it has not awaited. A commit would cut those
+ * in half. Rejects if such an enqueue has failed: the transaction would commit without its event.
+ */
+export async function holdOpen<T>(tx: unknown, work: () => PromiseLike<T>, level: Level = levelIn()): Promise<T> {
   const key = Object(behindHandle(tx)) as object
   const isFirst = !levels.has(key)
   if (isFirst) levels.set(key, level)
   try {
-    const result = await work()
-    while (level.pending.size > 0) await Promise.all(level.pending)
+    const result = await resultOf(work())
+    do {
+      if (level.last !== undefined) await level.last
+      for (const [enqueue, { isAwaited, hasFailed }] of level.enqueues) if (!hasFailed || !isAwaited) await enqueue
+    } while (level.last !== undefined)
     return result
+  } catch (error) {
+    // A handle refuses a late statement. Without one, it would follow the ROLLBACK and commit alone.
+    if (key === tx) await Promise.allSettled(level.enqueues.keys())
+    throw error
   } finally {
     level.hasEnded = true
     if (isFirst) levels.delete(key)
   }
 }
 
-/** Keeps the transaction of `tx` open until `work` has ended. */
-export function keepOpenFor(tx: unknown, work: Promise<unknown>): void {
-  const level = levelOf(tx)
-  if (level !== undefined) void add(level, work)
+/** Keeps the transaction of `tx` open for an enqueue. Its caller gets the returned promise. */
+export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
+  const enqueues = levelOf(tx)?.enqueues
+  if (enqueues === undefined) return enqueue
+  const call = new Call<T>((resolve) => {
+    resolve(enqueue)
+  })
+  enqueues.set(enqueue, call)
+  enqueue.then(
+    () => enqueues.delete(enqueue),
+    () => (call.hasFailed = true),
+  )
+  // The transaction reports a failure that was not awaited. It must not appear a second time as unhandled.
+  void Promise.prototype.then.call(call, undefined, ignore)
+  return call
+}
+
+/** The slots that the transaction of `tx` has written to. Undefined if the application has begun it with its library. */
+export function slotsOf(tx: unknown): Set<number> | undefined {
+  return levelOf(tx)?.slots
 }
 
 /**
@@ -57,18 +102,24 @@ export function keepOpenFor(tx: unknown, work: Promise<unknown>): void {
 export async function transactionInTurn<Db, Given, T>(
   client: Pick<SqlClient<unknown, Db, Given>, 'transaction'>,
   db: Db,
-  work: (tx: Given) => Promise<T>,
+  work: (tx: Given) => PromiseLike<T>,
 ): Promise<T> {
   const parent = levelOf(db)
   if (parent === undefined) return client.transaction(db, (tx) => holdOpen(tx, () => work(tx)))
-  const level: Level = { root: parent.root ?? parent, pending: new Set() }
+  const level = levelIn(parent)
   const begin = (): Promise<T> =>
     client.transaction(db, (tx) => inside.run(level, () => holdOpen(tx, () => work(tx), level)))
   const done = parent.last?.then(begin) ?? begin()
-  const ended = add(parent, done)
+  const leave = (): void => {
+    if (parent.last === ended) parent.last = undefined
+  }
+  const ended = done.then(leave, leave)
   parent.last = ended
-  void ended.then(() => (parent.last = parent.last === ended ? undefined : parent.last))
   return done
+}
+
+function levelIn(parent?: Level): Level {
+  return { root: parent?.root ?? parent, enqueues: new Map(), slots: parent?.slots ?? new Set() }
 }
 
 /** The work of a savepoint may use the handle of its transaction. It would wait for itself if that decided. */
@@ -77,7 +128,7 @@ function levelOf(tx: unknown): Level | undefined {
   try {
     named = levels.get(Object(behindHandle(tx)) as object)
   } catch {
-    // The handle has ended, and refuses the call.
+    // The handle has ended, and refuses the call. That must not fail the next transaction on its connection.
     return undefined
   }
   const current = inside.getStore()
@@ -86,9 +137,4 @@ function levelOf(tx: unknown): Level | undefined {
     : named
 }
 
-function add({ pending }: Level, work: Promise<unknown>): Promise<unknown> {
-  const leave = (): boolean => pending.delete(ended)
-  const ended: Promise<unknown> = work.then(leave, leave)
-  pending.add(ended)
-  return ended
-}
+function ignore(): void {}

@@ -133,6 +133,21 @@ export function handlerPromises(
     expect(await shop.take()).toMatchObject({ events: 1 })
   })
 
+  it('fails with an enqueue that it has not awaited', async () => {
+    await using shop = await openShop(open, 8)
+    await using consumer = await consume(
+      shop,
+      ['a1'],
+      async (_, { tx }) => {
+        void shop.outbox.enqueue(tx, { ...event, topic: '' })
+        await shop.library.insertOrder(tx, 1)
+      },
+      { maxAttempts: 1, onSignal: () => undefined },
+    )
+    expect(await consumer.drain()).toMatchObject({ handled: 0, failed: 1 })
+    expect(await orderIds(shop)).toEqual([])
+  })
+
   if (openStream !== undefined)
     it('spends its attempts and gives its connection back if it leaves a stream open', async () => {
       await using shop = await openShop(open, 8)
