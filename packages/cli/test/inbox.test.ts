@@ -192,6 +192,10 @@ describe('migrate', () => {
     await own.started({ name: 'new' })
   })
 
+  it('says that a name in upper case is not that of an inbox', async () => {
+    expect((await run('migrate up --dry-run --schema inbox_Billing')).stderr).toContain('counts as an outbox')
+  })
+
   it.each([
     ['migrate up --yes --schema inbox_billing --kind outbox', 2, 'is the inbox of a consumer'],
     ['migrate sql --missing --schema inbox_billing --kind outbox', 2, 'is the inbox of a consumer'],

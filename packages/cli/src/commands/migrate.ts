@@ -41,7 +41,11 @@ async function statusOf(context: Context, given: SchemaKind | undefined): Promis
 /** Asks the database only about a name that an inbox can have. */
 async function kindToMigrate(context: Context, own: Own): Promise<SchemaKind> {
   const given = await kindGiven(context, own)
-  if (!(await hasInboxName(context.schema))) return given ?? 'outbox'
+  if (!(await hasInboxName(context.schema))) {
+    if (given === undefined && /^inbox/i.test(context.schema))
+      context.output.note(`The schema "${context.schema}" counts as an outbox. An inbox is inbox_NAME, in lower case.`)
+    return given ?? 'outbox'
+  }
   const { kind, state } = await statusOf(context, given)
   if (given === 'outbox' && state !== 'missing')
     await refuseInbox(context, 'It cannot become an outbox. Choose another schema.')
