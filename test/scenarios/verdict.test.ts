@@ -293,6 +293,7 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
 
         const probed = await cli('health')
         expect(probed.code).toBe(health)
+        if (health === 1) expect((await cli('health', '--alive')).code).toBe(probed.stdout.includes('alive: 0') ? 1 : 0)
         expect(probed.stdout.split('\n')[1]?.replace(/^\w+: /, '')).toMatch(headline)
         expect((await cli('health', '--strict')).code).toBe(section.includes('verdict bad') ? 1 : health)
       },

@@ -5,7 +5,7 @@ import { type SharedFlags, sharedFlags } from './shared-flags.ts'
 
 /** Makes every command refuse the input that it would drop. Call it after the last command was added. */
 export function checkFlags(program: Command, words: readonly string[], io: Io): void {
-  for (const command of commandsOf(program)) for (const option of command.options) refuseLostValues(command, option)
+  for (const command of commandsOf(program)) for (const option of command.options) watchLostValues(command, option, io)
   program.hook('preAction', (_, command) => {
     refuseFlagsAsValues(words, [...program.options, ...command.options])
     const { warns = {}, advises = {}, conflicts = {} } = sharedFlagsOf(command)
@@ -50,20 +50,26 @@ function accepts(command: Command, { long = '' }: Option): boolean {
   return obeys.includes(long) || tolerates.includes(long)
 }
 
+/** Flags that select or bound the events of a command. A second value could mean "also these", or delete more. */
+const selecting =
+  /^--(topic|key|lane|type|error|cause|outcome|group|status|state|since|before|retain-days|max-rows|schemas|(created|failed|published)-.*)$/
+
 /**
- * Commander lets the last value of a flag win. This listener runs after commander's, and compares the parsed values, so
- * a flag that collects its values needs no declaration, and the same value twice is accepted.
+ * Commander lets the last value of a flag win, which lets a caller override the flags of a wrapper. This listener runs after
+ * commander's, and compares the parsed values, so a flag that collects its values needs no declaration.
  */
-function refuseLostValues(command: Command, option: Option): void {
+function watchLostValues(command: Command, option: Option, io: Io): void {
+  const { long = '' } = option
   let earlier: unknown
   command.on(`option:${option.name()}`, () => {
     const value: unknown = command.getOptionValue(option.attributeName())
     const kept = Array.isArray(value) && Array.isArray(earlier) ? value.slice(0, earlier.length) : value
-    if (earlier !== undefined && !isDeepStrictEqual(kept, earlier))
-      throw new CliError(
-        `${option.long ?? ''} is given twice with different values. Give it once, or run the command for each value.`,
-        exitCodes.usage,
-      )
+    if (earlier !== undefined && !isDeepStrictEqual(kept, earlier)) {
+      const what = `${long} is given twice with different values.`
+      if (selecting.test(long))
+        throw new CliError(`${what} Give it once, or run the command for each value.`, exitCodes.usage)
+      io.stderr.write(`${what} The last one counts.\n`)
+    }
     earlier = value
   })
 }

@@ -45,6 +45,7 @@ const unseen: Readonly<Record<string, string>> = {
   '--no-color': 'needs a terminal, as in cli.test.ts',
   '--all': 'adds nothing to a filter; changes.test.ts and doctor.test.ts give it alone',
   '--no-broker': 'needs a broker, as in doctor.test.ts',
+  '--alive': 'needs a relay whose broker is down, as in verdict.test.ts',
   '--wait-ms': 'needs a locked table',
   'purge --actor': 'is sent after a write, which the database refuses here',
   'ordering set --actor': 'the same',
@@ -209,10 +210,11 @@ describe.each(commands)('inorder %s', (path, command) => {
       expect(await parsed(path, [...line, 'surplus'])).toContain('too many arguments')
   })
 
-  test('takes both values of a flag that is given twice, or refuses it', async () => {
+  test('takes both values of a flag that is given twice, or the last of a setting, or refuses a filter', async () => {
     const line = command.registeredArguments.some(({ required }) => required)
       ? (linesOf(path)[0] ?? [])
       : path.split(' ')
+    const filters = /^--(topic|key|lane|type|error|group|retain-days|created-after)$/
     for (const option of [...command.options, ...accepted].filter(
       ({ required, long }) => required && long !== '--dotenv',
     )) {
@@ -225,8 +227,10 @@ describe.each(commands)('inorder %s', (path, command) => {
       const both = await (shared.includes(option)
         ? values(...first, ...line, ...second)
         : values(...line, ...first, ...second))
-      if (typeof both === 'string') expect(both, first[0]).toContain('is given twice')
-      else expect(both, first[0]).toEqual([one, other].flat())
+      const refusal = expect.stringContaining('is given twice') as unknown
+      const lists = [[one, other].flat(), refusal]
+      const allowed = shared.includes(option) ? [other] : filters.test(option.long ?? '') ? lists : [other, ...lists]
+      expect(both, first[0]).toBeOneOf(allowed)
       expect([await values(...line, ...first, ...first)].flat()[0], first[0]).toEqual([one].flat()[0])
     }
   })

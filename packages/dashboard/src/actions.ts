@@ -84,14 +84,14 @@ export async function preview(operator: Operator, fields: Fields, terms: Vocabul
   }
   if ((verb === 'pause' || verb === 'resume') && topic !== undefined) {
     const target = key === undefined ? { topic } : { topic, key }
-    const { changed } =
+    const { changed, warning = 'Nothing is lost.' } =
       verb === 'pause'
         ? await operator.pause(target, { reason: 'preview', dryRun: true })
         : await operator.resume(target, { dryRun: true })
     const what = key === undefined ? `the topic ${topic}` : `the key ${key}`
     const text =
       verb === 'pause'
-        ? `Stop ${terms.publishing} ${what} until someone resumes it. Nothing is lost.`
+        ? `Stop ${terms.publishing} ${what} until someone resumes it. ${warning}`
         : `Continue to ${terms.publish} ${what}, in order.`
     return {
       button: verb === 'pause' ? 'Pause' : 'Resume',

@@ -119,6 +119,22 @@ test('the relay starts after the hooks of all modules, and stops before the firs
   expect(states).toEqual(['stopped', 'stopped', 'stopped', 'stopped'])
 })
 
+test.each(['onApplicationBootstrap', 'onModuleDestroy'])('drain publishes the event of %s', async (hook) => {
+  const broker = memoryBroker()
+  const counts: number[] = []
+  const useFactory = (outbox: InorderOutbox): object => ({
+    async [hook]() {
+      await outbox.transaction(() => outbox.enqueue({ topic: 'workers', key: 'worker-1', payload: {} }))
+      await outbox.relay?.drain()
+      counts.push(broker.count)
+    },
+  })
+  const inorder = outboxModule(await shopPool(), { publisher: memoryPublisher(broker) })
+  const application = await startApplication([inorder], [{ provide: 'worker', inject: [InorderOutbox], useFactory }])
+  await application.close()
+  expect(counts).toEqual([1])
+})
+
 test('no relay runs after a start that failed in a hook, or in another relay', async () => {
   const [pool, withoutOutbox] = [await shopPool(), await shopPool()]
   await withoutOutbox.query('drop schema outbox cascade')

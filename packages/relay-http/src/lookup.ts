@@ -1,7 +1,7 @@
 import { inspect, types } from 'node:util'
 import { type Failure, orAbort, type OutboxEvent, textOption } from '@inorder/core'
 import { redactForeign } from '@inorder/core/redact'
-import { endpointProblems, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
+import { endpointProblems, formerNameOf, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
 import type { Settings } from './options.ts'
 import { createRecent } from './recent.ts'
 import { createShared } from './shared-results.ts'
@@ -19,6 +19,7 @@ export type Limited = <T>(work: (limit: AbortSignal) => Promise<T>) => Promise<T
  */
 export interface Lookup {
   destination(event: OutboxEvent): string
+  formerName(destination: string): string | undefined
   /** The endpoint or the reason for none, if that is known without waiting. */
   peek(event: OutboxEvent): Target | Failure | undefined
   /** Never rejects. `signal` ends the wait of this event, and `limited` the lookup that others may share. */
@@ -46,6 +47,7 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
     destination !== undefined && (!('kind' in target) || target.kind === 'rejected') ? keepMs : 0,
   )
   const lastNames = createRecent<string>()
+  const formerNames = createRecent<string>()
   const peeking = new AbortController()
   let isAsync = types.isAsyncFunction(endpoint)
 
@@ -54,7 +56,11 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
       return failure('permanent', 'The function endpoint returned no endpoint for this event')
     const problems = endpointProblems(chosen, admits).map(({ path, message }) => `${path} ${message}`)
     // Retried, because a customer can correct it.
-    return problems.length === 0 ? targetOf(chosen) : failure('rejected', problems.join('; '))
+    if (problems.length > 0) return failure('rejected', problems.join('; '))
+    const target = targetOf(chosen)
+    const former = formerNameOf(target)
+    if (former !== undefined) formerNames.set(target.destination, former)
+    return target
   }
 
   function peek(event: OutboxEvent): Target | Failure | undefined {
@@ -63,7 +69,8 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
       const chosen = choose(event, peeking.signal)
       if (!dropsPromise(chosen)) return read(chosen)
     } catch (cause) {
-      return lookupFailure(cause)
+      // It asks no other system, so it has no outage to wait for.
+      return failure('rejected', 'The function endpoint failed', { cause })
     }
     isAsync = true
     peeking.abort()
@@ -108,6 +115,7 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
 
   return {
     peek,
+    formerName: (name) => formerNames.get(name),
     forget: (event, name) => shared.forget(idOf(event, name)),
     destination(event) {
       const known = nameOf(event) ?? peek(event)
@@ -130,8 +138,10 @@ export function createLookup({ endpoint, destination, admits }: Settings): Looku
 }
 
 function always(target: Target): Lookup {
+  const former = formerNameOf(target)
   return {
     destination: () => target.destination,
+    formerName: () => former,
     peek: () => target,
     forget: () => undefined,
     find: async () => ({ target, isMisplaced: false }),

@@ -18,9 +18,9 @@ import type { HeaderChoice } from './record.ts'
 export interface HttpPublisherOptions {
   /**
    * Where events are delivered: one endpoint, or a function that looks up the endpoint of an event. Required. The function
-   * may be async. Its signal aborts after `timeoutMs`. If it throws or takes longer, the event waits without a counted
+   * may be async. Its signal aborts after `timeoutMs`. If it rejects or takes longer, the event waits without a counted
    * attempt. An event fails immediately when it returns undefined or null. Without `destination`, a synchronous function is
-   * called several times for an event.
+   * called several times for an event, and its errors count attempts.
    */
   readonly endpoint:
     | HttpEndpoint

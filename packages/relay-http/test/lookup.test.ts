@@ -77,7 +77,9 @@ describe('a lookup of an endpoint', () => {
     // Without a destination, an outage would stop other customers.
     const unnamed = await publisherFor('', { endpoint, timeoutMs: 50 })
     unnamed.destination(event())
-    expect((await publish(unnamed)).failure?.kind).toBe(kind === 'unavailable' ? 'transient' : kind)
+    // A synchronous function has no outage.
+    const ofOutage = endpoint === refuse ? 'rejected' : 'transient'
+    expect((await publish(unnamed)).failure?.kind).toBe(kind === 'unavailable' ? ofOutage : kind)
   })
 
   test.each<[string, () => unknown, FailureKind, string]>([

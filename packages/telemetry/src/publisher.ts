@@ -108,6 +108,7 @@ export function observePublisher(
     publish,
     ...(inner.validate === undefined ? {} : { validate: (event) => inner.validate?.(event) }),
     ...(inner.notices === undefined ? {} : { notices: () => inner.notices?.() ?? [] }),
+    ...(inner.formerName === undefined ? {} : { formerName: (destination) => inner.formerName?.(destination) }),
     ...(answering === undefined
       ? {}
       : { answering: (event, signal) => context.with(quiet(ROOT_CONTEXT), () => answering(event, signal)) }),

@@ -82,8 +82,8 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
     return message.schema === schema ? outbox : undefined
   }
 
-  /** Under `relayMany`, one publisher serves all outboxes. */
-  const outboxOf = ({ outbox: name = schema }: Pick<OutboxEvent, 'outbox'>): string => (name === schema ? outbox : name)
+  /** Under `relayMany`, one publisher serves all outboxes. A label that the user gave wins, because alerts select by it. */
+  const outboxOf = (event: Pick<OutboxEvent, 'outbox'>): string => options.outbox ?? event.outbox ?? schema
 
   function observe(message: unknown): void {
     const told = message as RelayMessage

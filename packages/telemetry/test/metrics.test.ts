@@ -1,4 +1,5 @@
 import { createInbox, fromPg } from '@inorder/core'
+import { relayMany } from '@inorder/core/many'
 import { describe, expect, it } from 'vitest'
 import { metricNames } from '../src/index.ts'
 import { telemetryFixture } from './telemetry-fixture.ts'
@@ -73,6 +74,20 @@ describe('metrics', () => {
       expect(names, series).toContain('outbox')
       expect(labels.get(name), series).toEqual(expect.arrayContaining(names))
     }
+  })
+
+  it.each([
+    [{ outbox: 'shop' }, 'shop'],
+    [{}, 'tenant'],
+  ])('of a publisher under relayMany with the options %o have the label %s', async (options, outbox) => {
+    await using fixture = await telemetryFixture(options)
+    await fixture.pool.query(`select outbox.enqueue('orders')`)
+    const outboxes = [{ client: fromPg(fixture.pool), name: 'tenant' }]
+    await using relays = relayMany({ outboxes, publisher: fixture.publisher() })
+    await relays.start()
+    await expect
+      .poll(async () => valueOf(await fixture.metrics(), 'messaging_client_sent_messages_total', { outbox }))
+      .toBe(1)
   })
 
   it('report relays that wait for a destination, and nothing of a stopped relay', async () => {

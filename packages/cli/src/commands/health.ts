@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
@@ -7,6 +7,7 @@ import { short } from '../output.ts'
 interface Own {
   readonly group?: string
   readonly strict?: boolean
+  readonly alive?: boolean
 }
 
 export function addHealthCommand(program: Command, runner: Runner): void {
@@ -15,13 +16,16 @@ export function addHealthCommand(program: Command, runner: Runner): void {
     .description('for probes: exit 0 if the schema is usable, a relay is alive, and publishing has not stopped')
     .option('--group <name>', 'count only relays of this group')
     .option('--strict', 'also exit 1 on other critical problems, such as a failed event')
+    .addOption(
+      new Option('--alive', 'exit 0 also if publishing has stopped, as in an outage of the broker').conflicts('strict'),
+    )
   runner(health, probe)
 }
 
 /** A probe may restart the relays. That would never end for a failed event or one sick customer, and stop all the others. */
 async function probe(context: Context, _: readonly string[], own: object): Promise<number> {
   const { client, schema, output, reading } = context
-  const { group, strict = false } = own as Own
+  const { group, strict = false, alive: isAliveEnough = false } = own as Own
   const { readMigrationStatus } = await import('@inorder/core/doctor')
   const { overview, vocabularyOf } = await import('@inorder/core/watch')
   const { state, refusals } = await readMigrationStatus({ client, schema, ...reading })
@@ -31,7 +35,7 @@ async function probe(context: Context, _: readonly string[], own: object): Promi
   const alive = (seen?.relays ?? []).filter((relay) => group === undefined || relay.group === group)
   const stopped = verdict?.problems.flatMap(({ stoppedGroups }) => stoppedGroups) ?? []
   const isCritical = verdict?.level === 'critical'
-  const healthy = alive.some((relay) => !stopped.includes(relay.group)) && !(strict && isCritical)
+  const healthy = alive.some((relay) => isAliveEnough || !stopped.includes(relay.group)) && !(strict && isCritical)
   output.object({ healthy, schema: state, relays: alive.length, verdict, ...(refusals.length > 0 && { refusals }) })
   const word = healthy ? (isCritical ? 'running, but an operator is needed' : 'healthy') : 'not healthy'
   const terms = vocabularyOf({ schema, isInbox: seen?.isInbox })

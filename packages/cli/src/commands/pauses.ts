@@ -58,6 +58,7 @@ async function pause(context: Context, _: readonly string[], own: object): Promi
       ? `${nameOf(given)} ${options.dryRun ? 'would be' : 'is'} paused.`
       : `${nameOf(given)} was paused already.`,
   )
+  if (report.warning !== undefined && options.dryRun) output.note(report.warning)
   // A topic may be paused before its first event. The pause is stored, so a count that fails changes nothing.
   const unknown = await unknownTopic(context, given.topic).catch(() => undefined)
   if (unknown !== undefined) output.note(unknown)

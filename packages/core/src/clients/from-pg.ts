@@ -6,7 +6,7 @@ import { guardPg } from './guard-pg.ts'
 import { guardedSession, type TextQuery } from './guarded-session.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { connectPg, giveBack, isPgPool, type PgPool, type PgPoolClient, takeClient, tolerateBreaks } from './pg-pool.ts'
-import { knownStatus, type PgClient, queryPg, requireText, runPg } from './pg-statement.ts'
+import { knownStatus, type PgClient, queryPg, runPg } from './pg-statement.ts'
 import { type Calls, failedTransaction, notATransaction, notInTransaction, swallowedFailure } from './refusals.ts'
 import { inScope, revocableBy } from './scope.ts'
 
@@ -42,7 +42,6 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
       'OPTIONS_INVALID',
       'fromPg: needs a pool of pg, because relays use several connections. Use fromPg(new pg.Pool({ connectionString })).',
     )
-  requireText(pool.options)
   /** Clients whose transaction is being ended here: until the server answers, they report it as open. */
   const ending = new WeakSet<PgClient>()
 

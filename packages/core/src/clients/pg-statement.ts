@@ -1,4 +1,3 @@
-import { OutboxError } from '../contract/errors.ts'
 import type { RowSet, Statement } from '../contract/sql-client.ts'
 import { asParameter } from './array-literal.ts'
 import { mayPrepare, noteServerProcess } from './pg-prepared.ts'
@@ -23,25 +22,22 @@ export interface PgResult {
   readonly rowCount: number | null
 }
 
-/**
- * Refuses a client that does not return values as text: a query cannot turn `binary` off.
- *
- * @throws OutboxError OPTIONS_INVALID
- */
-export function requireText(settings: object): void {
-  const { binary } = settings as { readonly binary?: unknown }
-  if (binary)
-    throw new OutboxError(
-      'OPTIONS_INVALID',
-      'Inorder does not work with binary: true of pg. Give it a pool without that option.',
-    )
+/** Asks for text also on a client with `binary: true`. A query cannot turn that off, but pg reads it only during this call. */
+function queryText(client: PgClient & { binary?: unknown }, query: PgQuery): Promise<PgResult> {
+  const { binary } = client
+  if (!binary) return client.query(query)
+  client.binary = false
+  try {
+    return client.query(query)
+  } finally {
+    client.binary = binary
+  }
 }
 
 export function queryPg(client: PgClient, statement: Statement): Promise<PgResult> {
-  requireText(client)
   const { text, values, directName } = statement
   const name = directName !== undefined && mayPrepare(client, directName) ? directName : statement.name
-  const answer = client.query({
+  const answer = queryText(client, {
     ...(name === undefined ? {} : { name }),
     text,
     values: values.map(asParameter),

@@ -3,34 +3,52 @@ import type { SqlConnector } from '../contract/sql-client.ts'
 
 /** Connections of a pool that the ordinary relays together, or one `relayMany`, may keep. */
 export interface Reservation {
+  /** That of a `relayMany` shrinks when other relays need their least. */
   readonly connections: number
   release(): void
 }
+
+interface Taken {
+  connections: number
+  /** How many it keeps in any case. */
+  readonly kept: number
+}
+
+/** One for the search for work, and one for the relays. */
+const leastOfMany = 2
 
 /** The connections of one relay: for polls, outcomes, large payloads and its lease. */
 export const sessionsOfARelay = 4
 
 /** Module state, because every outbox has its own client for the one pool of the application. */
-const reservations = new WeakMap<object, Set<Reservation>>()
+const reservations = new WeakMap<object, Set<Taken>>()
 
 /**
- * Reserves half of a pool, or what one relay needs if that is more. Later reservations get what is left: a fifth of the pool
- * always stays for the application, unless it has only one connection.
+ * Reserves half of a pool, or what one relay needs if that is more. Later reservations get what is left, and what each `relayMany`
+ * can spare. A fifth of the pool always stays for the application, unless it has only one connection.
  *
- * @throws OutboxError OPTIONS_INVALID if fewer than `least` are left.
+ * @throws OutboxError OPTIONS_INVALID if too few are left.
  */
-export function reserveConnections(client: SqlConnector, max: number, least: number): Reservation {
+export function reserveConnections(client: SqlConnector, max: number, user: 'relays' | 'relayMany'): Reservation {
   const { pool = client } = client
   const others = reservations.get(pool) ?? new Set()
-  const taken = [...others].reduce((sum, { connections }) => sum + connections, 0)
-  const left = Math.max(1, max - Math.ceil(max / 5)) - taken
-  if (left < least)
+  const all = Math.max(1, max - Math.ceil(max / 5))
+  const least = user === 'relayMany' ? leastOfMany : 1
+  const sum = (of: keyof Taken): number => [...others].reduce((total, other) => total + other[of], 0)
+  if (all - sum('kept') < least)
     throw new OutboxError(
       'OPTIONS_INVALID',
-      `Other relays may already keep ${String(taken)} connections of this pool, whose max is ${String(max)}, and the rest is for the application. Raise max, or give these relays their own pool.`,
+      `Other relays may already keep ${String(sum('kept'))} connections of this pool, whose max is ${String(max)}, and the rest is for the application. Raise max, or give these relays their own pool.`,
     )
+  for (const other of others)
+    while (all - sum('connections') < least && other.connections > other.kept) other.connections -= 1
   const wanted = max > sessionsOfARelay ? Math.max(sessionsOfARelay, Math.floor(max / 2)) : least
-  const reservation: Reservation = { connections: Math.min(wanted, left), release: () => others.delete(reservation) }
-  reservations.set(pool, others.add(reservation))
-  return reservation
+  const connections = Math.min(wanted, all - sum('connections'))
+  const taken = {
+    connections,
+    kept: user === 'relayMany' ? least : connections,
+    release: (): boolean => others.delete(taken),
+  }
+  reservations.set(pool, others.add(taken))
+  return taken
 }

@@ -57,7 +57,7 @@ export function shareOf(client: SqlConnector, use: Use): SqlConnector {
       forgetLostLogin(shares.get(pool))
       const share = shares.get(pool) ?? {
         pool,
-        reservation: reserveConnections(client, maxSessions, 1),
+        reservation: reserveConnections(client, maxSessions, 'relays'),
         connections: new Set(),
       }
       shares.set(pool, share)

@@ -1,5 +1,6 @@
 import { OutboxError, type Problem } from '../contract/errors.ts'
 import {
+  choiceOption,
   clientOption,
   functionOption,
   numberOption,
@@ -46,6 +47,8 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
    * starts, each of some twenty statements.
    */
   readonly idleMs?: number
+  /** Whether the outboxes share `maxPerSecond`, or each has the whole limit. Default `shared`. */
+  readonly maxPerSecondScope?: 'shared' | 'each'
   /**
    * Called when an outbox can no longer be served, and when it can be again. Default: a process warning. The first error
    * that it throws is one too.
@@ -66,6 +69,7 @@ const manyTable: OptionTable = {
   }),
   refreshMs: numberOption({ min: 100, max: longestMs }),
   idleMs: numberOption({ min: 0, max: longestMs }),
+  maxPerSecondScope: choiceOption('shared', 'each'),
   onOutbox: functionOption(),
   onFailed: functionOption(),
   onSignal: functionOption(),
@@ -81,19 +85,24 @@ export interface ManySettings extends Pick<RelayManyOptions, 'outboxes'> {
   readonly onOutbox: RelayManyOptions['onOutbox'] | undefined
   readonly refreshMs: number
   readonly idleMs: number
+  readonly maxPerSecondScope: 'shared' | 'each'
   /** The settings of the relay of an outbox. */
   readonly relayOf: (outbox: string) => RelaySettings
 }
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function readManyOptions(given: RelayManyOptions): ManySettings {
-  const { outboxes, refreshMs, idleMs, onOutbox, onFailed, onSignal, ...relay } = given
-  refuseProblems('relayMany', optionProblems({ outboxes, refreshMs, idleMs, onOutbox, onFailed, onSignal }, manyTable))
+  const { outboxes, refreshMs, idleMs, maxPerSecondScope, onOutbox, onFailed, onSignal, ...relay } = given
+  refuseProblems(
+    'relayMany',
+    optionProblems({ outboxes, refreshMs, idleMs, maxPerSecondScope, onOutbox, onFailed, onSignal }, manyTable),
+  )
   const settings = readRelayOptions(relay)
   return {
     outboxes,
     refreshMs: refreshMs ?? 10_000,
     idleMs: idleMs ?? 10_000,
+    maxPerSecondScope: maxPerSecondScope ?? 'shared',
     onOutbox,
     relayOf: (outbox) => ({
       ...settings,

@@ -3,7 +3,7 @@ import { awaited, notify, warnOnce } from '../contract/user-functions.ts'
 import { createPublisherLink } from '../relay/publish/publisher-link.ts'
 import { Log } from '../relay/log.ts'
 import { errorText } from '../relay/publish/error-text.ts'
-import { createRateBudget } from '../relay/publish/rate-budget.ts'
+import { createRateBudget, type RateBudget } from '../relay/publish/rate-budget.ts'
 import { pause, within } from '../connection/pace.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
 import { leftToStop } from '../relay/relay.ts'
@@ -70,7 +70,9 @@ interface Served {
 export function relayMany(options: RelayManyOptions): ManyRelays {
   const settings = readManyOptions(options)
   const relaySettings = settings.relayOf('')
-  const budget = createRateBudget(relaySettings.maxPerSecond, relaySettings.topics)
+  const newBudget = (): RateBudget =>
+    createRateBudget(relaySettings.maxPerSecond, relaySettings.topics, relaySettings.publisher)
+  const sharedBudget = settings.maxPerSecondScope === 'shared' ? newBudget() : undefined
   const databases = new Map<object, ServedDatabase>()
   const served = new Map<string, Served>()
   const stopped = new AbortController()
@@ -109,7 +111,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       names,
       client: database.clientOf(names),
       settings: settings.relayOf(name),
-      budget,
+      budget: sharedBudget ?? newBudget(),
       log,
       onFault(fault) {
         report({ outbox: name, ok: fault === undefined, cause: fault?.cause })

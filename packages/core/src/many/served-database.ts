@@ -40,9 +40,9 @@ export function serveDatabase(
   const stopped = new AbortController()
   const pace = createPace()
   const { maxSessions = Infinity } = connector
-  const reservation = maxSessions < Infinity ? reserveConnections(connector, maxSessions, 2) : undefined
+  const reservation = maxSessions < Infinity ? reserveConnections(connector, maxSessions, 'relayMany') : undefined
   // One is for the search.
-  const shared = shareConnections(connector, (reservation?.connections ?? usualSessions) - 1, pace.wake)
+  const shared = shareConnections(connector, () => (reservation?.connections ?? usualSessions) - 1, pace.wake)
   const { locks } = shared
   const finder = createWorkFinder(connector, settings, locks, (channel, payload) => {
     shared.notify(channel, payload)

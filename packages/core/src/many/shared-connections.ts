@@ -18,7 +18,7 @@ export interface SharedConnections {
   readonly locks: LockWaits
   /** Calls all sessions that wait for notifications. */
   notify(channel: string, payload?: string): void
-  /** Closes the connections that no session has used for `forMs`. */
+  /** Closes the connections that no session has used for `forMs`, and unused ones above the limit. */
   closeUnused(forMs: number): Promise<void>
   /** After the last session has ended: closes the connections, also those that are still opening. */
   close(): Promise<void>
@@ -42,7 +42,7 @@ const openingMs = 30_000
 
 const noRows: RowSet = { rows: [], affected: 0 }
 
-export function shareConnections(connector: SqlConnector, most: number, onLocks: () => void): SharedConnections {
+export function shareConnections(connector: SqlConnector, most: () => number, onLocks: () => void): SharedConnections {
   const withTimeout = withSettings(connector, { lock_timeout: String(lockTimeoutMs) })
   const locks = createLockWaits(clientOf(), onLocks)
   const unused: Shared[] = []
@@ -88,7 +88,7 @@ export function shareConnections(connector: SqlConnector, most: number, onLocks:
       // The last one first, so that the others are unused when there is little to do.
       const shared = unused.pop()
       if (shared !== undefined) return shared
-      if (open < most) return openOne()
+      if (open < most()) return openOne()
       await new Promise<void>((resolve) => {
         waiting.push(resolve)
       })
@@ -97,7 +97,7 @@ export function shareConnections(connector: SqlConnector, most: number, onLocks:
 
   function giveBack(shared: Shared): void {
     shared.usedAt = performance.now()
-    if (shared.prepared.size > mostPrepared) void shared.connection.close()
+    if (shared.prepared.size > mostPrepared || open > most()) void shared.connection.close()
     else {
       unused.push(shared)
       freed()
@@ -214,7 +214,7 @@ export function shareConnections(connector: SqlConnector, most: number, onLocks:
     const before = performance.now() - forMs
     // The last one is the latest used.
     const kept = unused.findIndex(({ usedAt }) => usedAt > before)
-    const closing = unused.splice(0, kept < 0 ? unused.length : kept)
+    const closing = unused.splice(0, Math.max(kept < 0 ? unused.length : kept, open - most()))
     await Promise.all(closing.map(({ connection }) => connection.close()))
   }
 

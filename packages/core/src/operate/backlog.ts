@@ -2,7 +2,7 @@ import { decideRules, scopesOf } from '../contract/retention.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import type { Names } from '../storage/names.ts'
 import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
-import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
+import { knownRetentions } from './known-retentions.ts'
 import {
   type BacklogFacts,
   backlogStatement,
@@ -74,7 +74,7 @@ export async function readBacklogOnce(
 
 /** One step for each retention is enough, because relays keep their cursors close to the first expired event. */
 async function readOverdueSeconds(session: SqlSession, names: Names): Promise<number> {
-  const known = readRetentions((await session.run(retentionsStatement(names))).rows)
+  const known = await knownRetentions(session, names)
   let mostMs = 0
   for (const scope of scopesOf(decideRules(known.wishes))) {
     const { rows } = await session.run(countPurgeableStatement(names)(scope, 1, known.cursorOf(scope)))

@@ -30,6 +30,8 @@ export interface PauseReport {
   readonly dryRun: boolean
   /** False when there was nothing to do: it was already paused, or was not paused. */
   readonly changed: boolean
+  /** Only if the pause of a key may stop nothing, because the outbox does not order by key. It is also a process warning. */
+  readonly warning?: string
 }
 
 const requiredReason = { ...required(reasonRule), example: "'a wrong price'" }
@@ -43,17 +45,16 @@ export async function pause(parts: OperatorParts, given: PauseTarget, options: P
   const target = withoutUndefined(given)
   const audit = auditOf(parts, 'hold', target)
   return withSession(parts, async (session) => {
-    if ('key' in target && target.key !== undefined) {
-      const { rows } = await session.run(otherOrderingStatement(parts.names)(target))
-      refuseProblems(
-        'pause',
-        rows.map(([ordering]) => keyProblem(ordering as string)),
-      )
-    }
+    const isKey = 'key' in target && target.key !== undefined
+    const ordering = isKey ? (await session.run(otherOrderingStatement(parts.names)(target))).rows[0]?.[0] : undefined
     const statement = dryRun ? heldStatement(parts.names)(target) : holdStatement(parts.names)(target, reason, audit)
     const { count } = readHeld((await session.run(statement)).rows)
     if (!dryRun && count > 0) parts.wake()
-    return { action: audit.action, dryRun, changed: dryRun ? count === 0 : count > 0 }
+    const report = { action: audit.action, dryRun, changed: dryRun ? count === 0 : count > 0 }
+    if (typeof ordering !== 'string') return report
+    const warning = `The ordering is '${ordering}', so this pause stops only events that a writer enqueues with ordering: 'key'. To stop the others, pause the topic.`
+    if (!dryRun) process.emitWarning(warning, 'InorderWarning')
+    return { ...report, warning }
   })
 }
 
@@ -71,13 +72,6 @@ export async function resume(parts: OperatorParts, given: PauseTarget, options: 
     }
     return { action: audit.action, dryRun, changed: count > 0 }
   })
-}
-
-function keyProblem(ordering: string): Problem {
-  return {
-    path: 'target.key',
-    message: `cannot be paused while the ordering is '${ordering}'. Pause its topic instead`,
-  }
 }
 
 function targetProblems(target: PauseTarget): Problem[] {

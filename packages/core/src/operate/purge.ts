@@ -20,7 +20,7 @@ import {
 } from '../contract/retention.ts'
 import { listener } from '../contract/user-functions.ts'
 import { countPurgeableStatement, maxPurge, type Purged, purgeStatement, readPurge } from '../storage/purge.ts'
-import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
+import { knownRetentions } from './known-retentions.ts'
 import { recordStatement } from '../storage/operate/record-audit.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { defaultBatch } from './verb-options.ts'
@@ -100,7 +100,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
   const onProgress = listener('onProgress', options.onProgress)
   const action = randomUUID()
   return withSession(parts, async (session) => {
-    const { wishes } = readRetentions((await session.run(retentionsStatement(names))).rows)
+    const { wishes } = await knownRetentions(session, names)
     const rules = decideRules([...wishes, ...explicitWishesOf(options.relay)], options)
     const retentions = rules.map((rule) => describe(rule, options))
     const scopes = scopesOf(rules)

@@ -77,7 +77,7 @@ export const leftToStop = (graceEndsAt: number): number => Math.max(graceEndsAt 
 
 export function createRelay(parts: RelayParts): Relay {
   const { client, names, settings, limits = usualLimits, sender, observe, listed } = parts
-  const budget = listed?.budget ?? createRateBudget(settings.maxPerSecond, settings.topics)
+  const budget = listed?.budget ?? createRateBudget(settings.maxPerSecond, settings.topics, settings.publisher)
   const origin = { schema: names.schema, ...(listed === undefined ? {} : { outbox: listed.name }) }
   const log = parts.log ?? new Log(settings)
   const logOrigin = {

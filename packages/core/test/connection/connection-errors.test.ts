@@ -172,20 +172,18 @@ it('a running relay retries after a fault that waiting cannot fix', async () => 
   await Promise.all([pool.end(), admin.end()])
 })
 
-describe('pg without text values is refused by name', () => {
-  it('a pool with binary: true', () => {
-    const pool = new pg.Pool({ binary: true } as pg.PoolConfig)
-    expect(() => fromPg(pool)).toThrow(/binary: true/)
-  })
-
-  it('a client with binary: true, before enqueue writes', async () => {
-    const tx = new pg.Client({ connectionString: server.url(), binary: true } as pg.ClientConfig)
-    await tx.connect()
-    onTestFinished(() => tx.end())
-    await tx.query('begin')
-    const outbox = createOutbox({ client: fromPg(new pg.Pool()) })
-    await expect(outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: {} })).rejects.toThrow(/binary: true/)
-  })
+it('a pool with binary: true writes and relays events, and keeps that setting for the application', async () => {
+  const pool = new pg.Pool({ connectionString: await server.createDatabase(), binary: true } as pg.PoolConfig)
+  await using outbox = createOutbox({ client: fromPg(pool) })
+  await outbox.migrate()
+  const [{ id }, { fields }] = await outbox.transaction(pool, (tx) =>
+    Promise.all([outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: {} }), tx.query('select $1::int', [1])]),
+  )
+  expect([id, fields[0]?.format]).toEqual(['1', 'binary'])
+  const publisher = testPublisher((run) => ({ acknowledged: run.length }))
+  expect(await outbox.relay({ publisher }).drain()).toMatchObject({ published: 1 })
+  await outbox.close()
+  await pool.end()
 })
 
 // Installing pg-native needs a compiler. Like it, this client ignores the parsers of a query.

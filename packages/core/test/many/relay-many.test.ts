@@ -43,6 +43,14 @@ describe('many outboxes with one process', () => {
     expect(sent).toEqual([expect.stringMatching(/^tenant [ab]$/)])
   })
 
+  it('have a rate limit each, on request', async () => {
+    await using fixture = await manyFixture()
+    await fixture.create('a', 'b')
+    for (const schema of ['a', 'b']) await fixture.insert(schema, schema)
+    await fixture.serve({ outboxes: fixture.listed('a', 'b'), maxPerSecond: 0.01, maxPerSecondScope: 'each' })
+    await expect.poll(() => fixture.delivered.toSorted()).toEqual(['a', 'b'])
+  })
+
   it('follow the list', async () => {
     await using fixture = await manyFixture()
     await fixture.create('a', 'b')

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import { gate } from '../support/gate.ts'
 import { insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
@@ -111,16 +112,19 @@ describe('hold and release', () => {
   })
 
   it.each(['total', 'none'] as const)(
-    'refuse a key under the ordering %s, unless events choose key',
+    'of a key come with a warning under the ordering %s, unless events choose key',
     async (ordering) => {
       await using fixture = await outboxFixture()
       await insertEvents(fixture.pool, 1, published)
       await fixture.operator.setOrdering(ordering)
       await fixture.enqueue({ topic: 'other', payload: 'keyed', ordering: 'key' })
       const pause = () => fixture.operator.pause({ topic: 'orders', key: 'k' }, { reason: 'the test' })
-      await expect(pause()).rejects.toThrow(`cannot be paused while the ordering is '${ordering}'`)
+      const warned = once(process, 'warning')
+      const { changed, warning } = await pause()
+      expect([changed, warning]).toEqual([true, expect.stringContaining(`The ordering is '${ordering}'`)])
+      expect(await warned).toMatchObject([{ message: warning }])
       await fixture.enqueue({ key: 'other', payload: 'keyed', ordering: 'key' })
-      expect(await pause()).toMatchObject({ changed: true })
+      expect(await pause()).not.toHaveProperty('warning')
     },
   )
 

@@ -181,10 +181,32 @@ describe('one pool of ten for the application and its relays', () => {
     await expect.poll(() => published).toBe(6)
     await expect.poll(() => taken(pool)).toBeLessThanOrEqual(8)
     await using second = many()
-    await expect(second.start()).rejects.toThrow('may already keep 8 connections of this pool, whose max is 10')
+    await expect(second.start()).rejects.toThrow('may already keep 7 connections of this pool, whose max is 10')
     await first.stop()
     await second.start()
     await Promise.all(groups.map((group) => group.stop()))
+  })
+
+  it('serves two groups of tenants with five connections, and leaves one', async () => {
+    await using fixture = await outboxFixture()
+    const pool = new pg.Pool({ connectionString: fixture.url, max: 5 })
+    onTestFinished(() => pool.end())
+    let published = 0
+    const many = (topic: string) =>
+      relayMany({
+        outboxes: [{ client: fromPg(pool) }],
+        publisher: testPublisher(() => ({ acknowledged: Math.min(1, ++published) })),
+        group: topic,
+        topics: [topic],
+      })
+    await using first = many('a')
+    await using second = many('b')
+    for (const [place, relays] of [first, second].entries()) {
+      await fixture.enqueue({ topic: 'ab'.charAt(place), payload: {} })
+      await relays.start()
+      await expect.poll(() => published).toBe(place + 1)
+    }
+    await expect.poll(() => taken(pool)).toBeLessThanOrEqual(4)
   })
 
   it('does not make a relay wait for logins that are never answered', async () => {

@@ -10,17 +10,23 @@ import {
   wishesOf,
 } from '../../contract/retention.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
+import type { Statement } from '../../contract/sql-client.ts'
 import type { RelaySettings } from '../../options.ts'
 import type { Names } from '../../storage/names.ts'
 import { purgeStatement, readPurge } from '../../storage/purge.ts'
+import { deregisterStatement } from '../../storage/relay/register-relay.ts'
 import type { Acknowledged } from '../../storage/relay/settle.ts'
 import {
   readRetentions,
+  readWishAccess,
+  restoreWishSql,
   type Retentions,
   retentionsStatement,
   scopeKey,
   storeCursorStatement,
   storeWishStatement,
+  type WishAccess,
+  wishAccessStatement,
 } from '../../storage/retentions.ts'
 import type { Session } from '../sessions/session.ts'
 
@@ -28,6 +34,8 @@ import type { Session } from '../sessions/session.ts'
 export interface Purger {
   /** Stores the wish. It runs in the transaction that registers the relay. */
   readonly register: (run: Session['run']) => Promise<void>
+  /** Ends the registration of a relay, and restores a longer wish of its group. */
+  readonly deregistration: (relay: string) => Statement
   /** What happens to an acknowledged event, by the wishes that were read last. */
   readonly acknowledged: () => Acknowledged
   /** Purges in the background. */
@@ -74,9 +82,19 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
   const scans = new Map<string, { after: string | undefined; hasSkipped: boolean }>()
   let acknowledged: Acknowledged = 'kept'
   let failures = 0
+  let access: WishAccess = { mayStore: true, readable: 'all' }
+
+  async function readAccess(run: Session['run']): Promise<void> {
+    const before = access
+    access = readWishAccess((await run(wishAccessStatement(names))).rows)
+    if (access.mayStore || !before.mayStore) return
+    const table = names.table('retentions')
+    const what = `This role lacks rights on ${table}, so its retention holds only while it runs.`
+    emit({ kind: 'notice', what, fix: `As the owner of the tables, grant it select, insert and update on ${table}.` })
+  }
 
   async function read(run: Session['run']): Promise<Retentions & { readonly rules: readonly Rule[] }> {
-    const known = readRetentions((await run(retentionsStatement(names))).rows)
+    const known = readRetentions((await run(retentionsStatement(names, access.readable))).rows)
     const rules = decideRules([...known.wishes, ...wishesOf(own)])
     const isKept = rules.some((rule) => rule.retainMs > 0 && covers(own, rule.topic))
     acknowledged = isKept ? 'kept' : 'deleted'
@@ -94,7 +112,7 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
     if (finished) scans.delete(key)
     else scans.set(key, { after: reached, hasSkipped })
     if (deleted > 0) emit({ kind: 'purged', events: deleted })
-    if (kept >= keptForCursor && !hasSkipped && reached !== undefined)
+    if (access.mayStore && kept >= keptForCursor && !hasSkipped && reached !== undefined)
       await session.run(storeCursorStatement(names, scope, reached))
     return !finished
   }
@@ -102,8 +120,9 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
   /** Resolves with whether there is more to do. `between` resolves with false to end the round. */
   async function round(steps: number, between: () => Promise<boolean>): Promise<boolean> {
     const run: Session['run'] = (statement) => session.run(statement)
+    if (!access.mayStore) await readAccess(run)
     let known = await read(run)
-    if (isOutdated(known.wishes, own)) {
+    if (access.mayStore && isOutdated(known.wishes, own)) {
       await run(storeWishStatement(names, own))
       known = await read(run)
     }
@@ -139,9 +158,12 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
 
   return {
     async register(run) {
+      await readAccess(run)
+      if (!access.mayStore) return
       await run(storeWishStatement(names, own))
       if (retainMs === 0) await read(run)
     },
+    deregistration: (relay) => deregisterStatement(names, relay, access.mayStore ? restoreWishSql(names) : undefined),
     acknowledged: () => acknowledged,
     start() {
       void loop()

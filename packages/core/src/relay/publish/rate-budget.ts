@@ -1,4 +1,4 @@
-import type { Finding } from '../../contract/publisher.ts'
+import type { Finding, Publisher } from '../../contract/publisher.ts'
 
 /** Events a second: for each destination, or only for the topics and destinations that it names. */
 export type RateLimit = number | Readonly<Record<string, number>>
@@ -8,7 +8,10 @@ export interface RateBudget {
   /** For each name, the time at which all earlier events are paid for, at one interval each. */
   readonly paidAt: Map<string, number>
   perSecond(name: string): number | undefined
-  /** The topic of an event, if it has a limit that its destination does not cover. Notes the names that are in use. */
+  /**
+   * The topic of an event, or else the former name of its destination, if that has a limit that the destination does not cover.
+   * Notes the names that are in use.
+   */
   limitedTopic(topic: string, destination: string): string | undefined
   /** Names that no event has matched so far. Empty before the first event. */
   notices(): Finding[]
@@ -17,7 +20,11 @@ export interface RateBudget {
 }
 
 /** `topics` are those of the relay group: a limit for one of them is no mistake, even before its first event. */
-export function createRateBudget(limit: RateLimit | undefined, topics: readonly string[] | null = null): RateBudget {
+export function createRateBudget(
+  limit: RateLimit | undefined,
+  topics: readonly string[] | null = null,
+  publisher: Pick<Publisher, 'formerName'> = {},
+): RateBudget {
   const named = new Map(typeof limit === 'object' ? Object.entries(limit) : [])
   const unmatched = new Set([...named.keys()].filter((name) => topics?.includes(name) !== true))
   let example: string | undefined
@@ -35,12 +42,13 @@ export function createRateBudget(limit: RateLimit | undefined, topics: readonly 
     perSecond: (name) => (typeof limit === 'object' ? named.get(name) : limit),
     limitedTopic(topic, destination) {
       if (named.size === 0) return undefined
+      const former = named.has(destination) ? undefined : publisher.formerName?.(destination)
       if (unmatched.size > 0) {
         example ??= `topic ${JSON.stringify(topic)} and destination ${JSON.stringify(destination)}`
-        unmatched.delete(topic)
-        unmatched.delete(destination)
+        for (const name of [topic, destination, former ?? topic]) unmatched.delete(name)
       }
-      return topic !== destination && named.has(topic) ? topic : undefined
+      if (topic !== destination && named.has(topic)) return topic
+      return former !== undefined && named.has(former) ? former : undefined
     },
     notices,
     newNotices() {

@@ -39,7 +39,9 @@ export async function requireSchema(
   refuseRemoteRows(names, rows)
   const obstacles = readObstacles(names, obstacleRows(rows))
   const denied = obstacles.filter((obstacle) => obstacle.denied.length > 0)
-  if (denied.length > 0) throw deniedError(names, denied, use === 'inbox' ? 'consumer' : 'relay')
+  // The purger works without that table, and warns.
+  if (denied.some(({ table }) => table !== names.table('retentions')))
+    throw deniedError(names, denied, use === 'inbox' ? 'consumer' : 'relay')
   const hidden = obstacles.filter((obstacle) => obstacle.hidden.length > 0)
   if (hidden.length > 0) throw hiddenError(hidden)
   refuseState(names, await schemaStateOf(session, names, use === 'inbox' ? inboxHistory : history), use)

@@ -1,11 +1,10 @@
 import { slotCount } from '../../contract/lane.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
-import type { Row } from '../../contract/sql-client.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
 import { sqlState } from '../../contract/sql-state.ts'
 import type { Names } from '../../storage/names.ts'
 import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from '../../storage/relay/noted-processes.ts'
-import { deregisterStatement } from '../../storage/relay/register-relay.ts'
 import {
   claimStatement,
   forgiveStatement,
@@ -62,6 +61,7 @@ export interface OwnershipOptions {
   readonly emit: (signal: RelaySignal) => void
   /** Registers this relay and returns its new id. */
   readonly register: () => Promise<string>
+  readonly deregistration: (relay: string) => Statement
   /** The state that the relay reports with each heartbeat. */
   readonly state: () => RelayState
   /** Gets the answer of each heartbeat before any event of a new slot is read. */
@@ -298,7 +298,7 @@ export function createOwnership(options: OwnershipOptions): Ownership {
       slots.clear()
       await inTurn(async () => {
         if (relay === '' || abandoned) return
-        await session.run(deregisterStatement(names, relay))
+        await session.run(options.deregistration(relay))
         await announce()
       })
     },

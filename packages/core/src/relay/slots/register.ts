@@ -4,13 +4,13 @@ import { inTransaction } from '../../connection/transaction.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { Names } from '../../storage/names.ts'
 import {
-  deregisterStatement,
   forgetDeadStatements,
   overlapStatement,
   readOverlap,
   registerStatements,
   registrationLock,
 } from '../../storage/relay/register-relay.ts'
+import type { Purger } from '../outcomes/purger.ts'
 import type { Session } from '../sessions/session.ts'
 import { version } from './version.ts'
 
@@ -19,14 +19,13 @@ export interface Registration {
   readonly group: string
   readonly topics: readonly string[] | null
   readonly leaseMs: number
-  /** Stores the retention of the relay, in the same transaction. */
-  readonly storeWish: (run: Session['run']) => Promise<void>
+  readonly purger: Pick<Purger, 'register' | 'deregistration'>
 }
 
 /** Registers this relay, in one transaction with the check that no other group serves the same topics. */
 export async function registerRelay(
   session: Session,
-  { names, group, topics, leaseMs, storeWish }: Registration,
+  { names, group, topics, leaseMs, purger }: Registration,
 ): Promise<string> {
   const id = `${hostname()}:${String(process.pid)}:${randomUUID().slice(0, 8)}`
   return session.transaction(async (run) => {
@@ -52,7 +51,7 @@ export async function registerRelay(
       )) {
         await run(statement)
       }
-      await storeWish(run)
+      await purger.register(run)
     }
 
     try {
@@ -63,7 +62,7 @@ export async function registerRelay(
     } catch (error) {
       // Statements after a lost connection ran outside the transaction, or the commit is uncertain: what they left
       // would keep other groups away for a lease.
-      if (reconnected()) await run(deregisterStatement(names, id)).catch(() => session.drop())
+      if (reconnected()) await run(purger.deregistration(id)).catch(() => session.drop())
       throw error
     }
   })

@@ -1,6 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../names.ts'
-import { restoreWishSql } from '../retentions.ts'
 
 export interface RelayIdentity {
   readonly id: string
@@ -80,14 +79,14 @@ values ($1, $2, $3, $4, $5, clock_timestamp() + $6::float8 * interval '1 ms')`,
 }
 
 /**
- * Ends the registration of a relay: releases its slots, restores a longer retention of its group and deletes its row.
+ * Ends the registration of a relay: releases its slots, deletes its row, and runs `restoreWishSql` if it is given.
  *
  * Parameters: $1 relay. Locks: those rows.
  */
-export function deregisterStatement(names: Names, relay: string): Statement {
+export function deregisterStatement(names: Names, relay: string, restoreWishSql?: string): Statement {
+  const restored = restoreWishSql === undefined ? '' : `,\nrestored as (${restoreWishSql})`
   return {
-    text: `with released as (update ${names.table('slots')} set owner = null, released_at = clock_timestamp() where owner = $1),
-restored as (${restoreWishSql(names)})
+    text: `with released as (update ${names.table('slots')} set owner = null, released_at = clock_timestamp() where owner = $1)${restored}
 delete from ${names.table('relays')} where id = $1`,
     values: [relay],
   }
