@@ -1,0 +1,43 @@
+import { spawnSync } from 'node:child_process'
+import { cp, readdir, readFile, rm } from 'node:fs/promises'
+import { join, relative } from 'node:path'
+import type { JsonTestResults } from 'vitest/reporters'
+import { latestRelease } from '../chaos/released-core.ts'
+import { exceptedIn } from './exceptions.ts'
+import { copyRelease, root } from './release-copy.ts'
+
+// Runs the tests of the latest release against today's sources: those of its `npm test` that use a server. Its unit tests
+// call inner functions, which may change. Arguments go to vitest.
+
+await using release = await copyRelease(latestRelease)
+const { folder } = release
+for (const name of await readdir(join(folder, 'packages'))) {
+  await rm(join(folder, 'packages', name, 'src'), { recursive: true })
+  for (const part of ['src', 'package.json'])
+    await cp(join(root, 'packages', name, part), join(folder, 'packages', name, part), { recursive: true })
+}
+
+console.log(`Running the tests of ${latestRelease} against today's sources …`)
+const report = join(folder, 'report.json')
+const vitest = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project=integration', '--silent']
+spawnSync(process.execPath, [...vitest, '--reporter=json', `--outputFile=${report}`, ...process.argv.slice(2)], {
+  cwd: folder,
+  stdio: 'inherit',
+})
+
+const { testResults, numPassedTests } = JSON.parse(await readFile(report, 'utf8')) as JsonTestResults
+const failures = testResults.flatMap(({ name, status, message, assertionResults }) => {
+  const file = relative(folder, name)
+  const failed = assertionResults.filter((each) => each.status === 'failed')
+  if (status === 'failed' && failed.length === 0) return [{ title: file, message }]
+  return failed.map(({ fullName, failureMessages }) => ({
+    title: `${file}: ${fullName}`,
+    message: failureMessages?.[0],
+  }))
+})
+const excepted = exceptedIn(latestRelease)
+const breaks = failures.filter(({ title }) => !excepted.some((name) => title.endsWith(name)))
+for (const { title, message = '' } of breaks) console.error(`${title}\n  ${message.split('\n    at ')[0] ?? ''}\n`)
+console.log(`${failures.length - breaks.length} tests fail as test/releases/exceptions.ts allows.`)
+console.log(`Tests: ${numPassedTests} passed, ${breaks.length} failed`)
+process.exitCode = breaks.length === 0 && numPassedTests > 0 ? 0 : 1

@@ -1,0 +1,126 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type * as Core from '@inorder/core'
+import { freePort, until } from '@inorder/harness'
+import type * as Memory from '@inorder/relay-memory'
+import type * as Telemetry from '@inorder/telemetry'
+import type { Command } from 'commander'
+import pg from 'pg'
+import type * as Cli from '../../packages/cli/src/run.ts'
+import type * as Options from '../../packages/core/src/options.ts'
+import type * as Dashboards from '../../packages/dashboard/src/index.ts'
+import { commandLines, fillSql, pages } from './samples.ts'
+import { fieldsOf } from './surface.ts'
+
+// Uses the packages of a folder on an empty database, and prints their surface as JSON. Arguments: the folder and the URL.
+
+const [folder = '', url = ''] = process.argv.slice(2)
+const urlOf = (path: string): string => pathToFileURL(join(folder, 'packages', path)).href
+const core = (await import(urlOf('core/src/index.ts'))) as typeof Core
+const cli = (await import(urlOf('cli/src/run.ts'))) as typeof Cli
+const { readRelayOptions } = (await import(urlOf('core/src/options.ts'))) as typeof Options
+const { createDashboard } = (await import(urlOf('dashboard/src/index.ts'))) as typeof Dashboards
+const { metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
+const { memoryBroker, memoryPublisher } = (await import(urlOf('relay-memory/src/index.ts'))) as typeof Memory
+
+const surface = new Map<string, string>()
+const pool = new pg.Pool({ connectionString: url })
+const client = core.fromPg(pool)
+const cwd = await mkdtemp(join(tmpdir(), 'inorder-surface-'))
+// The search for a configuration ends there.
+await mkdir(join(cwd, '.git'))
+
+function ioOf(write: (text: string | Uint8Array) => unknown, signal: AbortSignal): Parameters<typeof cli.run>[1] {
+  const env = { DATABASE_URL: url }
+  return { stdout: { write }, stderr: { write: () => undefined }, env, cwd, interactive: false, signal }
+}
+
+function noteFlags(command: Command, path: string): void {
+  for (const alias of [command.name(), ...command.aliases()]) surface.set(`command ${path} as ${alias}`, 'present')
+  for (const option of command.options) {
+    const name = `flag ${option.long ?? ''} of ${path}`
+    surface.set(name, option.required ? 'with a value' : 'without a value')
+    if (option.defaultValue !== undefined) surface.set(`default of ${name}`, JSON.stringify(option.defaultValue))
+    for (const choice of option.argChoices ?? []) surface.set(`${name} as ${choice}`, 'present')
+  }
+  for (const each of command.commands) noteFlags(each, `${path} ${each.name()}`)
+}
+
+async function noteAnswer(line: string): Promise<void> {
+  let output = ''
+  const io = ioOf((text) => (output += String(text)), AbortSignal.timeout(60_000))
+  surface.set(`exit code of inorder ${line}`, String(await cli.run([...line.split(' '), '--json'], io)))
+  const objects = output.split('\n').flatMap((text) => (text === '' ? [] : [JSON.parse(text) as unknown]))
+  // Findings of the doctor also depend on what other tests do on the server.
+  for (const [path, value] of objects.flatMap((each) => fieldsOf(each, `JSON of inorder ${line}: `)))
+    if (!line.startsWith('doctor') || !/\.(evidence|fix)\b/.test(path)) surface.set(path, value)
+}
+
+async function noteRoutes(): Promise<void> {
+  await using dashboard = createDashboard({ client, authorize: () => 'jane' })
+  for (const page of pages)
+    surface.set(
+      `route /${page} of the dashboard`,
+      String((await dashboard.fetch(new Request(`http://localhost/${page}`))).status),
+    )
+}
+
+async function noteProbes(): Promise<void> {
+  const port = await freePort()
+  const config = `import { memoryBroker, memoryPublisher } from '${urlOf('relay-memory/src/index.ts')}'
+export default { http: { host: '127.0.0.1', port: ${port} }, relay: { publisher: memoryPublisher(memoryBroker()) } }`
+  await writeFile(join(cwd, 'inorder.config.mjs'), config)
+  const stop = new AbortController()
+  const ended = cli.run(
+    ['relay', 'run'],
+    ioOf(() => undefined, stop.signal),
+  )
+  const ask = async (route: string): Promise<number> => (await fetch(`http://127.0.0.1:${port}${route}`)).status
+  const ready = async (): Promise<void> => {
+    if ((await ask('/readyz')) !== 200) throw new Error('The route /readyz of inorder relay run does not answer 200.')
+  }
+  await until(ready, { timeoutMs: 30_000 })
+  for (const route of ['/livez', '/metrics'])
+    surface.set(`route ${route} of inorder relay run`, String(await ask(route)))
+  stop.abort(new Error('SIGTERM'))
+  surface.set('exit code of inorder relay run', String(await ended))
+}
+
+async function noteSchema(): Promise<void> {
+  const { rows } = await pool.query<{
+    name: string
+    type: string
+  }>(`select 'column ' || table_name || '.' || column_name "name", data_type::text "type"
+from information_schema.columns where table_schema = 'outbox'
+union all select 'function ' || proname || '(' || pg_get_function_arguments(oid) || ')', pg_get_function_result(oid)
+from pg_proc where pronamespace = 'outbox'::regnamespace`)
+  for (const { name, type } of rows) surface.set(name, type)
+}
+
+noteFlags(
+  cli.createProgram(
+    ioOf(() => undefined, AbortSignal.abort()),
+    [],
+    () => undefined,
+  ),
+  'inorder',
+)
+for (const { prometheus, kind, unit, labels } of Object.values(metricNames)) {
+  surface.set(`metric ${prometheus}`, `${kind} of ${unit}`)
+  for (const label of labels) surface.set(`label ${label} of ${prometheus}`, 'present')
+}
+// Also the defaults that the code computes, which the page of options knows only from comments.
+for (const [name, value] of Object.entries(readRelayOptions({ publisher: memoryPublisher(memoryBroker()) })))
+  if (['number', 'string', 'boolean'].includes(typeof value)) surface.set(`setting ${name} of a relay`, String(value))
+
+for (const line of commandLines.onEmpty) await noteAnswer(line)
+await noteSchema()
+await pool.query(fillSql)
+await noteRoutes()
+for (const line of commandLines.onFilled) await noteAnswer(line)
+await noteProbes()
+await pool.end()
+await rm(cwd, { recursive: true })
+console.log(JSON.stringify(Object.fromEntries(surface)))
