@@ -1,5 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
-import { behindHandle, refuseEnded } from '../contract/handle.ts'
+import { behindHandle, refuseEnded, watchedHandle } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
 import { endOf } from './ending-statement.ts'
 import { fromPg } from './from-pg.ts'
@@ -141,8 +141,10 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
 function guardNewRunner(tx: TypeOrmEntityManager, scope: Scope): TypeOrmEntityManager {
   const runner = runnerOf(tx) as OwnRunner
   let isEnding = false
+  const own = { ...scope, isOver: () => isEnding || runner.isReleased }
+  Object.defineProperty(tx, watchedHandle, { value: own })
   const connected = runner.connect().then((real) => {
-    const client = guardPg(real, { ...scope, isOver: () => isEnding || runner.isReleased })
+    const client = guardPg(real, own)
     const { query } = client
     client.query = (...given) => {
       const answer = query(...given)

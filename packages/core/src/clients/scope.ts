@@ -1,10 +1,10 @@
-import { behindHandle, realHandle } from '../contract/handle.ts'
+import { behindHandle, realHandle, type Watched, watchedHandle } from '../contract/handle.ts'
 import { refusedEndSql } from '../storage/guarded-statement.ts'
 import { endOf } from './ending-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
 /** How long a handle works, and for whom. A guard takes a library's object and a scope, and returns the handle. */
-export interface Scope {
+export interface Scope extends Watched {
   readonly calls: Calls
   /** A writer may end its transaction with its own COMMIT or ROLLBACK. A handler may not. */
   readonly user: 'writer' | 'handler'
@@ -58,6 +58,7 @@ export function refuseIfOver({ isOver, calls }: Scope): void {
  */
 export function sendGuarded(sql: unknown, scope: Scope, send: (instead?: string) => unknown): unknown {
   if (scope.isOver()) return Promise.reject(notInTransaction(scope.calls))
+  scope.onStatement?.()
   const end = scope.user === 'handler' ? endOf(sql) : undefined
   if (end === undefined) return send()
   const refused = send(refusedEndSql(end))
@@ -74,6 +75,7 @@ export function handleOf<Tx extends object>(tx: Tx, scope: Scope, own: object, t
     ...traps,
     get(target, name, receiver): unknown {
       if (Object.hasOwn(own, name)) return Reflect.get(own, name)
+      if (name === watchedHandle) return scope
       if (name !== realHandle) return (traps.get ?? Reflect.get)(target, name, receiver)
       refuseIfOver(scope)
       return behindHandle(target)

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { behindHandle, resultOf } from '../contract/handle.ts'
+import { OutboxError } from '../contract/errors.ts'
+import { behindHandle, resultOf, type Watched, watchedHandle } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
 
 /** A transaction or savepoint whose work is running. */
@@ -13,6 +14,12 @@ interface Level {
   /** The end of its last savepoint, until that has come. It never rejects. */
   last?: Promise<unknown> | undefined
   hasEnded?: true
+  /** The savepoints of the transaction that are open, the innermost last. They share this list too. */
+  readonly open: Level[]
+  /** Code outside this savepoint has used the transaction while it was open. Its rollback undoes that work too. */
+  hasForeignWork?: true
+  /** Set on a transaction after such a rollback. */
+  loss?: OutboxError
 }
 
 interface Shared {
@@ -62,11 +69,8 @@ export async function holdOpen<T>(tx: unknown, work: () => PromiseLike<T>, level
       if (level.last !== undefined) await level.last
       for (const [enqueue, { isAwaited, hasFailed }] of level.enqueues) if (!hasFailed || !isAwaited) await enqueue
     } while (level.last !== undefined)
+    if (level.loss !== undefined) throw level.loss
     return result
-  } catch (error) {
-    // A handle refuses a late statement. Without one, it would follow the ROLLBACK and commit alone.
-    if (key === tx) await Promise.allSettled(level.enqueues.keys())
-    throw error
   } finally {
     level.hasEnded = true
     if (isFirst) levels.delete(key)
@@ -75,8 +79,10 @@ export async function holdOpen<T>(tx: unknown, work: () => PromiseLike<T>, level
 
 /** Keeps the transaction of `tx` open for an enqueue. Its caller gets the returned promise. */
 export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
-  const enqueues = levelOf(tx)?.enqueues
-  if (enqueues === undefined) return enqueue
+  const level = levelOf(tx)
+  if (level === undefined) return enqueue
+  const { enqueues, open } = level
+  noteWork(open, level)
   const call = new Call<T>((resolve) => {
     resolve(enqueue)
   })
@@ -100,16 +106,24 @@ export function slotsOf(tx: unknown): Set<number> | undefined {
  * would undo the work of another that reports success.
  */
 export async function transactionInTurn<Db, Given, T>(
-  client: Pick<SqlClient<unknown, Db, Given>, 'transaction'>,
+  client: Pick<SqlClient<unknown, Db, Given>, 'transaction' | 'revocable'>,
   db: Db,
   work: (tx: Given) => PromiseLike<T>,
 ): Promise<T> {
   const parent = levelOf(db)
-  if (parent === undefined) return client.transaction(db, (tx) => holdOpen(tx, () => work(tx)))
   const level = levelIn(parent)
+  const hold = (tx: Given): Promise<T> =>
+    holdOpen(tx, () => work(tx), level).catch(async (error: unknown) => {
+      // A proxy refuses a late statement. Without one, it could follow the ROLLBACK and commit alone.
+      if (client.revocable === undefined) await Promise.allSettled(level.enqueues.keys())
+      throw error
+    })
+  if (parent === undefined) return client.transaction(db, hold)
+  // Twice, because a library may call back in another context.
   const begin = (): Promise<T> =>
-    client.transaction(db, (tx) => inside.run(level, () => holdOpen(tx, () => work(tx), level)))
-  const done = parent.last?.then(begin) ?? begin()
+    inSavepoint(db, level, () => client.transaction(db, (tx) => inside.run(level, hold, tx)))
+  const before = [...parent.enqueues.keys(), ...(parent.last === undefined ? [] : [parent.last])]
+  const done = before.length === 0 ? begin() : Promise.allSettled(before).then(begin)
   const leave = (): void => {
     if (parent.last === ended) parent.last = undefined
   }
@@ -118,8 +132,39 @@ export async function transactionInTurn<Db, Given, T>(
   return done
 }
 
+/** Fails the transaction if the rollback of this savepoint has undone other work, which has reported success. */
+async function inSavepoint<T>(db: unknown, level: Level, run: () => Promise<T>): Promise<T> {
+  const { open, root = level } = level
+  const watched = (db as { readonly [watchedHandle]?: Watched })[watchedHandle]
+  if (watched !== undefined) watched.onStatement ??= () => noteWork(open, inside.getStore())
+  open.push(level)
+  try {
+    return await inside.run(level, run)
+  } catch (cause) {
+    if (level.hasForeignWork)
+      root.loss ??= new OutboxError(
+        'NOT_IN_TRANSACTION',
+        'Other code used the transaction during a savepoint, whose rollback undid that work too. Nothing was committed. Await outbox.transaction(tx, …) before you use tx again.',
+        { cause },
+      )
+    throw cause
+  } finally {
+    open.splice(open.indexOf(level), 1)
+  }
+}
+
+/** The work of a level falls into every savepoint that was opened after it. */
+function noteWork(open: readonly Level[], of: Level | undefined): void {
+  for (const savepoint of open.slice(open.findIndex((each) => each === of) + 1)) savepoint.hasForeignWork = true
+}
+
 function levelIn(parent?: Level): Level {
-  return { root: parent?.root ?? parent, enqueues: new Map(), slots: parent?.slots ?? new Set() }
+  return {
+    root: parent?.root ?? parent,
+    enqueues: new Map(),
+    slots: parent?.slots ?? new Set(),
+    open: parent?.open ?? [],
+  }
 }
 
 /** The work of a savepoint may use the handle of its transaction. It would wait for itself if that decided. */

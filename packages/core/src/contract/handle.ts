@@ -4,6 +4,14 @@
  */
 export const realHandle: unique symbol = Symbol.for('inorder.real-client') as never
 
+/** The property of a guarded handle that has its `Watched`. */
+export const watchedHandle: unique symbol = Symbol.for('inorder.watched-handle') as never
+
+export interface Watched {
+  /** Called before each statement of the handle. */
+  onStatement?: (() => void) | undefined
+}
+
 /** The library's own object behind a handle, or `tx` itself. @throws OutboxError NOT_IN_TRANSACTION after the end of the handle. */
 export function behindHandle<Tx>(tx: Tx): Tx {
   return (tx as { readonly [realHandle]?: Tx } | null | undefined)?.[realHandle] ?? tx

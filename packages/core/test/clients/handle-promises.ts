@@ -8,7 +8,10 @@ import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop }
 const reason = new Error('no stock')
 
 /** A handle works as long as its transaction or savepoint, and no longer. */
-export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, detour, lazyInsert }: Features): void {
+export function handlePromises(
+  open: OpenLibrary,
+  { savepoints, sharesHandle, isUnguarded, detour, lazyInsert }: Features,
+): void {
   let shop: Shop
   let inbox: Inbox<unknown>
   beforeAll(async () => {
@@ -101,6 +104,35 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
         Promise.allSettled([1, 2, 3].map((id) => shop.outbox.transaction(tx, (inner) => insert(inner, id)))),
       )
       expect(await orderIds(shop)).toEqual([1, 3, 11, 13])
+    })
+
+    it.each(isUnguarded === true ? ['an enqueue'] : ['an enqueue', 'a statement'])(
+      'fails if the rollback of a savepoint has undone %s of another step',
+      async (step) => {
+        const [opened, written] = [gate(), gate()]
+        const done = shop.outbox.transaction(shop.library.db, async (tx) => {
+          const savepoint = shop.outbox.transaction(tx, async () => {
+            opened.open()
+            await written.opened
+            throw new Error('no')
+          })
+          await opened.opened
+          await (step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : shop.library.insertOrder(tx, 1))
+          written.open()
+          await savepoint.catch(() => undefined)
+        })
+        await expect(done).rejects.toThrow('undid that work too')
+      },
+    )
+
+    it('keeps an enqueue that was started just before a savepoint that fails', async () => {
+      await shop.outbox.transaction(shop.library.db, (tx) =>
+        Promise.allSettled([
+          shop.outbox.enqueue(tx, event),
+          shop.outbox.transaction(tx, () => Promise.reject(new Error('no'))),
+        ]),
+      )
+      expect(await shop.take()).toMatchObject({ events: 1 })
     })
 
     it('commits all of a savepoint that was not awaited', async () => {
