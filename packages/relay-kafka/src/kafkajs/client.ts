@@ -4,6 +4,7 @@ import { syncResult } from '@inorder/core'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
 import { noop, shuffled } from '../session.ts'
 import { saslOf, sortedConfig } from './config.ts'
+import { stopIdleTimer } from './idle-timer.ts'
 
 const { logLevel } = kafkajs
 
@@ -27,6 +28,7 @@ const keepAliveMs = 60_000
 
 /** Opens no connection yet. */
 export function createClient(config: KafkaConfig, requestTimeoutMs: number): Client {
+  stopIdleTimer()
   const listed = Array.isArray(config.brokers) ? config.brokers : []
   const sockets = createSockets(config.socketFactory ?? openSocket, listed)
   const kafka = new kafkajs.Kafka({
