@@ -28,6 +28,8 @@ const relay = outbox.relay({
   publisher,
   leaseMs: orders.leaseMs,
   backoffMinMs: orders.backoffMs,
+  // The broker rejects an event until another key has overtaken it, however slow the machine is.
+  maxAttempts: 1000,
   onSignal(signal) {
     if (signal.kind === 'slots') tell({ kind: 'slots', owned: signal.owned, gained: signal.gained })
   },

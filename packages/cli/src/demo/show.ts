@@ -160,6 +160,8 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     const began = performance.now()
     const fault = broker.unavailable()
     await pause(ms)
+    // On a slow machine no till may have committed yet.
+    await untilTrue(async () => (await countUnpublished(db)) > 0)
     const waited = await countUnpublished(db)
     fault.end()
     down = false
@@ -171,6 +173,12 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     const failed = states.filter(({ status }) => status === 'failed' || status === 'held').length
     say('healed', `all of them are published, attempts counted: ${attempts}`)
     return { ms: lasted, waited, attempts, failed }
+  }
+
+  /** @throws if that takes longer than `quietMs`. */
+  async function untilTrue(isTrue: () => boolean | Promise<boolean>): Promise<void> {
+    const signal = patiently(interrupted)
+    while (!(await isTrue())) await race(pause(20), signal)
   }
 
   async function killRelay(): Promise<void> {
@@ -196,14 +204,17 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
           // The killed relay may have delivered it already.
           if (seen.has(eventId)) return false
           poisoned = { key, eventId, at: performance.now() }
-          say('fault', `the broker rejects ${key} twice; its later events wait behind it`)
+          say('fault', `the broker rejects ${key} for a while; its later events wait behind it`)
         }
         return poisoned.eventId === eventId
       },
-      // Long enough for events of other keys to arrive before it.
-      { times: 2, retryAfterMs: 250 },
+      { retryAfterMs: 250 },
     )
     const from = broker.count
+    const isOvertaken = (): boolean =>
+      broker.deliveries.slice(from).some(({ key, at }) => key !== poisoned?.key && at > (poisoned?.at ?? Infinity))
+    await untilTrue(() => fault.hits >= 2 && isOvertaken())
+    fault.end()
     await until(broker, () => poisoned !== undefined && seen.has(poisoned.eventId), interrupted)
     const { key = '', eventId = '', at = 0 } = poisoned ?? {}
     const since = broker.deliveries.slice(from).filter((delivery) => delivery.at > at)
