@@ -10,6 +10,7 @@ const configFiles = [
   'docs/.vitepress/config.mjs',
   'docs/.vitepress/theme/index.mjs',
 ]
+const maxLines = ['error', { max: 400, skipBlankLines: true, skipComments: true }]
 const tests = ['**/*.test.ts']
 
 const noDefaultExport = ['ExportDefaultDeclaration', 'ExportSpecifier[exported.name="default"]'].map((selector) => ({
@@ -41,6 +42,7 @@ export default defineConfig(
   {
     files: ['**/*.mjs', '**/*.cjs'],
     extends: [js.configs.recommended],
+    rules: { 'max-lines': maxLines },
     languageOptions: {
       globals: Object.fromEntries(
         [
@@ -82,7 +84,7 @@ export default defineConfig(
       // An in-memory implementation of an asynchronous contract has nothing to wait for, and must still reject rather
       // than throw: `async` is how.
       '@typescript-eslint/require-await': 'off',
-      'max-lines': ['error', { max: 400, skipBlankLines: true, skipComments: true }],
+      'max-lines': maxLines,
       'no-restricted-syntax': ['error', ...noDefaultExport],
       'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'] }],
     },

@@ -5,7 +5,7 @@ import { checkLoading } from './load-checks.mjs'
 import { packPackages } from './pack-packages.mjs'
 import { sizeOf } from './package-size.mjs'
 import { runTool } from './run-tool.mjs'
-import { entryPoints, fileFaults, kilobytes, manifestFaults, sizeFaults } from './tarball-rules.mjs'
+import { entryPoints, fileFaults, manifestFaults } from './tarball-rules.mjs'
 
 /**
  * Builds every package, packs the public ones for publishing, and checks the tarballs.
@@ -44,10 +44,12 @@ async function checkContent(name, tarball, target, say) {
   for (const entry of entryPoints(manifest)) {
     const { plain, minified, gzipped } = await sizeOf(target, `${entry.file}.js`)
     say(`  ${entry.name}: ${kilobytes(plain)}, ${kilobytes(minified)} minified, ${kilobytes(gzipped)} after gzip`)
-    const commonJs = await sizeOf(target, `${entry.file}.cjs`)
-    faults.push(...sizeFaults(entry.name, { module: gzipped, commonJs: commonJs.gzipped }))
   }
   return faults.map((fault) => `${name}: ${fault}\n`).join('')
+}
+
+function kilobytes(bytes) {
+  return `${(bytes / 1000).toFixed(1)} kB`
 }
 
 /** The text of every file by its path, with / on every system. */

@@ -4,5 +4,3 @@ export function fileFaults(files: ReadonlyMap<string, string>): string[]
 export function manifestFaults(manifest: Readonly<Record<string, unknown>>): string[]
 /** The entry points of a package.json: import name, and file without extension. */
 export function entryPoints(manifest: object): { name: string; file: string }[]
-/** Returns the faults of an entry point's sizes, in bytes after gzip. */
-export function sizeFaults(name: string, gzipped: { module: number; commonJs: number }): string[]

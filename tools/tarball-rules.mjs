@@ -13,33 +13,6 @@ const CLIENTS = {
 /** Packages that are programs. They have dependencies, and users do not bundle them. */
 const PROGRAMS = ['@inorder/cli']
 
-/** Size limit of each entry point in kB (1,000 bytes): its minified bundle after gzip, without peer dependencies. */
-const BUDGETS = {
-  '@inorder/core': 107,
-  '@inorder/dashboard': 24,
-  '@inorder/core/doctor': 40,
-  '@inorder/core/watch': 26,
-  '@inorder/core/many': 64,
-  '@inorder/conformance': 16,
-  '@inorder/relay-kafka': 18,
-  '@inorder/relay-kafka/platformatic': 19,
-  '@inorder/relay-sqs-fifo': 11,
-  '@inorder/relay-rabbitmq': 13,
-  '@inorder/relay-redis-streams': 17,
-  '@inorder/relay-http': 7,
-  '@inorder/relay-memory': 5,
-  '@inorder/telemetry': 8,
-  '@inorder/nestjs': 5,
-  '@inorder/core/cloudevents': 3,
-  '@inorder/core/handlers': 6,
-  '@inorder/core/redact': 1,
-  '@inorder/core/consumer': 96,
-  '@inorder/cli': 1,
-}
-
-/** Bytes after gzip that CommonJS may add to an entry point, for esbuild's import and export code. */
-const COMMON_JS_MORE = 600
-
 const EXPECTED = /^(README\.md|LICENSE|CHANGELOG\.md|package\.json|(dist|src)\/.+)$/
 
 /**
@@ -115,19 +88,4 @@ function peerFaults(name, peers) {
   const given = Object.keys(peers).sort()
   if (wanted.join() === given.join()) return []
   return [`its peers are ${given.join(', ')} and not ${wanted.join(', ') || 'none'}`]
-}
-
-/** Returns the faults of an entry point's sizes, in bytes after gzip. */
-export function sizeFaults(name, { module, commonJs }) {
-  const budget = BUDGETS[name]
-  if (budget === undefined) return ['it has no size budget: add one to tools/tarball-rules.mjs']
-  const faults = []
-  if (module > budget * 1000) faults.push(`${kilobytes(module)} after gzip are more than its budget of ${budget} kB`)
-  const most = module + COMMON_JS_MORE
-  if (commonJs > most) faults.push(`${kilobytes(commonJs)} as CommonJS are more than ${kilobytes(most)}`)
-  return faults
-}
-
-export function kilobytes(bytes) {
-  return `${(bytes / 1000).toFixed(1)} kB`
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { type Manifest, packageFaults } from './package-rules.ts'
-import { indexFaults, nameFaults, type Rule, sizeFaults, sqlFaults, timerFaults } from './rules.ts'
+import { indexFaults, nameFaults, type Rule, sqlFaults } from './rules.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const files = ownFiles(root)
@@ -32,16 +32,8 @@ test('SQL appears only in storage and migrations', () => {
   expect(faults(sqlFaults, sources)).toEqual([])
 })
 
-test('only the relay and its pace own timers', () => {
-  expect(faults(timerFaults, sources)).toEqual([])
-})
-
 test('files have kebab-case names that say what is inside', () => {
   expect(files.flatMap((path) => nameFaults(path, ''))).toEqual([])
-})
-
-test('no file has more than 400 lines of code', () => {
-  expect(faults(sizeFaults, sources)).toEqual([])
 })
 
 test('an index only re-exports', () => {

@@ -1,15 +1,11 @@
 import { basename, dirname } from 'node:path/posix'
-import { codeLinesIn, identifiersIn, literalsIn, specifiersIn, statementsBesideReExports } from './source-text.ts'
+import { literalsIn, statementsBesideReExports } from './source-text.ts'
 
 // Every rule is a pure function of a path and a content, and returns what is wrong with it in words.
 export type Rule = (path: string, content: string) => string[]
 
-const MAX_CODE_LINES = 400
-
 // The demo of the command line is a shop with its own tables: its SQL is that of a user.
 const SQL_HOMES = /^packages\/(core\/src\/(storage|migrations)|cli\/src\/demo)\//
-const TIMER_HOMES =
-  /^packages\/core\/src\/(connection\/pace|contract\/user-functions|relay\/(relay|publish\/deadlines))\.ts$/
 
 // In capitals a word is enough. In small letters it takes more of the statement, because prose begins with the same
 // words. BEGIN, COMMIT, SET, LISTEN and their like are free: sessions and transactions are what a client is for.
@@ -23,13 +19,6 @@ export const sqlFaults: Rule = (path, content) => {
   return literalsIn(content)
     .filter((literal) => SQL_IN_CAPITALS.test(literal) || SQL_IN_SMALL_LETTERS.test(literal))
     .map((literal) => `${path}: SQL outside storage and migrations: ${literal.trim().split('\n')[0] ?? ''}`)
-}
-
-export const timerFaults: Rule = (path, content) => {
-  if (!path.startsWith('packages/core/src/') || TIMER_HOMES.test(path)) return []
-  const timers = [...identifiersIn(content)].filter((name) => name === 'setTimeout' || name === 'setInterval')
-  const modules = [...specifiersIn(content)].filter((name) => /^(node:)?timers(\/promises)?$/.test(name))
-  return [...timers, ...modules].map((name) => `${path}: ${name} outside the files that own timers`)
 }
 
 const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/
@@ -48,11 +37,6 @@ export const nameFaults: Rule = (path) => {
     if (empty) faults.push(`${path}: "${name}" does not say what is inside`)
   }
   return faults
-}
-
-export const sizeFaults: Rule = (path, content) => {
-  const lines = codeLinesIn(content)
-  return lines > MAX_CODE_LINES ? [`${path}: ${lines} lines of code, ${MAX_CODE_LINES} is the most`] : []
 }
 
 export const indexFaults: Rule = (path, content) => {

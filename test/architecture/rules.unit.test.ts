@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lockFileFaults, machinePathFaults, phraseFaults } from '../../tools/text-checks.mjs'
 import { packageFaults } from './package-rules.ts'
-import { indexFaults, nameFaults, sizeFaults, sqlFaults, timerFaults } from './rules.ts'
+import { indexFaults, nameFaults, sqlFaults } from './rules.ts'
 
 const somewhere = 'packages/core/src/relay/reader.ts'
 
@@ -37,23 +37,6 @@ describe('the SQL rule', () => {
   })
 })
 
-describe('the timer rule', () => {
-  test.each([
-    'setTimeout(run, 5)',
-    'globalThis.setInterval(run, 5)',
-    "import { setTimeout as delay } from 'node:timers/promises'",
-    "import * as clock from 'timers'",
-  ])('reports %s', (content) => {
-    expect(timerFaults(somewhere, content)).not.toEqual([])
-  })
-
-  test('accepts the relay, its pace and a comment', () => {
-    expect(timerFaults('packages/core/src/relay/relay.ts', 'setTimeout(run, 5)')).toEqual([])
-    expect(timerFaults('packages/core/src/connection/pace.ts', 'setTimeout(run, 5)')).toEqual([])
-    expect(timerFaults(somewhere, '// setTimeout would drift\nconst pace = 1')).toEqual([])
-  })
-})
-
 describe('the name rule', () => {
   test.each([
     'src/laneRun.ts',
@@ -78,21 +61,6 @@ describe('the name rule', () => {
     'a.unit.test.ts',
   ])('accepts %s', (path) => {
     expect(nameFaults(path, '')).toEqual([])
-  })
-})
-
-describe('the size rule', () => {
-  test('counts code, not blank lines and comments', () => {
-    const code = 'export const one = [\n  1,\n]\n'
-    expect(sizeFaults(somewhere, code.repeat(133))).toEqual([])
-    expect(sizeFaults(somewhere, `${code.repeat(133)}${'// why\n\n'.repeat(100)}/*\n${'*\n'.repeat(100)}*/`)).toEqual(
-      [],
-    )
-    expect(sizeFaults(somewhere, code.repeat(134))).toEqual([`${somewhere}: 402 lines of code, 400 is the most`])
-  })
-
-  test('counts every line of a template', () => {
-    expect(sizeFaults(somewhere, `const text = \`${'line\n'.repeat(401)}\``)).toHaveLength(1)
   })
 })
 

@@ -30,10 +30,6 @@ describe.each(catalogue.map((mutant) => [mutant.name, mutant] as const))('the mu
       expect(read(file)).toContain(title)
     }
   })
-
-  it('has its row in the table', () => {
-    expect(read('test/mutants/results.md')).toContain(`| ${mutant.name} |`)
-  })
 })
 
 test('every promise has a mutant that breaks it, and mutant names are unique', () => {

@@ -5,7 +5,6 @@ export interface MutantOptions {
   readonly only: readonly string[]
   readonly workers: number
   readonly json: boolean
-  readonly save: boolean
 }
 
 /** Reads the command line. Prints errors in it and ends the process with 2. */
@@ -19,7 +18,6 @@ export function readMutantOptions(args: readonly string[], names: readonly strin
     .option('--only <name>', 'this mutant; may be given several times', known, [])
     .option('--workers <n>', 'mutants at a time', whole, 2)
     .option('--json', 'one JSON object as the last line', false)
-    .option('--save', 'write the results into test/mutants/results.json and the table in its README', false)
     .addHelpText('after', `\nMutants:\n${names.map((name) => `  ${name}`).join('\n')}`)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })

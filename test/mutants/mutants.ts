@@ -8,8 +8,7 @@ import { catalogue } from './catalogue.ts'
 import { faultsOf, judge } from './judge.ts'
 import { controlOf, misplaced, type Mutant } from './mutant.ts'
 import { readMutantOptions } from './mutant-options.ts'
-import { printResults } from './report.ts'
-import { type Result, saveResults } from './results.ts'
+import { printResults, type Result } from './report.ts'
 import { runTests } from './run-tests.ts'
 import { copyWorkingTree, type WorkingCopy } from './working-copy.ts'
 
@@ -93,7 +92,6 @@ async function run(disposal: Disposal): Promise<void> {
   const results = await playAll(made)
   if (isInterrupted()) return
   printResults(mutants, results)
-  if (options.save) await saveResults(catalogue, results)
   const ok = results.every(({ fate }) => fate === 'killed')
   if (options.json) console.log(JSON.stringify({ ok, results }))
   process.exitCode = ok ? 0 : 1

@@ -1,6 +1,11 @@
 import pc from 'picocolors'
+import type { Verdict } from './judge.ts'
 import type { Mutant } from './mutant.ts'
-import type { Result } from './results.ts'
+
+export interface Result extends Verdict {
+  readonly mutant: string
+  readonly seconds: number
+}
 
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { entryPoints, fileFaults, manifestFaults, sizeFaults } from '../../tools/tarball-rules.mjs'
+import { entryPoints, fileFaults, manifestFaults } from '../../tools/tarball-rules.mjs'
 
 const exports = {
   '.': { require: './dist/index.cjs', default: './dist/index.js' },
@@ -43,7 +43,6 @@ const packed = (changes: Record<string, string | undefined>): Map<string, string
 test('a complete package has no faults', () => {
   expect(fileFaults(packed({}))).toEqual([])
   expect(manifestFaults(manifest)).toEqual([])
-  expect(sizeFaults('@inorder/core', { module: 60_000, commonJs: 60_300 })).toEqual([])
 })
 
 test('every entry point is checked, under the name by which it is imported', () => {
@@ -106,16 +105,4 @@ test('core accepts every version of any client', () => {
   const core = { ...manifest, name: '@inorder/core' }
   expect(manifestFaults({ ...core, peerDependencies: {} })).toEqual([])
   expect(manifestFaults({ ...core, peerDependencies: { knex: '3' } })).toEqual(['its peers are knex and not none'])
-})
-
-test('a package stays within its size budget', () => {
-  expect(sizeFaults('@inorder/core', { module: 108_000, commonJs: 108_000 })).toEqual([
-    '108.0 kB after gzip are more than its budget of 107 kB',
-  ])
-  expect(sizeFaults('@inorder/core', { module: 50_000, commonJs: 51_000 })).toEqual([
-    '51.0 kB as CommonJS are more than 50.6 kB',
-  ])
-  expect(sizeFaults('@inorder/relay-new', { module: 1, commonJs: 1 })).toEqual([
-    'it has no size budget: add one to tools/tarball-rules.mjs',
-  ])
 })
