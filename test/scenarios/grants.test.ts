@@ -8,9 +8,16 @@ import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { hasReleasedCores, releases } from '../chaos/released-core.ts'
+import { exceptedIn } from '../releases/exceptions.ts'
+import { releasedFile } from '../releases/release-copy.ts'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
-const grants = /```sql\n([\s\S]+?)```/.exec(page)?.[1] ?? ''
+const grantsIn = (text: string): string => /```sql\n([\s\S]+?)```/.exec(text)?.[1] ?? ''
+const grants = grantsIn(page)
+/** A script that grants what a release documented must still be enough for a new database. */
+const released = hasReleasedCores() ? releases : []
+const documents = ['today', ...released]
 
 let server: PostgresServer
 const pools = new Map<string, pg.Pool>()
@@ -24,6 +31,11 @@ function as(role: string): pg.Pool {
   const pool = new pg.Pool({ connectionString: url.href, idleTimeoutMillis: 500 })
   pools.set(role, pool)
   return pool
+}
+
+/** Connects as one of the roles that have the grants of this document. */
+function rolesOf(document: string): typeof as {
+  return (role) => as(document === 'today' ? role : `${role}_${document}`)
 }
 
 function consumerAs(role: string, broker = memoryBroker()): Consumer {
@@ -44,6 +56,13 @@ beforeAll(async () => {
     'create role shop login; create role relay login; create role consumer login; create role operator login',
   )
   await as('postgres').query(grants)
+  for (const commit of released) {
+    for (const role of ['shop', 'relay', 'consumer', 'operator'])
+      await as('postgres').query(`create role ${role}_${commit} login`)
+    await as('postgres').query(
+      grantsIn(await releasedFile(commit, 'SECURITY.md')).replaceAll(/ to (\w+);/g, ` to $1_${commit};`),
+    )
+  }
   await consumerAs('postgres').migrate()
   const onInbox = grants
     .replaceAll(/\boutbox\b/g, 'inbox_billing')
@@ -74,35 +93,39 @@ test('the rights listed in SECURITY.md are sufficient for a consumer, and for an
   expect(await operator.discard({ topic: 'inorder.unreadable', status: 'held' })).toMatchObject({ changed: 1 })
 })
 
-test('the rights listed in SECURITY.md are sufficient to write, to publish and to consume', async () => {
-  const outbox = createOutbox({ client: fromPg(as('shop')) })
-  const event = { topic: 'orders', key: 'order-1', payload: { total: 10 } }
-  await outbox.transaction(as('shop'), async (tx) => {
-    await outbox.enqueue(tx, event)
-    await outbox.enqueue(tx, [event, { ...event, ordering: 'key', eventId: crypto.randomUUID() }])
-    await outbox.enqueue(tx, { ...event, key: 'order-2', delayMs: 1 })
-  })
-  await outbox.close()
+test.each(documents)(
+  'the rights listed in SECURITY.md of %s are sufficient to write, to publish and to consume',
+  async (of) => {
+    const as = rolesOf(of)
+    const outbox = createOutbox({ client: fromPg(as('shop')) })
+    const event = { topic: 'orders', key: 'order-1', payload: { total: 10 } }
+    await outbox.transaction(as('shop'), async (tx) => {
+      await outbox.enqueue(tx, event)
+      await outbox.enqueue(tx, [event, { ...event, ordering: 'key', eventId: crypto.randomUUID() }])
+      await outbox.enqueue(tx, { ...event, key: 'order-2', delayMs: 1 })
+    })
+    await outbox.close()
 
-  const delivered: string[] = []
-  const broker = memoryBroker({ onDelivery: ({ eventId }) => delivered.push(eventId) })
-  const relaying = createOutbox({ client: fromPg(as('relay')) })
-  await relaying.relay({ publisher: memoryPublisher(broker) }).drain()
-  await relaying.close()
-  expect(delivered.length).toBeGreaterThan(2)
+    const delivered: string[] = []
+    const broker = memoryBroker({ onDelivery: ({ eventId }) => delivered.push(eventId) })
+    const relaying = createOutbox({ client: fromPg(as('relay')) })
+    await relaying.relay({ publisher: memoryPublisher(broker) }).drain()
+    await relaying.close()
+    expect(delivered.length).toBeGreaterThan(2)
 
-  const [eventId = ''] = delivered
-  const inbox = createInbox({ client: fromPg(as('consumer')) })
-  for (const duplicate of [false, true]) {
-    const client = await as('consumer').connect()
-    await client.query('begin')
-    const processed = await inbox.processOnce(client, { consumer: 'billing', eventId }, () => Promise.resolve())
-    await client.query('commit')
-    client.release()
-    expect(processed.duplicate).toBe(duplicate)
-  }
-  await inbox.purge({ consumer: 'billing', retentionMs: 60_000 })
-})
+    const [eventId = ''] = delivered
+    const inbox = createInbox({ client: fromPg(as('consumer')) })
+    for (const duplicate of [false, true]) {
+      const client = await as('consumer').connect()
+      await client.query('begin')
+      const processed = await inbox.processOnce(client, { consumer: 'billing', eventId }, () => Promise.resolve())
+      await client.query('commit')
+      client.release()
+      expect(processed.duplicate).toBe(duplicate)
+    }
+    await inbox.purge({ consumer: 'billing', retentionMs: 60_000 })
+  },
+)
 
 test('the doctor accepts these rights, and reports each that is revoked', async () => {
   const roles = [
@@ -275,10 +298,18 @@ async function recover(operator: Operator): Promise<unknown> {
   return await operator.recover({ fingerprint: groups[0]?.fingerprint ?? '' })
 }
 
-test.each(Object.entries(calls))(
-  'these rights are sufficient for every operator action except that of the owner: %s',
-  async (_, [call, result]) => {
-    await as('postgres').query(`delete from outbox.events; delete from outbox.failures; delete from outbox.holds;
+const actions = documents.flatMap((of) =>
+  Object.entries(calls).flatMap(([name, call]) =>
+    exceptedIn(of).includes(`grants for ${name}`) ? [] : [[of, name, call] as const],
+  ),
+)
+
+test.each(actions)(
+  'the rights of %s are sufficient for every operator action except that of the owner: %s',
+  async (of, _, [call, result]) => {
+    await as(
+      'postgres',
+    ).query(`truncate outbox.retentions; delete from outbox.events; delete from outbox.failures; delete from outbox.holds;
 insert into outbox.events (event_id, topic, key, payload, status, attempts, last_error, failed_at, published_at) values
   ('${eventId}', '${topic}', 'failed', '{}', 'failed', 10, 'too large', now(), null),
   (default, '${topic}', 'held', '{}', 'held', 10, 'refused', now(), null),
@@ -286,7 +317,7 @@ insert into outbox.events (event_id, topic, key, payload, status, attempts, last
   (default, '${topic}', 'published', '{}', 'published', 0, null, null, now() - interval '1 minute');
 insert into outbox.failures select id, now(), 0, 10, 'relay', status, last_error from outbox.events where attempts > 0;
 insert into outbox.holds (topic) values ('paused')`)
-    await using outbox = createOutbox({ client: fromPg(as('operator')) })
+    await using outbox = createOutbox({ client: fromPg(rolesOf(of)('operator')) })
     expect(await call(outbox.operator({ actor: 'jane' }))).toMatchObject(result)
   },
 )

@@ -19,11 +19,11 @@ export interface Program {
 
 /** Starts a TypeScript program of this repository as the scripts in package.json do. */
 export function startProgram(path: string, args: readonly string[], env: NodeJS.ProcessEnv = process.env): Program {
-  const child = spawn(process.execPath, ['--conditions=@inorder/source', '--import', 'tsx', path, ...args], {
-    cwd: root,
-    env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
+  return startCommand([process.execPath, '--conditions=@inorder/source', '--import', 'tsx', path, ...args], env)
+}
+
+export function startCommand([program = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Program {
+  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] })
   const exit = new Promise<number | string>((resolve) => {
     child.once('close', (code, signal) => resolve(signal ?? code ?? 'unknown'))
   })

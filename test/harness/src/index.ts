@@ -23,6 +23,7 @@ export {
 export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
 export { type StandbyOptions, type StandbyServer, startStandby } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'
+export { type Runtime, runtimeProgram } from './runtimes.ts'
 export { until } from './until.ts'
 export { startVerdaccio, type VerdaccioServer } from './verdaccio.ts'
 export { guardProcess, releaseProcess } from './watchdog.ts'

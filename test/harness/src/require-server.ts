@@ -14,6 +14,7 @@ export type ServerName =
   | 'rabbitmq'
   | 'elasticmq'
   | 'nats'
+  | 'micromamba'
 
 interface Source {
   /** Environment variable with the URL of an existing server. */
@@ -58,6 +59,11 @@ const SOURCES: Record<ServerName, Source> = {
   nats: {
     programs: ['nats-server'],
     howToGet: 'apt-get install nats-server',
+  },
+  // It fetches other versions of Node from conda-forge.
+  micromamba: {
+    programs: ['micromamba'],
+    howToGet: 'see https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html',
   },
   // A browser, for the pages of the dashboard.
   chromium: {

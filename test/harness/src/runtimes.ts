@@ -1,0 +1,31 @@
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { fetchOnce } from './fetch-once.ts'
+
+/** Node comes from conda-forge, the others from their makers' packages on npm. */
+const runtimes = {
+  'node-24': { conda: 'nodejs=24', program: 'env/bin/node' },
+  'node-26': { conda: 'nodejs=26', program: 'env/bin/node' },
+  'bun-1.5': { npm: 'bun@1.5', program: 'node_modules/.bin/bun' },
+  'deno-2.9': { npm: 'deno@2.9', program: 'node_modules/.bin/deno' },
+} as const
+
+export type Runtime = keyof typeof runtimes
+
+/** The path of a runtime's program, which is fetched once. */
+export async function runtimeProgram(name: Runtime): Promise<string> {
+  const source = runtimes[name]
+  const run = promisify(execFile)
+  const limit = { timeout: 10 * 60_000 }
+  const folder = await fetchOnce(name, async (own) => {
+    if ('npm' in source) await run('npm', ['install', '--prefix', own, source.npm], limit)
+    else
+      await run(
+        'micromamba',
+        ['create', '-yq', '-p', join(own, 'env'), '--override-channels', '-c', 'conda-forge', source.conda],
+        limit,
+      )
+  })
+  return join(folder, source.program)
+}

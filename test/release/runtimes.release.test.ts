@@ -1,0 +1,27 @@
+import { available, type Runtime, runtimeProgram, startKafka } from '@inorder/harness'
+import { expect, test } from 'vitest'
+import { expectProgramsToWork } from '../scenarios/readme-programs.ts'
+import { startCommand } from '../scenarios/run-program.ts'
+
+// Without the source condition, programs import the built packages.
+
+const canRun = available('redis', { own: true }) && available('micromamba')
+
+test.skipIf(!canRun).each<[Runtime, string[]]>([
+  ['node-26', []],
+  ['bun-1.5', []],
+  ['deno-2.9', ['run', '--allow-all', '--no-lock', '--no-config', '--node-modules-dir=manual']],
+])('the programs of the README work on %s', { timeout: 600_000 }, async (runtime, options) => {
+  const program = await runtimeProgram(runtime)
+  await expectProgramsToWork((file, args, env = {}) => startCommand([program, ...options, file, ...args], env))
+})
+
+test.skipIf(!canRun || !available('kafka'))('kafkajs prints no warning on Node 26', { timeout: 600_000 }, async () => {
+  await using kafka = await startKafka()
+  const code = `import { kafkaPublisher } from './packages/relay-kafka/dist/index.js'
+const publisher = kafkaPublisher({ config: { brokers: ['${kafka.broker}'] } })
+await publisher.connect(AbortSignal.timeout(60_000))
+await publisher.close()`
+  const { end } = startCommand([await runtimeProgram('node-26'), '--input-type=module', '--eval', code], process.env)
+  expect(await end).toEqual({ how: 0, stdout: '', stderr: '' })
+})
