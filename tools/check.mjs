@@ -1,4 +1,4 @@
-// Runs all checks, two at a time and even after a failure, and exits with 1 if one failed.
+// Runs the checks of every change, two at a time and even after a failure, and exits with 1 if one failed.
 // `npm run check -- lint types` runs only these two. With --json: progress on stderr, one JSON object as the last stdout line.
 import { checkLockFile, checkMachinePaths, checkPhrases } from './text-checks.mjs'
 import { checkApi } from './api-report.mjs'
@@ -6,12 +6,12 @@ import { checkLinks } from './link-checks.mjs'
 import { root, runTool } from './run-tool.mjs'
 import { checkPackages } from './package-checks.mjs'
 
-// Fast checks that find many faults come first. A step resolves with its faults as text, or an empty text.
+// Lint comes first, because it takes as long as all others together. A step resolves with its faults as text, or an empty text.
 // Types and lint load the repository as one program. Without turbo's cache that is cheaper than one for each package.
 const steps = {
-  types: () => runTool('tsc', ['--noEmit']),
   // The phrases first: that takes a third of a second.
   lint: async () => (await checkPhrases(root)) || runTool('eslint', ['.', '--max-warnings=0']),
+  types: () => runTool('tsc', ['--noEmit']),
   format: () => runTool('biome', ['ci', '--colors=off', '.']),
   imports: () =>
     runTool('depcruise', [
@@ -34,6 +34,9 @@ const steps = {
   paths: () => checkMachinePaths(root),
 }
 
+/** They take minutes, so they run when they are named, as in the release run. */
+const onRequest = ['packages', 'docs']
+
 const json = process.argv.includes('--json')
 const asked = process.argv.slice(2).filter((argument) => argument !== '--json')
 const unknown = asked.filter((name) => !Object.hasOwn(steps, name))
@@ -44,7 +47,7 @@ if (unknown.length > 0) {
 const report = json ? console.error : console.log
 
 const results = {}
-const left = (asked.length > 0 ? asked : Object.keys(steps)).values()
+const left = (asked.length > 0 ? asked : Object.keys(steps).filter((name) => !onRequest.includes(name))).values()
 
 async function takeSteps() {
   for (const name of left) {

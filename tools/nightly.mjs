@@ -1,38 +1,48 @@
-// `npm run nightly` runs tests that take too long for every change. `npm run nightly -- PART` runs one part, with its options.
+// `npm run nightly` is the release run, for a commit that has passed `.ci/run`. `npm run nightly -- PART` runs one part, with its
+// options.
 import { runParts } from './run-parts.mjs'
 
 runParts('nightly', {
+  checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'] },
+  released: {
+    does: "the latest release's own tests against today's sources",
+    run: ['test/releases/released-tests.ts'],
+  },
   tests: {
-    does: 'test files that take minutes: campaigns, a release, every example packed',
-    run: ['tools/test.mjs', '--project=nightly*'],
-  },
-  scripts: {
-    does: 'checks relays against a model with random scripts, for 5 minutes',
-    run: ['tools/test.mjs', '--project=heavy', 'packages/core/test/random-scripts'],
-    env: { INORDER_SCRIPTS_MINUTES: '5', ...process.env },
-  },
-  kafka: {
-    does: 'what Kafka can do to a publisher, with its second client',
-    run: ['tools/test.mjs', 'packages/relay-kafka/test', 'brokers/kafka-cluster', 'brokers/outage'],
-    env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
-  },
-  effects: {
-    does: 'the campaign from commit to effect on each broker: -- effects redis',
-    run: ['test/chaos/chaos.ts', 'effects'],
-  },
-  deployments: {
-    does: 'the campaign that deploys and rolls back versions of a consumer',
-    run: ['test/chaos/chaos.ts', 'deployments'],
+    does: 'every *.release.test.ts, and the SQL on PostgreSQL 14',
+    run: ['tools/test.mjs', '--project=release*'],
   },
   mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
+  scripts: {
+    does: 'checks relays against a model with random scripts, for 3 minutes',
+    run: ['tools/test.mjs', 'packages/core/test/random-scripts/model'],
+    env: { INORDER_SCRIPTS_MINUTES: '3', ...process.env },
+  },
+  kafka: {
+    does: 'the tests of the Kafka adapter, with its second client',
+    run: ['tools/test.mjs', 'packages/relay-kafka/test', '--exclude=**/conformance.test.ts'],
+    env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
+  },
+  'node-24': { does: 'npm test on Node 24', run: ['tools/test-on-node-24.ts'] },
+  effects: {
+    does: 'on request: the full campaign from commit to effect: -- effects redis',
+    run: ['test/chaos/chaos.ts', 'effects'],
+    onRequest: true,
+  },
+  deployments: {
+    does: 'on request: the full campaign that deploys and rolls back versions of a consumer',
+    run: ['test/chaos/chaos.ts', 'deployments'],
+    onRequest: true,
+  },
   newcomer: {
-    does: 'the commands of the README and of one example, in a fresh clone',
+    does: 'on request: the commands of the README and of one example, in a fresh clone',
     run: ['tools/newcomer.ts', '--examples=redis-streams'],
+    onRequest: true,
   },
   orders: {
-    does: 'plays a fault on the orders example: -- orders broker-down',
+    does: 'on request: plays a fault on the orders example: -- orders broker-down',
     run: ['test/scenarios/orders/scenario.ts'],
     onRequest: true,
   },
-  rehearsal: { does: 'a release on its own registry', run: ['test/release/rehearsal.ts'], onRequest: true },
+  rehearsal: { does: 'on request: a release on its own registry', run: ['test/release/rehearsal.ts'], onRequest: true },
 })

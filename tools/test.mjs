@@ -1,6 +1,6 @@
-// `npm test` runs the quick tests: the projects `unit` and `integration` of vitest.config.ts.
+// `npm test` runs the tests of every change: the projects `unit` and `integration` of vitest.config.ts.
 // `npm test -- proxy` runs every file whose path contains "proxy", `npm test -- --project=NAME` a project of vitest.config.ts.
-// In the folder of a package it runs that package's files, except the nightly ones.
+// In the folder of a package it runs that package's files, of every tier.
 // All other arguments go to vitest. With --json: progress on stderr, and {passed, failed, skipped, seconds, ok} as the last
 // line on stdout.
 import { spawn } from 'node:child_process'
@@ -11,6 +11,7 @@ import { dirname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { closingText } from './closing-text.mjs'
+import { buildPackages } from './pack-packages.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const json = process.argv.includes('--json')
@@ -21,6 +22,8 @@ const isInPackage = dirname(process.cwd()) === join(root, 'packages')
 const args = isInPackage ? ofPackage(given) : [...quick, ...given]
 const vitest = join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs')
 const began = performance.now()
+// Otherwise one test would build while another one packs.
+if (given.includes('--project=release*')) await buildPackages()
 const run = spawn(process.execPath, [vitest, 'run', ...args], {
   cwd: root,
   // The closing-line reporter writes its counts to the fourth one, a pipe.
@@ -49,7 +52,7 @@ function ofPackage(all) {
   const files = readdirSync('test', { recursive: true })
     .map((file) => resolve('test', file))
     .filter((file) => file.endsWith('.test.ts') && (words.length === 0 || words.some((word) => file.includes(word))))
-  if (files.length > 0) return ['--project=!nightly*', ...files, ...all.slice(words.length)]
+  if (files.length > 0) return ['--project=!*postgres-14', ...files, ...all.slice(words.length)]
   console.error(`No test file of this package has ${words.join(' or ')} in its path.`)
   process.exit(1)
 }

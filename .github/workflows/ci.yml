@@ -13,10 +13,10 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # With every broker, on the oldest Node that is supported. What takes longer runs every night.
+  # With every broker. What takes longer runs every night.
   everything:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
           # It would look for a pnpm, which the scripts bring themselves.
           package-manager-cache: false
       # It installs the servers itself, without containers.
@@ -39,7 +39,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
         postgres: [14, 15, 16, 17, 18]
     env:
       INORDER_POSTGRES_MAJOR: ${{ matrix.postgres }}
@@ -53,7 +53,7 @@ jobs:
           package-manager-cache: false
       # PostgreSQL comes from npm, the other servers from Debian packages.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer
-      - run: npm test -- --project unit --project integration --project heavy packages/core packages/relay-memory packages/relay-redis-streams
+      - run: npm test -- packages/core packages/relay-memory packages/relay-redis-streams
 
   # Each change needs a changeset for users who upgrade. An empty one means that they need not know about it.
   changeset:
@@ -68,7 +68,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
           package-manager-cache: false
       - run: npm run changeset -- status --since="origin/$BASE"
         env:

@@ -21,8 +21,12 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
           package-manager-cache: false
+      # It fetches other versions of Node from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: .ci/run nightly
 
   # With Valkey in the place of Redis, which on these systems is too old for WAITAOF.
@@ -35,7 +39,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
           package-manager-cache: false
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends valkey-server
       - run: sudo ln -s "$(command -v valkey-server)" /usr/local/bin/redis-server

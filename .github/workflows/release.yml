@@ -28,6 +28,10 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
+      # It fetches other versions of Node from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: .ci/run
       - run: .ci/run nightly
 

@@ -44,7 +44,7 @@ export async function runTests(folder: string, tests: readonly NamedTest[], sign
   const output = await runVitest(
     folder,
     [
-      ...['unit', 'integration', 'thorough', 'heavy'].map((project) => `--project=${project}`),
+      ...['unit', 'integration', 'release'].map((project) => `--project=${project}`),
       `--testNamePattern=${tests.map(({ title }) => patternOf(title)).join('|')}`,
       // Many mutants make their test hang. Without a mutant, each test has to pass in this time too.
       '--testTimeout=30000',

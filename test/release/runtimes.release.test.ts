@@ -1,9 +1,11 @@
 import { available, type Runtime, runtimeProgram, startKafka } from '@inorder/harness'
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
+import { buildPackages } from '../../tools/pack-packages.mjs'
 import { expectProgramsToWork } from '../scenarios/readme-programs.ts'
 import { startCommand } from '../scenarios/run-program.ts'
 
 // Without the source condition, programs import the built packages.
+beforeAll(buildPackages)
 
 const canRun = available('redis', { own: true }) && available('micromamba')
 
@@ -13,7 +15,7 @@ test.skipIf(!canRun).each<[Runtime, string[]]>([
   ['deno-2.9', ['run', '--allow-all', '--no-lock', '--no-config', '--node-modules-dir=manual']],
 ])('the programs of the README work on %s', { timeout: 600_000 }, async (runtime, options) => {
   const program = await runtimeProgram(runtime)
-  await expectProgramsToWork((file, args, env = {}) => startCommand([program, ...options, file, ...args], env))
+  await expectProgramsToWork((file, args, env) => startCommand([program, ...options, file, ...args], env))
 })
 
 test.skipIf(!canRun || !available('kafka'))('kafkajs prints no warning on Node 26', { timeout: 600_000 }, async () => {

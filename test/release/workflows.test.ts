@@ -82,7 +82,7 @@ test.each(names)('%s runs scripts that exist', (name) => {
 
 test('every supported Node and PostgreSQL version is tested, and every test runs on one of them', () => {
   const { jobs } = workflow('ci.yml')
-  expect(jobs.versions?.strategy?.matrix).toEqual({ node: [20, 22, 24], postgres: [14, 15, 16, 17, 18] })
+  expect(jobs.versions?.strategy?.matrix).toEqual({ node: [20, 22, 24, 26], postgres: [14, 15, 16, 17, 18] })
   expect(jobs.everything?.steps.at(-1)).toEqual({ run: '.ci/run' })
 })
 

@@ -298,11 +298,10 @@ async function recover(operator: Operator): Promise<unknown> {
   return await operator.recover({ fingerprint: groups[0]?.fingerprint ?? '' })
 }
 
-const actions = documents.flatMap((of) =>
-  Object.entries(calls).flatMap(([name, call]) =>
-    exceptedIn(of).includes(`grants for ${name}`) ? [] : [[of, name, call] as const],
-  ),
-)
+const actions = documents
+  .flatMap((of) => Object.entries(calls).map(([name, call]) => [of, name, call] as const))
+  // The first release had no erase.
+  .filter(([of, name]) => !(of === 'f8c6282' && name === 'erase') && !exceptedIn(of).includes(`grants for ${name}`))
 
 test.each(actions)(
   'the rights of %s are sufficient for every operator action except that of the owner: %s',

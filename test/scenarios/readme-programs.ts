@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { freshDatabase, startRedis } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished } from 'vitest'
-import type { startProgram } from './run-program.ts'
+import type { Program } from './run-program.ts'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
 const readme = readFileSync(join(root, 'README.md'), 'utf8')
@@ -24,7 +24,9 @@ export function writeExamples(extension: string): string[] {
 }
 
 /** They bill an order once with two replicas, hold one above the limit, and end on SIGTERM. */
-export async function expectProgramsToWork(start: typeof startProgram): Promise<void> {
+export async function expectProgramsToWork(
+  start: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => Program,
+): Promise<void> {
   await using redis = await startRedis()
   const [write = '', relay = '', consume = ''] = writeExamples('mjs')
   const env = { ...process.env, ORDERS_URL: await freshDatabase(), REDIS_URL: redis.url }

@@ -8,7 +8,7 @@ import kafkajs, { type KafkaConfig } from 'kafkajs'
 import pg from 'pg'
 import { afterAll, describe, expect, test, type TestContext } from 'vitest'
 import type { KafkaReceiverOptions } from '../src/index.ts'
-import { clients } from './clients.ts'
+import { clientName, clients } from './clients.ts'
 import { all, observe } from './fixture.ts'
 import { emptyFirstFetch } from './wire-tap.ts'
 
@@ -144,7 +144,8 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
     return decoded.map((each) => Object.values(each?.assignment ?? {}).flat().length).sort()
   }
 
-  describe.concurrent.each(clientNames)('over %s', (client) => {
+  // The release run repeats them with the other client.
+  describe.concurrent.each([clientName] as const)('over %s', (client) => {
     const cases = receiverCases({
       createPublisher: () => clients[client].kafkaPublisher({ config }),
       createReceiver: (topic) => receiverOf(client, topic),

@@ -108,6 +108,6 @@ export const settling: readonly Mutant[] = [
     file: settle,
     text: 'from counted union all select id from counted_before) ended',
     becomes: 'from counted) ended',
-    test: at('relay/lost-answers.test.ts', 'signals a failed event exactly once'),
+    test: at('relay/lost-answers.release.test.ts', 'signals a failed event exactly once'),
   },
 ]

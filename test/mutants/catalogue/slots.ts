@@ -75,7 +75,10 @@ export const slots: readonly Mutant[] = [
     file: table,
     text: 's.owner is not null and s.owner <> all($4::text[]) crashed',
     becomes: 's.owner is not null and $4::text[] is not null crashed',
-    test: at('relay/crash-isolation.test.ts', 'does not rise when a relay stops, or when a live one loses its lease'),
+    test: at(
+      'relay/crash-isolation.release.test.ts',
+      'does not rise when a relay stops, or when a live one loses its lease',
+    ),
   },
   {
     name: 'isolated-slot-publishes-many',

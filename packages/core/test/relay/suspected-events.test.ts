@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 
-// What a relay finds after others died. crash-isolation.test.ts lets them die.
+// What a relay finds after others died. crash-isolation.release.test.ts lets them die.
 
 describe('an event of a slot whose owners crashed', () => {
   it('is stored as suspected before it is published', async () => {

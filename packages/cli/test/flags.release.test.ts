@@ -45,7 +45,7 @@ const unseen: Readonly<Record<string, string>> = {
   '--no-color': 'needs a terminal, as in cli.test.ts',
   '--all': 'adds nothing to a filter; changes.test.ts and doctor.test.ts give it alone',
   '--no-broker': 'needs a broker, as in doctor.test.ts',
-  '--alive': 'needs a relay whose broker is down, as in verdict.test.ts',
+  '--alive': 'needs a relay whose broker is down, as in verdict.release.test.ts',
   '--wait-ms': 'needs a locked table',
   'purge --actor': 'is sent after a write, which the database refuses here',
   'ordering set --actor': 'the same',

@@ -135,7 +135,7 @@ const pauseWrites: Silence = async ({ port }) => {
   }
 }
 
-/** RabbitMQ never withholds the confirm of a single message: see rabbitmq.test.ts. */
+/** RabbitMQ never withholds the confirm of a single message: see rabbitmq.release.test.ts. */
 const quiet: [string, boolean, (proxy: TcpProxy) => Promise<Destination>, number, Silence[]][] = [
   ['Kafka', available('kafka'), kafkaDestination, 1500, [freeze, blackHole]],
   ['Redis Streams', available('redis', { own: true }), redisDestination, 500, [freeze, blackHole, pauseWrites]],

@@ -5,11 +5,12 @@ import { patience, play } from './play.ts'
 import { presets } from './presets.ts'
 import { hasReleasedCores } from './released-core.ts'
 
-// Runs each preset for a few seconds. `npm run campaign` runs them for longer.
+// Runs each preset for a few seconds. `npm run campaign` runs them for longer. effects/brokers.release.test.ts has the brokers
+// that start slowly.
 
 const hardForm = ['--publisher', 'redis', '--kill', '--lost-acks', '3']
 const campaigns = presets
-  .filter(({ fails }) => fails !== true)
+  .filter(({ fails, name }) => fails !== true && !/^(kafka|rabbitmq|sqs)/.test(name))
   .map(({ name, fixture = {} }) => ({
     name,
     args: name === 'quick' ? hardForm : ['--minutes', '0.1'],

@@ -4,7 +4,7 @@ import { exampleFolder } from '../../../tools/example/example-folder.ts'
 import { proveBrokerExample } from './prove-broker-example.ts'
 import { freshDatabases } from './start-example.ts'
 
-// packed-examples.test.ts runs the same proof on every broker.
+// packed-examples.release.test.ts runs the same proof on every broker.
 describe.skipIf(!available('redis', { own: true }))('the example redis-streams', () => {
   test('applies every event once and in order, although one of two consumers is killed', async () => {
     const folder = exampleFolder('redis-streams')

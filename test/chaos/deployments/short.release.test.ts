@@ -2,7 +2,7 @@ import { available } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { patience, play } from '../play.ts'
 
-// Runs with every change. `npm run nightly -- deployments` runs the full campaign.
+// `npm run nightly -- deployments` runs the full campaign.
 
 test.skipIf(!available('redis', { own: true }))(
   'each event takes effect once and in order, or is skipped because no replica has its handler, while versions are deployed and rolled back',

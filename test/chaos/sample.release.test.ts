@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { patience, play } from './play.ts'
 
-// Runs with every change. presets.test.ts runs all other presets every night.
+// presets.release.test.ts runs the other presets.
 
 test('relays that are killed lose nothing, keep every key in order, and explain each duplicate', {
   timeout: patience,
