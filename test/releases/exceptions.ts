@@ -1,5 +1,5 @@
 /** A difference from a release that is allowed. */
-export interface Exception {
+interface Exception {
   readonly release: string
   /** A name of its surface, the end of the title of one of its tests, or `grants for` an operator action. */
   readonly names: readonly string[]
@@ -7,7 +7,7 @@ export interface Exception {
   readonly reason: string
 }
 
-export const exceptions: readonly Exception[] = [
+const exceptions: readonly Exception[] = [
   {
     release: '03a5604',
     names: ['grants for erase'],
@@ -19,6 +19,36 @@ export const exceptions: readonly Exception[] = [
     names: ['route / of the dashboard'],
     kind: 'security fix',
     reason: 'Without `authorize` it admitted every request from localhost, and so every visitor behind a proxy.',
+  },
+  {
+    release: 'c042da9e',
+    names: ['golden.test.ts: inorder migrate status'],
+    kind: 'corrected wrong result',
+    reason: 'It approved schemas that a consumer refuses. Its JSON adds `kind` and `refusals`.',
+  },
+  {
+    release: 'c042da9e',
+    names: ['makes an outbox of any other schema, which a consumer can still migrate'],
+    kind: 'corrected wrong result',
+    reason: '`migrate up` reported success for `inbox_NAME`, and made a schema on which its consumer did not start.',
+  },
+  {
+    release: 'c042da9e',
+    names: ['is refused by a relay, and an outbox or a missing schema by a consumer'],
+    kind: 'corrected wrong result',
+    reason: 'An inbox reported skipped events as handled. The step `inbox-0002` records them.',
+  },
+  {
+    release: 'c042da9e',
+    names: ['total', 'none'].map((ordering) => `refuse a key under the ordering ${ordering}, unless events choose key`),
+    kind: 'corrected wrong result',
+    reason: '`pause` refused a pause that stops later events, and that 03a5604 accepted. It now warns.',
+  },
+  {
+    release: 'c042da9e',
+    names: ['a relay without onSignal warns once that it cannot connect to its broker'],
+    kind: 'corrected wrong result',
+    reason: 'A relay logged only the first fault of each kind, without its outbox. The log has new texts.',
   },
 ]
 

@@ -9,7 +9,6 @@ import type * as Telemetry from '@inorder/telemetry'
 import type { Command } from 'commander'
 import pg from 'pg'
 import type * as Cli from '../../packages/cli/src/run.ts'
-import type * as Options from '../../packages/core/src/options.ts'
 import type * as Dashboards from '../../packages/dashboard/src/index.ts'
 import { commandLines, fillSql, pages } from './samples.ts'
 import { fieldsOf } from './surface.ts'
@@ -20,7 +19,9 @@ const [folder = '', url = ''] = process.argv.slice(2)
 const urlOf = (path: string): string => pathToFileURL(join(folder, 'packages', path)).href
 const core = (await import(urlOf('core/src/index.ts'))) as typeof Core
 const cli = (await import(urlOf('cli/src/run.ts'))) as typeof Cli
-const { readRelayOptions } = (await import(urlOf('core/src/options.ts'))) as typeof Options
+const { readRelayOptions } = (await import(urlOf('core/src/options.ts'))) as {
+  readRelayOptions: (given: Core.RelayOptions) => object
+}
 const { createDashboard } = (await import(urlOf('dashboard/src/index.ts'))) as typeof Dashboards
 const { metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
 const { memoryBroker, memoryPublisher } = (await import(urlOf('relay-memory/src/index.ts'))) as typeof Memory
