@@ -43,7 +43,7 @@ export async function findLeftovers(fixture: Fixture, firstHeaps: ReadonlyMap<st
         'relays with events in flight or without their lease',
         busy.map(([name, look]) => `${name} ${JSON.stringify(look)}`),
       ),
-      ...none('locks and transactions', await openLocks(fixture.db)),
+      ...none('locks and transactions', await openLocks(fixture)),
     ]
     if (found.length === 0 || performance.now() > deadline) return [...found, ...grown(looks, firstHeaps)]
     await delay(50)
@@ -59,13 +59,15 @@ function unevenSlots(looks: ReadonlyMap<string, Look>): string[] {
   return [`slots unevenly owned: ${[...looks].map(([name, look]) => `${name} ${look.slots}`).join(', ')}`]
 }
 
-async function openLocks(db: pg.Pool): Promise<string[]> {
+/** The server cannot learn that a writer has left a half-open connection. Only relays set a timeout for that. */
+async function openLocks({ db, faults }: Fixture): Promise<string[]> {
+  const isStranded = faults.all.some(({ kind }) => kind === 'half open')
   const { rows } = await db.query<{ found: string }>(
     `select 'advisory lock of ' || pid found from pg_locks where locktype = 'advisory'
 union all select application_name || ' ' || state || ': ' || left(query, 60) from pg_stat_activity
 where state like 'idle in transaction%' and pid <> pg_backend_pid()`,
   )
-  return rows.map(({ found }) => found)
+  return rows.map(({ found }) => found).filter((found) => !(isStranded && found.startsWith('writer-')))
 }
 
 function grown(looks: ReadonlyMap<string, Look>, first: ReadonlyMap<string, number>): string[] {
