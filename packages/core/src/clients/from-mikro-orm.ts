@@ -124,8 +124,9 @@ function driver(em: AnyVersion): unknown {
 /** Knex guards itself. MikroORM flushes after the work, so the handle ends only with its COMMIT or ROLLBACK. */
 function guard<E extends AnyVersion>(em: E, scope: Scope): E {
   const trx = transactionOf(em)
+  const own = { ...scope, isOver: () => false, onStatement: () => scope.onStatement?.() }
   if (trx !== undefined && !isKnex(trx))
-    internalsOf(em).setTransactionContext(guardControlled(trx, trx.savepointName, { ...scope, isOver: () => false }))
+    internalsOf(em).setTransactionContext(guardControlled(trx, trx.savepointName, own))
   return em
 }
 

@@ -2,6 +2,7 @@ import { OutboxError } from '../contract/errors.ts'
 import { LateFailure } from './late-failure.ts'
 import type { Calls } from './refusals.ts'
 import { inScope, type Scope } from './scope.ts'
+import { watchDriver } from './watch-driver.ts'
 
 /** Begins a transaction and ends it after `work`. */
 export type Begin<Tx> = <T>(work: (tx: Tx) => Promise<T>) => Promise<T>
@@ -48,7 +49,9 @@ export async function libraryTransaction<Tx extends object, T>(
   try {
     const committed = await begin<T>((tx) => {
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
-        const handle = guard?.(tx, { ...scope, onError: late.onError }) ?? tx
+        const own = { ...scope, onError: late.onError }
+        const handle = guard?.(tx, own) ?? tx
+        if (driver !== undefined) watchDriver(handle, own, () => driver(tx))
         const result = await work(handle)
         if (!over) late.watch(await driver?.(tx))
         if (!over) await check(handle)

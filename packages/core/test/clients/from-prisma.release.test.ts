@@ -36,6 +36,7 @@ clientPromises(
   {
     sessions: 'lent',
     isUnguarded: true,
+    hidesStatements: true,
     savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)),
     lazyInsert: (tx, id) => inside(tx).orders.create({ data: { id: BigInt(id) } }),
     failsAtCommit: [

@@ -10,7 +10,7 @@ const reason = new Error('no stock')
 /** A handle works as long as its transaction or savepoint, and no longer. */
 export function handlePromises(
   open: OpenLibrary,
-  { savepoints, sharesHandle, isUnguarded, detour, lazyInsert }: Features,
+  { savepoints, sharesHandle, hidesStatements, detour, lazyInsert }: Features,
 ): void {
   let shop: Shop
   let inbox: Inbox<unknown>
@@ -106,7 +106,7 @@ export function handlePromises(
       expect(await orderIds(shop)).toEqual([1, 3, 11, 13])
     })
 
-    it.each(isUnguarded === true ? ['an enqueue'] : ['an enqueue', 'a statement'])(
+    it.each(hidesStatements === true ? ['an enqueue'] : ['an enqueue', 'a statement'])(
       'fails if the rollback of a savepoint has undone %s of another step',
       async (step) => {
         const [opened, written] = [gate(), gate()]

@@ -1,0 +1,41 @@
+import { type Watched, watchedHandle } from '../contract/handle.ts'
+
+const listener = Symbol.for('inorder.statement-listener')
+
+interface Driver {
+  query(...given: unknown[]): unknown
+  [listener]?: Watched['onStatement']
+}
+
+/**
+ * Lets a transaction without a proxy report its statements, from its first savepoint on. They are seen on its client of pg, or
+ * by the guard that has `scope`.
+ */
+export function watchDriver(tx: object, scope: Watched, driver: () => unknown): void {
+  if ((tx as { readonly [watchedHandle]?: Watched })[watchedHandle] !== undefined) return
+  const value: Watched = {
+    get onStatement() {
+      return scope.onStatement
+    },
+    set onStatement(call) {
+      scope.onStatement = call
+      // Without a connection the next statement fails, with the cause.
+      listen(driver, call).catch(() => undefined)
+    },
+  }
+  Object.defineProperty(tx, watchedHandle, { value, configurable: true })
+}
+
+/** The wrapper stays on the client, and calls the listener of the latest transaction that had a savepoint. */
+async function listen(driver: () => unknown, call: Watched['onStatement']): Promise<void> {
+  const client = (await driver()) as Driver | undefined
+  if (client === undefined) return
+  if (client[listener] === undefined) {
+    const query = client.query.bind(client)
+    client.query = (...given) => {
+      client[listener]?.()
+      return query(...given)
+    }
+  }
+  client[listener] = call
+}
