@@ -124,7 +124,7 @@ function driver(em: AnyVersion): unknown {
 /** Knex guards itself. MikroORM flushes after the work, so the handle ends only with its COMMIT or ROLLBACK. */
 function guard<E extends AnyVersion>(em: E, scope: Scope): E {
   const trx = transactionOf(em)
-  const own = { ...scope, isOver: () => false, onStatement: () => scope.onStatement?.() }
+  const own = { ...scope, isOver: () => false }
   if (trx !== undefined && !isKnex(trx))
     internalsOf(em).setTransactionContext(guardControlled(trx, trx.savepointName, own))
   return em

@@ -1,12 +1,12 @@
 import { OutboxError } from '../contract/errors.ts'
-import { refuseEnded, resultOf } from '../contract/handle.ts'
+import { refuseEnded } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
+import { guardPrisma, guardPrismaSavepoint } from './guard-prisma.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { type Calls, notATransaction } from './refusals.ts'
-import { type Guard, handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
 
 /** The part of a Prisma client that is used. */
 export interface PrismaDb {
@@ -50,43 +50,13 @@ export function fromPrisma<P extends PrismaDb>(
       return guardedSession(textQuery(tx), calls)
     },
     transaction(db, work) {
-      const guard = (db as { readonly $connect?: unknown }).$connect === undefined ? guardSavepoint : withSavepoints
+      const guard = (db as { readonly $connect?: unknown }).$connect === undefined ? guardPrismaSavepoint : guardPrisma
       return libraryTransaction(beginner(db, '$transaction'), { calls, work, guard, check })
     },
     saysConnectionLost,
     saysRolledBack: (error) => isExpiry(error instanceof OutboxError ? error.cause : error),
     ...lentSessions(connector, 'fromPrisma(prisma)', 'fromPrisma(prisma, fromPg(pool))'),
   }
-}
-
-type Call = (...given: unknown[]) => unknown
-
-/** Prisma refuses statements after the end of a transaction. Only its savepoints need a guard. */
-function withSavepoints<Tx extends object>(tx: Tx, scope: Scope): Tx {
-  const real = tx as { $transaction?: Call }
-  if (real.$transaction === undefined) return tx
-  const nested = (work: Call) => (inner: object) => inScope(scope, (own) => resultOf(work(guardSavepoint(inner, own))))
-  return handleOf(tx, scope, {
-    $transaction: (work: unknown, ...rest: unknown[]) =>
-      sendGuarded(undefined, scope, () =>
-        real.$transaction?.(typeof work === 'function' ? nested(work as Call) : work, ...rest),
-      ),
-  })
-}
-
-/** After the end, its methods and those of its models reject when they are called. A query has no hook for its start. */
-const guardSavepoint: Guard = (tx, scope) => {
-  const refusing = <T extends object>(owner: T, levels: number): T =>
-    new Proxy(owner, {
-      get(target, name, receiver): unknown {
-        const value: unknown = Reflect.get(target, name, receiver)
-        if (typeof name === 'symbol' || name.startsWith('_') || name === 'constructor') return value
-        const isGuarded = typeof value === 'function' || (levels > 0 && typeof value === 'object' && value !== null)
-        return isGuarded ? refusing(value, levels - 1) : value
-      },
-      apply: (method, self, given) => sendGuarded(undefined, scope, () => Reflect.apply(method as Call, self, given)),
-    })
-  return refusing(withSavepoints(tx, scope), 1)
 }
 
 function check(tx: PrismaTransaction): Promise<void> {

@@ -142,7 +142,7 @@ function guardNewRunner(tx: TypeOrmEntityManager, scope: Scope): TypeOrmEntityMa
   const runner = runnerOf(tx) as OwnRunner
   let isEnding = false
   const own = { ...scope, isOver: () => isEnding || runner.isReleased }
-  Object.assign(tx, { [watchedHandle]: own })
+  Object.assign(tx, { [watchedHandle]: scope.watched })
   const connected = runner.connect().then((real) => {
     const client = guardPg(real, own)
     const { query } = client

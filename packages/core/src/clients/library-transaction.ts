@@ -51,7 +51,7 @@ export async function libraryTransaction<Tx extends object, T>(
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
         const own = { ...scope, onError: late.onError }
         const handle = guard?.(tx, own) ?? tx
-        if (driver !== undefined) watchDriver(handle, own, () => driver(tx))
+        if (driver !== undefined) watchDriver(handle, scope.watched, () => driver(tx))
         const result = await work(handle)
         if (!over) late.watch(await driver?.(tx))
         if (!over) await check(handle)

@@ -4,8 +4,10 @@ import { endOf } from './ending-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
 /** How long a handle works, and for whom. A guard takes a library's object and a scope, and returns the handle. */
-export interface Scope extends Watched {
+export interface Scope {
   readonly calls: Calls
+  /** Shared by the scopes that are made from this one. */
+  readonly watched: Watched
   /** A writer may end its transaction with its own COMMIT or ROLLBACK. A handler may not. */
   readonly user: 'writer' | 'handler'
   readonly isOver: () => boolean
@@ -25,7 +27,7 @@ export function revocableBy(
   guard: Guard,
   calls: Calls,
 ): <Tx extends object>(tx: Tx, isOver: () => boolean, failed?: () => AbortSignal) => Tx {
-  return (tx, isOver, failed) => guard(tx, { calls, user: 'handler', isOver, failed })
+  return (tx, isOver, failed) => guard(tx, { calls, watched: {}, user: 'handler', isOver, failed })
 }
 
 /** Runs `work` in a scope that ends with it, or earlier with `outer`. */
@@ -37,7 +39,14 @@ export async function inScope<T>(
   let hasEnded = false
   const isOver = (): boolean => hasEnded || outer.isOver?.() === true
   try {
-    return await work({ user: 'writer', ...outer, isOver, failed: () => failure.signal, onError: undefined })
+    return await work({
+      user: 'writer',
+      watched: {},
+      ...outer,
+      isOver,
+      failed: () => failure.signal,
+      onError: undefined,
+    })
   } catch (error) {
     failure.abort(notInTransaction(outer.calls))
     throw error
@@ -58,7 +67,7 @@ export function refuseIfOver({ isOver, calls }: Scope): void {
  */
 export function sendGuarded(sql: unknown, scope: Scope, send: (instead?: string) => unknown): unknown {
   if (scope.isOver()) return Promise.reject(notInTransaction(scope.calls))
-  scope.onStatement?.()
+  scope.watched.onStatement?.()
   const end = scope.user === 'handler' ? endOf(sql) : undefined
   if (end === undefined) return send()
   const refused = send(refusedEndSql(end))
@@ -75,7 +84,7 @@ export function handleOf<Tx extends object>(tx: Tx, scope: Scope, own: object, t
     ...traps,
     get(target, name, receiver): unknown {
       if (Object.hasOwn(own, name)) return Reflect.get(own, name)
-      if (name === watchedHandle) return scope
+      if (name === watchedHandle) return scope.watched
       if (name !== realHandle) return (traps.get ?? Reflect.get)(target, name, receiver)
       refuseIfOver(scope)
       return behindHandle(target)

@@ -9,16 +9,16 @@ interface Driver {
 
 /**
  * Lets a transaction without a proxy report its statements, from its first savepoint on. They are seen on its client of pg, or
- * by the guard that has `scope`.
+ * by the guard that has `watched`.
  */
-export function watchDriver(tx: object, scope: Watched, driver: () => unknown): void {
+export function watchDriver(tx: object, watched: Watched, driver: () => unknown): void {
   if ((tx as { readonly [watchedHandle]?: Watched })[watchedHandle] !== undefined) return
   const value: Watched = {
     get onStatement() {
-      return scope.onStatement
+      return watched.onStatement
     },
     set onStatement(call) {
-      scope.onStatement = call
+      watched.onStatement = call
       // Without a connection the next statement fails, with the cause.
       listen(driver, call).catch(() => undefined)
     },

@@ -36,7 +36,6 @@ clientPromises(
   {
     sessions: 'lent',
     isUnguarded: true,
-    hidesStatements: true,
     savepoints: (tx, work) => inside(tx).$transaction((inner) => work(inner)),
     lazyInsert: (tx, id) => inside(tx).orders.create({ data: { id: BigInt(id) } }),
     failsAtCommit: [

@@ -8,10 +8,7 @@ import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop }
 const reason = new Error('no stock')
 
 /** A handle works as long as its transaction or savepoint, and no longer. */
-export function handlePromises(
-  open: OpenLibrary,
-  { savepoints, sharesHandle, hidesStatements, detour, lazyInsert }: Features,
-): void {
+export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, detour, lazyInsert }: Features): void {
   let shop: Shop
   let inbox: Inbox<unknown>
   beforeAll(async () => {
@@ -106,22 +103,37 @@ export function handlePromises(
       expect(await orderIds(shop)).toEqual([1, 3, 11, 13])
     })
 
-    it.each(hidesStatements === true ? ['an enqueue'] : ['an enqueue', 'a statement'])(
+    it.each(['an enqueue', 'a statement', ...(lazyInsert === undefined ? [] : ['a lazy query'])])(
       'fails if the rollback of a savepoint has undone %s of another step',
       async (step) => {
         const [opened, written] = [gate(), gate()]
         const done = shop.outbox.transaction(shop.library.db, async (tx) => {
+          const built = step === 'a lazy query' ? lazyInsert?.(tx, 1) : undefined
           const savepoint = shop.outbox.transaction(tx, async () => {
             opened.open()
             await written.opened
             throw new Error('no')
           })
           await opened.opened
-          await (step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : shop.library.insertOrder(tx, 1))
+          await (step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : (built ?? shop.library.insertOrder(tx, 1)))
           written.open()
           await savepoint.catch(() => undefined)
         })
         await expect(done).rejects.toThrow('undid that work too')
+      },
+    )
+
+    it.each([0, 1, 5])(
+      'commits a statement that began %i ticks before a savepoint that fails, or rejects',
+      async (ticks) => {
+        const [outcome] = await Promise.allSettled([
+          transaction(async (tx) => {
+            const step = shop.library.insertOrder(tx, 1)
+            for (let tick = 0; tick < ticks; tick++) await Promise.resolve()
+            await Promise.all([step, shop.outbox.transaction(tx, () => Promise.reject(reason)).catch(() => undefined)])
+          }),
+        ])
+        expect(await orderIds(shop)).toEqual(outcome.status === 'fulfilled' ? [1] : [])
       },
     )
 

@@ -32,8 +32,6 @@ export interface Features {
   readonly ends?: Record<string, (tx: unknown) => unknown>
   /** Its statements pass no code of ours, so one that follows a ROLLBACK in SQL commits on its own. */
   readonly isUnguarded?: true
-  /** Its statements pass neither code of ours nor a client of pg that we can reach. */
-  readonly hidesStatements?: true
   /** Its savepoints pass on the handle of their transaction, so only those of `outbox.transaction` have their own. */
   readonly sharesHandle?: true
   /** A query for this order that runs only when it is awaited. */
