@@ -17,7 +17,7 @@ export interface Child<In> {
 }
 
 /**
- * Starts a program with the options of this process, and more of node's if given, and hands it its orders. Messages keep
+ * Starts a program with these options of node, and hands it its orders. Messages keep
  * bytes, dates and errors as they are, and arrive in the order in which they were sent.
  */
 export function startChild<In extends object>(
@@ -29,7 +29,7 @@ export function startChild<In extends object>(
   const child = fork(program, [JSON.stringify(orders)], {
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    execArgv: [...process.execArgv, ...nodeOptions],
+    execArgv: [...nodeOptions],
   })
   const { pid } = child
   // A frozen process would not notice that this one has ended.

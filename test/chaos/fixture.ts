@@ -100,9 +100,9 @@ async function build(
 
   const releasedCores: ReleasedCore[] = []
   if (options.released) for (const commit of releases) releasedCores.push(open.use(await extractReleasedCore(commit)))
-  const relays = createRelays(options, { databaseUrl, broker, releasedCores, seed, faults, say })
+  const relays = await createRelays(options, { databaseUrl, broker, releasedCores, seed, faults, say })
   open.defer(() => relays.end())
-  const writers = createWriters(options, { databaseUrl, random, faults })
+  const writers = await createWriters(options, { databaseUrl, random, faults })
   open.defer(() => writers.end())
   const failovers: Failover[] = []
 

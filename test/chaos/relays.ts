@@ -1,5 +1,6 @@
 import { type AnswerCounts, countAnswers } from './attempts.ts'
 import type { Broker } from './broker.ts'
+import { bundle } from './bundle.ts'
 import { type Child, startChild } from './child-process.ts'
 import type { Departure } from './duplicates.ts'
 import { type FaultLog, wallTime } from './faults.ts'
@@ -51,8 +52,6 @@ export interface RelaysParts {
   readonly say: (line: string) => void
 }
 
-const program = new URL('./relay-process.ts', import.meta.url)
-
 /**
  * In turn, so that relays which read and publish in other portions take over from each other. These options have their old
  * names, because the first release knows no others.
@@ -63,7 +62,10 @@ const portions = [
   { maxRun: 100, findLimit: 50, maxInFlight: 1000 },
 ] as const
 
-export function createRelays(options: FixtureOptions, parts: RelaysParts): Relays {
+export async function createRelays(options: FixtureOptions, parts: RelaysParts): Promise<Relays> {
+  const source = new URL('./relay-process.ts', import.meta.url)
+  const versions = [undefined, ...parts.releasedCores]
+  const programs = await Promise.all(versions.map((version) => bundle(source, version?.entry)))
   const { broker, faults, say } = parts
   const children = new Map<string, Child<ToRelay>>()
   /** When each one started to work. */
@@ -110,14 +112,13 @@ export function createRelays(options: FixtureOptions, parts: RelaysParts): Relay
     }
     const skewMs = options.skewMs[number % Math.max(1, options.skewMs.length)] ?? 0
     const skew = skewMs === 0 ? [] : ['--import', new URL(`./skew-clock.mjs?ms=${skewMs}`, import.meta.url).href]
-    const versions = [undefined, ...parts.releasedCores]
     // Each round starts one version later, or a version would always get the same portions.
-    const released = versions[(number + Math.floor(number / versions.length)) % versions.length]
+    const turn = (number + Math.floor(number / versions.length)) % versions.length
+    const [released, program = source] = [versions[turn], programs[turn]]
     if (released !== undefined) say(`${name} is of release ${released.commit}`)
     const child = startChild<ToRelay>(program, orders, (news) => hear(child, news as FromRelay), [
       '--expose-gc',
       ...skew,
-      ...(released?.nodeOptions ?? []),
     ])
     children.set(name, child)
     void child.ended.then((how) => {

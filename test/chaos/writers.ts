@@ -1,3 +1,4 @@
+import { bundle } from './bundle.ts'
 import { type Child, startChild } from './child-process.ts'
 import type { FaultLog } from './faults.ts'
 import type { FixtureOptions } from './fixture-options.ts'
@@ -24,12 +25,11 @@ export interface Writers {
   end(): Promise<void>
 }
 
-const program = new URL('./writer-process.ts', import.meta.url)
-
-export function createWriters(
+export async function createWriters(
   options: FixtureOptions,
   parts: { databaseUrl: string; random: Random; faults: FaultLog },
-): Writers {
+): Promise<Writers> {
+  const program = await bundle(new URL('./writer-process.ts', import.meta.url))
   const ledger = createLedger()
   const children = new Map<string, Child<{ kind: 'stop' }>>()
   const unexpected: string[] = []

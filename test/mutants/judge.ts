@@ -8,7 +8,7 @@ export interface Verdict {
   readonly by: string
 }
 
-// Vitest's report has stacks, not errors: that of a timeout is this, and those of a poll and of a promise have no class.
+// These are stacks: that of a timeout is this, and those of a poll and of a promise have no class.
 const timedOut = /^Error: STACK_TRACE_ERROR/
 const expectation = /^(AssertionError\b|Error: expected |Error: promise resolved )/
 

@@ -9,7 +9,7 @@ import { faultsOf, judge } from './judge.ts'
 import { controlOf, misplaced, type Mutant } from './mutant.ts'
 import { readMutantOptions } from './mutant-options.ts'
 import { printResults, type Result } from './report.ts'
-import { runTests } from './run-tests.ts'
+import { openRunner, type Runner } from './run-tests.ts'
 import { copyWorkingTree, type WorkingCopy } from './working-copy.ts'
 
 // `npm run nightly -- mutants`: makes one line of the engine wrong at a time and shows which test fails. Progress goes to stderr, a
@@ -40,40 +40,48 @@ function refuse(faults: readonly string[]): void {
   if (faults.length > 0) process.exitCode ??= 1
 }
 
+interface Bench {
+  readonly copy: WorkingCopy
+  readonly runner: Runner
+  /** The file of its last mutant, which the runner has compiled. */
+  changed?: string
+}
+
 /** The unchanged engine must pass, or a failure proves nothing about a mutant. */
-async function passesUnchanged(copy: WorkingCopy): Promise<boolean> {
+async function passesUnchanged({ runner }: Bench): Promise<boolean> {
   const tests = mutants.flatMap((mutant) => [mutant.test, controlOf(mutant) ?? mutant.test])
   say(`the tests of ${mutants.length} mutants without any`)
-  const faults = faultsOf(tests, await runTests(copy.folder, tests, interrupted.signal))
+  const faults = faultsOf(tests, await runner.run(tests))
   if (isInterrupted()) return false
   refuse(faults)
   return faults.length === 0
 }
 
-async function play(mutant: Mutant, copy: WorkingCopy): Promise<Result> {
+async function play(mutant: Mutant, bench: Bench): Promise<Result> {
   const start = performance.now()
-  const takeOut = await copy.put(mutant)
+  const takeOut = await bench.copy.put(mutant)
   const control = controlOf(mutant)
   const tests = control === undefined ? [mutant.test] : [mutant.test, control]
-  const verdict = judge(mutant, await runTests(copy.folder, tests, interrupted.signal))
+  const verdict = judge(mutant, await bench.runner.run(tests, [mutant.file, bench.changed ?? mutant.file]))
   await takeOut()
+  bench.changed = mutant.file
   return { mutant: mutant.name, ...verdict, seconds: Math.round((performance.now() - start) / 100) / 10 }
 }
 
 /** Runs one mutant at a time in each copy, and returns the results in the order of the catalogue. */
-async function playAll(copies: readonly WorkingCopy[]): Promise<Result[]> {
+async function playAll(benches: readonly Bench[]): Promise<Result[]> {
   const results: Result[] = []
   const left = [...mutants.entries()]
-  const worker = async (copy: WorkingCopy): Promise<void> => {
+  const worker = async (bench: Bench): Promise<void> => {
     for (let next = left.shift(); next !== undefined && !isInterrupted(); next = left.shift()) {
       const [index, mutant] = next
-      const result = await play(mutant, copy)
+      const result = await play(mutant, bench)
       if (isInterrupted()) return
       results[index] = result
       say(`${result.fate.padEnd(8)} ${mutant.name}: ${result.by}`)
     }
   }
-  await Promise.all(copies.map(worker))
+  await Promise.all(benches.map(worker))
   return results
 }
 
@@ -84,9 +92,11 @@ async function run(disposal: Disposal): Promise<void> {
   })
   refuse(misplacements)
   if (misplacements.length > 0) return
-  const made: WorkingCopy[] = []
-  for (let number = 0; number < Math.min(options.workers, mutants.length); number++)
-    made.push(disposal.use(await copyWorkingTree(root)))
+  const made: Bench[] = []
+  for (let number = 0; number < Math.min(options.workers, mutants.length); number++) {
+    const copy = disposal.use(await copyWorkingTree(root))
+    made.push({ copy, runner: disposal.use(await openRunner(copy.folder, interrupted.signal)) })
+  }
   const [first] = made
   if (first === undefined || !(await passesUnchanged(first))) return
   const results = await playAll(made)

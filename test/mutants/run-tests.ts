@@ -1,8 +1,6 @@
-import { spawn } from 'node:child_process'
-import { readFile, rm } from 'node:fs/promises'
+import { once } from 'node:events'
 import { join } from 'node:path'
-import { text } from 'node:stream/consumers'
-import { guardProcess, releaseProcess } from '@inorder/harness'
+import { createVitest, type TestRunResult, type TestSpecification } from 'vitest/node'
 import type { NamedTest } from './mutant.ts'
 
 /** One test that ran. */
@@ -20,43 +18,37 @@ export interface TestRun {
   readonly problem: string | undefined
 }
 
-/** The used parts of vitest's JSON report. */
-interface Report {
-  readonly testResults: readonly {
-    readonly name: string
-    readonly message: string
-    readonly assertionResults: readonly {
-      readonly fullName: string
-      readonly status: string
-      readonly failureMessages: readonly string[] | null
-    }[]
-  }[]
+/** One vitest for a copy of the repository. It keeps its servers and compiled files, which cost more than most tests. */
+export interface Runner extends AsyncDisposable {
+  /** Runs only the named tests, in new processes. `changed` has the files that differ from the last run. */
+  run(tests: readonly NamedTest[], changed?: readonly string[]): Promise<TestRun>
 }
 
-/** Longer than any file of the catalogue takes, even if every test times out. */
-const longestRunMs = 300_000
+/** Longer than all files of the catalogue take, even if every test times out. */
+const longestRunMs = 600_000
 
-/** Runs only the named tests in a copy of the repository. */
-export async function runTests(folder: string, tests: readonly NamedTest[], signal: AbortSignal): Promise<TestRun> {
-  const files = [...new Set(tests.map(({ file }) => file))]
-  const report = join(folder, 'report.json')
-  await rm(report, { force: true })
-  const output = await runVitest(
-    folder,
-    [
-      ...['unit', 'integration', 'release'].map((project) => `--project=${project}`),
-      `--testNamePattern=${tests.map(({ title }) => patternOf(title)).join('|')}`,
-      // Many mutants make their test hang. Without a mutant, each test has to pass in this time too.
-      '--testTimeout=30000',
-      '--reporter=json',
-      `--outputFile=${report}`,
-      ...files,
-    ],
-    signal,
-  )
-  const written = await readFile(report, 'utf8').catch(() => undefined)
-  if (written === undefined) return { tests: [], problem: output.trim().split('\n').slice(-5).join('\n') }
-  return readReport(JSON.parse(written) as Report, folder)
+export async function openRunner(folder: string, signal: AbortSignal): Promise<Runner> {
+  const vitest = await createVitest('test', {
+    root: folder,
+    watch: false,
+    project: ['unit', 'integration', 'release'],
+    // Many mutants make their test hang. Without a mutant, each test has to pass in this time too.
+    testTimeout: 30_000,
+    reporters: [{}],
+  })
+  await vitest.standalone()
+  const all = await vitest.globTestSpecifications()
+  return {
+    async run(tests, changed = []) {
+      for (const file of changed) vitest.invalidateFile(join(folder, file))
+      vitest.setGlobalTestNamePattern(tests.map(({ title }) => patternOf(title)).join('|'))
+      const files = all.filter(({ moduleId }) => tests.some(({ file }) => moduleId === join(folder, file)))
+      const ended = AbortSignal.any([signal, AbortSignal.timeout(longestRunMs)])
+      const cut = once(ended, 'abort').then(() => ({ tests: [], problem: String(ended.reason) }))
+      return Promise.race([vitest.runTestSpecifications(files).then((result) => readResult(result, files)), cut])
+    },
+    [Symbol.asyncDispose]: () => vitest.close(),
+  }
 }
 
 /** Matches a title of the source, with any value in place of a placeholder. */
@@ -64,44 +56,17 @@ export function patternOf(title: string): string {
   return title.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/%[sdifjoO#]/g, '.*')
 }
 
-function readReport({ testResults }: Report, folder: string): TestRun {
-  const tests = testResults.flatMap(({ name, assertionResults }) =>
-    assertionResults
-      .filter(({ status }) => status === 'passed' || status === 'failed')
-      .map(({ fullName, status, failureMessages }) => ({
-        file: name.slice(folder.length + 1),
-        name: fullName,
-        passed: status === 'passed',
-        errors: failureMessages ?? [],
-      })),
+/** The result also has the files of earlier runs. */
+function readResult({ testModules }: TestRunResult, files: readonly TestSpecification[]): TestRun {
+  const modules = testModules.filter(({ moduleId }) => files.some((file) => file.moduleId === moduleId))
+  const tests = modules.flatMap(({ relativeModuleId: file, children }) =>
+    [...children.allTests('passed'), ...children.allTests('failed')].map((test) => ({
+      file,
+      name: test.fullName.replaceAll(' > ', ' '),
+      passed: test.ok(),
+      errors: (test.result().errors ?? []).map(({ stack, message }) => stack ?? message),
+    })),
   )
-  const messages = testResults.filter(({ message }) => message !== '').map(({ message }) => message)
+  const messages = modules.flatMap((module) => module.errors()).map(({ message }) => message)
   return { tests, problem: messages.length === 0 ? undefined : messages.join('\n') }
-}
-
-async function runVitest(folder: string, args: readonly string[], signal: AbortSignal): Promise<string> {
-  const vitest = join(folder, 'node_modules/vitest/vitest.mjs')
-  const child = spawn(process.execPath, [vitest, 'run', ...args], {
-    cwd: folder,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, INORDER_TALLY_FD: undefined },
-  })
-  const { pid } = child
-  // It ends its servers when it is interrupted, and they end it when this process has ended.
-  if (pid !== undefined) guardProcess(pid, 'SIGTERM')
-  const end = (): void => void child.kill('SIGTERM')
-  const timer = setTimeout(end, longestRunMs)
-  signal.addEventListener('abort', end)
-  const ended = new Promise<void>((resolve, reject) => {
-    child.on('error', reject)
-    child.on('close', () => resolve())
-  })
-  try {
-    const [output, errors] = await Promise.all([text(child.stdout), text(child.stderr), ended])
-    return `${output}${errors}`
-  } finally {
-    clearTimeout(timer)
-    signal.removeEventListener('abort', end)
-    if (pid !== undefined) releaseProcess(pid)
-  }
 }

@@ -1,6 +1,6 @@
-import { cp, lstat, mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { cp, lstat, mkdir, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join, relative, sep } from 'node:path'
+import { createServerFolder } from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { type Mutant, mutate } from './mutant.ts'
 
@@ -13,7 +13,7 @@ export interface WorkingCopy extends AsyncDisposable {
 
 /** Copies our own files, and links the installed packages. */
 export async function copyWorkingTree(root: string): Promise<WorkingCopy> {
-  const folder = await mkdtemp(join(await realpath(tmpdir()), 'inorder-mutants-'))
+  const folder = await realpath(createServerFolder('copy').path)
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true })
   try {
     const files = ownFiles(root)

@@ -47,7 +47,7 @@ export async function runDeployments(plan: DeploymentsPlan, program: Program) {
   const db = new pg.Pool({ connectionString: databaseUrl, max: 2 }).on('error', () => undefined)
   await using _db = { [Symbol.asyncDispose]: () => db.end() }
   await createTables(db)
-  await using consumers = createConsumers({ databaseUrl, broker: realBroker.address, seed, ...timing }, say)
+  await using consumers = await createConsumers({ databaseUrl, broker: realBroker.address, seed, ...timing }, say)
   const { until, noting, unexpected } = createSteps(plan.standstillMs, program)
   const lifetimes = new Map<Replica, Lifetime>()
   const nextEnd = deal(fixture.random, ['stopped', 'stopped', 'killed'] as const)

@@ -52,7 +52,7 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
   await using _db = { [Symbol.asyncDispose]: () => db.end() }
   await createTables(db)
   const orders = { databaseUrl, broker: realBroker.address, seed, ...timing }
-  await using consumers = createConsumers(orders, say)
+  await using consumers = await createConsumers(orders, say)
   const { until, noting, unexpected } = createSteps(standstillMs, { say, signal })
 
   async function flow(ended: AbortSignal): Promise<void> {

@@ -1,4 +1,5 @@
 import type { BrokerAddress } from '../broker-address.ts'
+import { bundle } from '../bundle.ts'
 import { type Child, startChild } from '../child-process.ts'
 import { isReplacedPublisher } from '../relays.ts'
 
@@ -58,15 +59,14 @@ export interface Consumers extends AsyncDisposable {
   stop(replica: Replica): Promise<void>
 }
 
-const program = new URL('./consumer-process.ts', import.meta.url)
-
 /** Replicas take turns, so that those with and without shared transactions take over from each other. */
 const eventsPerTransaction = (number: number): number => (number % 2 === 0 ? 10 : 1)
 
-export function createConsumers(
+export async function createConsumers(
   orders: Omit<ConsumerOrders, 'name' | 'eventsPerTransaction' | keyof Version>,
   say: (line: string) => void,
-): Consumers {
+): Promise<Consumers> {
+  const program = await bundle(new URL('./consumer-process.ts', import.meta.url))
   const running = new Set<Replica>()
   /** How a replica is expected to end. */
   const ends = new Map<Replica, string>()

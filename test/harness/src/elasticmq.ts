@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { javaClassPath, type JavaLibrary, javaProgram } from './java-library.ts'
+import { javaClassPath, type JavaLibrary, javaProgram, quickJava } from './java-library.ts'
 import { type OwnServer, startServer } from './own-server.ts'
 
 export const elasticMqLibrary: JavaLibrary = {
@@ -24,7 +24,7 @@ export async function startElasticMq(): Promise<ElasticMqServer> {
     command(folder, port) {
       const file = join(folder, 'elasticmq.conf')
       writeFileSync(file, configurationOf(port))
-      const memory = ['-Xms64m', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
+      const memory = ['-Xms64m', '-Xmx256m', ...quickJava]
       return { program, args: [...memory, `-Dconfig.file=${file}`, '-cp', classPath, 'org.elasticmq.server.Main'] }
     },
     async answers(_, port) {

@@ -21,6 +21,7 @@ export {
   startSentinel,
 } from './redis.ts'
 export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
+export { createServerFolder } from './server-folder.ts'
 export { type StandbyOptions, type StandbyServer, startStandby } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'
 export { type Runtime, runtimeProgram } from './runtimes.ts'

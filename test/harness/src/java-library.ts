@@ -43,3 +43,6 @@ function projectOf(artifacts: readonly string[]): string {
 <groupId>local</groupId><artifactId>servers</artifactId><version>1</version>
 <dependencies>${dependencies.join('')}</dependencies></project>`
 }
+
+/** Options for a program that lives for minutes on few cores. */
+export const quickJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { firstAnswer } from './first-answer.ts'
 import { freePort } from './free-port.ts'
-import { javaClassPath, type JavaLibrary, javaProgram } from './java-library.ts'
+import { javaClassPath, type JavaLibrary, javaProgram, quickJava } from './java-library.ts'
 import { createSecuredListeners, type SecuredListeners } from './kafka-security.ts'
 import { type OwnServer, startServer } from './own-server.ts'
 
@@ -95,7 +95,7 @@ async function format(
   // The port of the broker is not known yet and does not go into what is written.
   writeFileSync(propertiesIn(folder), propertiesOf(folder, 9092, member, {}))
   writeFileSync(loggingIn(folder), logging)
-  const tool = ['-Xmx128m', '-cp', classPath, 'kafka.tools.StorageTool', 'format']
+  const tool = ['-Xmx128m', ...quickJava, '-cp', classPath, 'kafka.tools.StorageTool', 'format']
   const users = member.secured?.formatArguments ?? []
   await promisify(execFile)(program, [...tool, '-t', member.clusterId, '-c', propertiesIn(folder), ...users])
 }
@@ -111,8 +111,7 @@ function serverArguments(classPath: string, folder: string): string[] {
   return [
     '-Xms128m',
     '-Xmx256m',
-    '-XX:+UseSerialGC',
-    '-XX:TieredStopAtLevel=1',
+    ...quickJava,
     `-Dlog4j2.configurationFile=${loggingIn(folder)}`,
     '-cp',
     classPath,
