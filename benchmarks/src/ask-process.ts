@@ -14,7 +14,10 @@ export async function openProcess<Question extends object, Answer>(
   orders: object = {},
 ): Promise<AskedProcess<Question, Answer>> {
   let hear: (answer: Answer) => void = () => undefined
-  const child = startChild<Question>(program, { ...orders, name }, (answer) => hear(answer as Answer), [...process.execArgv, ...nodeOptions])
+  const child = startChild<Question>(program, { ...orders, name }, (answer) => hear(answer as Answer), [
+    ...process.execArgv,
+    ...nodeOptions,
+  ])
   await child.started
   return {
     ask: (question) =>

@@ -36,13 +36,17 @@ function inPlace(core: string | undefined): Plugin {
     setup(plugin) {
       plugin.onResolve({ filter: /^[^./]/ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
         if (pluginData === true) return undefined
-        if (path === '@inorder/core' && core !== undefined && !importer.includes('/packages/relay-')) return { path: fileURLToPath(core) }
+        if (path === '@inorder/core' && core !== undefined && !importer.includes('/packages/relay-'))
+          return { path: fileURLToPath(core) }
         const found = await plugin.resolve(path, { kind, resolveDir, pluginData: true })
         return found.path.includes('node_modules') ? { path: pathToFileURL(found.path).href, external: true } : found
       })
       plugin.onLoad({ filter: /\/test\/.*\.ts$/ }, async ({ path }) => {
         const source = await readFile(path, 'utf8')
-        return { contents: source.replaceAll(/\bimport\.meta\.url\b/g, JSON.stringify(pathToFileURL(path))), loader: 'ts' }
+        return {
+          contents: source.replaceAll(/\bimport\.meta\.url\b/g, JSON.stringify(pathToFileURL(path))),
+          loader: 'ts',
+        }
       })
     },
   }

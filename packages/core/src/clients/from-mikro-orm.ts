@@ -31,6 +31,7 @@ type AnyVersion = Omit<MikroOrmEntityManager, 'getKnex'>
 interface Internals {
   getKnex?(): { readonly client: unknown }
   fork?(): unknown
+  flush(): Promise<void>
   setTransactionContext(context: object): void
   getConnection(): { getNativeClient?(): Promise<unknown> }
   readonly config: { get(name: 'pool' | 'driverOptions'): { readonly max?: number } | undefined }
@@ -76,6 +77,8 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
     async transaction(db, work) {
       const pool = own.getKnex === undefined ? await poolOf(db).catch(() => undefined) : undefined
       if (pool !== undefined) reclaimEnded(pool)
+      // A flush in a savepoint also writes the earlier changes. MikroORM would take them for saved after its rollback.
+      if (transactionOf(db) !== undefined) await internalsOf(db).flush()
       return libraryTransaction(beginner(db, 'transactional'), { calls, work, guard, check, driver })
     },
     connect: async () => (own.getKnex === undefined ? connectPg(await poolOf(em)) : connectKnex(own.getKnex())),

@@ -1,7 +1,7 @@
 import { OutboxError } from '../contract/errors.ts'
-import { refuseEnded } from '../contract/handle.ts'
+import { behindHandle, refuseEnded } from '../contract/handle.ts'
 import type { SqlClient, SqlConnector } from '../contract/sql-client.ts'
-import { guardPrisma, guardPrismaSavepoint } from './guard-prisma.ts'
+import { withPrismaHandle } from './guard-prisma.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
@@ -49,9 +49,20 @@ export function fromPrisma<P extends PrismaDb>(
       refuseEnded(tx)
       return guardedSession(textQuery(tx), calls)
     },
-    transaction(db, work) {
-      const guard = (db as { readonly $connect?: unknown }).$connect === undefined ? guardPrismaSavepoint : guardPrisma
-      return libraryTransaction(beginner(db, '$transaction'), { calls, work, guard, check })
+    async transaction(db, work) {
+      let isClosed = false
+      const isOutermost = (db as { readonly $connect?: unknown }).$connect !== undefined
+      try {
+        return await libraryTransaction(beginner(db, '$transaction'), {
+          calls,
+          // The savepoint of one of our handles is guarded already.
+          work: (tx: PrismaTransactionOf<P>) =>
+            behindHandle(tx) === tx ? withPrismaHandle(tx, { calls }, work, { isClosed: () => isClosed }) : work(tx),
+          check,
+        })
+      } finally {
+        isClosed = isOutermost
+      }
     },
     saysConnectionLost,
     saysRolledBack: (error) => isExpiry(error instanceof OutboxError ? error.cause : error),

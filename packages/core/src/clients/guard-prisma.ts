@@ -1,75 +1,106 @@
 import { AsyncResource } from 'node:async_hooks'
 import { resultOf } from '../contract/handle.ts'
-import { type Guard, handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
+import { handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
 
 type Call = (...given: unknown[]) => unknown
 
-/** For each query in flight, a function that reports it in the context of its caller. */
-type InFlight = Set<() => void>
+/**
+ * The queries of one transaction that have started and not ended, each with a function that reports it in the context of its
+ * caller. Prisma sends a query some time after its start, and may need many statements for it.
+ */
+type InFlight = Map<Promise<unknown>, () => void>
 
-/** Prisma refuses statements after the end of a transaction, with an error that applications know. */
-export const guardPrisma: Guard = (tx, scope) =>
-  guardCalls(withSavepoints(tx, scope), { ...scope, isOver: () => false })
+/**
+ * Runs `work` with a handle for `tx`, and then waits for the queries that it has started. Prisma would send their remaining
+ * statements after the ROLLBACK, where they commit. Its client of pg is out of reach, so the handle guards whole queries.
+ *
+ * @param isClosed true once Prisma itself refuses queries, with an error that applications know
+ */
+export async function withPrismaHandle<Tx extends object, T>(
+  tx: Tx,
+  outer: Pick<Scope, 'calls'> & Partial<Scope>,
+  work: (handle: Tx) => T | PromiseLike<T>,
+  { inFlight = new Map(), isClosed }: { readonly inFlight?: InFlight; readonly isClosed?: () => boolean } = {},
+): Promise<T> {
+  const earlier = new Set(inFlight.keys())
+  try {
+    return await inScope(outer, (scope) => {
+      const ofQueries = { ...scope, isOver: () => scope.isOver() && isClosed?.() !== true }
+      const handle = handleOf(tx, scope, savepointsOf(tx, scope, inFlight))
+      return resultOf(work(guardQueries(handle, (query) => start(query, ofQueries, inFlight))))
+    })
+  } finally {
+    await Promise.allSettled([...inFlight.keys()].filter((query) => !earlier.has(query)))
+  }
+}
 
-/** A savepoint of Prisma does not notice its end. */
-export const guardPrismaSavepoint: Guard = (tx, scope) => guardCalls(withSavepoints(tx, scope), scope)
-
-const inFlightOf = new WeakMap<Scope['watched'], InFlight>()
-
-function withSavepoints<Tx extends object>(tx: Tx, scope: Scope): Tx {
-  const real = tx as { $transaction?: Call }
-  if (real.$transaction === undefined) return tx
-  const nested = (work: Call) => (inner: object) =>
-    inScope(scope, (own) => resultOf(work(guardPrismaSavepoint(inner, own))))
-  return handleOf(tx, scope, {
+function savepointsOf(tx: { $transaction?: Call }, scope: Scope, inFlight: InFlight): object {
+  if (tx.$transaction === undefined) return {}
+  const begin = (work: Call, ...rest: unknown[]): unknown =>
+    tx.$transaction?.((inner: object) => withPrismaHandle(inner, scope, work, { inFlight }), ...rest)
+  return {
     $transaction: (work: unknown, ...rest: unknown[]) =>
       sendGuarded(undefined, scope, () => {
-        // Prisma sends a query some time after its start, and may need several statements. They can follow the SAVEPOINT.
-        for (const report of inFlightOf.get(scope.watched) ?? []) report()
-        return real.$transaction?.(typeof work === 'function' ? nested(work as Call) : work, ...rest)
+        for (const report of inFlight.values()) report()
+        if (typeof work === 'function') return begin(work as Call, ...rest)
+        // Prisma would run an array in a transaction of its own, on another connection.
+        return Array.isArray(work) && work.every(isQuery) ? begin(() => inTurn(work)) : tx.$transaction?.(work, ...rest)
       }),
-  })
+  }
 }
 
-/** The client of pg is out of reach. So this guards the methods of `tx` and of its models, and the queries that they return. */
-function guardCalls<Tx extends object>(tx: Tx, scope: Scope): Tx {
-  function member(value: unknown, name: string | symbol, levels: number): unknown {
-    if (typeof name === 'symbol' || name.startsWith('_') || name === 'constructor') return value
-    const isGuarded = typeof value === 'function' || (levels > 0 && typeof value === 'object' && value !== null)
-    return isGuarded ? guarded(value, levels - 1) : value
-  }
-  const guarded = <T extends object>(owner: T, levels: number): T =>
-    new Proxy(owner, {
-      get: (target, name, receiver) => member(Reflect.get(target, name, receiver), name, levels),
-      apply(method, self, given) {
-        const result = sendGuarded(undefined, scope, () => Reflect.apply(method as Call, self, given))
-        return isQuery(result) ? guardQuery(result) : result
-      },
-    })
-  /** A query starts with its `then`. Its other methods make queries for relations. */
-  function guardQuery(query: PromiseLike<unknown>): unknown {
-    let started: Promise<unknown> | undefined
-    return new Proxy(query, {
-      get(target, name, receiver) {
-        if (name !== 'then' && name !== 'catch' && name !== 'finally')
-          return member(Reflect.get(target, name, receiver), name, 0)
-        return (...given: unknown[]) => (started ??= start(query, scope))[name](...(given as []))
-      },
-    })
-  }
-  return guarded(tx, 1)
+async function inTurn(queries: readonly PromiseLike<unknown>[]): Promise<unknown[]> {
+  const results = []
+  for (const query of queries) results.push(await query)
+  return results
 }
 
-const isQuery = (value: unknown): value is PromiseLike<unknown> =>
-  (value as { readonly [Symbol.toStringTag]?: unknown } | null | undefined)?.[Symbol.toStringTag] === 'PrismaPromise'
+function start(query: PromiseLike<unknown>, scope: Scope, inFlight: InFlight): Promise<unknown> {
+  const started = Promise.resolve(sendGuarded(undefined, scope, () => query.then((result) => result)))
+  const forget = (): boolean => inFlight.delete(started)
+  inFlight.set(
+    started,
+    AsyncResource.bind(() => scope.watched.onStatement?.()),
+  )
+  started.then(forget, forget)
+  return started
+}
 
-async function start(query: PromiseLike<unknown>, scope: Scope): Promise<unknown> {
-  const inFlight = inFlightOf.get(scope.watched) ?? new Set()
-  const report = AsyncResource.bind(() => scope.watched.onStatement?.())
-  inFlightOf.set(scope.watched, inFlight.add(report))
-  try {
-    return await sendGuarded(undefined, scope, () => query.then((result) => result))
-  } finally {
-    inFlight.delete(report)
+/** Passes the queries of `tx` and of its models to `begin`, when they are first awaited. */
+function guardQueries<Tx extends object>(tx: Tx, begin: (query: PromiseLike<unknown>) => Promise<unknown>): Tx {
+  const proxies = new WeakMap<object, object>()
+  const traps: ProxyHandler<object> = {
+    get(target, name, receiver) {
+      const value: unknown = Reflect.get(target, name, receiver)
+      if (typeof name === 'symbol' || name.startsWith('_') || name === 'constructor' || !makesQueries(value))
+        return value
+      if (!proxies.has(value)) proxies.set(value, new Proxy(value, handler))
+      return proxies.get(value)
+    },
+    apply(method, self, given) {
+      const query: unknown = Reflect.apply(method as Call, self, given)
+      if (!isQuery(query)) return query
+      let started: Promise<unknown> | undefined
+      return new Proxy(query, {
+        // Its other methods make the queries of relations.
+        get: (target, name, receiver): unknown =>
+          name === 'then' || name === 'catch' || name === 'finally'
+            ? (...listeners: []) => (started ??= begin(query))[name](...listeners)
+            : traps.get?.(target, name, receiver),
+      })
+    },
   }
+  // Prisma's errors show the line of the caller, and skip the methods of proxies to find it.
+  const handler = new Proxy(traps, {})
+  return new Proxy<Tx>(tx, handler)
+}
+
+/** A method, a model, or the `$parent` of an extended client. Other objects of an extension may not work behind a proxy. */
+function makesQueries(value: unknown): value is object {
+  const { findMany, $queryRawUnsafe } = (value ?? {}) as Record<string, unknown>
+  return [value, findMany, $queryRawUnsafe].some((each) => typeof each === 'function')
+}
+
+function isQuery(value: unknown): value is PromiseLike<unknown> {
+  return (value as Partial<Promise<unknown>> | null | undefined)?.[Symbol.toStringTag] === 'PrismaPromise'
 }

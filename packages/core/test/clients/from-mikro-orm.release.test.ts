@@ -4,7 +4,7 @@ import type { SqlEntityManager } from '@mikro-orm/postgresql'
 import * as newer from 'mikro-orm-postgresql-7'
 import { fromMikroOrm } from '../../src/clients/from-mikro-orm.ts'
 import { clientPromises } from './client-promises.ts'
-import { consume, event, type Library, openShop, type Shop } from './library.ts'
+import { consume, event, type Library, openShop, orderIds, type Shop } from './library.ts'
 
 interface Account {
   id: number
@@ -73,6 +73,21 @@ for (const [name, { EntitySchema, MikroORM }, quiet] of [
         'unique',
       )
       expect(await shop.take()).toEqual({ orders: 1, events: 1 })
+    })
+
+    it('keeps what was not flushed before a savepoint that fails, and nothing of that savepoint', async () => {
+      await shop.outbox.transaction((shop.library.db as SqlEntityManager).fork(), async (tx) => {
+        inside(tx).create(orders, { id: 1 })
+        const savepoint = shop.outbox.transaction(tx, async (inner) => {
+          inside(inner).create(orders, { id: 2 })
+          await inside(inner).flush()
+          inside(inner).create(orders, { id: 3 })
+          throw new Error('no stock')
+        })
+        await expect(savepoint).rejects.toThrow('no stock')
+      })
+      expect(await orderIds(shop)).toEqual([1])
+      await shop.take()
     })
 
     it('shares its entities with the entity manager of a writer', async () => {

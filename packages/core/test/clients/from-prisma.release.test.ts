@@ -5,7 +5,7 @@ import { fromPg } from '../../src/clients/from-pg.ts'
 import { fromPrisma } from '../../src/clients/from-prisma.ts'
 import { clientPromises } from './client-promises.ts'
 import { generatePrisma, type PrismaClient, type Transaction } from './generated-prisma.ts'
-import { consume, event, type Library, openShop, patientPool, type Shop } from './library.ts'
+import { consume, event, type Library, openShop, orderIds, patientPool, type Shop } from './library.ts'
 
 const prisma = await generatePrisma()
 afterAll(() => prisma[Symbol.asyncDispose]())
@@ -48,6 +48,66 @@ clientPromises(
     return Promise.resolve(libraryOf(db, patientPool(url, max)))
   },
 )
+
+describe('Prisma: the queries of a transaction', () => {
+  const reason = new Error('no stock')
+  let shop: Shop
+  beforeAll(async () => {
+    shop = await openShop((url, max) =>
+      Promise.resolve(
+        libraryOf(prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) }), patientPool(url, max)),
+      ),
+    )
+    await shop.admin.query('create table lines (id int primary key, "orderId" bigint)')
+  })
+  afterAll(() => shop[Symbol.asyncDispose]())
+  afterEach(() => shop.take())
+
+  const create = (tx: unknown, id: bigint) => inside(tx).orders.create({ data: { id } })
+  const failing: Record<string, (tx: unknown) => Promise<unknown>> = {
+    async 'an array of $transaction'(tx) {
+      await inside(tx).$transaction([create(tx, 1n), create(tx, 2n)])
+      throw reason
+    },
+    'a nested write that is still in flight'(tx) {
+      const connectOrCreate = Array.from({ length: 20 }, (_, id) => ({ where: { id }, create: { id } }))
+      const written = inside(tx).orders.create({ data: { id: 1n, lines: { connectOrCreate } } })
+      steps.push(written)
+      const missing = inside(tx).orders.findUniqueOrThrow({ where: { id: 9n } })
+      return Promise.all([written, missing]).catch(() => Promise.reject(reason))
+    },
+  }
+  const steps: PromiseLike<unknown>[] = []
+
+  describe.each(Object.entries(failing))('%s', (_, work) => {
+    it.each(['transaction', 'savepoint'])('is undone with its %s', async (level) => {
+      async function fail(db: unknown): Promise<void> {
+        await expect(shop.outbox.transaction(db, work)).rejects.toBe(reason)
+        await Promise.allSettled(steps)
+      }
+      await (level === 'savepoint' ? shop.outbox.transaction(shop.library.db, fail) : fail(shop.library.db))
+      expect(await orderIds(shop)).toEqual([])
+      expect((await shop.admin.query('delete from lines')).rowCount).toBe(0)
+    })
+  })
+
+  it("keep the caller's line in their errors, and Prisma's code after the end", async () => {
+    const kept = await shop.outbox.transaction(shop.library.db, (tx) => Promise.resolve(tx))
+    await expect(async () => create(kept, 1n)).rejects.toMatchObject({
+      code: 'P2028',
+      message: expect.stringContaining('from-prisma.release.test.ts:') as string,
+    })
+  })
+
+  it('leave the objects of an extension as they are', async () => {
+    const $prices = new Map([[1, 2]])
+    await shop.outbox.transaction((shop.library.db as PrismaClient).$extends({ client: { $prices } }), (tx) => {
+      expect(Reflect.get(inside(tx), '$prices')).toBe($prices)
+      expect(inside(tx).orders === inside(tx).orders).toBe(true)
+      return Promise.resolve()
+    })
+  })
+})
 
 describe('Prisma: a transaction that has expired', () => {
   // Long enough for the order, which is written before.

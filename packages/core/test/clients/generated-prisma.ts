@@ -9,7 +9,12 @@ import type { ITXClientDenyList } from '@prisma/client/runtime/client'
 
 /** What of a generated client is used here, in the types that Prisma gives every one. */
 export interface PrismaClient {
-  readonly orders: { create(input: { readonly data: { readonly id: bigint } }): PromiseLike<{ readonly id: bigint }> }
+  readonly orders: {
+    create(input: {
+      readonly data: { readonly id: bigint; readonly lines?: object }
+    }): PromiseLike<{ readonly id: bigint }>
+    findUniqueOrThrow(input: object): PromiseLike<unknown>
+  }
   $transaction<P extends PromiseLike<unknown>[]>(steps: [...P], options?: { isolationLevel?: string }): Promise<unknown>
   $transaction<R>(work: (tx: Transaction) => Promise<R>, options?: { maxWait?: number; timeout?: number }): Promise<R>
   $queryRawUnsafe<T = unknown>(query: string, ...values: unknown[]): PromiseLike<T>
@@ -38,7 +43,13 @@ datasource db {
   provider = "postgresql"
 }
 model orders {
-  id BigInt @id
+  id    BigInt  @id
+  lines lines[]
+}
+model lines {
+  id      Int    @id
+  orderId BigInt
+  order   orders @relation(fields: [orderId], references: [id])
 }
 `
 
