@@ -1,16 +1,20 @@
 // `npm run nightly` is the release run, for a commit that has passed `.ci/run`. `npm run nightly -- PART` runs one part, with its
 // options.
+import { readdirSync } from 'node:fs'
 import { runParts } from './run-parts.mjs'
 
+const kafka = 'packages/relay-kafka/test'
+/** The conformance suite and the unit tests cover both clients in every run. */
+const onOneClient = readdirSync(new URL(`../${kafka}`, import.meta.url))
+  .filter((file) => /(?<!unit|conformance)\.test\.ts$/.test(file))
+  .map((file) => `${kafka}/${file}`)
+
+// The longest part comes last, so that the others report early.
 runParts('nightly', {
   checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'] },
   released: {
     does: "the latest release's own tests against today's sources",
     run: ['test/releases/released-tests.ts'],
-  },
-  tests: {
-    does: 'every *.release.test.ts, and the SQL on PostgreSQL 14',
-    run: ['tools/test.mjs', '--project=release*'],
   },
   mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
   scripts: {
@@ -20,10 +24,14 @@ runParts('nightly', {
   },
   kafka: {
     does: 'the tests of the Kafka adapter, with its second client',
-    run: ['tools/test.mjs', 'packages/relay-kafka/test', '--exclude=**/conformance.test.ts'],
+    run: ['tools/test.mjs', ...onOneClient],
     env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
   },
   'node-24': { does: 'npm test on Node 24', run: ['tools/test-on-node-24.ts'] },
+  tests: {
+    does: 'every *.release.test.ts, and the SQL on PostgreSQL 14',
+    run: ['tools/test.mjs', '--project=release*'],
+  },
   effects: {
     does: 'on request: the full campaign from commit to effect: -- effects redis',
     run: ['test/chaos/chaos.ts', 'effects'],

@@ -16,7 +16,7 @@ export function readMutantOptions(args: readonly string[], names: readonly strin
   return new Command('npm run nightly -- mutants')
     .description('Makes one line of the engine wrong at a time, in a copy, and shows which test fails.')
     .option('--only <name>', 'this mutant; may be given several times', known, [])
-    .option('--workers <n>', 'mutants at a time', whole, 3)
+    .option('--workers <n>', 'mutants at a time', whole, 4)
     .option('--json', 'one JSON object as the last line', false)
     .addHelpText('after', `\nMutants:\n${names.map((name) => `  ${name}`).join('\n')}`)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))

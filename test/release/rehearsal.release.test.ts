@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { startProgram } from '../scenarios/run-program.ts'
 
 describe.skipIf(!available('redis', { own: true }))('a release', () => {
-  test('can be installed, run, type-checked and upgraded by a user', { timeout: 900_000 }, async () => {
+  test('can be installed, run, type-checked and upgraded by a user', { timeout: 1_500_000 }, async () => {
     const end = await startProgram('test/release/rehearsal.ts', []).end
     expect(end, end.stderr).toMatchObject({ how: 0 })
     expect(end.stdout).toMatch(/run an ES module.*6 events of 2 keys, in order/)

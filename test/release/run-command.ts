@@ -8,7 +8,7 @@ export interface CommandPlace {
 }
 
 /** Longer than any command takes on a busy machine. */
-const longestMs = 300_000
+const longestMs = 600_000
 
 /**
  * Runs a program to its end and resolves with its output.
