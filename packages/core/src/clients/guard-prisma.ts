@@ -85,7 +85,8 @@ function guardQueries<Tx extends object>(tx: Tx, begin: (query: PromiseLike<unkn
         // Its other methods make the queries of relations.
         get: (target, name, receiver): unknown =>
           name === 'then' || name === 'catch' || name === 'finally'
-            ? (...listeners: []) => (started ??= begin(query))[name](...listeners)
+            ? (...listeners: unknown[]) =>
+                (Promise.prototype[name] as Call).apply((started ??= begin(query)), listeners)
             : traps.get?.(target, name, receiver),
       })
     },

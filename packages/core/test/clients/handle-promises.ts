@@ -115,7 +115,9 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
             throw new Error('no')
           })
           await opened.opened
-          await (step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : (built ?? shop.library.insertOrder(tx, 1)))
+          await Promise.resolve(
+            step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : (built ?? shop.library.insertOrder(tx, 1)),
+          )
           written.open()
           await savepoint.catch(() => undefined)
         })
