@@ -16,7 +16,11 @@ runParts('nightly', {
     does: "the latest release's own tests against today's sources",
     run: ['test/releases/released-tests.ts'],
   },
-  mutants: { does: 'makes one line of the engine wrong at a time; a test must fail', run: ['test/mutants/mutants.ts'] },
+  mutants: {
+    does: 'makes one line of the engine wrong at a time; a test must fail',
+    run: ['test/mutants/mutants.ts'],
+    hasOptions: true,
+  },
   scripts: {
     does: 'checks relays against a model with random scripts, for 3 minutes',
     run: ['tools/test.mjs', 'packages/core/test/random-scripts/model'],
@@ -35,11 +39,13 @@ runParts('nightly', {
   effects: {
     does: 'on request: the full campaign from commit to effect: -- effects redis',
     run: ['test/chaos/chaos.ts', 'effects'],
+    hasOptions: true,
     onRequest: true,
   },
   deployments: {
     does: 'on request: the full campaign that deploys and rolls back versions of a consumer',
     run: ['test/chaos/chaos.ts', 'deployments'],
+    hasOptions: true,
     onRequest: true,
   },
   newcomer: {

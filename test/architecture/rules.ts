@@ -26,11 +26,17 @@ const CAPITALS = /^([A-Z]+(_[A-Z]+)*(\.md)?|Dockerfile)$/
 const SAYS_NOTHING = /^(utils?|helpers?|common|misc|jobs?|tasks?|managers?|services?|data|infos?)$/
 const SAYS_NOTHING_ALONE = /^(types?|lib|libs|shared|constants|functions)$/
 
+/** The places of vitest.config.ts, and the samples that other tests run. */
+const IN_A_TIER =
+  /^(packages\/[^/]+\/test|test|examples|benchmarks\/test|docs\/samples)\/[^.]+(\.unit|\.release)?\.test\.ts$/
+
 export const nameFaults: Rule = (path) => {
   const faults: string[] = []
   const folders = dirname(path) === '.' ? [] : dirname(path).split('/')
   const file = basename(path)
   if (!KEBAB.test(file) && !CAPITALS.test(file)) faults.push(`${path}: a file is named in kebab-case`)
+  if (/\.(spec|tests?)\.[cm]?[jt]sx?$/.test(file) && !IN_A_TIER.test(path))
+    faults.push(`${path}: a test is in a test folder, and ends in .unit.test.ts, .test.ts or .release.test.ts`)
   for (const part of [...folders, file]) {
     const name = part.replace(/^\./, '').split('.')[0] ?? ''
     const empty = SAYS_NOTHING_ALONE.test(name) || name.split('-').some((word) => SAYS_NOTHING.test(word))

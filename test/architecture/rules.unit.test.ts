@@ -46,6 +46,10 @@ describe('the name rule', () => {
     'src/test-helpers.ts',
     'src/types.ts',
     'lib/lane.ts',
+    'test/lane.spec.ts',
+    'test/lane.tests.ts',
+    'test/lane.releas.test.ts',
+    'packages/core/src/lane.test.ts',
   ])('reports %s', (path) => {
     expect(nameFaults(path, '')).not.toEqual([])
   })
@@ -58,7 +62,7 @@ describe('the name rule', () => {
     'LICENSE',
     '.github/PULL_REQUEST_TEMPLATE.md',
     '.gitignore',
-    'a.unit.test.ts',
+    'test/a.unit.test.ts',
   ])('accepts %s', (path) => {
     expect(nameFaults(path, '')).toEqual([])
   })

@@ -43,7 +43,7 @@ function exportsOf(folder: string): [string, string][] {
   })
 }
 
-/** An export, its members, and the words that they can be. */
+/** An export, its members, the words that they can be, and the numbers of arguments that they take. */
 function partsOf(checker: ts.TypeChecker, symbol: ts.Symbol, name: string): [string, string][] {
   const type = checker.getDeclaredTypeOfSymbol(symbol)
   const variants = (of: ts.Type): ts.Type[] => (of.isUnion() ? of.types : [of])
@@ -57,9 +57,20 @@ function partsOf(checker: ts.TypeChecker, symbol: ts.Symbol, name: string): [str
   const names = members.flatMap((member) => [
     `${name}.${member.name}`,
     ...kinds(checker.getTypeOfSymbol(member), `${name}.${member.name}`),
+    ...callsOf(checker.getTypeOfSymbol(member), `${name}.${member.name}`),
   ])
-  const parts = [name, ...kinds(type, name), ...names].map((part): [string, string] => [part, 'present'])
+  const parts = [name, ...kinds(type, name), ...callsOf(checker.getTypeOfSymbol(symbol), name), ...names].map(
+    (part): [string, string] => [part, 'present'],
+  )
   if (!symbol.name.endsWith('Options')) return parts
   const required = members.filter(({ flags }) => !(flags & ts.SymbolFlags.Optional)).map((member) => member.name)
   return [...parts, [`required members of ${name}`, required.sort().join(', ')]]
+}
+
+function callsOf(type: ts.Type, name: string): string[] {
+  return [...type.getCallSignatures(), ...type.getConstructSignatures()].flatMap((signature) => {
+    const parameters = (signature.declaration as ts.SignatureDeclaration | undefined)?.parameters ?? []
+    const least = parameters.filter((each) => (each.questionToken ?? each.dotDotDotToken) === undefined).length
+    return Array.from({ length: parameters.length - least + 1 }, (_, more) => `${name} with ${least + more} arguments`)
+  })
 }

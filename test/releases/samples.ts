@@ -14,6 +14,9 @@ insert into outbox.failures select id, now(), 0, 10, 'relay-1', 'rejected', last
 insert into outbox.relays (id, relay_group, host, pid, version, expires_at) values ('relay-1', 'default', 'host', 1, '1.0.0', now() + interval '1 hour');
 insert into outbox.group_topics values ('default', null)`
 
+/** Enough keys that some belong to a second relay. */
+export const unsentSql = `insert into outbox.events (topic, key, payload) select 'news', 'key-' || n, '{}' from generate_series(1, 40) n`
+
 /** They run in this order, with --json. */
 export const commandLines: Readonly<Record<'onEmpty' | 'onFilled', readonly string[]>> = {
   onEmpty: [
@@ -38,6 +41,7 @@ export const commandLines: Readonly<Record<'onEmpty' | 'onFilled', readonly stri
     ...['ordering show', 'migrate status', 'health', 'health --strict', 'top --once', 'doctor --all'],
     'resume --topic bills --yes',
     'resume --topic orders --yes',
+    ...['failed requeue 5 --dry-run', 'failed discard 5 --dry-run', 'failed recover --dry-run'],
     'requeue 5 --dry-run',
     'requeue 5 --yes',
     'requeue 99 --yes',
@@ -48,6 +52,8 @@ export const commandLines: Readonly<Record<'onEmpty' | 'onFilled', readonly stri
     'purge --dry-run',
     'purge --yes',
     'audit',
+    'tail --since 2020-01-01T00:00:00Z --key recent',
+    'dashboard --port 0',
   ],
 }
 

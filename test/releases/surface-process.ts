@@ -10,7 +10,8 @@ import type { Command } from 'commander'
 import pg from 'pg'
 import type * as Cli from '../../packages/cli/src/run.ts'
 import type * as Dashboards from '../../packages/dashboard/src/index.ts'
-import { commandLines, fillSql, pages } from './samples.ts'
+import { effectiveDefaults } from './effective-defaults.ts'
+import { commandLines, fillSql, pages, unsentSql } from './samples.ts'
 import { fieldsOf } from './surface.ts'
 
 // Uses the packages of a folder on an empty database, and prints their surface as JSON. Arguments: the folder and the URL.
@@ -19,19 +20,19 @@ const [folder = '', url = ''] = process.argv.slice(2)
 const urlOf = (path: string): string => pathToFileURL(join(folder, 'packages', path)).href
 const core = (await import(urlOf('core/src/index.ts'))) as typeof Core
 const cli = (await import(urlOf('cli/src/run.ts'))) as typeof Cli
-const { readRelayOptions } = (await import(urlOf('core/src/options.ts'))) as {
-  readRelayOptions: (given: Core.RelayOptions) => object
-}
 const { createDashboard } = (await import(urlOf('dashboard/src/index.ts'))) as typeof Dashboards
 const { metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
-const { memoryBroker, memoryPublisher } = (await import(urlOf('relay-memory/src/index.ts'))) as typeof Memory
+const { memoryBroker, memoryPublisher, memoryReceiver } = (await import(
+  urlOf('relay-memory/src/index.ts')
+)) as typeof Memory
 
 const surface = new Map<string, string>()
 const pool = new pg.Pool({ connectionString: url })
 const client = core.fromPg(pool)
-const cwd = await mkdtemp(join(tmpdir(), 'inorder-surface-'))
+const place = await mkdtemp(join(tmpdir(), 'inorder-surface-'))
+let cwd = place
 // The search for a configuration ends there.
-await mkdir(join(cwd, '.git'))
+await mkdir(join(place, '.git'))
 
 function ioOf(write: (text: string | Uint8Array) => unknown, signal: AbortSignal): Parameters<typeof cli.run>[1] {
   const env = { DATABASE_URL: url }
@@ -43,20 +44,27 @@ function noteFlags(command: Command, path: string): void {
   for (const option of command.options) {
     const name = `flag ${option.long ?? ''} of ${path}`
     surface.set(name, option.required ? 'with a value' : 'without a value')
+    if (option.variadic) surface.set(`${name} with a list`, 'present')
     if (option.defaultValue !== undefined) surface.set(`default of ${name}`, JSON.stringify(option.defaultValue))
     for (const choice of option.argChoices ?? []) surface.set(`${name} as ${choice}`, 'present')
   }
   for (const each of command.commands) noteFlags(each, `${path} ${each.name()}`)
 }
 
-async function noteAnswer(line: string): Promise<void> {
+async function noteAnswer(line: string): Promise<unknown[]> {
   let output = ''
-  const io = ioOf((text) => (output += String(text)), AbortSignal.timeout(60_000))
+  const interrupt = new AbortController()
+  function write(text: string | Uint8Array): void {
+    output += String(text)
+    if (/^(tail|dashboard)/.test(line)) interrupt.abort(new Error('SIGINT'))
+  }
+  const io = ioOf(write, AbortSignal.any([interrupt.signal, AbortSignal.timeout(60_000)]))
   surface.set(`exit code of inorder ${line}`, String(await cli.run([...line.split(' '), '--json'], io)))
   const objects = output.split('\n').flatMap((text) => (text === '' ? [] : [JSON.parse(text) as unknown]))
   // Findings of the doctor also depend on what other tests do on the server.
   for (const [path, value] of objects.flatMap((each) => fieldsOf(each, `JSON of inorder ${line}: `)))
     if (!line.startsWith('doctor') || !/\.(evidence|fix)\b/.test(path)) surface.set(path, value)
+  return objects
 }
 
 async function noteRoutes(): Promise<void> {
@@ -68,25 +76,52 @@ async function noteRoutes(): Promise<void> {
     )
 }
 
+async function writeConfig(http: object): Promise<void> {
+  const config = `import { memoryBroker, memoryPublisher } from '${urlOf('relay-memory/src/index.ts')}'
+export default {
+  http: ${JSON.stringify(http)},
+  relay: { publisher: memoryPublisher(memoryBroker()) },
+  reader: { name: 'empty', empties: false, async *read() {} },
+}`
+  // Node keeps a module by its path.
+  cwd = await mkdtemp(join(place, 'project-'))
+  await writeFile(join(cwd, 'inorder.config.mjs'), config)
+}
+
 async function noteProbes(): Promise<void> {
   const port = await freePort()
-  const config = `import { memoryBroker, memoryPublisher } from '${urlOf('relay-memory/src/index.ts')}'
-export default { http: { host: '127.0.0.1', port: ${port} }, relay: { publisher: memoryPublisher(memoryBroker()) } }`
-  await writeFile(join(cwd, 'inorder.config.mjs'), config)
+  await writeConfig({ host: '127.0.0.1', port })
+  await pool.query(unsentSql)
   const stop = new AbortController()
   const ended = cli.run(
     ['relay', 'run'],
     ioOf(() => undefined, stop.signal),
   )
-  const ask = async (route: string): Promise<number> => (await fetch(`http://127.0.0.1:${port}${route}`)).status
-  const ready = async (): Promise<void> => {
-    if ((await ask('/readyz')) !== 200) throw new Error('The route /readyz of inorder relay run does not answer 200.')
+  const ask = (route: string): Promise<Response> => fetch(`http://127.0.0.1:${port}${route}`)
+  const metrics = async (): Promise<string> => (await ask('/metrics')).text()
+  const working = async (): Promise<void> => {
+    if (!(await ask('/readyz')).ok) throw new Error('The route /readyz of inorder relay run does not answer 200.')
+    if (!(await metrics()).includes('"acknowledged"')) throw new Error('/metrics counts no acknowledged event.')
   }
-  await until(ready, { timeoutMs: 30_000 })
-  for (const route of ['/livez', '/metrics'])
-    surface.set(`route ${route} of inorder relay run`, String(await ask(route)))
+  await until(working, { timeoutMs: 30_000 })
+  for (const route of ['/livez', '/readyz']) {
+    const answer = await ask(route)
+    surface.set(`route ${route} of inorder relay run`, String(answer.status))
+    for (const [path, value] of fieldsOf(await answer.json(), `JSON of ${route}: `)) surface.set(path, value)
+  }
+  surface.set('labels on /metrics that metricNames lacks', undeclaredLabels(await metrics()).join(', '))
   stop.abort(new Error('SIGTERM'))
   surface.set('exit code of inorder relay run', String(await ended))
+}
+
+function undeclaredLabels(text: string): string[] {
+  const found = Object.values(metricNames).flatMap(({ prometheus, labels }) =>
+    [...text.matchAll(new RegExp(`^${prometheus}(?:_count)?\\{.*`, 'gm'))]
+      .flatMap(([line]) => line.match(/\w+(?==")/g) ?? [])
+      .filter((label) => !label.startsWith('otel_') && !(labels as readonly string[]).includes(label))
+      .map((label) => `${label} of ${prometheus}`),
+  )
+  return [...new Set(found)].sort()
 }
 
 async function noteSchema(): Promise<void> {
@@ -112,16 +147,22 @@ for (const { prometheus, kind, unit, labels } of Object.values(metricNames)) {
   surface.set(`metric ${prometheus}`, `${kind} of ${unit}`)
   for (const label of labels) surface.set(`label ${label} of ${prometheus}`, 'present')
 }
-// Also the defaults that the code computes, which the page of options knows only from comments.
-for (const [name, value] of Object.entries(readRelayOptions({ publisher: memoryPublisher(memoryBroker()) })))
-  if (['number', 'string', 'boolean'].includes(typeof value)) surface.set(`setting ${name} of a relay`, String(value))
+const broker = memoryBroker()
+const parts = { publisher: memoryPublisher(broker), receiver: memoryReceiver(broker) }
+// A small pool would lower the concurrency of a consumer.
+const large = core.fromPg(new pg.Pool({ connectionString: url, max: 100 }))
+for (const [name, value] of await effectiveDefaults(urlOf, large, parts)) surface.set(name, value)
 
 for (const line of commandLines.onEmpty) await noteAnswer(line)
 await noteSchema()
 await pool.query(fillSql)
 await noteRoutes()
 for (const line of commandLines.onFilled) await noteAnswer(line)
+await writeConfig({ port: 9464 })
+await noteAnswer('verify')
+const [plan] = (await noteAnswer('relay run --dry-run')) as { http?: string }[]
+surface.set('default of http.host', String(plan?.http))
 await noteProbes()
 await pool.end()
-await rm(cwd, { recursive: true })
+await rm(place, { recursive: true })
 console.log(JSON.stringify(Object.fromEntries(surface)))

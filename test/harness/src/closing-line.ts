@@ -4,7 +4,8 @@ import { closingText, type Tally } from '../../../tools/closing-text.mjs'
 
 /**
  * Ends a run with the closing line and the right exit code. A failure outside any test (an uncaught error, a file that
- * does not load, a global setup that throws) counts as one failed. With INORDER_TALLY_FD the tally goes to that file
+ * does not load, a global setup that throws) counts as one failed, and so does a run without a test.
+ * With INORDER_TALLY_FD the tally goes to that file
  * descriptor instead: tools/test.mjs reads it, and prints the line even when this process is killed.
  */
 export function closingLine(): Reporter {
@@ -14,7 +15,7 @@ export function closingLine(): Reporter {
     onInit() {
       // The exit event is the last moment: vitest prints its own summary after onTestRunEnd.
       process.once('exit', (code) => {
-        if (tally.failed === 0 && (code !== 0 || !finished)) tally.failed = 1
+        if (tally.failed === 0 && (code !== 0 || !finished || tally.passed === 0)) tally.failed = 1
         if (tally.failed > 0) process.exitCode = code === 0 ? 1 : code
         const pipe = process.env.INORDER_TALLY_FD
         if (pipe === undefined) console.log(closingText(tally))

@@ -67,6 +67,11 @@ test('failed tests, uncaught errors, files that do not load and hooks that throw
   expect(run).toEqual({ last: 'Tests: 2 passed, 4 failed, 1 skipped', code: 1 })
 })
 
+test('a run that skips every test counts as failed', { timeout: 120_000 }, async () => {
+  const run = await runVitest('skipped', { 'a.case.ts': lines("test.skipIf(true)('skipped', () => undefined)") })
+  expect(run).toEqual({ last: 'Tests: 0 passed, 1 failed, 1 skipped', code: 1 })
+})
+
 test('a global setup that throws counts as failed', { timeout: 120_000 }, async () => {
   const files = { 'a.case.ts': lines(pass), 'setup.ts': "export const setup = () => { throw new Error('no server') }" }
   const run = await runVitest('setup', files, "globalSetup: ['./setup.ts']")

@@ -5,6 +5,7 @@ import type { Context } from '../command.ts'
 import { hasInboxName } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { brokerOf } from './environment-publisher.ts'
+import { defaultHost } from './http-routes.ts'
 import { relayVariables } from './variables.ts'
 
 export interface Planned {
@@ -33,7 +34,7 @@ export async function dryRun(context: Context, { relay, schemas, dashboard }: Pl
     ...Object.fromEntries(
       Object.entries(others).filter(([, value]) => !['function', 'undefined'].includes(typeof value)),
     ),
-    ...(http && { http: `${http.host ?? '0.0.0.0'}:${http.port}` }),
+    ...(http && { http: `${http.host ?? defaultHost}:${http.port}` }),
     ...(dashboard !== undefined && { dashboard }),
   }
   // JSON would turn Infinity into null.

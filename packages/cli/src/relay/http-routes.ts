@@ -24,8 +24,10 @@ export function probeAnswer(probe: Probe): Answer {
   return { status: probe.ok ? 200 : 503, contentType: 'application/json', body: `${JSON.stringify(probe)}\n` }
 }
 
+export const defaultHost = '0.0.0.0'
+
 /** Answers GET and HEAD of the routes. @throws CliError when it cannot listen there. */
-export async function listen({ port, host = '0.0.0.0' }: HttpAddress, routes: Routes): Promise<HttpServer> {
+export async function listen({ port, host = defaultHost }: HttpAddress, routes: Routes): Promise<HttpServer> {
   const server = createServer((request, response) => {
     void respond(request, response, routes)
   })
