@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, realpath, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -27,14 +27,18 @@ export interface ReleasedCore extends AsyncDisposable {
   readonly nodeOptions: readonly string[]
 }
 
-export async function extractReleasedCore(commit: string): Promise<ReleasedCore> {
-  const folder = await mkdtemp(join(tmpdir(), 'inorder-released-'))
-  const archive = join(folder, 'core.tar')
+/** Writes these paths of a commit to a new folder, or all of its files. */
+export async function extractCommit(commit: string, ...paths: readonly string[]): Promise<string> {
+  const folder = await mkdtemp(join(await realpath(tmpdir()), 'inorder-released-'))
+  const archive = join(folder, 'release.tar')
   const run = promisify(execFile)
-  await run('git', ['archive', '-o', archive, commit, 'packages/core/src', 'packages/core/package.json'], {
-    cwd: repository,
-  })
+  await run('git', ['archive', '-o', archive, commit, ...paths], { cwd: repository })
   await run('tar', ['-xf', archive, '-C', folder])
+  return folder
+}
+
+export async function extractReleasedCore(commit: string): Promise<ReleasedCore> {
+  const folder = await extractCommit(commit, 'packages/core/src', 'packages/core/package.json')
   const entry = pathToFileURL(join(folder, 'packages/core/src/index.ts')).href
   const replacement = String(new URLSearchParams({ from: '@inorder/core', to: entry }))
   return {

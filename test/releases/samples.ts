@@ -41,7 +41,7 @@ export const commandLines: Readonly<Record<'onEmpty' | 'onFilled', readonly stri
     ...['ordering show', 'migrate status', 'health', 'health --strict', 'top --once', 'doctor --all'],
     'resume --topic bills --yes',
     'resume --topic orders --yes',
-    ...['failed requeue 5 --dry-run', 'failed discard 5 --dry-run', 'failed recover --dry-run'],
+    ...['failed requeue 5 --dry-run', 'failed discard 5 --dry-run', 'failed recover none --dry-run'],
     'requeue 5 --dry-run',
     'requeue 5 --yes',
     'requeue 99 --yes',
