@@ -82,7 +82,10 @@ function refuse(request: Request, callback: Callback | undefined, { calls }: Sco
   if (request.destroy === undefined) return request
   // A stream would wait for the server, which it never reached.
   Object.assign(request, { handleError: ignore, _destroy: (cause: unknown, done: Callback) => done(cause) })
-  return request.destroy(error)
+  if (request.writableEnded === undefined) return request.destroy(error)
+  // The `pipeline` of Node 24 replaces the error of a destination that is already destroyed.
+  process.nextTick(() => request.destroy?.(error))
+  return request
 }
 
 /** Frees the connection from a request that is still open. Its reader or writer gets the error. */
