@@ -29,7 +29,7 @@ export async function bundle(program: URL, core?: string): Promise<URL> {
   return pathToFileURL(join(outdir, 'main.mjs'))
 }
 
-/** Installed packages stay where they are, and each file of the tests keeps its own `import.meta.url`. */
+/** Installed packages stay where they are, and each source keeps its own `import.meta.url`. */
 function inPlace(core: string | undefined): Plugin {
   return {
     name: 'in-place',
@@ -41,7 +41,7 @@ function inPlace(core: string | undefined): Plugin {
         const found = await plugin.resolve(path, { kind, resolveDir, pluginData: true })
         return found.path.includes('node_modules') ? { path: pathToFileURL(found.path).href, external: true } : found
       })
-      plugin.onLoad({ filter: /\/test\/.*\.ts$/ }, async ({ path }) => {
+      plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
         const source = await readFile(path, 'utf8')
         return {
           contents: source.replaceAll(/\bimport\.meta\.url\b/g, JSON.stringify(pathToFileURL(path))),
