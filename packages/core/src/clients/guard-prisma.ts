@@ -43,7 +43,7 @@ function savepointsOf(tx: { $transaction?: Call }, scope: Scope, inFlight: InFli
       sendGuarded(undefined, scope, () => {
         for (const report of inFlight.values()) report()
         if (typeof work === 'function') return begin(work as Call, ...rest)
-        // Prisma would run an array in a transaction of its own, on another connection.
+        // Prisma would run an array in a separate transaction, on another connection.
         return Array.isArray(work) && work.every(isQuery) ? begin(() => inTurn(work)) : tx.$transaction?.(work, ...rest)
       }),
   }
