@@ -118,7 +118,7 @@ function undeclaredLabels(text: string): string[] {
   const found = Object.values(metricNames).flatMap(({ prometheus, labels }) =>
     [...text.matchAll(new RegExp(`^${prometheus}(?:_count)?\\{.*`, 'gm'))]
       .flatMap(([line]) => line.match(/\w+(?==")/g) ?? [])
-      .filter((label) => !label.startsWith('otel_') && !(labels as readonly string[]).includes(label))
+      .filter((label) => !label.startsWith('otel_') && !labels.includes(label))
       .map((label) => `${label} of ${prometheus}`),
   )
   return [...new Set(found)].sort()
