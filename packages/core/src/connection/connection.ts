@@ -27,16 +27,15 @@ export const answerMs = 1000
 /** @throws what `explainConnection` returns, as do the statements of the connection. */
 export async function openConnection(client: SqlConnector, options: ConnectionOptions): Promise<Connection> {
   const { timeoutMs, signal, afterOutage } = options
-  let silence: Error | undefined
+  let silence: unknown
 
   async function inTime<T>(during: ErrorContext['during'], start: () => Promise<T>, ms: number): Promise<T> {
     signal?.throwIfAborted()
     try {
-      if (silence !== undefined) throw silence
+      if (silence !== undefined) throw silence as Error
       const answer = await within(signal === undefined ? start() : orAbort(start(), signal), ms)
       if (answer !== late) return answer
-      const what = during === 'login' ? 'no connection was opened or became free' : 'it did not answer'
-      silence = new Error(`${what} within ${String(ms)} ms`)
+      silence = silenceError(during, ms, afterOutage)
       throw silence
     } catch (error) {
       signal?.throwIfAborted()
@@ -72,6 +71,12 @@ export async function withConnection<T>(
   } finally {
     await connection.close()
   }
+}
+
+/** The error of a wait that has reached its deadline. */
+export function silenceError(during: ErrorContext['during'], ms: number, afterOutage?: string): unknown {
+  const what = during === 'login' ? 'no connection was opened or became free' : 'it did not answer'
+  return explainConnection(new Error(`${what} within ${String(ms)} ms`), { during, afterOutage })
 }
 
 async function close(connection: SqlConnection): Promise<void> {

@@ -17,6 +17,13 @@ interface Taken {
 /** One for the search for work, and one for the relays. */
 const leastOfMany = 2
 
+/** For a client without a limit. */
+const usualOfMany = 9
+
+export function fixedReservation(connections: number): Reservation {
+  return { connections, release: () => undefined }
+}
+
 /** The connections of one relay: for polls, outcomes, large payloads and its lease. */
 export const sessionsOfARelay = 4
 
@@ -29,8 +36,9 @@ const reservations = new WeakMap<object, Set<Taken>>()
  *
  * @throws OutboxError OPTIONS_INVALID if too few are left.
  */
-export function reserveConnections(client: SqlConnector, max: number, user: 'relays' | 'relayMany'): Reservation {
-  const { pool = client } = client
+export function reserveConnections(client: SqlConnector, user: 'relays' | 'relayMany'): Reservation {
+  const { pool = client, maxSessions: max = Infinity } = client
+  if (max === Infinity) return fixedReservation(user === 'relayMany' ? usualOfMany : Infinity)
   const others = reservations.get(pool) ?? new Set()
   const all = Math.max(1, max - Math.ceil(max / 5))
   const least = user === 'relayMany' ? leastOfMany : 1

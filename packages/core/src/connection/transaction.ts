@@ -2,9 +2,9 @@ import type { SqlConnection, Statement } from '../contract/sql-client.ts'
 import { statementTimeoutStatement } from '../storage/statement-timeout.ts'
 
 /** READ COMMITTED whatever the default is: an older snapshot would miss later commits. */
-export const beginStatement: Statement = { text: 'begin isolation level read committed', values: [] }
-export const commitStatement: Statement = { text: 'commit', values: [] }
-export const rollbackStatement: Statement = { text: 'rollback', values: [] }
+const beginStatement: Statement = { text: 'begin isolation level read committed', values: [] }
+const commitStatement: Statement = { text: 'commit', values: [] }
+const rollbackStatement: Statement = { text: 'rollback', values: [] }
 
 const beginReadOnly: Statement = { text: 'begin isolation level repeatable read, read only', values: [] }
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { within } from '../connection/pace.ts'
-import { shareOf } from '../connection/shared-pool.ts'
+import { Session } from '../connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { wireNames } from '../contract/event.ts'
 import type { EventSchemas } from '../contract/event-registry.ts'
@@ -16,7 +16,6 @@ import { Log } from '../relay/log.ts'
 import { errorText } from '../relay/publish/error-text.ts'
 import { createRelay, leftToStop } from '../relay/relay.ts'
 import type { RelayHealth } from '../relay/relay-health.ts'
-import { createSession } from '../relay/sessions/session.ts'
 import { leastSessions, requireSessions } from '../relay/sessions/sessions.ts'
 import { createWaker, type Waker } from '../relay/sessions/waker.ts'
 import { namesOf } from '../storage/names.ts'
@@ -216,7 +215,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   function prepare(): Running {
     const halt = new AbortController()
     const waker = createWaker(client, names, sender)
-    const session = createSession(shareOf(client, 'work'), { timeoutMs: relaySettings.statementTimeoutMs })
+    const session = new Session({ client, timeoutMs: relaySettings.statementTimeoutMs })
     const receiving = createReceiving({
       name,
       receiver,

@@ -1,4 +1,4 @@
-import { shareOf } from '../connection/shared-pool.ts'
+import { Session } from '../connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
@@ -8,7 +8,6 @@ import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../co
 import { reasonOf } from '../contract/reason-of.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import { undecoded } from '../handlers/named-handlers.ts'
-import { createSession } from '../relay/sessions/session.ts'
 import { claimStatement, endClaimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
 import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
@@ -66,7 +65,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
   }
 
   async function endStuck(claimed: readonly unknown[]): Promise<void> {
-    const session = createSession(shareOf(client, 'work'), { timeoutMs })
+    const session = new Session({ client, timeoutMs })
     try {
       await session.run(endClaimStatement(claimed))
     } catch (error) {

@@ -1,8 +1,11 @@
 import type { SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
-import { pause } from '../connection/pace.ts'
-import { createSession } from '../relay/sessions/session.ts'
-import { lockedTablesStatement, readLockedTables } from '../storage/many/locked-tables.ts'
+import { silenceError } from '../connection/connection.ts'
+import { pause, within } from '../connection/pace.ts'
+import type { Borrower, Lender } from '../connection/pool.ts'
+import type { Lent } from '../connection/pooled-connection.ts'
+import { Session } from '../connection/session.ts'
+import { expectsLockTimeout, lockedTablesStatement, readLockedTables } from '../storage/many/locked-tables.ts'
 import type { Names, TableName } from '../storage/names.ts'
 
 /**
@@ -18,16 +21,17 @@ export interface LockWaits {
   look(session: SqlSession): Promise<void>
   /** The locked tables of an outbox, and since when it has any. */
   lockOf(names: Names): TableLock | undefined
-  /** Whether a statement would wait for a table. */
-  blocks(names: Names, statement: Statement): boolean
   isWaiting(names: Names): boolean
-  /** Calls `send` until no lock is in its way. After `closed` it calls without a wait, and `send` must reject. */
-  retry<T>(names: Names, statement: Statement, send: () => Promise<T | Unanswered>, closed: AbortSignal): Promise<T>
+  /** The pool for the relay of an outbox. It repeats a statement or a transaction until no lock is in its way. */
+  poolOf(names: Names): Lender
   close(): Promise<void>
 }
 
-/** The statement was not sent because `blocks` said so, or it reached the lock timeout. */
-export type Unanswered = 'blocked' | 'timed out'
+/** The statement was not sent because its table is locked, or it reached the lock timeout. */
+type Attempt<T> = { readonly answer: T } | 'blocked' | 'timed out'
+
+/** Stands for the statements of a transaction, which are not known before it runs. */
+const anyTransaction: Statement = { text: '', values: [] }
 
 interface TableLock {
   readonly tables: readonly TableName[]
@@ -48,9 +52,9 @@ const lookMs = 200
 /** Statements with fewer timeouts go first, so that a short lock is not queued behind long ones. The others take turns. */
 const manyTimeouts = 3
 
-export function createLockWaits(client: SqlConnector, onChange: () => void): LockWaits {
+export function createLockWaits(client: SqlConnector, pool: Lender, onChange: () => void): LockWaits {
   const stopped = new AbortController()
-  const ownSession = createSession(client, { timeoutMs: 5000 })
+  const ownSession = new Session({ client, timeoutMs: 5000 }, pool)
   const waiters = new Set<Waiter>()
   /** Timeouts in a row, by the text of the statement. */
   const timeouts = new WeakMap<Names, Map<string, number>>()
@@ -98,18 +102,22 @@ export function createLockWaits(client: SqlConnector, onChange: () => void): Loc
     watching = undefined
   }
 
-  function wait(names: Names, statement: Statement, closed: AbortSignal): Promise<Waiter> {
-    return new Promise((resolve) => {
-      const waiter: Waiter = { names, statement, resume }
-      function resume(): void {
-        waiters.delete(waiter)
-        closed.removeEventListener('abort', resume)
-        resolve(waiter)
-      }
-      waiters.add(waiter)
-      closed.addEventListener('abort', resume)
-      if (!blocks(names, statement)) resumeWaiters()
-    })
+  /** Resolves with whether this statement has the one turn for retries. */
+  async function wait(names: Names, statement: Statement, closed: AbortSignal, ms: number): Promise<boolean> {
+    let resolve: () => void
+    const resumed = new Promise<void>((given) => (resolve = given))
+    const waiter: Waiter = { names, statement, resume }
+    function resume(): void {
+      waiters.delete(waiter)
+      closed.removeEventListener('abort', resume)
+      resolve()
+    }
+    waiters.add(waiter)
+    closed.addEventListener('abort', resume)
+    if (!blocks(names, statement)) resumeWaiters()
+    await within(resumed, ms)
+    resume()
+    return waiter === retrying
   }
 
   function endRetry(): void {
@@ -123,30 +131,64 @@ export function createLockWaits(client: SqlConnector, onChange: () => void): Loc
     if (count === 1) onChange()
   }
 
+  async function attempt<T>(
+    names: Names,
+    statement: Statement,
+    connection: Lent,
+    work: (connection: Lent) => Promise<T>,
+  ): Promise<Attempt<T>> {
+    // The lock may have been found while this statement waited for a connection.
+    if (blocks(names, statement)) return 'blocked'
+    try {
+      return { answer: await work(connection) }
+    } catch (error) {
+      if (sqlFault(error) !== 'locked') throw error
+      // Before the next borrower gets this connection, and waits for a table of the same migration.
+      await look(connection)
+      if (expectsLockTimeout(statement)) throw error
+      return 'timed out'
+    }
+  }
+
+  async function retry<T>(
+    names: Names,
+    statement: Statement,
+    { closed, timeoutMs }: Borrower,
+    send: () => Promise<Attempt<T>>,
+  ): Promise<T> {
+    const endsAt = performance.now() + timeoutMs
+    for (;;) {
+      const leftMs = endsAt - performance.now()
+      if (leftMs <= 0) throw silenceError('statement', timeoutMs)
+      const mustWait = !closed.aborted && (blocks(names, statement) || timeoutsOf(names, statement) > 0)
+      const isRetry = mustWait && (await wait(names, statement, closed, leftMs))
+      const result = await send().catch((error: unknown) => {
+        if (isRetry) endRetry()
+        throw error
+      })
+      if (result === 'timed out') {
+        countTimeout(names, statement)
+        if (isRetry) void pause(restMs, stopped.signal).then(endRetry)
+        continue
+      }
+      if (isRetry) endRetry()
+      if (result === 'blocked') continue
+      timeouts.get(names)?.delete(statement.text)
+      return result.answer
+    }
+  }
+
   return {
     look,
-    blocks,
     lockOf: ({ schema }) => locked.get(schema),
     isWaiting: (names) => [...waiters].some((waiter) => waiter.names === names),
-    async retry(names, statement, send, closed) {
-      for (;;) {
-        const mustWait = !closed.aborted && (blocks(names, statement) || timeoutsOf(names, statement) > 0)
-        const isRetry = mustWait && (await wait(names, statement, closed)) === retrying
-        const answer = await send().catch((error: unknown) => {
-          if (isRetry) endRetry()
-          throw error
-        })
-        if (answer === 'timed out') {
-          countTimeout(names, statement)
-          if (isRetry) void pause(restMs, stopped.signal).then(endRetry)
-          continue
-        }
-        if (isRetry) endRetry()
-        if (answer === 'blocked') continue
-        timeouts.get(names)?.delete(statement.text)
-        return answer
-      }
-    },
+    poolOf: (names) => ({
+      lend: (borrower, work, statement = anyTransaction) =>
+        retry(names, statement, borrower, () =>
+          pool.lend(borrower, (connection) => attempt(names, statement, connection, work)),
+        ),
+      leave: (borrower) => pool.leave(borrower),
+    }),
     async close() {
       stopped.abort()
       await ownSession.close()

@@ -109,7 +109,8 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     const outbox = createServedOutbox({
       name,
       names,
-      client: database.clientOf(names),
+      client,
+      pool: database.poolOf(names),
       settings: settings.relayOf(name),
       budget: sharedBudget ?? newBudget(),
       log,

@@ -4,15 +4,16 @@ import type { RelaySettings } from '../options.ts'
 import { createPace, pause, retryPauseMs } from '../connection/pace.ts'
 import type { Names } from '../storage/names.ts'
 import { decide, isSearched } from './decide.ts'
+import { createLockWaits, lockTimeoutMs } from './lock-waits.ts'
+import { type Lender, Pool } from '../connection/pool.ts'
 import { reserveConnections } from '../connection/pool-budget.ts'
 import type { ServedOutbox } from './served-outbox.ts'
-import { shareConnections } from './shared-connections.ts'
 import { createWorkFinder } from './work-finder.ts'
 
 /** The outboxes of one database, which share its connections. */
 export interface ServedDatabase {
   /** For the relay of one of its outboxes. */
-  readonly clientOf: (names: Names) => SqlConnector
+  readonly poolOf: (names: Names) => Lender
   add(outbox: ServedOutbox): void
   /** Begins to stop its relay. */
   remove(outbox: ServedOutbox): void
@@ -26,8 +27,8 @@ const mostStarting = 8
 /** A shorter lock on a table of an idle outbox is not reported. A starting relay waits as long by default. */
 const longLockMs = 5000
 
-/** For clients without a limit. */
-const usualSessions = 9
+/** Each outbox has its own prepared statements, and 8 of a relay take about 1 MB of the server's memory. */
+const mostPrepared = 400
 
 export function serveDatabase(
   connector: SqlConnector,
@@ -39,13 +40,19 @@ export function serveDatabase(
   const leaving = new Set<Promise<void>>()
   const stopped = new AbortController()
   const pace = createPace()
-  const { maxSessions = Infinity } = connector
-  const reservation = maxSessions < Infinity ? reserveConnections(connector, maxSessions, 'relayMany') : undefined
-  // One is for the search.
-  const shared = shareConnections(connector, () => (reservation?.connections ?? usualSessions) - 1, pace.wake)
-  const { locks } = shared
+  const reservation = reserveConnections(connector, 'relayMany')
+  const ofRelays = {
+    // One is for the search.
+    get connections() {
+      return reservation.connections - 1
+    },
+    release: () => undefined,
+  }
+  const lockTimeout = { lock_timeout: String(lockTimeoutMs) }
+  const pool = new Pool({ reserve: () => ofRelays, settings: lockTimeout, mostPrepared, keepsUnused: true })
+  const locks = createLockWaits(connector, pool, pace.wake)
   const finder = createWorkFinder(connector, settings, locks, (channel, payload) => {
-    shared.notify(channel, payload)
+    pool.notify(channel, payload)
     for (const outbox of outboxes) {
       if (outbox.names.channel !== channel || outbox.phase === 'awake') continue
       outbox.wake()
@@ -97,7 +104,7 @@ export function serveDatabase(
         await search(now)
         failures = 0
         act(now)
-        await shared.closeUnused(idleMs)
+        await pool.closeUnused(idleMs)
         await pace.wait(settings.pollMaxMs)
       } catch {
         await pause(retryPauseMs(failures), stopped.signal)
@@ -113,7 +120,7 @@ export function serveDatabase(
   }
 
   return {
-    clientOf: shared.clientOf,
+    poolOf: (names) => locks.poolOf(names),
     add(outbox) {
       outboxes.add(outbox)
       pace.wake()
@@ -127,8 +134,8 @@ export function serveDatabase(
       for (const outbox of outboxes) remove(outbox, graceMs)
       await Promise.all(leaving)
       await locks.close()
-      await shared.close()
-      reservation?.release()
+      await pool.closeUnused(0)
+      reservation.release()
     },
   }
 }

@@ -1,3 +1,4 @@
+import type { Lender } from '../connection/pool.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
@@ -30,6 +31,7 @@ export interface ServedOutboxOptions {
   readonly name: string
   readonly names: Names
   readonly client: SqlConnector
+  readonly pool: Lender
   readonly settings: RelaySettings
   readonly budget: RateBudget
   readonly log: Log
@@ -38,7 +40,7 @@ export interface ServedOutboxOptions {
 }
 
 export function createServedOutbox(options: ServedOutboxOptions): ServedOutbox {
-  const { name, names, client, settings, budget, log, onFault } = options
+  const { name, names, client, pool, settings, budget, log, onFault } = options
   const relay = createRelay({
     client,
     names,
@@ -46,7 +48,7 @@ export function createServedOutbox(options: ServedOutboxOptions): ServedOutbox {
     log,
     onRunning: () => undefined,
     observe,
-    listed: { name, budget },
+    listed: { name, budget, pool },
   })
   let phase: OutboxActivity['phase'] = 'asleep'
   let hasWork = true

@@ -1,12 +1,12 @@
+import { Pool } from '../connection/pool.ts'
+import { fixedReservation } from '../connection/pool-budget.ts'
+import { Session } from '../connection/session.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import type { RelaySettings } from '../options.ts'
 import { purgeIntervalMs } from '../relay/outcomes/purger.ts'
-import { createSession } from '../relay/sessions/session.ts'
 import { findWorkStatement, readFoundWork, workSettings } from '../storage/many/find-work.ts'
 import type { Names } from '../storage/names.ts'
-import { listenStatement } from '../storage/wake.ts'
-import { withSettings } from './connection-settings.ts'
 import { lockTimeoutMs, type LockWaits } from './lock-waits.ts'
 
 /** Finds the outboxes of a database that need a relay, and listens for the wake-ups of all, on one connection. */
@@ -43,8 +43,6 @@ export function createWorkFinder(
   locks: LockWaits,
   onNotification: (channel: string, payload?: string) => void,
 ): WorkFinder {
-  let listening = new WeakSet<Names>()
-  const prepared = new Set<string>()
   /** The first transaction whose events may be unknown, where nothing was found. */
   const since = new WeakMap<Names, string>()
   /** Outboxes whose part of the statement was refused. They have no part in the next ones. */
@@ -54,28 +52,12 @@ export function createWorkFinder(
   const expired = new WeakMap<Names, { readonly oldest: string; readonly at: number }>()
   const briefly = rememberStatements()
   const thoroughly = purges ? rememberStatements(retainPublishedMs + purgeSlackMs(retainPublishedMs)) : briefly
-  let canListen = listen
+  let channels: readonly string[] = []
   let thoroughAt = 0
   let isThorough = false
-  const session = createSession(withSettings(client, { ...workSettings, lock_timeout: String(lockTimeoutMs) }), {
-    timeoutMs,
-    onConnect(connection) {
-      listening = new WeakSet()
-      prepared.clear()
-      canListen = listen && connection.onNotification !== undefined
-      if (canListen) connection.onNotification?.(onNotification)
-      return Promise.resolve()
-    },
-  })
-
-  async function listenTo(outboxes: readonly Names[]): Promise<void> {
-    for (const names of outboxes) {
-      if (!canListen || listening.has(names)) continue
-      await session.run(listenStatement(names.channel))
-      await session.run(listenStatement(names.slotsChannel))
-      listening.add(names)
-    }
-  }
+  const settings = { ...workSettings, lock_timeout: String(lockTimeoutMs) }
+  const pool = new Pool({ reserve: () => fixedReservation(1), settings, mostPrepared })
+  const session = new Session({ client, timeoutMs, channels: () => channels, onNotification }, pool)
 
   const isLocked = (names: Names): boolean => locks.lockOf(names)?.tables.includes('events') ?? false
 
@@ -103,7 +85,6 @@ export function createWorkFinder(
     const statement = (from.includes('0') ? thoroughly : briefly)(outboxes)(from)
     try {
       const answer = readFoundWork((await session.run(statement)).rows)
-      if (statement.name !== undefined) prepared.add(statement.name)
       for (const [place, names] of outboxes.entries()) {
         if (!asked.has(names)) continue
         if (answer.found.has(place) || needsPurge(names, answer.expired.get(place))) {
@@ -136,12 +117,13 @@ export function createWorkFinder(
         thoroughAt = now + thoroughMs
         refused.clear()
       }
-      if (all.length === 0 || prepared.size > mostPrepared) await session.drop()
+      if (all.length === 0) await pool.closeUnused(0)
+      if (listen) channels = all.flatMap(({ channel, slotsChannel }) => [channel, slotsChannel])
       const found = new Set([...asked].filter((names) => refused.has(names)))
       const together = all.filter((names) => !refused.has(names))
       for (let first = 0; first < together.length; first += mostTogether)
         await findIn(together.slice(first, first + mostTogether), asked, found)
-      await listenTo(all)
+      if (channels.length > 0) await session.connect()
       return found
     },
     close: () => session.close(),

@@ -1,3 +1,4 @@
+import type { Lender } from '../connection/pool.ts'
 import type { EventKind } from '../contract/handler-set.ts'
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
@@ -73,6 +74,7 @@ export interface Replica {
 
 export interface EngineOptions {
   readonly client: SqlConnector
+  readonly pool: Lender | undefined
   readonly names: Names
   /** The name that its publisher sees. */
   readonly outbox: string
@@ -111,7 +113,7 @@ const enoughToStore = 200
 export function createEngine(options: EngineOptions): Engine {
   const { client, names, outbox, settings, budget, limits, replica, emit, wake, closing, stopped } = options
   const { publisher, group, topics, leaseMs } = settings
-  const sessions = createSessions(client, names, settings, {
+  const sessions = createSessions(client, options.pool, names, settings, {
     wakeUp: options.onWakeUp,
     slotsFreed() {
       ownership.look()
@@ -294,7 +296,7 @@ export function createEngine(options: EngineOptions): Engine {
       return inFlight.waitsForDatabase ? 'database' : undefined
     },
     // Behind thousands of publish calls, the round trips of a new connection took half a second.
-    onBacklog: () => sessions.settle.open(),
+    onBacklog: () => void sessions.settle.connect().catch(() => undefined),
     onFound: options.onFound,
     isSlow: () => inFlight.isSlow(),
     checkServer: () => requireSchema(sessions.find, names, settings, replica && 'inbox'),

@@ -10,7 +10,7 @@ import type { Key } from './keys/key.ts'
 import type { Keys } from './keys/keys.ts'
 import type { Limits } from './limits.ts'
 import type { ReadyKeys } from './ready-keys.ts'
-import type { Session } from './sessions/session.ts'
+import type { Session } from '../connection/session.ts'
 import type { SlotTable } from './slots/slot-table.ts'
 
 export interface KeyReaderOptions {

@@ -13,6 +13,7 @@ import { type Limits, usualLimits } from './limits.ts'
 import { Log } from './log.ts'
 import { createRateBudget, type RateBudget } from './publish/rate-budget.ts'
 import { createPace, late, pause, retryPauseMs, within } from '../connection/pace.ts'
+import type { Lender } from '../connection/pool.ts'
 import { countsOf, type RelayCounts } from './outcomes/relay-counts.ts'
 import { createPollRhythm } from './poll-rhythm.ts'
 import { readRelayHealth, type RelayHealth } from './relay-health.ts'
@@ -61,8 +62,8 @@ export interface RelayParts {
   readonly limits?: Limits
   /** One that it shares with other parts of the process. */
   readonly log?: Log
-  /** In `relayMany`: the name of its outbox, and the rate limit that it shares with the others. */
-  readonly listed?: { readonly name: string; readonly budget: RateBudget }
+  /** In `relayMany`: the name of its outbox, and the rate limit and connections that it shares with the others. */
+  readonly listed?: { readonly name: string; readonly budget: RateBudget; readonly pool: Lender }
   /** In a consumer, whose schema is an inbox. */
   readonly replica?: Replica
 }
@@ -215,7 +216,7 @@ export function createRelay(parts: RelayParts): Relay {
   }
 
   async function startNow(sessions: number): Promise<void> {
-    requireSessions(client, sessions)
+    if (listed === undefined) requireSessions(client, sessions)
     halt = new AbortController()
     databaseErrors.clear()
     const stopped = halt.signal
@@ -224,6 +225,7 @@ export function createRelay(parts: RelayParts): Relay {
     const closing = (): boolean => state === 'stopping'
     const current = createEngine({
       client,
+      pool: listed?.pool,
       names,
       outbox: listed?.name ?? names.schema,
       settings,

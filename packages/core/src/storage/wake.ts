@@ -33,7 +33,3 @@ export function readWakeUp(payload = ''): WakeUp {
 export function listenStatement(channel: string): Statement {
   return { text: `listen ${quoteIdentifier(channel)}`, values: [] }
 }
-
-export function isListen({ text }: Statement): boolean {
-  return text.startsWith('listen ')
-}

@@ -2,7 +2,7 @@ import { freshDatabase, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
-import { createSession } from '../../src/relay/sessions/session.ts'
+import { Session } from '../../src/connection/session.ts'
 
 const statement = { text: 'select 1', values: [] }
 
@@ -11,7 +11,7 @@ it.each(['a connect', 'a statement'])('closing a session rejects %s in flight im
   await using proxy = await startProxy(Number(url.port))
   url.port = String(proxy.port)
   const pool = new pg.Pool({ connectionString: url.href })
-  const session = createSession(fromPg(pool), { timeoutMs: 3_600_000 })
+  const session = new Session({ client: fromPg(pool), timeoutMs: 3_600_000 })
   if (what === 'a statement') await session.run(statement)
   proxy.freeze()
   const answers = Promise.allSettled([session.run(statement), session.run(statement)])

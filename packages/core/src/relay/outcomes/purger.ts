@@ -28,7 +28,7 @@ import {
   type WishAccess,
   wishAccessStatement,
 } from '../../storage/retentions.ts'
-import type { Session } from '../sessions/session.ts'
+import type { Session } from '../../connection/session.ts'
 
 /** Stores the wish of this relay, and deletes published events by the wishes of all groups, one relay at a time. */
 export interface Purger {

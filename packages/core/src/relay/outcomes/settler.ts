@@ -11,7 +11,7 @@ import {
   settleStatement,
 } from '../../storage/relay/settle.ts'
 import { createPace, pause, retryPauseMs } from '../../connection/pace.ts'
-import type { Session } from '../sessions/session.ts'
+import type { Session } from '../../connection/session.ts'
 
 /** The outcomes of one batch that are being stored. */
 export interface Settlement {

@@ -1,7 +1,7 @@
 import type { RelaySignal } from '../../contract/signals.ts'
 import { loadPayloadsStatement, readPayloads } from '../../storage/relay/load-payloads.ts'
 import type { Names } from '../../storage/names.ts'
-import type { Session } from '../sessions/session.ts'
+import type { Session } from '../../connection/session.ts'
 
 /**
  * Reads payloads that did not come with their rows. Undefined when the database is unreachable, which is signalled

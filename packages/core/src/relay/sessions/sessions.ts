@@ -1,11 +1,11 @@
 import { sessionsOfARelay } from '../../connection/pool-budget.ts'
-import { shareOf } from '../../connection/shared-pool.ts'
+import type { Borrower, Lender } from '../../connection/pool.ts'
+import { Session } from '../../connection/session.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlConnector } from '../../contract/sql-client.ts'
 import type { RelaySettings } from '../../options.ts'
 import type { Names } from '../../storage/names.ts'
-import { listenStatement, readWakeUp, type WakeUp } from '../../storage/wake.ts'
-import { createSession, type Session } from './session.ts'
+import { readWakeUp, type WakeUp } from '../../storage/wake.ts'
 
 /** One session for each use of the relay, so none waits behind another. */
 export interface Sessions {
@@ -29,36 +29,33 @@ export function requireSessions({ maxSessions = Infinity }: SqlConnector, needed
   )
 }
 
-/** A pool with fewer than `leastSessions` gives one session, which all uses share. */
+/**
+ * A pool with fewer than `leastSessions` gives one session, which all uses share.
+ *
+ * @param ofMany the pool of `relayMany`. It listens for all its outboxes, and replaces connections too often to name one in a heartbeat.
+ */
 export function createSessions(
   client: SqlConnector,
+  ofMany: Lender | undefined,
   names: Names,
   { statementTimeoutMs: timeoutMs, leaseMs, listen }: Pick<RelaySettings, 'statementTimeoutMs' | 'leaseMs' | 'listen'>,
   on: { readonly wakeUp: (wakeUp: WakeUp) => void; readonly slotsFreed: () => void },
 ): Sessions {
-  const work = shareOf(client, 'work')
-  const find = createSession(work, {
-    timeoutMs,
-    async onConnect(connection) {
-      if (!listen || connection.onNotification === undefined) return
-      connection.onNotification((channel, payload) => {
-        if (channel === names.channel) on.wakeUp(readWakeUp(payload))
-        else if (channel === names.slotsChannel) on.slotsFreed()
-      })
-      await connection.run(listenStatement(names.channel))
-      await connection.run(listenStatement(names.slotsChannel))
-    },
-  })
-  if ((client.maxSessions ?? Infinity) < leastSessions) return { find, settle: find, ownership: find, load: find }
-  return {
-    find,
-    settle: createSession(work, { timeoutMs }),
-    ownership: createSession(shareOf(client, 'lease'), {
-      // A renewal that takes longer than half a lease would come too late.
-      timeoutMs: Math.min(timeoutMs, leaseMs / 2),
-      // The heartbeat that reads the slots also registers the new process, before others consider this relay dead.
-      onEnd: on.slotsFreed,
-    }),
-    load: createSession(work, { timeoutMs }),
+  const isAlone = ofMany === undefined
+  const open = (more: Partial<Borrower> = {}): Session => new Session({ client, timeoutMs, ...more }, ofMany)
+  function onNotification(channel: string, payload?: string): void {
+    if (channel === names.channel) on.wakeUp(readWakeUp(payload))
+    else if (channel === names.slotsChannel) on.slotsFreed()
   }
+  const channels = isAlone ? () => [names.channel, names.slotsChannel] : undefined
+  const find = open(listen ? { channels, onNotification } : {})
+  if (isAlone && (client.maxSessions ?? Infinity) < leastSessions)
+    return { find, settle: find, ownership: find, load: find }
+  const ownership = open({
+    // A renewal that takes longer than half a lease would come too late.
+    timeoutMs: Math.min(timeoutMs, leaseMs / 2),
+    // The heartbeat that reads the slots also registers the new process, before others consider this relay dead.
+    lease: isAlone ? { onEnd: on.slotsFreed } : undefined,
+  })
+  return { find, settle: open(), ownership, load: open() }
 }

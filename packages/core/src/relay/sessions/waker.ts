@@ -1,8 +1,8 @@
 import { createAllowance } from '../../connection/allowance.ts'
 import { openConnection } from '../../connection/connection.ts'
 import { pause, within } from '../../connection/pace.ts'
-import { shareOf } from '../../connection/shared-pool.ts'
-import type { SqlConnection, SqlConnector } from '../../contract/sql-client.ts'
+import { Session } from '../../connection/session.ts'
+import type { SqlConnector, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../storage/names.ts'
 import { wakeUpStatement } from '../../storage/wake.ts'
 
@@ -34,24 +34,34 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
   let active: Promise<void> | undefined
   let resting: AbortController | undefined
   /** For the next wake-up, where connections cannot be released. It is one of the relays' share of the pool. */
-  let kept: SqlConnection | undefined
-  let keeps = false
+  let kept: Session | undefined
 
   const isWanted = (): boolean => wanted !== undefined
 
-  async function send(): Promise<void> {
-    const connector = keeps ? shareOf(client, 'work') : client
-    const connection = kept ?? (await openConnection(connector, { timeoutMs }).catch(ignore))
+  function takeWanted(): Statement {
     const slots = wanted instanceof Set ? [...wanted] : undefined
-    kept = wanted = undefined
+    wanted = undefined
+    return wakeUpStatement(names, { sender, slots })
+  }
+
+  async function sendAlone(): Promise<void> {
+    const connection = await openConnection(client, { timeoutMs }).catch(ignore)
+    const statement = takeWanted()
     if (connection === undefined) return
-    const answer = await connection.run(wakeUpStatement(names, { sender, slots })).catch(ignore)
-    if (answer === undefined) return connection.close()
-    if (connection.release !== undefined) return connection.release()
-    if (keeps) kept = connection
-    else await connection.close()
+    const answer = await connection.run(statement).catch(ignore)
+    if (answer !== undefined && connection.release !== undefined) return connection.release()
+    await connection.close()
     // The only connection of a pool is for the transactions.
-    keeps = (client.maxSessions ?? Infinity) > 1
+    if (answer !== undefined && (client.maxSessions ?? Infinity) > 1) kept = new Session({ client, timeoutMs })
+  }
+
+  async function sendKept(session: Session): Promise<void> {
+    await session.run(takeWanted()).catch(ignore)
+    resting = new AbortController()
+    if (!isWanted() && !closed.signal.aborted) await pause(keptMs, resting.signal)
+    if (isWanted()) return
+    kept = undefined
+    await session.close()
   }
 
   async function run(): Promise<void> {
@@ -59,19 +69,9 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
       const waitMs = allowance.waitMs(performance.now())
       if (waitMs > 0) await pause(waitMs, closed.signal)
       allowance.take(performance.now())
-      await send()
-      if (kept !== undefined) await rest(kept)
+      await (kept === undefined ? sendAlone() : sendKept(kept))
     }
     active = undefined
-  }
-
-  async function rest(connection: SqlConnection): Promise<void> {
-    resting = new AbortController()
-    if (!isWanted() && !closed.signal.aborted) await pause(keptMs, resting.signal)
-    if (isWanted()) return
-    kept = undefined
-    keeps = false
-    await connection.close()
   }
 
   return {

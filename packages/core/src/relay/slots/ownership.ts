@@ -17,7 +17,7 @@ import {
 import { findDeadRelays, goneMs, lookMs, type SeenProcesses } from './dead-relays.ts'
 import { notifyStatement } from '../../storage/wake.ts'
 import { createPace, retryPauseMs } from '../../connection/pace.ts'
-import type { Session } from '../sessions/session.ts'
+import type { Session } from '../../connection/session.ts'
 import type { SlotTable } from './slot-table.ts'
 import { decideSlots } from './fair-share.ts'
 
@@ -135,15 +135,23 @@ export function createOwnership(options: OwnershipOptions): Ownership {
   }
 
   /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only its handlers. */
-  async function renew(renewal: boolean, processId: number | undefined): Promise<readonly Row[]> {
-    const lease = { group, relay, leaseMs, beatMs, renewal, processId }
+  async function renew(renewal: boolean, sent: number): Promise<readonly Row[]> {
+    const send = async (state: Partial<RelayState>): Promise<readonly Row[]> => {
+      const { rows } = await session.runInProcess((id) => {
+        const processId = others ? id : undefined
+        // The registration may be stored although its answer is lost.
+        if (processId !== undefined) ranAt = Math.min(ranAt, sent)
+        return heartbeat({ group, relay, leaseMs, beatMs, renewal, processId, state })
+      })
+      return rows
+    }
     const state = options.state()
     const { handlers } = state
     try {
-      return (await session.run(heartbeat({ ...lease, state }))).rows
+      return await send(state)
     } catch (error) {
       if (sqlState(error)?.startsWith('22') !== true) throw error
-      return (await session.run(heartbeat({ ...lease, state: handlers === undefined ? {} : { handlers } }))).rows
+      return send(handlers === undefined ? {} : { handlers })
     }
   }
 
@@ -155,11 +163,8 @@ export function createOwnership(options: OwnershipOptions): Ownership {
     if (abandoned) return
     beatNow = false
     const noting = others
-    const processId = noting ? await session.processId() : undefined
     const sent = performance.now()
-    // The registration may be stored although its answer is lost.
-    if (processId !== undefined) ranAt = Math.min(ranAt, sent)
-    const answer = readHeartbeat(await renew(renewal, processId))
+    const answer = readHeartbeat(await renew(renewal, sent))
     if (!answer.renewed) {
       emit({ kind: 'lease-lost' })
       slots.clear()

@@ -1,6 +1,6 @@
 import type { Names } from '../../storage/names.ts'
 import { readSuspected, type SuspectEntry, suspectStatement } from '../../storage/relay/slots.ts'
-import type { Session } from '../sessions/session.ts'
+import type { Session } from '../../connection/session.ts'
 
 /** Stores which event each isolated slot is publishing. */
 export interface Suspects {

@@ -1,4 +1,4 @@
-import type { Statement } from '../../contract/sql-client.ts'
+import type { Statement } from '../contract/sql-client.ts'
 
 /** Settings of PostgreSQL by name. */
 export type ServerSettings = Readonly<Record<string, string>>
