@@ -90,6 +90,13 @@ module.exports = {
       to: { path: `${core}relay/[^/]+$`, pathNot: `${core}relay/limits\\.ts$` },
     },
     {
+      name: 'the-relay-has-one-entry',
+      comment: 'Other modules use a relay through relay/index.ts, so that its stages can change freely.',
+      severity: 'error',
+      from: { path: `${core}(many|consumer)/` },
+      to: { path: `${core}relay/`, pathNot: `${core}relay/index\\.ts$` },
+    },
+    {
       name: 'clients-import-the-contract-only',
       comment:
         'A client adapts a driver to the contract. It needs no use case, and no SQL except the guard around a statement.',

@@ -3,7 +3,7 @@ import { lockFileFaults, machinePathFaults, phraseFaults } from '../../tools/tex
 import { packageFaults } from './package-rules.ts'
 import { indexFaults, nameFaults, sqlFaults } from './rules.ts'
 
-const somewhere = 'packages/core/src/relay/reader.ts'
+const somewhere = 'packages/core/src/relay/read/reader.ts'
 
 describe('the SQL rule', () => {
   test.each([

@@ -69,12 +69,18 @@ export {
 export type { InputOf, OutputOf, StandardIssue, StandardResult, StandardSchema } from './contract/standard-schema.ts'
 
 // Publishing
-export type { Relay } from './relay/relay.ts'
-export type { RelayCounts } from './relay/outcomes/relay-counts.ts'
-export type { RelayHealth } from './relay/relay-health.ts'
-export { type RetrySchedule, retrySchedule, type RetryWait } from './relay/outcomes/retry-schedule.ts'
+export {
+  type Relay,
+  relayChannel,
+  type RelayCounts,
+  type RelayHealth,
+  type RelayMessage,
+  type RetrySchedule,
+  retrySchedule,
+  type RetryWait,
+  samplerChannel,
+} from './relay/index.ts'
 export type { RelaySignal, SignalEvent } from './contract/signals.ts'
-export { type RelayMessage, relayChannel, samplerChannel } from './relay/diagnostics.ts'
 export { type OutboxEvent, type Ordering, type Serialize, wireNames } from './contract/event.ts'
 export type {
   Answering,

@@ -1,6 +1,6 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const settle = core('relay/outcomes/decide-outcome.ts')
+const settle = core('relay/settle/decide-outcome.ts')
 const decided = (title: string): NamedTest => at('relay/decide-outcome.unit.test.ts', title)
 const breaker = (title: string): NamedTest => at('relay/breaker.unit.test.ts', title)
 
@@ -11,8 +11,8 @@ export const failures: readonly Mutant[] = [
     promise: 'P2',
     breaks: 'The event at which a batch stopped counts as published.',
     file: settle,
-    text: 'acknowledgedEntries(run, written, outcome.acknowledged)',
-    becomes: 'acknowledgedEntries(run, written, outcome.acknowledged + 1)',
+    text: 'acknowledgedEntries(batch, written, outcome.acknowledged)',
+    becomes: 'acknowledgedEntries(batch, written, outcome.acknowledged + 1)',
     test: decided('that the relay stopped covers the acknowledged events'),
   },
   {
@@ -64,7 +64,7 @@ export const failures: readonly Mutant[] = [
     name: 'backoff-without-cap',
     promise: 'P4',
     breaks: 'After a few failures a key waits for days.',
-    file: core('relay/outcomes/backoff.ts'),
+    file: core('relay/settle/backoff.ts'),
     text: 'Math.min(capMs, baseMs * 2 **',
     becomes: 'Math.min(Infinity, baseMs * 2 **',
     test: at('relay/backoff.unit.test.ts', 'doubles from the base to the cap'),
@@ -73,7 +73,7 @@ export const failures: readonly Mutant[] = [
     name: 'every-lane-probes',
     promise: 'P5',
     breaks: 'Every key publishes to a recovering broker at the same time.',
-    file: core('relay/publish/breaker.ts'),
+    file: core('relay/schedule/breaker.ts'),
     text: 'isProbed ? Infinity : state.until',
     becomes: 'state.until',
     test: breaker('is probed by one lane at a time'),
@@ -82,7 +82,7 @@ export const failures: readonly Mutant[] = [
     name: 'probes-without-end-of-growth',
     promise: 'P2',
     breaks: 'After a long outage no lane probes the broker for hours.',
-    file: core('relay/publish/breaker.ts'),
+    file: core('relay/schedule/breaker.ts'),
     text: 'Math.min(state.pauseMs * 2, pause.maxMs)',
     becomes: 'state.pauseMs * 2',
     test: breaker('is probed less and less often, up to the longest pause'),

@@ -12,7 +12,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'cut-step-counts-as-read',
     promise: 'P3',
     breaks: 'A transaction that commits while a relay reads the pages of another is read only in part.',
-    file: core('relay/slot-groups.ts'),
+    file: core('relay/read/slot-groups.ts'),
     text: 'return lastOfPage?.row.id ??',
     becomes: `if (lastOfPage && position.length > 1) return laterId(lastOfPage.row.id, idBefore(position[0].below))
         return lastOfPage?.row.id ??`,
@@ -22,7 +22,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'payload-of-the-same-row-id',
     promise: 'P7',
     breaks: 'After a failover an event gets the payload of the event that has its row id now.',
-    file: core('relay/publish/publish-run.ts'),
+    file: core('relay/publish/sender.ts'),
     text: 'payloads.get(row.eventId)',
     becomes: 'payloads.get(row.eventId) ?? (await context.load([row.id]))?.values().next().value',
     test,
@@ -56,7 +56,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'replaced-key-keeps-its-turn',
     promise: 'copies',
     breaks: 'After an operator action a key that waits for its destination is in memory twice, and both publish.',
-    file: core('relay/keys/keys.ts'),
+    file: core('relay/schedule/keys.ts'),
     text: 'changedAt = now',
     becomes: `changedAt = now
       for (const { parked } of places.lines.values())
@@ -67,7 +67,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'stuck-keys-shrink-the-page',
     promise: 'P4',
     breaks: 'While the keys of a dead destination fill memory, a poll reads one event.',
-    file: core('relay/reader.ts'),
+    file: core('relay/read/reader.ts'),
     text: 'isPaging ? options.pollLimit : 1',
     becomes: 'isPaging && places.stuck < limits.keys / 2 ? options.pollLimit : 1',
     test,
@@ -76,9 +76,9 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'bytes-without-shares',
     promise: 'P4',
     breaks: 'A slow destination takes all bytes in flight, and the others wait for it.',
-    file: core('relay/in-flight.ts'),
-    text: 'const mostBytes = Math.min(limits.batchBytes * runsOfAKey, share)',
-    becomes: `const mostBytes = Math.min(limits.batchBytes * runsOfAKey, maxInFlightBytes - sent.bytes)
+    file: core('relay/schedule/in-flight.ts'),
+    text: 'const mostBytes = Math.min(limits.batchBytes * batchesOfAKey, share)',
+    becomes: `const mostBytes = Math.min(limits.batchBytes * batchesOfAKey, maxInFlightBytes - sent.bytes)
       if (queue[0]?.size > mostBytes && queue[0].size <= large) return []`,
     test,
   },
@@ -95,7 +95,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'timeout-fails-the-whole-batch',
     promise: 'P2',
     breaks: 'An event spends its attempts for a later event of its batch that always times out.',
-    file: core('relay/publish/publish-run.ts'),
+    file: core('relay/publish/sender.ts'),
     text: 'isAlone ?',
     becomes: 'false ?',
     test: at('relay/timeouts.test.ts', 'does not fail the events before it in its batch'),

@@ -81,7 +81,7 @@ export const operating: readonly Mutant[] = [
     name: 'released-topic-is-not-read',
     promise: 'P2',
     breaks: 'Events that polls skipped during the pause of a topic are not read after it.',
-    file: core('relay/keys/keys.ts'),
+    file: core('relay/schedule/keys.ts'),
     text: 'keys.forEach(wake)',
     becomes: 'continue',
     test: at('relay/keys.unit.test.ts', 'its topic is resumed'),

@@ -1,9 +1,9 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
 const poll = core('storage/relay/poll.ts')
-const groups = core('relay/slot-groups.ts')
-const keys = core('relay/keys/keys.ts')
-const reader = core('relay/reader.ts')
+const groups = core('relay/read/slot-groups.ts')
+const keys = core('relay/schedule/keys.ts')
+const reader = core('relay/read/reader.ts')
 const polls = (title: string): NamedTest => at('statements/poll.test.ts', title)
 const everyEvent = polls('return each committed event once, in the order of its key, and no rolled back one')
 

@@ -87,7 +87,7 @@ export const settling: readonly Mutant[] = [
     name: 'locked-row-taken-for-settled',
     promise: 'copies',
     breaks: 'The outcome of an event that another session had locked is never stored.',
-    file: core('relay/outcomes/settler.ts'),
+    file: core('relay/settle/settler.ts'),
     text: 'if (locked.length > 0) park(',
     becomes: 'if (locked.length > 999) park(',
     test: at('relay/lock-timeouts.test.ts', 'a locked event delays only itself'),

@@ -12,12 +12,17 @@ import { inboxHistory } from '../migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
 import { readRelayOptions, type RelayOptions } from '../options.ts'
-import { Log } from '../relay/log.ts'
-import { errorText } from '../relay/publish/error-text.ts'
-import { createRelay, leftToStop } from '../relay/relay.ts'
-import type { RelayHealth } from '../relay/relay-health.ts'
-import { leastSessions, requireSessions } from '../relay/sessions/sessions.ts'
-import { createWaker, type Waker } from '../relay/sessions/waker.ts'
+import {
+  createRelay,
+  createWaker,
+  leastSessions,
+  leftToStop,
+  Log,
+  type RelayHealth,
+  requireSessions,
+  type Waker,
+} from '../relay/index.ts'
+import { errorText } from '../contract/error-text.ts'
 import { namesOf } from '../storage/names.ts'
 import {
   type AnyConsumerOptions,

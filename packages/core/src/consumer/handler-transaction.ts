@@ -8,7 +8,7 @@ import { withCauses } from '../contract/reason-of.ts'
 import type { SqlClient, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
 import { answerOf, failureOf } from '../handlers/handler-answer.ts'
-import { DeadlineError } from '../relay/publish/deadlines.ts'
+import { DeadlineError } from '../relay/index.ts'
 import { probeStatement } from '../storage/consumer/claim-for-handler.ts'
 import { failedBefore, guardHandlers, type HandlerGuard, unusable } from './handler-guard.ts'
 

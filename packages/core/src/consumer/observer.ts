@@ -1,8 +1,8 @@
 import type { Finding } from '../contract/publisher.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import { vocabularyOf } from '../contract/vocabulary.ts'
-import type { Log } from '../relay/log.ts'
-import { errorText } from '../relay/publish/error-text.ts'
+import type { Log } from '../relay/index.ts'
+import { errorText } from '../contract/error-text.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
 import type { ConsumerSignal } from './signals.ts'
 

@@ -1,12 +1,15 @@
 import { OutboxError } from '../contract/errors.ts'
 import { awaited, notify, warnOnce } from '../contract/user-functions.ts'
-import { createPublisherLink } from '../relay/publish/publisher-link.ts'
-import { Log } from '../relay/log.ts'
-import { errorText } from '../relay/publish/error-text.ts'
-import { createRateBudget, type RateBudget } from '../relay/publish/rate-budget.ts'
+import {
+  createPublisherLink,
+  createRateBudget,
+  leftToStop,
+  Log,
+  type RateBudget,
+  type RelayHealth,
+} from '../relay/index.ts'
+import { errorText } from '../contract/error-text.ts'
 import { pause, within } from '../connection/pace.ts'
-import type { RelayHealth } from '../relay/relay-health.ts'
-import { leftToStop } from '../relay/relay.ts'
 import { namesOf } from '../storage/names.ts'
 import {
   type ListedOutbox,

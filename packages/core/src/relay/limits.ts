@@ -3,7 +3,7 @@ import { usualScanRows } from '../storage/relay/poll.ts'
 
 /** The bounds of a relay that are not options. Tests shrink them, so that a few events reach each one. */
 export interface Limits {
-  /** Waiting keys in memory, some 400 bytes each. More are forgotten, and found again in the table. */
+  /** Waiting keys in memory, some 400 bytes each. More are evicted, and found again in the table. */
   readonly keys: number
   /** Events in queues at which polls wait. Memory holds up to four times as many. */
   readonly queue: number

@@ -4,7 +4,7 @@ import { stackOf } from '../contract/stack.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import type { Vocabulary } from '../contract/vocabulary.ts'
 import { type LogEntry, logEntryOf } from './log-entry.ts'
-import { errorText } from './publish/error-text.ts'
+import { errorText } from '../contract/error-text.ts'
 
 /** Who a line is about: an outbox, or the inbox of a consumer. */
 export interface LogOrigin {

@@ -2,24 +2,24 @@ import type { Publisher } from '../contract/publisher.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
 import type { SettleEntry } from '../storage/relay/settle.ts'
-import { type Breakers, wholePublisher } from './publish/breaker.ts'
-import type { InFlight, Run } from './in-flight.ts'
-import type { Keys, Stop } from './keys/keys.ts'
+import { type Breakers, wholePublisher } from './schedule/breaker.ts'
+import type { InFlight, Batch } from './schedule/in-flight.ts'
+import type { Keys, Stop } from './schedule/keys.ts'
 import type { Outcome } from './publish/outcome.ts'
-import type { ReadyKeys } from './ready-keys.ts'
+import type { ReadyKeys } from './schedule/ready-keys.ts'
 import { toSignalEvent } from './publish/relay-event.ts'
 import {
   acknowledgedEntries,
-  decideRun,
+  decideBatch,
   type Decision,
   type FailurePolicy,
   insteadOf,
   type Judgement,
   oneMoreTry,
   withStack,
-} from './outcomes/decide-outcome.ts'
-import type { Settler } from './outcomes/settler.ts'
-import type { SlotTable } from './slots/slot-table.ts'
+} from './settle/decide-outcome.ts'
+import type { Settler } from './settle/settler.ts'
+import type { SlotTable } from './lease/slot-table.ts'
 
 export interface OutcomesOptions {
   readonly publisher: Publisher
@@ -42,14 +42,14 @@ export interface OutcomesOptions {
   /** Only in an inbox: the events that were stored as skipped, and the number of skips that the table refused. */
   readonly onSkips: ((skipped: readonly EventRow[], refused: number) => void) | undefined
   /** All outcomes of a batch are stored. */
-  readonly onSaved: (run: Run) => void
+  readonly onSaved: (run: Batch) => void
 }
 
 /** Applies the outcomes of batches to their destination, the table and the key. */
 export interface Outcomes {
   /** The first events of a batch are acknowledged, and it continues. */
-  progress(run: Run, acknowledged: number): void
-  end(run: Run, outcome: Outcome): void
+  progress(run: Batch, acknowledged: number): void
+  end(run: Batch, outcome: Outcome): void
   /** A destination acknowledged events. */
   acknowledged(destination: string, events: number): void
 }
@@ -71,13 +71,18 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     })
   }
 
-  function leaveFlight(run: Run, rows: readonly EventRow[]): void {
+  function leaveFlight(run: Batch, rows: readonly EventRow[]): void {
     inFlight.free(run, rows)
     keys.stored(run.key, rows)
     startSoon()
   }
 
-  function save(run: Run, rows: readonly EventRow[], entries: readonly SettleEntry[], ended?: Decision['ended']): void {
+  function save(
+    run: Batch,
+    rows: readonly EventRow[],
+    entries: readonly SettleEntry[],
+    ended?: Decision['ended'],
+  ): void {
     const { key } = run
     const refused: Decision['ended'][] = []
     run.unsaved += 1
@@ -122,14 +127,14 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     return skipped.length < skips.length
   }
 
-  function settled(run: Run, rows: readonly EventRow[]): void {
+  function settled(run: Batch, rows: readonly EventRow[]): void {
     leaveFlight(run, rows)
     finish(run)
     // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
     emit({ kind: 'settled', published: rows.length, failedAttempts: 0, failed: 0, durationMs: 0, counted: 0 })
   }
 
-  function judgementOf({ key, destination }: Run): Judgement {
+  function judgementOf({ key, destination }: Batch): Judgement {
     return {
       policy,
       random,
@@ -140,7 +145,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
     }
   }
 
-  function finish(run: Run): void {
+  function finish(run: Batch): void {
     if (run.hasEnded && run.unsaved === 0) options.onSaved(run)
   }
 
@@ -155,7 +160,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
   }
 
   /** Updates the breaker of the destination where a batch ended. */
-  function judgeDestination(run: Run, { failure, isUnsent, destination = run.destination }: Outcome): void {
+  function judgeDestination(run: Batch, { failure, isUnsent, destination = run.destination }: Outcome): void {
     const now = performance.now()
     if (failure?.kind === 'unavailable') {
       const down = failure.destination === undefined ? wholePublisher : destination
@@ -189,7 +194,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
       const { key, rows, written } = run
       inFlight.answered(run, rows.slice(written))
       judgeDestination(run, outcome)
-      const decision = decideRun(rows, outcome, judgementOf(run), written)
+      const decision = decideBatch(rows, outcome, judgementOf(run), written)
       const stored = written + decision.entries.length
       run.hasEnded = true
       keys.tried(key, decision.unknown)
@@ -209,7 +214,7 @@ export function createOutcomes(options: OutcomesOptions): Outcomes {
 
 /** How a key waits behind the first event that was not acknowledged. */
 function stopOf(
-  run: Run,
+  run: Batch,
   outcome: Outcome,
   { entries, pauseMs }: Decision,
   lineTo: OutcomesOptions['lineTo'],

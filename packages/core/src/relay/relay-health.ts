@@ -1,5 +1,5 @@
 import type { Engine } from './engine.ts'
-import type { WaitingKeys } from './keys/places.ts'
+import type { WaitingKeys } from './schedule/places.ts'
 
 /** The health of a relay. A broker that is down makes it neither dead nor unready. */
 export interface RelayHealth {

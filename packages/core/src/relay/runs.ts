@@ -1,16 +1,16 @@
 import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
-import type { Breakers } from './publish/breaker.ts'
-import type { InFlight, Run } from './in-flight.ts'
-import type { IsolatedRuns } from './slots/isolated-runs.ts'
-import type { KeyReader } from './key-reader.ts'
-import type { Key } from './keys/key.ts'
-import type { Keys } from './keys/keys.ts'
+import type { Breakers } from './schedule/breaker.ts'
+import type { InFlight, Batch } from './schedule/in-flight.ts'
+import type { IsolatedRuns } from './lease/isolated-runs.ts'
+import type { KeyReader } from './read/key-reader.ts'
+import type { Key } from './schedule/key.ts'
+import type { Keys } from './schedule/keys.ts'
 import type { Outcome } from './publish/outcome.ts'
 import type { Outcomes } from './outcomes.ts'
-import { publishRows, type RunContext } from './publish/publish-run.ts'
-import type { RateLimits } from './publish/rate-limits.ts'
-import type { SlotTable } from './slots/slot-table.ts'
+import { publishRows, type RunContext } from './publish/sender.ts'
+import type { RateLimits } from './schedule/rate-limits.ts'
+import type { SlotTable } from './lease/slot-table.ts'
 
 export interface RunsOptions {
   readonly keys: Keys
@@ -45,7 +45,7 @@ export function createRuns(options: RunsOptions): Runs {
   const quietWaiters = new Set<() => void>()
   let running = 0
 
-  function publish(run: Run): Promise<Outcome> {
+  function publish(run: Batch): Promise<Outcome> {
     const { key, epoch, destination, rows } = run
     return publishRows(rows, context, {
       timedOut: key.unknown?.timedOut === true ? key.unknown.eventId : undefined,
@@ -65,7 +65,7 @@ export function createRuns(options: RunsOptions): Runs {
     })
   }
 
-  async function complete(run: Run): Promise<void> {
+  async function complete(run: Batch): Promise<void> {
     const { key, epoch, rows } = run
     const [first] = rows
     let outcome: Outcome
@@ -98,7 +98,7 @@ export function createRuns(options: RunsOptions): Runs {
         (row, index) => index > 0 && (isIsolated || oneByOne || options.lineOf(row) !== key.line),
       )
       const rows = end < 0 ? fitting : fitting.slice(0, end)
-      const run: Run = { key, epoch, destination, rows, isIsolated, written: 0, unsaved: 0, hasEnded: false }
+      const run: Batch = { key, epoch, destination, rows, isIsolated, written: 0, unsaved: 0, hasEnded: false }
       keys.started(key, rows.length)
       inFlight.add(run)
       running += 1

@@ -1,5 +1,5 @@
 import type { RowSet, Statement } from '../../src/contract/sql-client.ts'
-import { wholePublisher } from '../../src/relay/publish/breaker.ts'
+import { wholePublisher } from '../../src/relay/schedule/breaker.ts'
 import type { RelayHealth } from '../../src/relay/relay-health.ts'
 import type { Network } from './network.ts'
 import type { Setup } from './setup.ts'

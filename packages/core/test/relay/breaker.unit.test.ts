@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createBreakers, wholePublisher } from '../../src/relay/publish/breaker.ts'
+import { createBreakers, wholePublisher } from '../../src/relay/schedule/breaker.ts'
 
 const pause = { minMs: 100, maxMs: 2000 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findDeadRelays, type SeenProcesses } from '../../src/relay/slots/dead-relays.ts'
+import { findDeadRelays, type SeenProcesses } from '../../src/relay/lease/dead-relays.ts'
 
 const runs = { relay: 'a', process: '1 1', runs: true }
 const gone = { ...runs, runs: false }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Failure } from '../../src/contract/publisher.ts'
-import { type Decision, decideRun, type Judgement } from '../../src/relay/outcomes/decide-outcome.ts'
+import { type Decision, decideBatch, type Judgement } from '../../src/relay/settle/decide-outcome.ts'
 import type { EventRow } from '../../src/storage/relay/event-row.ts'
 
 const policy = { maxAttempts: 10, backoff: { baseMs: 1000, capMs: 60_000 }, exhausted: 'failed' } as const
@@ -41,21 +41,21 @@ const failure = (kind: Failure['kind'], more: Partial<Failure> = {}): Failure =>
   ...more,
 })
 const stop = (acknowledged: number, failed: Failure, more: Partial<Judgement> = {}, rows = run): Decision =>
-  decideRun(rows, { acknowledged, failure: failed }, { ...judgement, ...more })
+  decideBatch(rows, { acknowledged, failure: failed }, { ...judgement, ...more })
 const ids = ({ entries }: Decision): string[] => entries.map(({ id }) => id)
 
 describe('the stored outcome of a batch', () => {
   it('that was acknowledged covers every event', () => {
-    const decision = decideRun(run, { acknowledged: 3 }, judgement)
+    const decision = decideBatch(run, { acknowledged: 3 }, judgement)
     expect(ids(decision)).toEqual(['4', '7', '9'])
     expect(decision.entries.every(({ failure: failed }) => failed === undefined)).toBe(true)
     expect(Object.keys(decision)).toEqual(['entries'])
   })
 
   it('that the relay stopped covers the acknowledged events', () => {
-    const decision = decideRun(run, { acknowledged: 1 }, judgement)
+    const decision = decideBatch(run, { acknowledged: 1 }, judgement)
     expect(ids(decision)).toEqual(['4'])
-    expect(decideRun(run, { acknowledged: 0 }, judgement)).toEqual({ entries: [] })
+    expect(decideBatch(run, { acknowledged: 0 }, judgement)).toEqual({ entries: [] })
   })
 
   it('never names an event behind the one that stopped it', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { innermostCause } from '../../src/contract/innermost-cause.ts'
-import { errorText } from '../../src/relay/publish/error-text.ts'
+import { errorText } from '../../src/contract/error-text.ts'
 
 /** Errors with these messages, each the cause of the one before. */
 function chain(...[message, ...inner]: readonly string[]): Error {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { slotCount } from '../../src/contract/lane.ts'
-import { decideSlots } from '../../src/relay/slots/fair-share.ts'
+import { decideSlots } from '../../src/relay/lease/fair-share.ts'
 
 describe('a decision about slots', () => {
   it('takes every free slot when there is no other relay', () => {

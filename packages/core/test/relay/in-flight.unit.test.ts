@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createInFlight, type Run } from '../../src/relay/in-flight.ts'
+import { createInFlight, type Batch } from '../../src/relay/schedule/in-flight.ts'
 import { eventRow } from '../support/event-row.ts'
 import { keyWith, someKeys } from '../support/some-keys.ts'
 
@@ -13,7 +13,7 @@ const limits = {
 }
 const stopped = (): number => 0
 
-function run(events: number, size = 1, lane = '1', destination = 'd'): Run {
+function run(events: number, size = 1, lane = '1', destination = 'd'): Batch {
   const rows = Array.from({ length: events }, (_, n) => eventRow(String(n + 1), { size }))
   const key = keyWith(someKeys(), rows, lane)
   return { key, epoch: '1', destination, rows, isIsolated: false, written: 0, unsaved: 0, hasEnded: false }

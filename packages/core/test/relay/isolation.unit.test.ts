@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { createIsolation, type Isolation } from '../../src/relay/slots/isolation.ts'
-import { createSlotTable, type SlotTable } from '../../src/relay/slots/slot-table.ts'
+import { createIsolation, type Isolation } from '../../src/relay/lease/isolation.ts'
+import { createSlotTable, type SlotTable } from '../../src/relay/lease/slot-table.ts'
 
 /** Slots 1 to 4, of which 4 is not isolated; in slot 1 the event `guilty` was in flight in two crashes. */
 function isolated(): Isolation & { readonly slots: SlotTable } {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Key } from '../../src/relay/keys/key.ts'
-import type { Keys, Stop } from '../../src/relay/keys/keys.ts'
+import type { Key } from '../../src/relay/schedule/key.ts'
+import type { Keys, Stop } from '../../src/relay/schedule/keys.ts'
 import type { EventRow } from '../../src/storage/relay/event-row.ts'
 import type { Arrival } from '../../src/storage/relay/poll.ts'
 import { eventRow } from '../support/event-row.ts'
@@ -117,8 +117,8 @@ describe('a key', () => {
     expect(queued()).toEqual(['5'])
   })
 
-  it('that appears in a slot with forgotten keys is read before it publishes', () => {
-    keys.forgotten.add(slot, 'unread', 0)
+  it('that appears in a slot with evicted keys is read before it publishes', () => {
+    keys.evicted.add(slot, 'unread', 0)
     arrive('5')
     expect(queued()).toEqual([])
     expect(keys.due(0)).toHaveLength(1)
@@ -152,22 +152,22 @@ describe('a key', () => {
     expect([keys.has(lane), keys.places.lines.size]).toEqual([false, 0])
   })
 
-  it('is forgotten only if its destination has more than its share of memory', () => {
+  it('is evicted only if its destination has more than its share of memory', () => {
     keys = someKeys({ keys: 10 })
     for (let n = 1; n <= 23; n++)
       keys.park(keyWith(keys, [eventRow(String(n), { topic: n > 20 ? 'small' : 'large' })], String(n)))
     keys.trim(0)
     expect([...keys.places.lines.values()].map(({ parked }) => parked.size)).toEqual([6, 3])
-    expect([keys.forgotten.hasIn(slot), keys.forgotten.next(0)]).toEqual([true, undefined])
+    expect([keys.evicted.hasIn(slot), keys.evicted.next(0)]).toEqual([true, undefined])
   })
 })
 
-it('a key with pending events is always in flight, waiting, due or forgotten, and starts with its first event', () => {
+it('a key with pending events is always in flight, waiting, due or evicted, and starts with its first event', () => {
   const kinds = ['write', 'write', 'start', 'acknowledge', 'fail', 'store', 'read', 'search', 'change', 'shed'] as const
   const steps = fc.array(fc.tuple(fc.constantFrom(...kinds), fc.nat(5)), { maxLength: 150, size: 'max' })
   const property = fc.property(steps, (script) => {
     keys = someKeys({ keys: 2, queue: 1, keysPerRead: 2 })
-    const { places, forgotten } = keys
+    const { places, evicted } = keys
     /** The events that are not acknowledged. Their key is their lane. */
     let table: EventRow[] = []
     const of = (lane: string | null): EventRow[] => table.filter(({ key }) => key === lane)
@@ -215,9 +215,9 @@ it('a key with pending events is always in flight, waiting, due or forgotten, an
         for (const key of keys.due(now)) keys.read(key, { lane, rows: of(key.lane).slice(0, 2), waitsMs: null }, 2, now)
       },
       search(_, now) {
-        if (forgotten.next(now) === undefined) return
+        if (evicted.next(now) === undefined) return
         for (const { key, id } of table) if (of(key)[0]?.id === id) keys.swept({ lane: key ?? '', id, waits: false })
-        forgotten.searched(undefined)
+        evicted.searched(undefined)
       },
       change: (_, now) => keys.changed([], now),
       shed: () => keys.shed('usual'),
@@ -229,8 +229,8 @@ it('a key with pending events is always in flight, waiting, due or forgotten, an
         ...set,
       ])
       const timesPlaced = ({ key }: EventRow): number => placed.filter((each) => each.lane === key).length
-      const isForgotten = ({ key }: EventRow): boolean => !keys.has(key ?? '') && forgotten.hasIn(slot)
-      expect(table.filter((row) => timesPlaced(row) !== (isForgotten(row) ? 0 : 1))).toEqual([])
+      const isEvicted = ({ key }: EventRow): boolean => !keys.has(key ?? '') && evicted.hasIn(slot)
+      expect(table.filter((row) => timesPlaced(row) !== (isEvicted(row) ? 0 : 1))).toEqual([])
       expect(keys.queued.usual + keys.queued.slow).toBe(queued().length)
     }
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createPollRhythm } from '../../src/relay/poll-rhythm.ts'
+import { createPollRhythm } from '../../src/relay/read/poll-rhythm.ts'
 
 /** An event: when it is committed, in which slot, and how much later its wake-up arrives, if it has one. */
 interface Commit {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { advance, lateRanges, type Position, samePosition, unreadFrom } from '../../src/relay/position.ts'
-import { decideBeginning } from '../../src/relay/survey.ts'
+import { advance, lateRanges, type Position, samePosition, unreadFrom } from '../../src/relay/read/position.ts'
+import { decideBeginning } from '../../src/relay/read/survey.ts'
 
 const seen = '810:815:812'
 const now = '820:820:'

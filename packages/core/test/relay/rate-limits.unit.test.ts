@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createRateBudget, type RateLimit } from '../../src/relay/publish/rate-budget.ts'
-import { createRateLimits, type RateLimits } from '../../src/relay/publish/rate-limits.ts'
+import { createRateBudget, type RateLimit } from '../../src/relay/schedule/rate-budget.ts'
+import { createRateLimits, type RateLimits } from '../../src/relay/schedule/rate-limits.ts'
 
 let time = 0
 const limits = (limit: RateLimit | undefined, slots = 256): RateLimits =>

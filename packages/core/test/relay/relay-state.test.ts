@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { relayState } from '../../src/relay/slots/relay-state.ts'
+import { relayState } from '../../src/relay/relay-state.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 
 const parts = (destination: string, cause: unknown): Parameters<typeof relayState>[0] => ({

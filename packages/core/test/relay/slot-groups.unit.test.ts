@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { firstLane } from '../../src/contract/lane.ts'
-import { createSlotGroups, type SlotGroups } from '../../src/relay/slot-groups.ts'
+import { createSlotGroups, type SlotGroups } from '../../src/relay/read/slot-groups.ts'
 import type { Arrival, Polled } from '../../src/storage/relay/poll.ts'
 import { eventRow } from '../support/event-row.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createSlotTable } from '../../src/relay/slots/slot-table.ts'
+import { createSlotTable } from '../../src/relay/lease/slot-table.ts'
 import type { OwnedSlot } from '../../src/storage/relay/slots.ts'
 
 const ownedUnder = (epoch: number, ...slots: number[]): OwnedSlot[] =>

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { usualLimits } from '../../src/relay/limits.ts'
-import { createSlotGroups } from '../../src/relay/slot-groups.ts'
+import { createSlotGroups } from '../../src/relay/read/slot-groups.ts'
 import {
   type Arrival,
   type Polled,

@@ -1,5 +1,5 @@
-import type { Key } from '../../src/relay/keys/key.ts'
-import { createKeys, type Keys } from '../../src/relay/keys/keys.ts'
+import type { Key } from '../../src/relay/schedule/key.ts'
+import { createKeys, type Keys } from '../../src/relay/schedule/keys.ts'
 import { type Limits, usualLimits } from '../../src/relay/limits.ts'
 import type { EventRow } from '../../src/storage/relay/event-row.ts'
 

@@ -1,7 +1,7 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Answering, Publisher } from '../../contract/publisher.ts'
 import { late } from '../../connection/pace.ts'
-import { wholePublisher } from './breaker.ts'
+import { wholePublisher } from '../schedule/breaker.ts'
 import type { Deadlines } from './deadlines.ts'
 import type { Outcome } from './outcome.ts'
 

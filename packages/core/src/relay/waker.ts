@@ -1,10 +1,10 @@
-import { createAllowance } from '../../connection/allowance.ts'
-import { openConnection } from '../../connection/connection.ts'
-import { pause, within } from '../../connection/pace.ts'
-import { Session } from '../../connection/session.ts'
-import type { SqlConnector, Statement } from '../../contract/sql-client.ts'
-import type { Names } from '../../storage/names.ts'
-import { wakeUpStatement } from '../../storage/wake.ts'
+import { createAllowance } from '../connection/allowance.ts'
+import { openConnection } from '../connection/connection.ts'
+import { pause, within } from '../connection/pace.ts'
+import { Session } from '../connection/session.ts'
+import type { SqlConnector, Statement } from '../contract/sql-client.ts'
+import type { Names } from '../storage/names.ts'
+import { wakeUpStatement } from '../storage/wake.ts'
 
 /** Wakes the relays of other processes. */
 export interface Waker {

@@ -1,5 +1,5 @@
 import type { EventRow } from '../../storage/relay/event-row.ts'
-import type { UnknownTries } from '../outcomes/decide-outcome.ts'
+import type { UnknownTries } from '../settle/decide-outcome.ts'
 
 /** A key in memory. Only `keys.ts` changes one, and lists the transitions. */
 export interface Key {
@@ -27,8 +27,8 @@ export interface Key {
 /** How close a key is to the publisher. */
 export type Turn =
   | { readonly is: 'idle' | 'publishing' }
-  /** In a line (`line-name.ts`), with or without its events. A called key keeps its turn while it is read. */
-  | { readonly is: 'waiting' | 'called'; readonly destination: string }
+  /** In a line (`line-name.ts`), with or without its events. A prefetching key keeps its turn while it is read. */
+  | { readonly is: 'waiting' | 'prefetching'; readonly destination: string }
 
 /** Where the events behind the queue of a key come from. */
 export type Source =

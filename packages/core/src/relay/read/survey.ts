@@ -1,5 +1,5 @@
-import { compareIds, idAfter } from '../contract/lane.ts'
-import type { PendingRange } from '../storage/relay/begin-slots.ts'
+import { compareIds, idAfter } from '../../contract/lane.ts'
+import type { PendingRange } from '../../storage/relay/begin-slots.ts'
 
 /** To read a key separately costs about as much as to pass this many published rows. */
 const rowsPerEvent = 8

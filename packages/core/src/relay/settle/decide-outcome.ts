@@ -4,8 +4,8 @@ import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
 import { type Backoff, backoffMs } from './backoff.ts'
-import { waitMs } from '../publish/wait.ts'
-import { errorText } from '../publish/error-text.ts'
+import { waitMs } from '../schedule/wait.ts'
+import { errorText } from '../../contract/error-text.ts'
 import type { Outcome } from '../publish/outcome.ts'
 
 export interface FailurePolicy {
@@ -58,9 +58,9 @@ export interface Judgement {
 /**
  * Decides what to store for a batch and how its lane continues. `written` of its events were stored before it ended.
  */
-export function decideRun(run: readonly EventRow[], outcome: Outcome, judgement: Judgement, written = 0): Decision {
-  const entries: SettleEntry[] = acknowledgedEntries(run, written, outcome.acknowledged)
-  const stopped = run[outcome.acknowledged]
+export function decideBatch(batch: readonly EventRow[], outcome: Outcome, judgement: Judgement, written = 0): Decision {
+  const entries: SettleEntry[] = acknowledgedEntries(batch, written, outcome.acknowledged)
+  const stopped = batch[outcome.acknowledged]
   if (stopped === undefined) return { entries }
   const { failure } = outcome
   if (failure === undefined) return outcome.pauseMs === undefined ? { entries } : { entries, pauseMs: outcome.pauseMs }
@@ -181,8 +181,8 @@ export function withStack(entries: readonly SettleEntry[], cause: unknown): read
     : entries.with(-1, { ...last, failure: { ...last.failure, stack: stackOf(cause) || undefined } })
 }
 
-export function acknowledgedEntries(run: readonly EventRow[], from: number, to: number): SettleEntry[] {
-  return run.slice(from, to).map(identity)
+export function acknowledgedEntries(batch: readonly EventRow[], from: number, to: number): SettleEntry[] {
+  return batch.slice(from, to).map(identity)
 }
 
 function identity({ id, eventId, attempts, requeues }: EventRow): {

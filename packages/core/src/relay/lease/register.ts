@@ -9,7 +9,7 @@ import {
   registerStatements,
   registrationLock,
 } from '../../storage/relay/register-relay.ts'
-import type { Purger } from '../outcomes/purger.ts'
+import type { Purger } from '../settle/purger.ts'
 import type { Session } from '../../connection/session.ts'
 import { version } from './version.ts'
 

@@ -2,7 +2,7 @@ import { firstLane } from '../../contract/lane.ts'
 import type { Key, Reason } from './key.ts'
 import type { Places } from './places.ts'
 
-/** Where the search for forgotten keys continues. */
+/** Where the search for evicted keys continues. */
 export interface Search {
   readonly slot: number
   readonly from: string
@@ -12,14 +12,14 @@ export interface Search {
  * Which slots have keys with pending events that memory lacks, and what those wait for. No poll returns these events again,
  * so the relay searches such a slot key by key, when its keys can get a turn or a place in memory.
  */
-export interface Forgotten {
+export interface Evicted {
   /** Whether an event that a poll returns may have older ones in front of it, although its key is not in memory. */
   hasIn(slot: number): boolean
   /** Whether memory has no place for one more key with this reason. */
   isFullFor(reason: Reason): boolean
   /** `unread` is for keys that the relay has never seen. */
   add(slot: number, reason: Reason | 'unread', now: number): void
-  /** The parked keys to forget, so that memory is within its limit: the last ones of the reasons that have the most. */
+  /** The parked keys to evict, so that memory is within its limit: the last ones of the reasons that have the most. */
   surplus(): (readonly [Key, Reason])[]
   /** Whether a search has begun, or could begin. */
   isDue(now: number): boolean
@@ -33,13 +33,13 @@ export interface Forgotten {
 /** Each reason keeps two keys, so that an unavailable destination is not always probed by the same one. */
 const fewestKept = 2
 
-/** Forgetting looks at every parked key, so it makes room for many. */
+/** Eviction looks at every parked key, so it makes room for many. */
 const partKept = 0.9
 
-/** Forgotten keys are retried after this time, even if the delayed ones in memory never succeed. */
+/** Evicted keys are retried after this time, even if the delayed ones in memory never succeed. */
 const delayedAgainMs = 60_000
 
-export function createForgotten(places: Pick<Places, 'parked' | 'stuck'>, limit: number): Forgotten {
+export function createEvicted(places: Pick<Places, 'parked' | 'stuck'>, limit: number): Evicted {
   /** The slots of each reason, oldest first, with the time at which each is searched at the latest. */
   const slotsOf = new Map<Reason | 'unread', Map<number, number>>()
   const incomplete = new Set<number>()

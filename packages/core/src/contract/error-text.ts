@@ -1,6 +1,6 @@
-import { causeSeparator, errorStart } from '../../contract/innermost-cause.ts'
-import { reasonOf, withCauses } from '../../contract/reason-of.ts'
-import { redactForeign } from '../../contract/redact.ts'
+import { causeSeparator, errorStart } from './innermost-cause.ts'
+import { reasonOf, withCauses } from './reason-of.ts'
+import { redactForeign } from './redact.ts'
 
 /** Longest stored text. PostgreSQL could store more, but longer texts rarely explain more. */
 const maxCharacters = 2000

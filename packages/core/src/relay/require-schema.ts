@@ -1,17 +1,17 @@
-import { OutboxError, type OutboxErrorCode } from '../../contract/errors.ts'
-import type { Row, SqlSession } from '../../contract/sql-client.ts'
-import { sqlFault } from '../../contract/sql-state.ts'
-import { history, inboxHistory } from '../../migrations/history.ts'
-import { schemaStateOf } from '../../migrations/schema-state.ts'
-import { isBehind, sequencePlaceStatement } from '../../storage/relay/id-sequence.ts'
-import type { Names } from '../../storage/names.ts'
+import { OutboxError, type OutboxErrorCode } from '../contract/errors.ts'
+import type { Row, SqlSession } from '../contract/sql-client.ts'
+import { sqlFault } from '../contract/sql-state.ts'
+import { history, inboxHistory } from '../migrations/history.ts'
+import { schemaStateOf } from '../migrations/schema-state.ts'
+import { isBehind, sequencePlaceStatement } from '../storage/relay/id-sequence.ts'
+import type { Names } from '../storage/names.ts'
 import {
   obstacleRows,
   readRemoteRows,
   remoteRowsAndObstaclesStatement,
   remoteRowsRemedy,
   versionStatement,
-} from '../../storage/relay/remote-rows.ts'
+} from '../storage/relay/remote-rows.ts'
 import {
   type Access,
   grantSql,
@@ -21,8 +21,8 @@ import {
   relayAccesses,
   type RelayNeeds,
   replicaAccesses,
-} from '../../storage/relay/schema-access.ts'
-import { neededVersion, type SchemaState } from '../../storage/schema-state.ts'
+} from '../storage/relay/schema-access.ts'
+import { neededVersion, type SchemaState } from '../storage/schema-state.ts'
 
 /**
  * Refuses a schema that is missing, older than this code, has another hash function or a sequence behind its events.
@@ -48,7 +48,7 @@ export async function requireSchema(
   if (isBehind((await session.run(sequencePlaceStatement(names, 'events'))).rows) !== true) return
   throw new OutboxError(
     'SCHEMA_CHANGED',
-    `The sequence of ${names.table('events')} is behind the table, so new events would overtake pending ones. Run the statements that \`inorder doctor\` prints.`,
+    `The sequence of ${names.table('events')} is behind the table, so new events would overtake pending ones. Batch the statements that \`inorder doctor\` prints.`,
   )
 }
 
@@ -76,7 +76,7 @@ function refuseRemoteRows(names: Names, rows: readonly Row[]): void {
 
 function refuseState({ schema }: Names, state: SchemaState | undefined, use: 'outbox' | 'inbox'): void {
   const owner = use === 'inbox' ? 'consumer' : 'outbox'
-  const remedy = `Run ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
+  const remedy = `Batch ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
   if (state === undefined) {
     throw new OutboxError('SCHEMA_MISSING', `There is no ${use} in schema "${schema}" of this database. ${remedy}`)
   }

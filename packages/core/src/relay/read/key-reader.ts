@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from 'node:util'
-import { firstLane, lastLane, slotCount, slotOf } from '../contract/lane.ts'
-import type { EventRow } from '../storage/relay/event-row.ts'
-import { firstEventsStatement, readFirstEvents } from '../storage/relay/first-events.ts'
-import type { Names } from '../storage/names.ts'
-import { maxEventsOfAKey, readKeyPages, readKeysStatement } from '../storage/relay/read-keys.ts'
-import { isOtherServer } from '../storage/relay/server-name.ts'
-import type { Row, Statement } from '../contract/sql-client.ts'
-import type { Key } from './keys/key.ts'
-import type { Keys } from './keys/keys.ts'
-import type { Limits } from './limits.ts'
-import type { ReadyKeys } from './ready-keys.ts'
-import type { Session } from '../connection/session.ts'
-import type { SlotTable } from './slots/slot-table.ts'
+import { firstLane, lastLane, slotCount, slotOf } from '../../contract/lane.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import { firstEventsStatement, readFirstEvents } from '../../storage/relay/first-events.ts'
+import type { Names } from '../../storage/names.ts'
+import { maxEventsOfAKey, readKeyPages, readKeysStatement } from '../../storage/relay/read-keys.ts'
+import { isOtherServer } from '../../storage/relay/server-name.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Key } from '../schedule/key.ts'
+import type { Keys } from '../schedule/keys.ts'
+import type { Limits } from '../limits.ts'
+import type { ReadyKeys } from '../schedule/ready-keys.ts'
+import type { Session } from '../../connection/session.ts'
+import type { SlotTable } from '../lease/slot-table.ts'
 
 export interface KeyReaderOptions {
   readonly session: Session
@@ -31,7 +31,7 @@ export interface KeyReader {
   read(): Promise<number>
   /** Whether these copies are still the first events of their key, unchanged and ready. False if the database does not say. */
   readonly confirm: (key: Key, copies: readonly EventRow[]) => Promise<boolean>
-  /** Continues the search for forgotten keys with one statement, if it is due. */
+  /** Continues the search for evicted keys with one statement, if it is due. */
   search(): Promise<void>
   /** No poll returns rows that were changed by hand, so the table is compared with memory, a few keys at a time. */
   sweep(): Promise<void>
@@ -41,8 +41,8 @@ export interface KeyReader {
 const partOfARead = 1 / 2
 const leastPartOfARead = 1 / 20
 
-/** Each forgotten key that a statement meets is read before the next poll. So it meets few, unless they can be published soon. */
-const partIfForgotten = 1 / 10
+/** Each evicted key that a statement meets is read before the next poll. So it meets few, unless they can be published soon. */
+const partIfEvicted = 1 / 10
 
 /** `server` is the one of the last poll. Answers of any other are dropped, and the next poll meets that server. */
 export function createKeyReader(options: KeyReaderOptions, server: () => string | undefined): KeyReader {
@@ -110,9 +110,9 @@ export function createKeyReader(options: KeyReaderOptions, server: () => string 
       )
     },
     async search() {
-      const next = keys.forgotten.next(performance.now())
-      const count = Math.ceil(limits.keysPerRead * (options.isSlow() ? partIfForgotten : 1))
-      if (next !== undefined) keys.forgotten.searched(await compare(next.from, lastLane(next.slot), count))
+      const next = keys.evicted.next(performance.now())
+      const count = Math.ceil(limits.keysPerRead * (options.isSlow() ? partIfEvicted : 1))
+      if (next !== undefined) keys.evicted.searched(await compare(next.from, lastLane(next.slot), count))
     },
     async sweep() {
       const first = slots.usable().find((slot) => slot >= slotOf(sweptTo)) ?? slots.usable()[0]
@@ -120,7 +120,7 @@ export function createKeyReader(options: KeyReaderOptions, server: () => string 
       let last = first
       while (slots.epoch(last + 1) !== undefined) last += 1
       const from = slotOf(sweptTo) === first ? sweptTo : firstLane(first)
-      const count = Math.ceil(limits.keysPerRead * (keys.forgotten.hasIn(first) ? partIfForgotten : 1))
+      const count = Math.ceil(limits.keysPerRead * (keys.evicted.hasIn(first) ? partIfEvicted : 1))
       sweptTo = (await compare(from, lastLane(last), count)) ?? firstLane((last + 1) % slotCount)
     },
   }

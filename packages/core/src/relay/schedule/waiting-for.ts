@@ -1,4 +1,4 @@
-import { readLineName } from '../publish/line-name.ts'
+import { readLineName } from './line-name.ts'
 import type { Key } from './key.ts'
 
 export type WaitingKey = Pick<Key, 'lane' | 'topic'>

@@ -16,7 +16,7 @@ export interface WaitingKeys {
 export interface Line {
   /** With their next events in memory. */
   readonly loaded: ReadonlySet<Key>
-  readonly called: ReadonlySet<Key>
+  readonly prefetching: ReadonlySet<Key>
   /** Without events. */
   readonly parked: ReadonlySet<Key>
 }
@@ -30,7 +30,7 @@ export interface Places {
   readonly stuck: number
   /** Keys that got events and are in no line yet. */
   readonly filled: ReadonlySet<Key>
-  /** Includes the called keys. */
+  /** Includes the prefetching keys. */
   readonly toRead: ReadonlySet<Key>
   readonly woken: ReadonlySet<Key>
   /** No key's wait ends before this time. */
@@ -73,7 +73,7 @@ export function createPlaces(onDue: () => void): Places {
     if (known !== undefined) return known
     const line = {
       loaded: newPlace({ destination }),
-      called: newPlace({ destination }),
+      prefetching: newPlace({ destination }),
       parked: newPlace({ destination, reason: `destination ${destination}` }),
     }
     lines.set(destination, line)
@@ -85,7 +85,7 @@ export function createPlaces(onDue: () => void): Places {
     if (turn.is === 'publishing') return busy
     if (queue.length > 0) return turn.is === 'waiting' ? lineOf(turn.destination).loaded : filled
     if (inFlight > 0) return busy
-    if (turn.is === 'called') return lineOf(turn.destination).called
+    if (turn.is === 'prefetching') return lineOf(turn.destination).prefetching
     if (turn.is === 'waiting') return lineOf(turn.destination).parked
     const reason = reasonOf(key)
     if (reason !== undefined) return parked.get(reason) ?? newPlace({ reason })
@@ -103,8 +103,8 @@ export function createPlaces(onDue: () => void): Places {
     }
     if (destination === undefined) return
     const line = lineOf(destination)
-    if (place === line.called) toRead.delete(key)
-    if (line.loaded.size + line.called.size + line.parked.size === 0) lines.delete(destination)
+    if (place === line.prefetching) toRead.delete(key)
+    if (line.loaded.size + line.prefetching.size + line.parked.size === 0) lines.delete(destination)
   }
 
   function park(key: Key, place: Place, reason: Reason): void {

@@ -1,6 +1,6 @@
-import type { EventRow } from '../storage/relay/event-row.ts'
-import type { Key } from './keys/key.ts'
-import type { RateLimits } from './publish/rate-limits.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { Key } from './key.ts'
+import type { RateLimits } from './rate-limits.ts'
 
 export interface InFlightLimits {
   readonly maxInFlight: number
@@ -14,7 +14,7 @@ export interface InFlightLimits {
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
-export interface Run {
+export interface Batch {
   readonly key: Key
   readonly epoch: string
   readonly destination: string
@@ -32,7 +32,7 @@ export interface Run {
  * Events that were handed to the publisher and have no stored outcome, and the room for more.
  *
  * `maxInFlight` limits the events at the publisher. Answered events whose outcome is being stored have their own limit,
- * so publishing and storing run in parallel. After a crash both kinds are published again.
+ * so publishing and storing batch in parallel. After a crash both kinds are published again.
  *
  * Slow destinations cannot take all events or bytes:
  * - A destination gets half of what the others leave. Alone, it gets all events up to `maxInFlightPerDestination`.
@@ -55,11 +55,11 @@ export interface InFlight {
   roomFor(destination: string, topic?: string): number
   /** The first events of a queue for which there is room: none, or at least one and at most a fair part of the room. */
   fitting(key: Pick<Key, 'queue'>, destination: string): readonly EventRow[]
-  add(run: Run): void
+  add(batch: Batch): void
   /** The publisher answered for some events of a batch. */
-  answered(run: Run, rows: readonly EventRow[]): void
+  answered(batch: Batch, rows: readonly EventRow[]): void
   /** These answered events of a batch are saved, or were never sent. */
-  free(run: Run, rows: readonly EventRow[]): void
+  free(batch: Batch, rows: readonly EventRow[]): void
   hasIn(slot: number): boolean
 }
 
@@ -73,7 +73,7 @@ const mostExtraUnsaved = 2000
 /** The part of a destination's room that one key may use, so that a slow key leaves some. */
 const partOfAKey = 5
 /** Bytes of one key, in batches. */
-const runsOfAKey = 4
+const batchesOfAKey = 4
 
 /** What is at the publisher. */
 interface Load {
@@ -122,7 +122,7 @@ export function createInFlight(
    * If it used most of the room, a slow one would delay all other keys.
    */
   let apart: EventRow | undefined
-  const large = Math.min(limits.batchBytes * runsOfAKey, maxInFlightBytes / 2)
+  const large = Math.min(limits.batchBytes * batchesOfAKey, maxInFlightBytes / 2)
 
   const waitsForDatabase = (): boolean => events - unanswered >= maxUnsaved
 
@@ -163,7 +163,7 @@ export function createInFlight(
     return Math.min(room, most - own, rates?.room(destination, topic) ?? Infinity)
   }
 
-  function countSent({ key, destination }: Run, rows: readonly EventRow[], sign: 1 | -1): void {
+  function countSent({ key, destination }: Batch, rows: readonly EventRow[], sign: 1 | -1): void {
     const { period, current } = recentLoads()
     const own = perDestination.get(destination) ?? {
       events: 0,
@@ -171,20 +171,20 @@ export function createInFlight(
       lagsAfter: period + periodsToFirstAnswer,
       usedIn: period,
     }
-    const batch = begun.get(key) ?? { load: current, calledIn: period }
+    const call = begun.get(key) ?? { load: current, calledIn: period }
     const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
     unanswered += sign * rows.length
-    for (const load of [sent, own, batch.load]) {
+    for (const load of [sent, own, call.load]) {
       load.events += sign * (countsCalls ? 1 : rows.length)
-      if (rows[0] !== apart || load === batch.load) load.bytes += sign * bytes
+      if (rows[0] !== apart || load === call.load) load.bytes += sign * bytes
     }
-    if (sign < 0 && period <= batch.calledIn + periodsToLag) {
+    if (sign < 0 && period <= call.calledIn + periodsToLag) {
       quickIn = period
       own.lagsAfter = period + periodsToLag
     }
-    own.usedIn = batch.calledIn = period
+    own.usedIn = call.calledIn = period
     perDestination.set(destination, own)
-    begun.set(key, batch)
+    begun.set(key, call)
   }
 
   function count(key: Key, change: number): void {
@@ -224,7 +224,7 @@ export function createInFlight(
         halfLeft(maxInFlightBytes, sent.bytes, own),
         laggingShare(destination, maxInFlightBytes) - own,
       )
-      const mostBytes = Math.min(limits.batchBytes * runsOfAKey, share)
+      const mostBytes = Math.min(limits.batchBytes * batchesOfAKey, share)
       let size = 0
       let taken = 0
       for (const row of queue) {
@@ -239,20 +239,20 @@ export function createInFlight(
       const fitsAlone = size <= share || (size > large && apart === undefined) || mayBegin(destination, size)
       return queue.slice(0, fitsAlone ? 1 : 0)
     },
-    add(run) {
-      const { key, destination, rows } = run
+    add(batch) {
+      const { key, destination, rows } = batch
       if (rows.length === 1 && (rows[0]?.size ?? 0) > large) apart ??= rows[0]
       count(key, rows.length)
-      countSent(run, rows, 1)
+      countSent(batch, rows, 1)
       rates?.take(destination, rows.length, rows[0]?.topic)
     },
-    answered(run, rows) {
-      countSent(run, rows, -1)
+    answered(batch, rows) {
+      countSent(batch, rows, -1)
       if (rows[0] === apart) apart = undefined
-      if (rows.at(-1) === run.rows.at(-1)) begun.delete(run.key)
+      if (rows.at(-1) === batch.rows.at(-1)) begun.delete(batch.key)
     },
-    free(run, rows) {
-      if (rows.length > 0) count(run.key, -rows.length)
+    free(batch, rows) {
+      if (rows.length > 0) count(batch.key, -rows.length)
     },
     hasIn: (slot) => perSlot.has(slot),
   }

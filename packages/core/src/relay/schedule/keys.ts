@@ -6,8 +6,8 @@ import { type Arrival, isAhead } from '../../storage/relay/poll.ts'
 import type { KeyPage } from '../../storage/relay/read-keys.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { Limits } from '../limits.ts'
-import type { UnknownTries } from '../outcomes/decide-outcome.ts'
-import { createForgotten, type Forgotten } from './forgotten.ts'
+import type { UnknownTries } from '../settle/decide-outcome.ts'
+import { createEvicted, type Evicted } from './evicted.ts'
 import { type Blocked, type Delayed, delayOf, type Key, type Source, type Turn } from './key.ts'
 import { createPlaces, firstOf, type Places } from './places.ts'
 
@@ -23,21 +23,21 @@ export type Stop =
  *
  * | What happened | Turn | Source |
  * | --- | --- | --- |
- * | `arrived` | a parked key is called after a change | stays polled if the event is next; blocked if it waits; else to-read |
- * | `lineUp` | idle → waiting, or called | to-read if it has to queue behind parked or called keys |
+ * | `arrived` | a parked key prefetches after a change | stays polled if the event is next; blocked if it waits; else to-read |
+ * | `lineUp` | idle → waiting, or prefetching | to-read if it has to queue behind parked or prefetching keys |
  * | `park` | stays waiting, without events | to-read |
- * | `readAgain`, `changed` | waiting → called | to-read |
- * | `read` | called → waiting, or idle without events | polled if it caught up; blocked, delayed, or to-read for more |
+ * | `readAgain`, `changed` | waiting → prefetching | to-read |
+ * | `read` | prefetching → waiting, or idle without events | polled if it caught up; blocked, delayed, or to-read for more |
  * | `started` | waiting → publishing | |
  * | `answered` | publishing → waiting with more events or in an outage, else idle | after a failure blocked, delayed or to-read |
  * | `due`, `changed` | | blocked, delayed → woken |
- * | `slotsLost` | waiting, called → idle | to-read while events are in flight; a delay stays; other keys are removed |
+ * | `slotsLost` | waiting, prefetching → idle | to-read while events are in flight; a delay stays; other keys are removed |
  *
  * An idle, polled key without events is removed: it has no pending event that its slot has read. `trim` removes parked keys.
  */
 export interface Keys {
   readonly places: Omit<Places, 'put' | 'remove' | 'due'>
-  readonly forgotten: Forgotten
+  readonly evicted: Evicted
   /** Events in the queues of each budget. */
   readonly queued: Readonly<Record<Key['budget'], number>>
   has(lane: string): boolean
@@ -109,7 +109,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
   const inHand = new Map<string, EventRow>()
   const withUnknown = new Set<Key>()
   const places = createPlaces(onDue)
-  const forgotten = createForgotten(places, limits.keys)
+  const evicted = createEvicted(places, limits.keys)
   const queued = { usual: 0, slow: 0 }
   let released: EventRow[] = []
   let changedAt = 0
@@ -182,7 +182,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
 
   function readAgain(key: Key, turn = key.turn): void {
     dropQueue(key)
-    become(key, turn.is === 'waiting' ? { ...turn, is: 'called' } : turn, { is: 'to-read', delay: delayOf(key) })
+    become(key, turn.is === 'waiting' ? { ...turn, is: 'prefetching' } : turn, { is: 'to-read', delay: delayOf(key) })
   }
 
   function wake(key: Key): void {
@@ -195,7 +195,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     become(key, turn, toRead)
   }
 
-  /** Only a key from a poll queues behind called keys. If all did, some key would always be called, and all be read twice. */
+  /** Only a key from a poll queues behind prefetching keys. If all did, some key would always be prefetching, and all be read twice. */
   function lineUp(key: Key, isFromPoll = false): void {
     const { turn, queue } = key
     if (queue[0] === undefined) {
@@ -205,23 +205,23 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     const destination = destinationOf(queue[0])
     own(key).topic = queue[0].topic
     // A slow key keeps its turn for what it has read. Any other would overtake the keys that have no events in memory.
-    const hasTurn = turn.is === 'called' || (turn.is === 'publishing' && key.budget === 'slow')
+    const hasTurn = turn.is === 'prefetching' || (turn.is === 'publishing' && key.budget === 'slow')
     const line = hasTurn ? undefined : places.lines.get(destination)
     if (line?.parked.size) park(key, { is: 'waiting', destination })
-    else if (isFromPoll && line?.called.size) readAgain(key, { is: 'waiting', destination })
+    else if (isFromPoll && line?.prefetching.size) readAgain(key, { is: 'waiting', destination })
     else become(key, { is: 'waiting', destination }, key.source)
   }
 
   function arrivedAtNewKey(arrival: Arrival, now: number): void {
     const { lane, row, scan, waitsMs, pausedTopic } = arrival
     const slot = slotOf(lane)
-    const isIncomplete = forgotten.hasIn(slot)
+    const isIncomplete = evicted.hasIn(slot)
     // A late event may be the only sign that the events in front of it are unblocked.
     if (isIncomplete && scan !== 'late') {
       const reason =
         pausedTopic === undefined ? (`destination ${destinationOf(row)}` as const) : (`paused ${pausedTopic}` as const)
-      if (forgotten.isFullFor(reason)) {
-        forgotten.add(slot, reason, now)
+      if (evicted.isFullFor(reason)) {
+        evicted.add(slot, reason, now)
         return
       }
     }
@@ -264,7 +264,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
 
   return {
     places,
-    forgotten,
+    evicted,
     queued,
     has: (lane) => all.has(lane),
     values: () => all.values(),
@@ -376,7 +376,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     },
     slotsLost(slots) {
       if (slots.size === 0) return
-      for (const slot of slots) forgotten.clear(slot)
+      for (const slot of slots) evicted.clear(slot)
       for (const key of all.values()) {
         if (!slots.has(key.slot)) continue
         dropQueue(key)
@@ -392,9 +392,9 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     trim(now) {
       if (queued.usual > mostQueues * limits.queue) shed('usual')
       if (queued.slow > limits.queue) shed('slow')
-      for (const [key, reason] of forgotten.surplus()) {
+      for (const [key, reason] of evicted.surplus()) {
         limits.onReached?.('keys')
-        if (epochOf(key.slot) !== undefined) forgotten.add(key.slot, reason, now)
+        if (epochOf(key.slot) !== undefined) evicted.add(key.slot, reason, now)
         remove(key)
       }
     },

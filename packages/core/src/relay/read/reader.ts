@@ -1,10 +1,10 @@
-import { slotOf } from '../contract/lane.ts'
-import type { RelaySignal } from '../contract/signals.ts'
-import { sqlFault } from '../contract/sql-state.ts'
-import { beginSlotsStatement, readSlotsBegin, type SlotsBegin } from '../storage/relay/begin-slots.ts'
-import { dueStatement } from '../storage/relay/due.ts'
-import { type Polled, type PollParameters, pollStatement, readPolled } from '../storage/relay/poll.ts'
-import { isOrdinary, type LastPoll, readShortPoll, shortPollStatement } from '../storage/relay/short-poll.ts'
+import { slotOf } from '../../contract/lane.ts'
+import type { RelaySignal } from '../../contract/signals.ts'
+import { sqlFault } from '../../contract/sql-state.ts'
+import { beginSlotsStatement, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
+import { dueStatement } from '../../storage/relay/due.ts'
+import { type Polled, type PollParameters, pollStatement, readPolled } from '../../storage/relay/poll.ts'
+import { isOrdinary, type LastPoll, readShortPoll, shortPollStatement } from '../../storage/relay/short-poll.ts'
 import { createKeyReader, type KeyReader, type KeyReaderOptions } from './key-reader.ts'
 import { createSlotGroups } from './slot-groups.ts'
 import { decideBeginning } from './survey.ts'
@@ -60,7 +60,7 @@ const newMs = 1000
 
 export function createReader(options: ReaderOptions): Reader {
   const { session, names, topics, limits, slots, keys, ready, emit } = options
-  const { places, forgotten } = keys
+  const { places, evicted } = keys
   const pollSql = pollStatement(names, limits)
   const shortPollSql = shortPollStatement(names, limits, options.pollLimit)
   const beginSql = beginSlotsStatement(names)
@@ -127,7 +127,7 @@ export function createReader(options: ReaderOptions): Reader {
   function search(unread: Iterable<number>): void {
     for (const slot of unread) {
       limits.onReached?.('scan')
-      forgotten.add(slot, 'unread', performance.now())
+      evicted.add(slot, 'unread', performance.now())
     }
   }
 
@@ -245,7 +245,7 @@ export function createReader(options: ReaderOptions): Reader {
     return read + (await byKey.read()) + 1
   }
 
-  const isSearching = (): boolean => forgotten.isDue(performance.now())
+  const isSearching = (): boolean => evicted.isDue(performance.now())
   const isOnCheckedServer = (): boolean => isChecked
 
   async function round(): Promise<StepResult> {

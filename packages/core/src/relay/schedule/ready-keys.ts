@@ -1,12 +1,12 @@
 import type { InFlight } from './in-flight.ts'
-import type { Key } from './keys/key.ts'
-import type { Keys } from './keys/keys.ts'
-import { firstOf, type Line } from './keys/places.ts'
-import type { Limits } from './limits.ts'
-import type { Breakers } from './publish/breaker.ts'
-import { readLineName } from './publish/line-name.ts'
+import type { Key } from './key.ts'
+import type { Keys } from './keys.ts'
+import { firstOf, type Line } from './places.ts'
+import type { Limits } from '../limits.ts'
+import type { Breakers } from './breaker.ts'
+import { readLineName } from './line-name.ts'
 
-/** Gives the keys that wait for a destination their turns. Parked keys are called, and so read, shortly before theirs. */
+/** Gives the keys that wait for a destination their turns. Parked keys prefetch their events shortly before theirs. */
 export interface ReadyKeys {
   /** Starts as many keys as there is room for. Returns when an unavailable destination may be probed next. */
   start(now: number): number
@@ -69,15 +69,15 @@ export function createReadyKeys(options: ReadyKeysOptions): ReadyKeys {
     }
     if (passed.length >= maxPassed) for (const key of passed) places.yieldKey(key)
     if (started > 0) places.yieldLine(name)
-    if (line.parked.size > 0) call(destination, topic, line)
+    if (line.parked.size > 0) prefetch(destination, topic, line)
   }
 
-  function call(destination: string, topic: string | undefined, line: Line): void {
+  function prefetch(destination: string, topic: string | undefined, line: Line): void {
     const bytes = inFlight.bytesOf(destination)
     const room = bytes > 0 && tooLarge.get(line)?.bytes === bytes ? 0 : inFlight.roomFor(destination, topic)
     const early = Math.floor((limits.queue * partReadEarly) / places.lines.size)
     const wanted = Math.min(Math.max(room, early), limits.keysPerRead)
-    const coming = line.loaded.size + line.called.size
+    const coming = line.loaded.size + line.prefetching.size
     if (coming <= wanted / 2) for (const key of firstOf(line.parked, wanted - coming)) keys.readAgain(key)
   }
 
@@ -99,7 +99,7 @@ export function createReadyKeys(options: ReadyKeysOptions): ReadyKeys {
         return Infinity
       }
     }
-    if (line.called.size === 0) for (const next of firstOf(line.parked, 1)) keys.readAgain(next)
+    if (line.prefetching.size === 0) for (const next of firstOf(line.parked, 1)) keys.readAgain(next)
     return Infinity
   }
 
