@@ -104,7 +104,6 @@ export default defineConfig(
   {
     files: ['packages/core/src/**/*.ts'],
     ignores: [
-      'packages/core/src/relay/relay.ts',
       'packages/core/src/connection/pace.ts',
       'packages/core/src/contract/user-functions.ts',
       'packages/core/src/relay/publish/deadlines.ts',

@@ -76,7 +76,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'key-continues-after-a-refused-skip',
     breaks: 'The next event of a key overtakes one whose skip the table has refused.',
-    file: core('relay/outcomes.ts'),
+    file: core('relay/engine.ts'),
     text: 'return skipped.length < skips.length',
     becomes: 'return false',
     test: skips('waits with its key if that replica has started since the last heartbeat'),

@@ -91,7 +91,7 @@ export const failures: readonly Mutant[] = [
     name: 'one-outage-for-all',
     promise: 'P4',
     breaks: 'An unavailable destination blocks all others.',
-    file: core('relay/outcomes.ts'),
+    file: core('relay/schedule/scheduler.ts'),
     text: 'failure.destination === undefined ? wholePublisher : destination',
     becomes: 'wholePublisher',
     test: at(

@@ -88,8 +88,8 @@ export const settling: readonly Mutant[] = [
     promise: 'copies',
     breaks: 'The outcome of an event that another session had locked is never stored.',
     file: core('relay/settle/settler.ts'),
-    text: 'if (locked.length > 0) park(',
-    becomes: 'if (locked.length > 999) park(',
+    text: 'entries.filter(({ id }) => !settled.closed.has(id))',
+    becomes: '[]',
     test: at('relay/lock-timeouts.test.ts', 'a locked event delays only itself'),
   },
   {

@@ -89,7 +89,6 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     timeoutMs: relaySettings.publishTimeoutMs + relaySettings.publishGraceMs,
     emit: () => undefined,
     onReady: () => undefined,
-    onStuck: () => undefined,
   })
 
   const log = new Log(relaySettings)

@@ -1,327 +1,328 @@
-import type { Lender } from '../connection/pool.ts'
-import type { EventKind } from '../contract/handler-set.ts'
-import type { RelayState } from '../contract/relay-state.ts'
+import { setMaxListeners } from 'node:events'
+import { late, pause, retryPauseMs, within } from '../connection/pace.ts'
+import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
-import type { SqlConnector } from '../contract/sql-client.ts'
-import { withFallback, withoutPromise } from '../contract/user-functions.ts'
-import type { RelaySettings } from '../options.ts'
-import type { Names } from '../storage/names.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
-import type { OtherReplica } from '../storage/relay/slots.ts'
 import type { WakeUp } from '../storage/wake.ts'
-import { type Breakers, createBreakers, wholePublisher } from './schedule/breaker.ts'
-import { samplerChannel } from './diagnostics.ts'
-import { createInFlight, type InFlight } from './schedule/in-flight.ts'
-import { createIsolatedRuns } from './lease/isolated-runs.ts'
-import { createIsolation } from './lease/isolation.ts'
-import { createKeys } from './schedule/keys.ts'
-import type { WaitingKeys } from './schedule/places.ts'
-import { waitingFor } from './schedule/waiting-for.ts'
-import type { Limits } from './limits.ts'
-import { lineName } from './schedule/line-name.ts'
-import { destinationOfRow } from './publish/sender.ts'
-import { requireSchema } from './require-schema.ts'
-import { createOutcomes } from './outcomes.ts'
-import { createOwnership, type Ownership } from './lease/lease.ts'
-import { createDeadlines, type Deadlines } from './publish/deadlines.ts'
-import { createPayloadLoader } from './publish/payload-loader.ts'
-import { createPublisherLink, type PublisherLink } from './publish/publisher-link.ts'
-import { createPurger, type Purger } from './settle/purger.ts'
-import type { RateBudget } from './schedule/rate-budget.ts'
-import { createRateLimits } from './schedule/rate-limits.ts'
-import { createTimeouts } from './publish/timeouts.ts'
-import { createReader, type Reader } from './read/reader.ts'
-import { createReadyKeys } from './schedule/ready-keys.ts'
-import { registerRelay } from './lease/register.ts'
-import { relayState } from './relay-state.ts'
-import { createRuns } from './runs.ts'
-import { createSessions, type Sessions } from './sessions.ts'
-import { createSettler, type Settler } from './settle/settler.ts'
-import { createSlotTable, type SlotTable } from './lease/slot-table.ts'
-import { createSuspects } from './lease/suspects.ts'
+import { PollTimer } from './read/poll-timer.ts'
+import type { Batch } from './schedule/in-flight.ts'
+import { acknowledgedEntries, decideBatch, type Judgement, oneMoreTry, withStack } from './settle/decide-outcome.ts'
+import { type Settlement, settledSignal } from './settle/settler.ts'
+import { createStages, type StageOptions, type Stages } from './stages.ts'
 
-/** The parts of a running relay. Owns no timer and no loop. */
-export interface Engine {
-  readonly reader: Reader
-  readonly settler: Settler
-  readonly ownership: Ownership
-  readonly link: PublisherLink
-  readonly purger: Purger
-  readonly inFlight: Pick<InFlight, 'keys' | 'events'>
-  readonly slots: Pick<SlotTable, 'size' | 'epoch'>
-  readonly breakers: Breakers
-  /** Of publish calls in flight. */
-  readonly deadlines: Deadlines
-  readonly sessions: Sessions
-  /** Resolves when nothing is being published. */
-  quiet(): Promise<void>
-  /** Whether keys wait for an unavailable or busy destination. */
-  readonly isWaiting: () => boolean
-  waitingKeys(): WaitingKeys
-  /** Starts every key that may start. Returns in how many ms to call it again. */
-  startKeys(): number
+export interface EngineOptions extends StageOptions {
+  /** The name in the wake-ups of the outbox in this process, which calls `announce` directly. */
+  readonly sender: string | undefined
 }
 
-/** The consumer around the relay of an inbox. An event that its publisher acknowledges without settling it is skipped. */
-export interface Replica {
-  readonly name: string
-  /** What it adds to each heartbeat. */
-  readonly state: () => Pick<RelayState, 'receiver' | 'handlers' | 'handled'>
-  /** Gets the live replicas with other handlers, from each heartbeat. */
-  readonly see: (others: readonly OtherReplica[]) => void
-  readonly skipped: (event: EventKind) => void
-}
+/** After the grace period, how long each of these may still take, in ms: to store outcomes, close the publisher, release the slots. */
+const overtimeMs = 1000
+/** How long a stop waits for a poll in flight, in ms. Ending it would end a connection that other relays may share. */
+const lastPollMs = 250
 
-export interface EngineOptions {
-  readonly client: SqlConnector
-  readonly pool: Lender | undefined
-  readonly names: Names
-  /** The name that its publisher sees. */
-  readonly outbox: string
-  readonly settings: RelaySettings
-  readonly budget: RateBudget
-  readonly limits: Limits
-  readonly replica: Replica | undefined
-  readonly emit: (signal: RelaySignal) => void
-  readonly onFailed: (signal: Extract<RelaySignal, { kind: 'failed' }>) => void
-  readonly wake: () => void
-  /** A writer has committed events. */
-  readonly onWakeUp: (wakeUp: WakeUp) => void
-  readonly onFound: (slots: readonly number[]) => void
-  /** True once nothing new may be published. */
-  readonly closing: () => boolean
-  readonly stopped: AbortSignal
-}
-
-/** Acknowledgements that are worth a statement. */
-const enoughToStore = 200
+/** How long one of the last steps of a stop may take, in ms. */
+export const leftToStop = (graceEndsAt: number): number => Math.max(graceEndsAt - performance.now(), overtimeMs)
 
 /**
- * Wires a relay together: the reader polls the table and hands events to their keys, keys wait for their turn at a
- * destination, batches publish them, and the settler stores the outcomes.
+ * A relay from its start to its stop. It passes what each stage returns to the next: lease, read, schedule, publish, settle.
  *
- * 1. The outcome of an event is in its row. How far a relay has read is only in its memory (`position.ts`) and may
- *    always be forgotten: that costs time and no event.
- * 2. A row that an operator or `due` stamps with a new transaction id reads like a late commit.
- * 3. A key that has to wait is read separately, from its first pending event (`keys/`). So its order never depends on
- *    what its slot has read.
+ * 1. The outcome of an event is in its row. How far a relay has read is only in its memory.
+ * 2. A row that an operator or a due time stamps with a new transaction id reads like a late commit.
+ * 3. A key that has to wait is read separately, from its first pending event. So its order never depends on what its slot has read.
  * 4. An event in memory is accepted once, however often it is read.
  * 5. Where a relay cannot know what it missed, its slots are read from the start: after a takeover and on another server.
  * 6. No publish call begins with a row that was read before the last change that a poll saw, or too long ago.
- * 7. Keys that do not fit into memory are evicted, and found again in the table (`keys/evicted.ts`).
+ * 7. Keys that do not fit into memory are evicted, and found again in the table.
  */
-export function createEngine(options: EngineOptions): Engine {
-  const { client, names, outbox, settings, budget, limits, replica, emit, wake, closing, stopped } = options
-  const { publisher, group, topics, leaseMs } = settings
-  const sessions = createSessions(client, options.pool, names, settings, {
-    wakeUp: options.onWakeUp,
-    slotsFreed() {
-      ownership.look()
-    },
-  })
-  const sampler = samplerChannel(names.schema)
-  const slots = createSlotTable(settings)
-  const lineTo = (destination: string, topic: string): string =>
-    lineName(destination, budget.limitedTopic(topic, destination))
-  const lineOf = (row: EventRow): string => lineTo(destinationOfRow(row, outbox, publisher), row.topic)
-  const keys = createKeys({
-    limits,
-    epochOf: (slot) => slots.epoch(slot),
-    destinationOf: lineOf,
-    onDue: wake,
-    onUnstored: () => settler.hurry(),
-  })
-  const rates = createRateLimits({ budget, slots: () => slots.size, now: () => performance.now() })
-  const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
-  const isConsumer = replica !== undefined
-  const inFlight = createInFlight(
-    { ...settings, batchSize, slowMs: limits.slowMs, countsCalls: isConsumer },
-    () => performance.now(),
-    rates,
-  )
-  // An event that a consumer skips is stored before the next one takes effect, or a new handler could get it out of order.
-  const waitsUntilStored = settings.batchSize === 1 || isConsumer
-  const isolation = createIsolation(slots)
-  const breakers = createBreakers({ minMs: settings.breakerMinMs, maxMs: settings.breakerMaxMs })
-  const deadlines = createDeadlines({ ms: settings.publishTimeoutMs, graceMs: settings.publishGraceMs })
-  const link = createPublisherLink({
-    publisher,
-    timeoutMs: settings.publishTimeoutMs + settings.publishGraceMs,
-    emit,
-    onReady: wake,
-    onStuck() {
-      ownership.abandon()
-    },
-  })
-  const purger = createPurger({ session: sessions.load, names, settings, emit, stopped })
-  function heartbeat(): RelayState {
-    const now = performance.now()
-    const waiting = waitingFor(breakers.open().length + rates.reached().length > 0 ? keys.values() : [])
-    for (const destination of breakers.closeUnused(waiting, now))
-      emit({ kind: 'breaker', destination, open: false, cause: undefined, unused: true })
-    for (const { what, fix } of budget.newNotices()) emit({ kind: 'notice', what, fix })
-    const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
-    const samples = sampler.hasSubscribers
-    const { lines } = keys.places
-    const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
-    return { ...relayState(parts, now), ...replica?.state() }
-  }
-  const ownership = createOwnership({
-    session: sessions.ownership,
-    names,
-    group,
-    leaseMs,
-    slots,
-    isInFlight: (slot) => inFlight.hasIn(slot),
-    emit,
-    register: () => registerRelay(sessions.ownership, { names, group, topics, leaseMs, purger }),
-    deregistration: purger.deregistration,
-    state: heartbeat,
-    onReplicas: replica?.see,
-    wake,
-    onDraining: () => settler.hurry(),
-    stopped,
-  })
-  const settler = createSettler({
-    session: sessions.settle,
-    names,
-    group,
-    owner: () => ownership.relay,
-    emit,
-    stopped,
-    // A key may wait for each, and with a small `maxInFlight` all keys soon do.
-    enough: waitsUntilStored ? 1 : Math.min(enoughToStore, inFlight.maxUnsaved / 2),
-    isPublishing: (): boolean => runs.running > 0,
-    acknowledged: isConsumer ? () => 'skipped' : purger.acknowledged,
-  })
-  const mayPublish = (): boolean => link.state === 'ready' && ownership.holds() && !closing()
-  const ready = createReadyKeys({
-    limits,
-    keys,
-    inFlight,
-    breakers,
-    mayPublish,
-    // If the slot moved since the events were read, another relay may have published them.
-    isCurrent: ({ slot, epoch, queue }, now) =>
-      epoch !== undefined && epoch === slots.epoch(slot) && keys.isCurrent(queue[0]?.readAt ?? 0, now),
-    mayRun({ slot, queue: [first], inFlight: unsaved }, now) {
-      if (waitsUntilStored && unsaved > 0) return false
-      return first === undefined || !isolation.applies(slot) || isolation.mayStart(slot, first.eventId, now)
-    },
-    run(key, destination) {
-      runs.start(key, destination)
-    },
-  })
-  const isolated = createIsolatedRuns({
-    isolation,
-    slots,
-    suspects: createSuspects({ session: sessions.ownership, names, group, owner: () => ownership.relay }),
-    onError(cause) {
-      emit({ kind: 'database', use: 'ownership', ok: false, cause })
-    },
-  })
-  const outcomes = createOutcomes({
-    publisher,
-    keys,
-    ready,
-    inFlight,
-    slots,
-    breakers,
-    settler,
-    policy: {
-      maxAttempts: settings.maxAttempts,
-      backoff: { baseMs: settings.backoffMinMs, capMs: settings.backoffMaxMs },
-      exhausted: settings.onExhausted === 'block' ? 'held' : 'failed',
-    },
-    random: withFallback('random', settings.random, 1),
-    lineTo,
-    emit,
-    onFailed: options.onFailed,
-    onStarted() {
-      if (reader.wantsRoom) wake()
-    },
-    onAcknowledged: () => link.acknowledged(),
-    onFailure: wake,
-    onSkips:
-      replica &&
-      ((skipped, refused) => {
-        for (const row of skipped) replica.skipped(row)
-        if (refused > 0) ownership.look()
-      }),
-    onSaved({ isIsolated, key, epoch }) {
-      if (isIsolated) isolated.saved(key.slot, epoch)
-      if (slots.draining === 0) return
-      ownership.drained()
-      settler.hurry()
-    },
-  })
-  const runs = createRuns({
-    keys,
-    slots,
-    inFlight,
-    breakers,
-    rates,
-    lineOf,
-    outcomes,
-    isolated,
-    confirm: (key, rows): Promise<boolean> => reader.confirm(key, rows),
-    context: {
-      outbox,
-      publisher,
-      validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
-      limits: { ...settings, batchSize },
-      deadlines,
-      timeouts: createTimeouts(publisher, deadlines),
-      emit,
-      load: createPayloadLoader(sessions.load, names, emit),
-      generation: () => link.generation,
-      onStuck(cause, generation) {
-        link.replace(cause, generation)
-      },
-    },
-    oneByOne: settings.batchSize === 1,
-    mayPublish,
-    emit,
-  })
-  const reader = createReader({
-    ...settings,
-    session: sessions.find,
-    names,
-    slots,
-    keys,
-    ready,
-    limits,
-    commonWait() {
-      if (!mayPublish() || !breakers.closed(wholePublisher)) return 'publisher'
-      return inFlight.waitsForDatabase ? 'database' : undefined
-    },
-    // Behind thousands of publish calls, the round trips of a new connection took half a second.
-    onBacklog: () => void sessions.settle.connect().catch(() => undefined),
-    onFound: options.onFound,
-    isSlow: () => inFlight.isSlow(),
-    checkServer: () => requireSchema(sessions.find, names, settings, replica && 'inbox'),
-    isBusy: () => runs.running > 0 || inFlight.events > 0,
-    emit,
-  })
+export class Engine {
+  readonly stages: Stages
+  readonly #options: EngineOptions
+  readonly #timer: PollTimer
+  readonly #halt = new AbortController()
+  /** Calls of `drain` that wait until nothing is due. */
+  readonly #drains = new Set<() => void>()
+  #loop: Promise<void> = Promise.resolve()
+  #isStopping = false
+  #isStartPlanned = false
+  #onQuiet: (() => void) | undefined
 
-  return {
-    reader,
-    settler,
-    ownership,
-    link,
-    purger,
-    inFlight,
-    slots,
-    breakers,
-    deadlines,
-    sessions,
-    quiet: () => runs.quiet(),
-    isWaiting: () => keys.places.lines.size > 0,
-    waitingKeys: () => keys.places.counts(),
-    startKeys() {
-      const now = performance.now()
-      const probeAt = ready.start(now)
-      return mayPublish() ? Math.min(probeAt, isolation.waitsUntil(now), rates.nextAt()) - now : Infinity
-    },
+  constructor(options: EngineOptions) {
+    this.#options = options
+    this.#timer = new PollTimer(options.settings)
+    // Every wait listens to it, and Node reports more than ten listeners as a leak.
+    setMaxListeners(0, this.#halt.signal)
+    this.stages = createStages(options, {
+      stopped: this.#halt.signal,
+      mayPublish: () => this.#mayPublish(),
+      onWakeUp: ({ sender, slots }) => {
+        if (sender === undefined || sender !== options.sender) this.announce(slots)
+      },
+      onSlotsFreed: () => this.stages.lease.hurry(),
+      onChange: () => {
+        this.#timer.wake()
+        this.#passNeedsOn()
+      },
+      onAcknowledged: (destination, events) => this.#acknowledged(destination, events),
+      onProgress: (batch, acknowledged) => this.#progress(batch, acknowledged),
+      onStored: (settlement) => this.#stored(settlement),
+      onRefused: (batch, row, cause) =>
+        this.stages.scheduler.keys.tried(batch.key, oneMoreTry(row, cause, this.#judgementOf(batch))),
+    })
   }
+
+  /** Checks the schema and takes the first slots. After a failure the engine is closed. */
+  async join(): Promise<void> {
+    try {
+      await this.stages.checkSchema(this.stages.sessions.lease)
+      await this.stages.lease.start()
+    } catch (error) {
+      await this.close()
+      throw error
+    }
+  }
+
+  run(): void {
+    this.stages.link.start()
+    this.stages.purger.start()
+    this.#timer.expectMore()
+    this.#loop = this.#readForever()
+  }
+
+  /** Events were committed in these slots, or in any. */
+  announce(named: WakeUp['slots']): void {
+    const { reader, slots } = this.stages
+    const own = reader.ordersByKey ? named?.filter((slot) => slots.epoch(slot) !== undefined) : undefined
+    if (own?.length !== 0) this.#timer.announced(own)
+  }
+
+  wake(): void {
+    this.announce(undefined)
+    this.#timer.wake()
+  }
+
+  /** Resolves when nothing is due, when the signal aborts, or with `endDrains`. */
+  untilIdle(signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        this.#drains.delete(done)
+        signal?.removeEventListener('abort', done)
+        resolve()
+      }
+      if (signal?.aborted === true) return done()
+      this.#drains.add(done)
+      signal?.addEventListener('abort', done)
+      this.#timer.expectMore()
+      this.#timer.wake()
+    })
+  }
+
+  endDrains(): void {
+    for (const resolve of this.#drains) resolve()
+  }
+
+  async stop(graceMs: number): Promise<void> {
+    const { settings, emit } = this.#options
+    const { lease, sender, link, settler } = this.stages
+    const graceEndsAt = performance.now() + graceMs
+    const inTime = async (work: Promise<unknown>): Promise<boolean> =>
+      (await within(work, leftToStop(graceEndsAt))) !== late
+    this.#isStopping = true
+    this.#passNeedsOn()
+    // A publish call ends by its own deadline. After the grace it is aborted, and ends within the publisher's grace.
+    if ((await within(this.#quiet(), graceMs)) === late) {
+      sender.abortAll(new Error('the relay stops'))
+      await within(this.#quiet(), settings.publishGraceMs + lastPollMs)
+    }
+    if (!(await inTime(settler.idle()))) {
+      const cause = new Error('The grace period ended before all outcomes were stored')
+      emit({ kind: 'database', use: 'settle', ok: false, cause })
+    }
+    this.#halt.abort()
+    this.#timer.wake()
+    const closingPublisher = inTime(link.close())
+    await within(this.#loop, lastPollMs)
+    if (!(await closingPublisher))
+      emit({ kind: 'fault', what: 'close did not end', cause: new Error('The grace period ended first') })
+    try {
+      if (!(await inTime(lease.end())))
+        throw new OutboxError('DATABASE_UNREACHABLE', 'The grace period ended before the slots were released.')
+    } catch (cause) {
+      // The lease expires instead.
+      emit({ kind: 'database', use: 'ownership', ok: false, cause })
+    }
+    await this.close()
+    await this.#loop
+  }
+
+  /** Ends every wait and every statement in flight. */
+  async close(): Promise<void> {
+    const { read, settle, lease, load } = this.stages.sessions
+    this.#halt.abort()
+    await Promise.all([read, settle, lease, load].map((session) => session.close()))
+  }
+
+  #mayPublish(): boolean {
+    return this.stages.link.state === 'ready' && this.stages.lease.holds() && !this.#isStopping
+  }
+
+  async #readForever(): Promise<void> {
+    const { client, emit } = this.#options
+    const stopped = this.#halt.signal
+    for (let failures = 0; !stopped.aborted; ) {
+      // An answer in flight does not include events committed before a later call of `drain`.
+      const drains = [...this.#drains]
+      try {
+        await this.#readRound()
+        if (failures > 0) emit({ kind: 'database', use: 'find', ok: true, cause: undefined })
+        if (!this.#isStopping && client.isEnding?.() === true) emit(endingPool)
+        failures = 0
+        await this.#rest(drains)
+      } catch (cause) {
+        if (!this.#halt.signal.aborted) emit({ kind: 'database', use: 'find', ok: false, cause })
+        await pause(retryPauseMs(failures), stopped)
+        failures += 1
+      }
+    }
+  }
+
+  async #readRound(): Promise<void> {
+    const { reader, scheduler, sessions } = this.stages
+    this.#timer.beginRound()
+    this.#startBatches()
+    for await (const read of reader.round()) {
+      if (read.is === 'backlog') {
+        // Behind thousands of publish calls, the round trips of a new connection took half a second.
+        sessions.settle.connect().catch(() => undefined)
+        continue
+      }
+      this.#timer.found(read.slots)
+      this.#startBatches()
+      scheduler.keys.trim(performance.now())
+    }
+    this.#passNeedsOn()
+  }
+
+  async #rest(drains: readonly (() => void)[]): Promise<void> {
+    const { lease, reader, scheduler, settler } = this.stages
+    const { hasMore, nextAt, isIdle } = reader.resultOfRound(performance.now())
+    if (drains.length > 0) settler.hurry()
+    if (hasMore) return
+    if (isIdle && settler.isIdle) {
+      this.#options.emit({ kind: 'idle' })
+      // A drain also waits for unavailable destinations, and for the slots of dead relays.
+      if (scheduler.keys.places.lines.size === 0 && lease.isComplete()) for (const resolve of drains) resolve()
+    }
+    await this.#timer.untilNextRound(Math.min(nextAt, this.#startBatches()))
+  }
+
+  /** The one place that starts keys. Returns when more may start. */
+  #startBatches(): number {
+    const next = this.#mayPublish() ? this.stages.scheduler.next(performance.now()) : undefined
+    for (const batch of next?.batches ?? []) void this.#publish(batch)
+    this.#passNeedsOn()
+    return next?.nextAt ?? Infinity
+  }
+
+  /** Room may be freed many times in one turn of the event loop. */
+  #startSoon(): void {
+    if (this.#isStartPlanned) return
+    this.#isStartPlanned = true
+    setImmediate(() => {
+      this.#isStartPlanned = false
+      this.#startBatches()
+      if (this.stages.reader.canContinue) this.#timer.wake()
+    })
+  }
+
+  #passNeedsOn(): void {
+    const { slots, scheduler, settler } = this.stages
+    const needs = scheduler.takeNeeds()
+    if (needs.read) this.#timer.wake()
+    if (needs.store || slots.draining > 0 || this.#isStopping) settler.hurry()
+  }
+
+  async #publish(batch: Batch): Promise<void> {
+    const { scheduler, sender, settler } = this.stages
+    const outcome = await sender.publish(batch)
+    const judgement = this.#judgementOf(batch)
+    const decision = decideBatch(batch.rows, outcome, judgement, batch.answered)
+    const answered = scheduler.answered(batch, batch.rows.length, judgement.nowMs)
+    const rows = answered.slice(0, decision.entries.length)
+    scheduler.ended(batch, outcome, decision, judgement.nowMs)
+    this.#release(batch, outcome.isSettled === true ? answered : answered.slice(rows.length))
+    // A key or a destination may have a new time to wait for.
+    if (outcome.failure !== undefined) this.#timer.wake()
+    if (outcome.isSettled === true) {
+      this.#afterStoring()
+      this.#options.emit(settledSignal(rows.length))
+    } else if (rows.length > 0) {
+      const { runsHandlers } = this.#options.settings.publisher.capabilities
+      const entries = withStack(decision.entries, runsHandlers === true ? outcome.failure?.cause : undefined)
+      settler.store(batch, rows, { ...decision, entries })
+    }
+    if (scheduler.publishing === 0) this.#onQuiet?.()
+  }
+
+  #acknowledged(destination: string, events: number): void {
+    this.stages.link.acknowledged()
+    if (this.stages.scheduler.acknowledged(destination, events)) this.#startSoon()
+  }
+
+  #progress(batch: Batch, acknowledged: number): void {
+    const rows = this.stages.scheduler.answered(batch, acknowledged, performance.now())
+    this.stages.settler.store(batch, rows, { entries: acknowledgedEntries(rows, 0, rows.length) })
+  }
+
+  #stored(settlement: Settlement): void {
+    const { slots, scheduler } = this.stages
+    const { batch, rows, isOwned, isChanged } = settlement
+    if (!isOwned && slots.epoch(batch.key.slot) === batch.epoch) slots.lose(batch.key.slot)
+    if (this.#isSkipRefused(settlement) || isChanged) scheduler.keys.readAgain(batch.key)
+    this.#release(batch, rows)
+    this.#afterStoring()
+  }
+
+  /** In an inbox, an acknowledgement is a skip. A refused one stays pending, because another replica has its handler. */
+  #isSkipRefused({ rows, entries, stored }: Settlement): boolean {
+    const { replica } = this.#options
+    if (replica === undefined) return false
+    const skips = rows.filter((_, index) => entries[index]?.failure === undefined)
+    const skipped = skips.filter(({ id }) => stored.has(id))
+    for (const row of skipped) replica.skipped(row)
+    if (skipped.length < skips.length) this.stages.lease.hurry()
+    return skipped.length < skips.length
+  }
+
+  /** A drain ends with a round that finds nothing in flight. */
+  #afterStoring(): void {
+    if (this.#drains.size > 0) this.#timer.expectMore()
+  }
+
+  #release(batch: Batch, rows: readonly EventRow[]): void {
+    const { lease, suspects, scheduler } = this.stages
+    this.#startSoon()
+    if (!scheduler.release(batch, rows)) return
+    if (batch.isIsolated) suspects.clear(batch.key.slot, batch.epoch)
+    lease.releaseSoon()
+  }
+
+  #judgementOf({ key, destination }: Batch): Judgement {
+    const acknowledgedNow = this.stages.scheduler.acknowledgedBy(destination)
+    return { ...this.stages.retryRules, nowMs: performance.now(), before: key.unknown, acknowledgedNow }
+  }
+
+  #quiet(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onQuiet = resolve
+      if (this.stages.scheduler.publishing === 0) resolve()
+    })
+  }
+}
+
+/** A pool that is ending waits for the relay's connections, and the relay has no reason to return them. */
+const endingPool: RelaySignal = {
+  kind: 'database',
+  use: 'find',
+  ok: false,
+  cause: new OutboxError('RELAY_STATE', 'The pool is ending while a relay uses it. Call outbox.close() first.'),
 }

@@ -1,5 +1,5 @@
-import type { Engine } from './engine.ts'
 import type { WaitingKeys } from './schedule/places.ts'
+import type { Stages } from './stages.ts'
 
 /** The health of a relay. A broker that is down makes it neither dead nor unready. */
 export interface RelayHealth {
@@ -26,7 +26,7 @@ export interface RelayHealth {
 
 export interface HealthParts {
   readonly state: RelayHealth['state']
-  readonly engine: Engine | undefined
+  readonly stages: Stages | undefined
   /** The last database error of each use; the latest comes last. */
   readonly databaseErrors: ReadonlyMap<string, unknown>
   readonly lastFindAt: number | undefined
@@ -35,7 +35,7 @@ export interface HealthParts {
 
 export function readRelayHealth({
   state,
-  engine,
+  stages,
   databaseErrors,
   lastFindAt,
   observerFault,
@@ -43,21 +43,21 @@ export function readRelayHealth({
   const now = performance.now()
   return {
     state,
-    live: engine?.link.state !== 'stuck',
-    relay: engine?.ownership.relay,
+    live: stages?.link.state !== 'stuck',
+    relay: stages?.lease.relay,
     database: { ok: databaseErrors.size === 0, cause: [...databaseErrors.values()].at(-1) },
-    publisher: { state: engine?.link.state ?? 'closed', cause: engine?.link.cause },
-    unavailable: (engine?.breakers.open() ?? []).map(({ destination, sinceMs, cause }) => ({
+    publisher: { state: stages?.link.state ?? 'closed', cause: stages?.link.cause },
+    unavailable: (stages?.scheduler.breakers.open() ?? []).map(({ destination, sinceMs, cause }) => ({
       destination,
       forMs: now - sinceMs,
       cause,
     })),
     observerFault,
-    leaseHolds: engine?.ownership.holds() ?? false,
-    slots: engine?.slots.size ?? 0,
-    lanesInFlight: engine?.inFlight.keys ?? 0,
-    eventsInFlight: engine?.inFlight.events ?? 0,
-    waitingKeys: engine?.waitingKeys() ?? { blocked: 0, uncounted: 0, destination: 0, reading: 0 },
+    leaseHolds: stages?.lease.holds() ?? false,
+    slots: stages?.slots.size ?? 0,
+    lanesInFlight: stages?.scheduler.inFlight.keys ?? 0,
+    eventsInFlight: stages?.scheduler.inFlight.events ?? 0,
+    waitingKeys: stages?.scheduler.keys.places.counts() ?? { blocked: 0, uncounted: 0, destination: 0, reading: 0 },
     sinceLastFindMs: lastFindAt === undefined ? undefined : now - lastFindAt,
   }
 }

@@ -5,7 +5,6 @@ import type { Keys } from './schedule/keys.ts'
 import type { Places } from './schedule/places.ts'
 import type { WaitingKey } from './schedule/waiting-for.ts'
 import { type Breakers, wholePublisher } from './schedule/breaker.ts'
-import { readLineName } from './schedule/line-name.ts'
 import type { RateBudget } from './schedule/rate-budget.ts'
 import type { RateLimits } from './schedule/rate-limits.ts'
 import { errorText } from '../contract/error-text.ts'
@@ -86,8 +85,7 @@ export function relayState(
 function keysIn(lines: Places['lines'], stopped: readonly { readonly destination: string }[]): number {
   const names = new Set<string | undefined>(stopped.map(({ destination }) => destination))
   let keys = 0
-  for (const [name, { loaded, parked }] of names.has(wholePublisher) ? [] : lines) {
-    const { destination, topic } = readLineName(name)
+  for (const { destination, topic, loaded, parked } of names.has(wholePublisher) ? [] : lines.values()) {
     if (!names.has(destination) && !names.has(topic)) keys += loaded.size + parked.size
   }
   return keys

@@ -10,9 +10,9 @@ import { readWakeUp, type WakeUp } from '../storage/wake.ts'
 /** One session for each use of the relay, so none waits behind another. */
 export interface Sessions {
   /** Listens for wake-ups and for freed slots, where the client can. */
-  readonly find: Session
+  readonly read: Session
   readonly settle: Session
-  readonly ownership: Session
+  readonly lease: Session
   /** Large payloads, and the purge. */
   readonly load: Session
 }
@@ -39,23 +39,23 @@ export function createSessions(
   ofMany: Lender | undefined,
   names: Names,
   { statementTimeoutMs: timeoutMs, leaseMs, listen }: Pick<RelaySettings, 'statementTimeoutMs' | 'leaseMs' | 'listen'>,
-  on: { readonly wakeUp: (wakeUp: WakeUp) => void; readonly slotsFreed: () => void },
+  { onWakeUp, onSlotsFreed }: { readonly onWakeUp: (wakeUp: WakeUp) => void; readonly onSlotsFreed: () => void },
 ): Sessions {
   const isAlone = ofMany === undefined
   const open = (more: Partial<Borrower> = {}): Session => new Session({ client, timeoutMs, ...more }, ofMany)
   function onNotification(channel: string, payload?: string): void {
-    if (channel === names.channel) on.wakeUp(readWakeUp(payload))
-    else if (channel === names.slotsChannel) on.slotsFreed()
+    if (channel === names.channel) onWakeUp(readWakeUp(payload))
+    else if (channel === names.slotsChannel) onSlotsFreed()
   }
   const channels = isAlone ? () => [names.channel, names.slotsChannel] : undefined
-  const find = open(listen ? { channels, onNotification } : {})
+  const read = open(listen ? { channels, onNotification } : {})
   if (isAlone && (client.maxSessions ?? Infinity) < leastSessions)
-    return { find, settle: find, ownership: find, load: find }
-  const ownership = open({
+    return { read, settle: read, lease: read, load: read }
+  const lease = open({
     // A renewal that takes longer than half a lease would come too late.
     timeoutMs: Math.min(timeoutMs, leaseMs / 2),
     // The heartbeat that reads the slots also registers the new process, before others consider this relay dead.
-    lease: isAlone ? { onEnd: on.slotsFreed } : undefined,
+    lease: isAlone ? { onEnd: onSlotsFreed } : undefined,
   })
-  return { find, settle: open(), ownership, load: open() }
+  return { read, settle: open(), lease, load: open() }
 }

@@ -16,7 +16,7 @@ const stopped = (): number => 0
 function run(events: number, size = 1, lane = '1', destination = 'd'): Batch {
   const rows = Array.from({ length: events }, (_, n) => eventRow(String(n + 1), { size }))
   const key = keyWith(someKeys(), rows, lane)
-  return { key, epoch: '1', destination, rows, isIsolated: false, written: 0, unsaved: 0, hasEnded: false }
+  return { key, epoch: '1', destination, rows, isIsolated: false, answered: 0, released: 0 }
 }
 
 describe('events in flight', () => {

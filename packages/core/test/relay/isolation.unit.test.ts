@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createIsolation, type Isolation } from '../../src/relay/lease/isolation.ts'
+import { Isolation } from '../../src/relay/lease/isolation.ts'
 import { createSlotTable, type SlotTable } from '../../src/relay/lease/slot-table.ts'
 
 /** Slots 1 to 4, of which 4 is not isolated; in slot 1 the event `guilty` was in flight in two crashes. */
@@ -7,7 +7,7 @@ function isolated(): Isolation & { readonly slots: SlotTable } {
   const slots = createSlotTable({ leaseMs: 1000 })
   const owned = (slot: number, crashes: number, suspicions = {}) => ({ slot, epoch: '1', crashes, suspicions })
   slots.gain([owned(1, 3, { guilty: 2 }), owned(2, 3), owned(3, 3), owned(4, 1)], 0)
-  return { ...createIsolation(slots), slots }
+  return Object.assign(new Isolation(slots), { slots })
 }
 
 function starts(isolation: Isolation, slot: number, eventId: string, now = 0): boolean {
@@ -19,7 +19,7 @@ function starts(isolation: Isolation, slot: number, eventId: string, now = 0): b
 describe('an isolated slot', () => {
   it('is one whose owners crashed twice in a row', () => {
     const isolation = isolated()
-    expect([1, 2, 3, 4, 5].map((slot) => isolation.applies(slot))).toEqual([true, true, true, false, false])
+    expect([1, 2, 3, 4, 5].map((slot) => isolation.slots.isolated(slot))).toEqual([true, true, true, false, false])
   })
 
   it('publishes one event at a time, next to other slots', () => {

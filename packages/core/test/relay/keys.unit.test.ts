@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Key } from '../../src/relay/schedule/key.ts'
+import { type Key, reasonOfRoute } from '../../src/relay/schedule/key.ts'
 import type { Keys, Stop } from '../../src/relay/schedule/keys.ts'
 import type { EventRow } from '../../src/storage/relay/event-row.ts'
 import type { Arrival } from '../../src/storage/relay/poll.ts'
@@ -134,7 +134,7 @@ describe('a key', () => {
     expect([queued(), keys.due(499)]).toEqual([expected, []])
   })
 
-  const unavailable = { is: 'waiting', destination: 'orders' } as const
+  const unavailable = { is: 'waiting', route: { destination: 'orders' } } as const
   it.each<[string, number, () => unknown]>([
     ['an older event during its call', 1, () => publish(unavailable, () => arrive('3', { scan: 'late' }))],
     ['an operator action during its call', 1, () => publish(unavailable, () => keys.changed([], 1))],
@@ -147,7 +147,7 @@ describe('a key', () => {
   })
 
   it('leaves memory and the line of its destination with its slot', () => {
-    publish({ is: 'waiting', destination: 'orders' })
+    publish({ is: 'waiting', route: { destination: 'orders' } })
     keys.slotsLost(new Set([slot]))
     expect([keys.has(lane), keys.places.lines.size]).toEqual([false, 0])
   })
@@ -181,7 +181,7 @@ it('a key with pending events is always in flight, waiting, due or evicted, and 
         for (const key of places.filled) keys.lineUp(key)
       },
       start(n) {
-        const line = places.lines.get(String(n % 2))
+        const line = places.lines.get(reasonOfRoute({ destination: String(n % 2) }))
         const [key] = [...(line?.loaded ?? []), ...(line?.parked ?? [])]
         if (key === undefined) return
         const [row] = key.queue
@@ -202,7 +202,13 @@ it('a key with pending events is always in flight, waiting, due or evicted, and 
       },
       fail(n, now) {
         for (const [key, row] of calls.splice(0, 1)) {
-          const wait = { by: row.id, eventId: row.eventId, until: now + 9, destination: row.topic }
+          const wait = {
+            by: row.id,
+            eventId: row.eventId,
+            until: now + 9,
+            destination: row.topic,
+            route: { destination: row.topic },
+          }
           keys.answered(key, { ...wait, is: (['blocked', 'delayed', 'waiting'] as const)[n] ?? 'to-read' })
           unsaved.push([key, row])
         }

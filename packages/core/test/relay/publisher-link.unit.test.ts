@@ -39,7 +39,6 @@ function bench(changes: Partial<Pick<Publisher, 'connect' | 'close'>> = {}): Ben
       times += 1
       changed()
     },
-    onStuck: changed,
   })
   return {
     link,

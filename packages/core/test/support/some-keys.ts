@@ -8,7 +8,7 @@ export function someKeys(limits: Partial<Limits> = {}): Keys {
   return createKeys({
     limits: { ...usualLimits, ...limits },
     epochOf: () => '1',
-    destinationOf: ({ topic }) => topic,
+    routeOf: ({ topic }) => ({ destination: topic }),
     onDue: () => undefined,
   })
 }

@@ -1,12 +1,26 @@
+import { OutboxError } from '../../contract/errors.ts'
+import type { RelaySignal } from '../../contract/signals.ts'
+import type { SqlSession } from '../../contract/sql-client.ts'
+import type { Names } from '../../storage/names.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import { readSuspected, type SuspectEntry, suspectStatement } from '../../storage/relay/slots.ts'
+import type { Outcome } from '../publish/outcome.ts'
 import type { SlotTable } from './slot-table.ts'
 
 /** An event that was in flight in this many crashes is their cause. */
-export const crashesUntilFailed = 3
+const crashesUntilFailed = 3
 
-/**
- * How long all other events of the isolated slots wait for a suspected one at most, in ms. It may have been deleted.
- */
+/** How long all other events of the isolated slots wait for a suspected one at most, in ms. It may have been deleted. */
 const preferenceMs = 1000
+
+/** How long a key waits when its event could not be stored as the suspect, in ms. */
+const retryMs = 1000
+
+interface Trial {
+  readonly eventId: string
+  readonly alone: boolean
+  cameThrough: boolean
+}
 
 /**
  * Finds the event that crashes the process that publishes it. No I/O and no clock.
@@ -17,53 +31,116 @@ const preferenceMs = 1000
  * attempt clears an innocent event, and only the cause is there three times. A slot that was owned for a whole lease
  * without a crash is no longer isolated.
  */
-export interface Isolation {
-  applies(slot: number): boolean
-  /** Whether this event of an isolated slot may be published now. */
-  mayStart(slot: number, eventId: string, now: number): boolean
-  start(slot: number, eventId: string): void
-  /** The event has an outcome, and the process is alive. */
-  cameThrough(slot: number): void
-  /** Ends the turn of a slot. Returns the event that did not crash the process. */
-  end(slot: number): string | undefined
-  /** Until when all others wait for a suspected event; Infinity when none waits. */
-  waitsUntil(now: number): number
-}
+export class Isolation {
+  readonly #slots: SlotTable
+  readonly #trials = new Map<number, Trial>()
+  #preferred: { readonly slot: number; readonly until: number } | undefined
 
-interface Turn {
-  readonly eventId: string
-  readonly alone: boolean
-  cameThrough: boolean
-}
-
-export function createIsolation(slots: SlotTable): Isolation {
-  const turns = new Map<number, Turn>()
-  let preferred: { readonly slot: number; readonly until: number } | undefined
-
-  const isSuspected = (slot: number, eventId: string): boolean => slots.suspicion(slot, eventId) > 0
-
-  return {
-    applies: (slot) => slots.isolated(slot),
-    mayStart(slot, eventId, now) {
-      const alone = isSuspected(slot, eventId)
-      const isBlocked = [...turns.values()].some((other) => alone || other.alone)
-      if (alone && isBlocked) preferred ??= { slot, until: now + preferenceMs }
-      const isPreferring = preferred !== undefined && now < preferred.until && slots.isolated(preferred.slot)
-      return !isBlocked && !turns.has(slot) && (alone || !isPreferring)
-    },
-    start(slot, eventId) {
-      preferred = undefined
-      turns.set(slot, { eventId, alone: isSuspected(slot, eventId), cameThrough: false })
-    },
-    cameThrough(slot) {
-      const turn = turns.get(slot)
-      if (turn !== undefined) turn.cameThrough = true
-    },
-    end(slot) {
-      const turn = turns.get(slot)
-      turns.delete(slot)
-      return turn?.cameThrough === true ? turn.eventId : undefined
-    },
-    waitsUntil: (now) => (preferred !== undefined && preferred.until > now ? preferred.until : Infinity),
+  constructor(slots: SlotTable) {
+    this.#slots = slots
   }
+
+  /** Whether this event of an isolated slot may be published now. */
+  mayStart(slot: number, eventId: string, now: number): boolean {
+    const alone = this.#slots.suspicion(slot, eventId) > 0
+    const isBlocked = [...this.#trials.values()].some((other) => alone || other.alone)
+    if (alone && isBlocked) this.#preferred ??= { slot, until: now + preferenceMs }
+    const preferred = this.#preferred
+    const isPreferring = preferred !== undefined && now < preferred.until && this.#slots.isolated(preferred.slot)
+    return !isBlocked && !this.#trials.has(slot) && (alone || !isPreferring)
+  }
+
+  start(slot: number, eventId: string): void {
+    this.#preferred = undefined
+    this.#trials.set(slot, { eventId, alone: this.#slots.suspicion(slot, eventId) > 0, cameThrough: false })
+  }
+
+  /** The event has an outcome, and the process is alive. */
+  cameThrough(slot: number): void {
+    const trial = this.#trials.get(slot)
+    if (trial !== undefined) trial.cameThrough = true
+  }
+
+  /** Ends the turn of a slot. Returns the event that did not crash the process. */
+  end(slot: number): string | undefined {
+    const trial = this.#trials.get(slot)
+    this.#trials.delete(slot)
+    return trial?.cameThrough === true ? trial.eventId : undefined
+  }
+
+  /** Until when all others wait for a suspected event. Infinity when none waits. */
+  waitsUntil(now: number): number {
+    const until = this.#preferred?.until ?? now
+    return until > now ? until : Infinity
+  }
+}
+
+export interface SuspectsOptions {
+  readonly session: SqlSession
+  readonly names: Names
+  readonly group: string
+  readonly lease: { readonly relay: string }
+  readonly slots: SlotTable
+  readonly isolation: Isolation
+  readonly emit: (signal: RelaySignal) => void
+}
+
+/** Stores which event each isolated slot is publishing. */
+export class Suspects {
+  readonly #options: SuspectsOptions
+  /** Entries of one turn of the event loop share a statement, because many slots may be isolated at the same time. */
+  #next: { readonly entries: Map<number, SuspectEntry>; readonly owned: Promise<ReadonlySet<number>> } | undefined
+
+  constructor(options: SuspectsOptions) {
+    this.#options = options
+  }
+
+  /** Publishes an event after storing it as the suspect. The suspect of too many crashes fails without a call. */
+  async publish(slot: number, epoch: string, row: EventRow, publish: () => Promise<Outcome>): Promise<Outcome> {
+    const { slots, isolation, emit } = this.#options
+    const crashes = slots.suspicion(slot, row.eventId)
+    if (crashes >= crashesUntilFailed)
+      return { acknowledged: 0, failure: { kind: 'permanent', cause: crashed(row, crashes) } }
+    try {
+      if (!(await this.#write({ slot, epoch, suspect: row.eventId }))) return { acknowledged: 0, pauseMs: retryMs }
+    } catch (cause) {
+      emit({ kind: 'database', use: 'ownership', ok: false, cause })
+      return { acknowledged: 0, pauseMs: retryMs }
+    }
+    const outcome = await publish()
+    isolation.cameThrough(slot)
+    return outcome
+  }
+
+  /** The outcome is stored, so the event is no longer a suspect. If that cannot be stored, it is checked once more. */
+  clear(slot: number, epoch: string): void {
+    const eventId = this.#options.isolation.end(slot)
+    if (eventId === undefined) return
+    this.#options.slots.acquit(slot, eventId)
+    this.#write({ slot, epoch, cleared: eventId }).catch(() => undefined)
+  }
+
+  /** Resolves with whether the slot is still owned. The entry is committed then. */
+  async #write(entry: SuspectEntry): Promise<boolean> {
+    const { entries, owned } = (this.#next ??= { entries: new Map(), owned: this.#flush() })
+    // The cleared event and the next one of the same slot are one entry: a row is updated once.
+    const { cleared } = entries.get(entry.slot) ?? {}
+    entries.set(entry.slot, cleared === undefined ? entry : { cleared, ...entry })
+    return (await owned).has(entry.slot)
+  }
+
+  async #flush(): Promise<ReadonlySet<number>> {
+    const { session, names, group, lease } = this.#options
+    await new Promise((resolve) => setImmediate(resolve))
+    const entries = [...(this.#next?.entries.values() ?? [])]
+    this.#next = undefined
+    return readSuspected((await session.run(suspectStatement(names)(group, lease.relay, entries))).rows)
+  }
+}
+
+function crashed({ id, eventId, topic }: EventRow, crashes: number): OutboxError {
+  return new OutboxError(
+    'EVENT_CRASHED',
+    `crashed: event ${eventId} (id ${id}, topic ${topic}) was in flight in ${String(crashes)} crashes of a relay process, so it is not retried. Find out why those processes ended, then requeue or discard the event.`,
+  )
 }

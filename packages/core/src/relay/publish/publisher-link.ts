@@ -13,6 +13,8 @@ import { late, pause, retryPauseMs, within } from '../../connection/pace.ts'
  */
 export interface PublisherLink {
   readonly state: 'connecting' | 'ready' | 'replacing' | 'stuck' | 'closed'
+  /** Stays true after `close`. */
+  readonly isStuck: boolean
   readonly cause: unknown
   /** Since when it is not ready. The outage of a replaced publisher lasts until an event is acknowledged. */
   readonly downSince: number | undefined
@@ -43,17 +45,11 @@ export interface PublisherLinkOptions {
   readonly timeoutMs: number
   readonly emit: (signal: RelaySignal) => void
   readonly onReady: () => void
-  readonly onStuck: () => void
 }
 
-export function createPublisherLink({
-  publisher,
-  timeoutMs,
-  emit,
-  onReady,
-  onStuck,
-}: PublisherLinkOptions): PublisherLink {
+export function createPublisherLink({ publisher, timeoutMs, emit, onReady }: PublisherLinkOptions): PublisherLink {
   let state: PublisherLink['state'] = 'connecting'
+  let isStuck = false
   let cause: unknown
   let generation = 0
   let connectingSince = performance.now()
@@ -137,13 +133,16 @@ export function createPublisherLink({
       return
     }
     state = 'stuck'
+    isStuck = true
     emit({ kind: 'fault', what: 'close did not end either; the relay gives up its lease', cause: reason })
-    onStuck()
   }
 
   return {
     get state() {
       return state
+    },
+    get isStuck() {
+      return isStuck
     },
     get cause() {
       return cause

@@ -3,284 +3,299 @@ import type { RelaySignal } from '../../contract/signals.ts'
 import { sqlFault } from '../../contract/sql-state.ts'
 import { beginSlotsStatement, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
 import { dueStatement } from '../../storage/relay/due.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
 import { type Polled, type PollParameters, pollStatement, readPolled } from '../../storage/relay/poll.ts'
 import { isOrdinary, type LastPoll, readShortPoll, shortPollStatement } from '../../storage/relay/short-poll.ts'
-import { createKeyReader, type KeyReader, type KeyReaderOptions } from './key-reader.ts'
-import { createSlotGroups } from './slot-groups.ts'
+import type { Key } from '../schedule/key.ts'
+import { KeyReader, type KeyReaderOptions } from './key-reader.ts'
+import { ReadPlan } from './read-plan.ts'
+import { createSlotGroups, type SlotGroups } from './slot-groups.ts'
 import { decideBeginning } from './survey.ts'
 
 export interface ReaderOptions extends KeyReaderOptions {
-  /** What every key waits for, if anything. To read past the waiting keys would then help no other. */
-  readonly commonWait: () => 'publisher' | 'database' | undefined
-  /** Rejects when this server's outbox must not be published. */
-  readonly checkServer: () => Promise<void>
-  /** Whether events are in flight, or their outcomes being stored. */
-  readonly isBusy: () => boolean
-  /** Gained slots have more pending events than one poll returns. */
-  readonly onBacklog: () => void
-  /** A poll found events in these slots that were never tried. */
-  readonly onFound: (slots: readonly number[]) => void
-  readonly emit: (signal: RelaySignal) => void
   readonly pollLimit: number
   readonly sweepIntervalMs: number
+  /** Rejects when this server's outbox must not be published. */
+  readonly checkServer: () => Promise<void>
+  readonly mayPublish: () => boolean
+  readonly emit: (signal: RelaySignal) => void
 }
 
-/** The result of one round of reading. */
-export interface StepResult {
-  /** There may be more work, so the next step should follow immediately. */
-  readonly worked: boolean
-  /** How long the loop may wait before something is due, in ms. */
-  readonly waitMs: number
+/** What one statement has brought. */
+export type Read =
+  /** Keys have new events. `slots` are those in which a poll found events that were never tried. */
+  | { readonly is: 'events'; readonly slots: readonly number[] }
+  /** Gained slots have more pending events than one poll returns. */
+  | { readonly is: 'backlog' }
+
+/** The state after a round of reading. */
+export interface RoundResult {
+  /** There may be more work, so the next round should follow immediately. */
+  readonly hasMore: boolean
+  /** When the next round is due at the latest. */
+  readonly nextAt: number
   /** Nothing that this relay could publish is pending, and nothing is due. */
-  readonly idle: boolean
+  readonly isIdle: boolean
 }
 
-export interface Reader extends Pick<KeyReader, 'confirm'> {
-  /** One round of reading. Rejects when the database is unusable; the next step starts again. */
-  step(): Promise<StepResult>
-  /** It waits for room in memory before it reads more. */
-  readonly wantsRoom: boolean
-  /** Whether the slot of an event follows from its topic and key, as wake-ups assume. */
-  readonly ordersByKey: boolean
-}
-
-/** With enough events in memory, only the newest are read, at this interval. */
-const aheadEveryMs = 50
 /** A survey returns no rows, so it passes more of them than a poll in the same time. */
 const scansOfASurvey = 5
-/** Interval for retrying due events that another session has locked. */
-const dueRetryMs = 200
-/** One part in five of each page is for the newest events. */
-const partAhead = 5
-/** Full pages to read before their keys start, so several events of a key share a call. */
-const pagesTogether = 3
-const minAhead = 10
-/** Events count as new for one to two times this long. */
-const newMs = 1000
 
-export function createReader(options: ReaderOptions): Reader {
-  const { session, names, topics, limits, slots, keys, ready, emit } = options
-  const { places, evicted } = keys
-  const pollSql = pollStatement(names, limits)
-  const shortPollSql = shortPollStatement(names, limits, options.pollLimit)
-  const beginSql = beginSlotsStatement(names)
-  const dueSql = dueStatement(names)
-  const groups = createSlotGroups((slot) => slots.epoch(slot))
-  const byKey = createKeyReader(options, () => server)
-  let server: string | undefined
-  let isChecked = true
-  let xmax = 0n
-  let changes: string | undefined
+/**
+ * Stage 2: reads the pending events of the owned slots, and gives them to their keys.
+ *
+ * A slot is in one of these states:
+ * unknown: it was just gained, or the server has changed. A survey finds where its pending events begin.
+ * polled: each poll returns what has become visible since the last one.
+ * searched: it is polled, but also has keys that are not in memory. They are found key by key.
+ *
+ * How far a slot was read is only in memory. It may always be forgotten: that costs time and no event.
+ */
+export class Reader {
+  readonly #options: ReaderOptions
+  readonly #plan: ReadPlan
+  readonly #groups: SlotGroups
+  readonly #byKey: KeyReader
+  readonly #pollSql: ReturnType<typeof pollStatement>
+  readonly #shortPollSql: ReturnType<typeof shortPollStatement>
+  readonly #dueSql: ReturnType<typeof dueStatement>
+  /** The server of the last answer. Its schema is checked again after a change. */
+  #server: { name: string | undefined; xmax: bigint; isChecked: boolean } = {
+    name: undefined,
+    xmax: 0n,
+    isChecked: true,
+  }
+  #changes: string | undefined
   /** Gained slots whose pending events are being located, with the parts that were read so far. */
-  let survey: { readonly gained: ReadonlyMap<number, string>; readonly parts: SlotsBegin[] } | undefined
+  #survey: { readonly gained: ReadonlyMap<number, string>; readonly parts: SlotsBegin[] } | undefined
   /** The last poll, if a short one may follow it. */
-  let ordinary: LastPoll | undefined
-  let ordersByKey = false
-  let truncated = false
-  let hasFound = false
-  let pages = 0
-  /** The first transactions of the last two seconds. */
-  let newFrom = { before: '0', last: '0', atMs: 0 }
-  /** When the next event is due, from the last poll. */
-  let dueAt = Infinity
-  let dueNotBefore = 0
-  /** Rows to poll before more events are made due. Retries have low ids, so they could fill every page. */
-  let rowsBeforeDue = 0
-  let wantsRoom = false
-  let polledAt = 0
-  let waitingSince = Infinity
-  let sweepAt = 0
+  #ordinary: LastPoll | undefined
+  #ordersByKey = false
+  #hasFound = false
+  #hasWorked = false
+
+  constructor(options: ReaderOptions) {
+    const { names, limits, slots, pollLimit, sweepIntervalMs } = options
+    this.#options = options
+    this.#plan = new ReadPlan({ pollLimit, sweepIntervalMs, patienceMs: limits.patienceMs })
+    this.#groups = createSlotGroups((slot) => slots.epoch(slot))
+    this.#byKey = new KeyReader(options)
+    this.#pollSql = pollStatement(names, limits)
+    this.#shortPollSql = shortPollStatement(names, limits, pollLimit)
+    this.#dueSql = dueStatement(names)
+  }
+
+  /** Whether the slot of an event follows from its topic and key, as wake-ups assume. */
+  get ordersByKey(): boolean {
+    return this.#ordersByKey
+  }
+
+  /** It has more to read, and memory has room for that. */
+  get canContinue(): boolean {
+    return this.#wantsRoom() && this.#hasRoom()
+  }
+
+  /** One round of reading. It throws when the database is unusable, and the next round starts again. */
+  async *round(): AsyncGenerator<Read, void> {
+    const { slots, scheduler } = this.#options
+    this.#hasWorked = false
+    if (!this.#server.isChecked) await this.#options.checkServer()
+    this.#server.isChecked = true
+    scheduler.keys.slotsLost(this.#groups.dropLost())
+    // Only now, so that a slot that is kept after all is read from the start.
+    slots.keepStuck(performance.now())
+    const gained = this.#groups.unknown(slots.usable())
+    if (gained.size > 0) yield* this.#begin(gained)
+    if (this.#isOnCheckedServer()) yield* this.#pollSlots()
+    if (this.#isOnCheckedServer()) yield* this.#readKeys()
+    else this.#hasWorked = true
+  }
+
+  resultOfRound(now: number): RoundResult {
+    const { scheduler } = this.#options
+    const { places } = scheduler.keys
+    const { dueAt, pollAt } = this.#plan
+    const { reading, uncounted } = places.counts()
+    const wantsRoom = this.#wantsRoom()
+    const hasMore = this.#hasWorked || !this.#knowsAllSlots() || reading > 0 || this.canContinue
+    return {
+      hasMore,
+      nextAt: Math.min(dueAt, places.nextAt, wantsRoom ? pollAt : Infinity),
+      isIdle: !hasMore && !this.#hasFound && !wantsRoom && uncounted === 0 && !scheduler.isBusy && dueAt > now,
+    }
+  }
+
+  /** Whether these copies are still the first events of their key, unchanged and ready. False if the database does not say. */
+  async confirm(key: Key, copies: readonly EventRow[]): Promise<boolean> {
+    return this.#server.isChecked && (await this.#byKey.confirm(key, copies, this.#server.name))
+  }
 
   /** False when an answer comes from another server, or from this one after a crash. All that was read is then void. */
-  function meet(answer: { readonly server: string; readonly snapshot: string }): boolean {
-    const isSame = answer.server === (server ?? answer.server) && xmaxOf(answer.snapshot) >= xmax
-    server = answer.server
-    xmax = xmaxOf(answer.snapshot)
+  #meet({ server: name, snapshot }: { readonly server: string; readonly snapshot: string }): boolean {
+    const xmax = BigInt(snapshot.split(':')[1] ?? '0')
+    const isSame = name === (this.#server.name ?? name) && xmax >= this.#server.xmax
+    this.#server = { name, xmax, isChecked: isSame }
     if (isSame) return true
-    keys.changed([], performance.now())
-    groups.clear()
-    survey = ordinary = undefined
-    isChecked = false
+    this.#options.scheduler.keys.changed([], performance.now())
+    this.#groups.clear()
+    this.#survey = this.#ordinary = undefined
     return false
   }
 
   /** Reads one more part of the survey, so that other slots are polled in between. After the last, polls include its slots. */
-  async function begin(unknown: ReadonlyMap<number, string>): Promise<void> {
-    survey ??= { gained: unknown, parts: [] }
-    const { gained, parts } = survey
-    const statement = beginSql([...gained.keys()], topics, limits.scan * scansOfASurvey, parts.at(-1)?.next)
+  async *#begin(unknown: ReadonlyMap<number, string>): AsyncGenerator<Read, void> {
+    const { session, names, topics, limits, scheduler, pollLimit } = this.#options
+    const { gained, parts } = (this.#survey ??= { gained: unknown, parts: [] })
+    const rows = limits.scan * scansOfASurvey
+    const statement = beginSlotsStatement(names)([...gained.keys()], topics, rows, parts.at(-1)?.next)
     const part = readSlotsBegin((await session.run(statement)).rows)
-    if (!meet(part)) return
+    if (!this.#meet(part)) return
     parts.push(part)
     if (part.next !== null) return limits.onReached?.('scan')
-    survey = undefined
+    this.#survey = undefined
     // What changed since the first part is late in its snapshot.
     const { snapshot, lastId, hasMoreHeld } = parts[0] ?? part
     const ranges = parts.flatMap((each) => each.ranges)
     const { first, searched } = decideBeginning(ranges, lastId, limits.scan)
-    if (ranges.reduce((sum, { events }) => sum + events, 0) > options.pollLimit) options.onBacklog()
-    keys.slotsLost(new Set(gained.keys()))
-    groups.begin(gained, first, snapshot)
-    search(hasMoreHeld ? gained.keys() : searched)
+    scheduler.keys.slotsLost(new Set(gained.keys()))
+    this.#groups.begin(gained, first, snapshot)
+    this.#search(hasMoreHeld ? gained.keys() : searched)
+    if (ranges.reduce((sum, { events }) => sum + events, 0) > pollLimit) yield { is: 'backlog' }
   }
 
-  function search(unread: Iterable<number>): void {
+  #search(unread: Iterable<number>): void {
     for (const slot of unread) {
-      limits.onReached?.('scan')
-      evicted.add(slot, 'unread', performance.now())
+      this.#options.limits.onReached?.('scan')
+      this.#options.scheduler.keys.evicted.add(slot, 'unread', performance.now())
     }
   }
 
-  async function ask(parameters: PollParameters): Promise<Polled> {
-    const last = ordinary
-    ordinary = undefined
-    const short = last && shortPollSql(parameters, last)
-    const polled =
-      (short && readShortPoll((await session.run(short)).rows, last, parameters.page, performance.now())) ??
-      readPolled((await session.run(pollSql(parameters))).rows, performance.now())
-    if (isOrdinary(polled)) ordinary = { changes: polled.changes, sequence: polled.sequence }
-    return polled
-  }
-
-  /** Returns 1 if the next poll should follow immediately. */
-  async function poll(events: number): Promise<number> {
+  async *#pollSlots(): AsyncGenerator<Read, void> {
+    const { scheduler, emit } = this.#options
+    if (performance.now() >= this.#plan.dueAt) await this.#makeDue()
     const began = performance.now()
-    keys.refresh()
-    const polledGroups = groups.polled()
-    const page = Math.ceil(events / Math.max(1, polledGroups.length))
-    const ahead = truncated ? Math.max(minAhead, Math.floor(options.pollLimit / partAhead)) : 0
-    // Behind stuck keys, a key with a new event is read separately. In a backlog that moves, pages are cheaper.
-    const anyAhead =
-      truncated && (places.stuck >= limits.queue || [...places.lines.values()].some(({ parked }) => parked.size > 0))
-    const polled = await ask({ groups: polledGroups, topics, page, ahead, anyAhead, newFrom: newFrom.before, changes })
-    const now = polled.readAt
-    if (!meet(polled)) return 1
-    changes = polled.changes
-    ordersByKey = polled.ordering === 'key'
-    if (polled.pausedTopics !== null) keys.changed(polled.pausedTopics, now)
-    if (now > newFrom.atMs + newMs) newFrom = { before: newFrom.last, last: String(xmax), atMs: now }
-    const accepted = groups.accept(polled, page)
-    truncated = accepted.truncated
-    rowsBeforeDue = truncated ? rowsBeforeDue - events : 0
-    dueAt = polled.nextDueMs === null || rowsBeforeDue > 0 ? Infinity : Math.max(now + polled.nextDueMs, dueNotBefore)
-    keys.slotsLost(accepted.skipped)
-    search(accepted.skipped)
-    const taken = accepted.arrivals.filter((arrival) => keys.arrived(arrival, now))
-    hasFound = taken.length > 0
-    if (!truncated) options.onFound(taken.filter(({ row }) => row.attempts === 0).map(({ lane }) => slotOf(lane)))
-    startFilled()
-    const lanes = new Set(accepted.arrivals.map(({ lane }) => lane)).size
-    const hasMore = truncated || survey !== undefined
+    const allWait = this.#waitsForPublisher() || scheduler.inFlight.waitsForDatabase
+    const memory = { isFull: this.#isFull(), isSlow: scheduler.isSlow(began), allWait }
+    if (this.#plan.passesSlowKeys(memory, began)) scheduler.keys.shed('usual')
+    const asked = this.#plan.pageSize({ hasRoom: this.#hasRoom() }, began)
+    const found = asked === 0 ? undefined : await this.#poll(asked)
+    if (found === undefined) return
+    this.#lineUp()
+    yield { is: 'events', slots: found.slots }
+    this.#hasWorked ||= this.#plan.isBacklog
+    const truncated = this.#plan.isBacklog || this.#survey !== undefined
     // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
-    emit({ kind: 'found', lanes, durationMs: now - began, truncated: hasMore, hit: hasMore })
-    return truncated ? 1 : 0
-  }
-
-  /** Keys start only when the whole answer was read, or they would publish its beginning alone. */
-  function startFilled(): void {
-    const filled = [...places.filled]
-    // By hash and not by id: marking neighbours in one statement finds no room in their page, and costs 10 % more WAL.
-    if (pages > 0) filled.sort((a, b) => (a.lane < b.lane ? -1 : 1))
-    pages = truncated && hasRoom() ? (pages + 1) % pagesTogether : 0
-    // The next pages add nothing to a key that is not polled.
-    for (const key of filled) if (pages === 0 || key.source.is !== 'polled') keys.lineUp(key)
-    const now = performance.now()
-    ready.start(now)
-    keys.trim(now)
-  }
-
-  const isFull = (): boolean => keys.queued.usual >= limits.queue
-
-  /** Whether to read more of a backlog. */
-  const hasRoom = (): boolean => !isFull() && (places.lines.size === 0 || options.commonWait() !== 'publisher')
-
-  /** Keys that keep the queues full must not delay the events behind theirs. */
-  function passSlowKeys(now: number): void {
-    // Thousands of slow calls make a little room all the time.
-    const waits = isFull() || (truncated && options.isSlow())
-    waitingSince = waits && options.commonWait() === undefined ? Math.min(waitingSince, now) : Infinity
-    if (now < waitingSince + limits.patienceMs || !isFull()) return
-    keys.shed('usual')
-    waitingSince = Infinity
+    emit({ kind: 'found', lanes: found.lanes, durationMs: found.at - began, truncated, hit: truncated })
   }
 
   /** Makes due events pending. A table that another session has locked can still be read. */
-  async function stampDue(): Promise<number> {
-    let stamped = 0
-    try {
-      stamped = (await session.run(dueSql())).affected
-    } catch (error) {
+  async #makeDue(): Promise<void> {
+    const { affected } = await this.#options.session.run(this.#dueSql()).catch((error: unknown) => {
       if (sqlFault(error) !== 'locked') throw error
-    }
-    dueNotBefore = stamped > 0 ? 0 : performance.now() + dueRetryMs
-    rowsBeforeDue = 2 * stamped
-    dueAt = Infinity
-    return stamped
+      return { affected: 0 }
+    })
+    this.#plan.madeDue(affected, performance.now())
+    this.#hasWorked ||= affected > 0
   }
 
-  /** False while slots wait for their first read. */
-  const isReading = (): boolean => groups.unknown(slots.usable()).size === 0
-
-  /** Polls all slots, and returns how much work that found. */
-  async function pollSlots(): Promise<number> {
-    const stamped = performance.now() >= dueAt ? await stampDue() : 0
-    const now = performance.now()
-    passSlowKeys(now)
-    const isPaging = !truncated || hasRoom()
-    if (!isPaging && now < polledAt + aheadEveryMs) return stamped
-    polledAt = now
-    return stamped + (await poll(isPaging ? options.pollLimit : 1))
+  /** Gives the events of one poll to their keys. Undefined if another server has answered. */
+  async #poll(asked: number): Promise<{ slots: number[]; lanes: number; at: number } | undefined> {
+    const { topics, limits, scheduler } = this.#options
+    const { keys } = scheduler
+    const { ahead, newFrom, isBacklog } = this.#plan
+    keys.refresh()
+    const groups = this.#groups.polled()
+    const page = Math.ceil(asked / Math.max(1, groups.length))
+    // Behind stuck keys, a key with a new event is read separately. In a backlog that moves, pages are cheaper.
+    const anyAhead = isBacklog && (keys.places.stuck >= limits.queue || keys.places.hasParkedLine)
+    const polled = await this.#ask({ groups, topics, page, ahead, anyAhead, newFrom, changes: this.#changes })
+    const now = polled.readAt
+    if (!this.#meet(polled)) return undefined
+    this.#changes = polled.changes
+    this.#ordersByKey = polled.ordering === 'key'
+    if (polled.pausedTopics !== null) keys.changed(polled.pausedTopics, now)
+    const { arrivals, truncated: isCut, skipped } = this.#groups.accept(polled, page)
+    this.#plan.polled({ asked, isCut, nextDueMs: polled.nextDueMs, xmax: this.#server.xmax }, now)
+    keys.slotsLost(skipped)
+    this.#search(skipped)
+    const taken = arrivals.filter((arrival) => keys.arrived(arrival, now))
+    this.#hasFound = taken.length > 0
+    const slots = isCut ? [] : taken.filter(({ row }) => row.attempts === 0).map(({ lane }) => slotOf(lane))
+    return { slots, lanes: new Set(arrivals.map(({ lane }) => lane)).size, at: now }
   }
 
-  async function readKeys(): Promise<number> {
-    const read = await byKey.read()
-    // In a backlog it would find the keys that polls are about to read.
-    if (performance.now() >= sweepAt && isReading() && !truncated) {
-      await byKey.sweep()
-      sweepAt = performance.now() + options.sweepIntervalMs
+  async #ask(parameters: PollParameters): Promise<Polled> {
+    const { session } = this.#options
+    const last = this.#ordinary
+    this.#ordinary = undefined
+    const short = last && this.#shortPollSql(parameters, last)
+    const polled =
+      (short && readShortPoll((await session.run(short)).rows, last, parameters.page, performance.now())) ??
+      readPolled((await session.run(this.#pollSql(parameters))).rows, performance.now())
+    if (isOrdinary(polled)) this.#ordinary = { changes: polled.changes, sequence: polled.sequence }
+    return polled
+  }
+
+  /** Keys line up only when the whole answer was read, or they would publish its beginning alone. */
+  #lineUp(): void {
+    const { keys } = this.#options.scheduler
+    const filled = [...keys.places.filled]
+    // By hash and not by id: marking neighbours in one statement finds no room in their page, and costs 10 % more WAL.
+    if (this.#plan.collectsPages) filled.sort((a, b) => (a.lane < b.lane ? -1 : 1))
+    this.#plan.pageRead({ hasRoom: this.#hasRoom() })
+    // The next pages add nothing to a key that is not polled.
+    for (const key of filled) if (!this.#plan.collectsPages || key.source.is !== 'polled') keys.lineUp(key)
+  }
+
+  async *#readKeys(): AsyncGenerator<Read, void> {
+    yield* this.#readDueKeys()
+    if (this.#plan.isSweepDue(performance.now()) && this.#knowsAllSlots()) {
+      await this.#byKey.sweep(this.#server.name)
+      this.#plan.swept(performance.now())
     }
-    if (!hasRoom() || !isSearching()) return read
-    await byKey.search()
+    if (!this.#hasRoom() || !this.#isSearching()) return
+    await this.#byKey.search(this.#server.name)
+    this.#hasWorked = true
     // Before the next poll, or its keys would be read behind these.
-    return read + (await byKey.read()) + 1
+    yield* this.#readDueKeys()
   }
 
-  const isSearching = (): boolean => evicted.isDue(performance.now())
-  const isOnCheckedServer = (): boolean => isChecked
-
-  async function round(): Promise<StepResult> {
-    if (!isChecked) await options.checkServer()
-    isChecked = true
-    keys.slotsLost(groups.dropLost())
-    // Only now, so that a slot that is kept after all is read from the start.
-    slots.keepStuck(performance.now())
-    const gained = groups.unknown(slots.usable())
-    if (gained.size > 0) await begin(gained)
-    let worked = isOnCheckedServer() ? await pollSlots() : 0
-    worked += isOnCheckedServer() ? await readKeys() : 1
-    const end = performance.now()
-    const { reading, uncounted } = places.counts()
-    wantsRoom = truncated || isSearching()
-    const hasMore = !isReading() || reading > 0 || (wantsRoom && hasRoom())
-    return {
-      worked: worked > 0 || hasMore,
-      waitMs: Math.max(0, Math.min(dueAt, places.nextAt, wantsRoom ? polledAt + aheadEveryMs : Infinity) - end),
-      idle: worked === 0 && !hasFound && !hasMore && !wantsRoom && uncounted === 0 && !options.isBusy() && dueAt > end,
+  /** The last statement has room for woken keys. Keys that become due during these wait for the next poll. */
+  async *#readDueKeys(): AsyncGenerator<Read, void> {
+    const { limits, scheduler } = this.#options
+    for (let left = scheduler.keys.places.toRead.size; left >= 0; left -= limits.keysPerRead) {
+      const due = scheduler.keys.due(performance.now())
+      if (due.length === 0) return
+      this.#hasWorked = true
+      if (await this.#byKey.read(due, this.#server.name)) yield { is: 'events', slots: [] }
     }
   }
 
-  return {
-    step: round,
-    confirm: async (key, rows) => isChecked && (await byKey.confirm(key, rows)),
-    get ordersByKey() {
-      return ordersByKey
-    },
-    get wantsRoom() {
-      return wantsRoom && hasRoom()
-    },
+  #isOnCheckedServer(): boolean {
+    return this.#server.isChecked
   }
-}
 
-function xmaxOf(snapshot: string): bigint {
-  return BigInt(snapshot.split(':')[1] ?? '0')
+  #knowsAllSlots(): boolean {
+    return this.#groups.unknown(this.#options.slots.usable()).size === 0
+  }
+
+  #isSearching(): boolean {
+    return this.#options.scheduler.keys.evicted.isDue(performance.now())
+  }
+
+  #wantsRoom(): boolean {
+    return this.#plan.isBacklog || this.#isSearching()
+  }
+
+  #isFull(): boolean {
+    return this.#options.scheduler.keys.queued.usual >= this.#options.limits.queue
+  }
+
+  #waitsForPublisher(): boolean {
+    return !this.#options.mayPublish() || this.#options.scheduler.isPublisherDown
+  }
+
+  #hasRoom(): boolean {
+    return !this.#isFull() && (this.#options.scheduler.keys.places.lines.size === 0 || !this.#waitsForPublisher())
+  }
 }

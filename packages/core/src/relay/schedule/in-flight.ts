@@ -21,11 +21,10 @@ export interface Batch {
   readonly rows: readonly EventRow[]
   /** Its slot publishes one event at a time, because its owners crashed. */
   readonly isIsolated: boolean
-  /** How many of them were sent to the settler before the batch ended. */
-  written: number
-  /** Statements that have yet to store its outcomes. */
-  unsaved: number
-  hasEnded: boolean
+  /** For how many of its events the publisher has answered. */
+  answered: number
+  /** How many of those are no longer in flight. */
+  released: number
 }
 
 /**

@@ -18,7 +18,7 @@ export interface Key {
   /** `slow` from when it had to drop its events until it has caught up. Polls never wait for slow keys. */
   readonly budget: 'usual' | 'slow'
   /** The line that it was last in, and the topic of its first event then. */
-  readonly line: string | undefined
+  readonly route: Route | undefined
   readonly topic: string
   /** The uncounted attempts of its first event. */
   readonly unknown: UnknownTries | undefined
@@ -27,8 +27,15 @@ export interface Key {
 /** How close a key is to the publisher. */
 export type Turn =
   | { readonly is: 'idle' | 'publishing' }
-  /** In a line (`line-name.ts`), with or without its events. A prefetching key keeps its turn while it is read. */
-  | { readonly is: 'waiting' | 'prefetching'; readonly destination: string }
+  /** In a line, with or without its events. A prefetching key keeps its turn while it is read. */
+  | { readonly is: 'waiting' | 'prefetching'; readonly route: Route }
+
+/** Names a line. */
+export interface Route {
+  readonly destination: string
+  /** A topic with its own rate limit. It has its own line at each destination, so that it delays no other topic. */
+  readonly topic?: string | undefined
+}
 
 /** Where the events behind the queue of a key come from. */
 export type Source =
@@ -62,10 +69,15 @@ export interface Delayed {
 export type Reason = 'blocked' | `${'destination' | 'delayed' | 'paused'} ${string}`
 
 export function reasonOf({ turn, source }: Key): Reason | undefined {
-  if (turn.is === 'waiting') return `destination ${turn.destination}`
+  if (turn.is === 'waiting') return reasonOfRoute(turn.route)
   if (source.is === 'delayed') return `delayed ${source.destination}`
   if (source.is !== 'blocked') return undefined
   return source.pausedTopic === undefined ? 'blocked' : `paused ${source.pausedTopic}`
+}
+
+/** Unique for each line. */
+export function reasonOfRoute({ destination, topic = '' }: Route): Reason {
+  return `destination ${String(topic.length)} ${topic}${destination}`
 }
 
 export function delayOf({ source }: Key): Delayed | undefined {

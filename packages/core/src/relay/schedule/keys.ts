@@ -8,15 +8,20 @@ import { erasedError } from '../../storage/erased.ts'
 import type { Limits } from '../limits.ts'
 import type { UnknownTries } from '../settle/decide-outcome.ts'
 import { createEvicted, type Evicted } from './evicted.ts'
-import { type Blocked, type Delayed, delayOf, type Key, type Source, type Turn } from './key.ts'
+import {
+  type Blocked,
+  type Delayed,
+  delayOf,
+  type Key,
+  reasonOfRoute,
+  type Route,
+  type Source,
+  type Turn,
+} from './key.ts'
 import { createPlaces, firstOf, type Places } from './places.ts'
 
 /** Why a key stops at an event that was not acknowledged. */
-export type Stop =
-  | Blocked
-  | Delayed
-  | { readonly is: 'to-read' }
-  | { readonly is: 'waiting'; readonly destination: string }
+export type Stop = Blocked | Delayed | { readonly is: 'to-read' } | { readonly is: 'waiting'; readonly route: Route }
 
 /**
  * The keys and events in memory. Other files report what happened, and this one changes the key. No I/O and no clock.
@@ -82,8 +87,7 @@ export interface Keys {
 export interface KeysOptions {
   readonly limits: Limits
   readonly epochOf: (slot: number) => string | undefined
-  /** The name of the line in which an event waits. */
-  readonly destinationOf: (row: EventRow) => string
+  readonly routeOf: (row: EventRow) => Route
   /** A key is to be read, now or earlier than any other. */
   readonly onDue: () => void
   /** A key cannot continue until the outcomes of its events are stored. */
@@ -104,7 +108,7 @@ const dueAgainMs = 10
 /** A page and the reads of its keys can come on top of queues that are nearly full. */
 const mostQueues = 3
 
-export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }: KeysOptions): Keys {
+export function createKeys({ limits, epochOf, routeOf, onDue, onUnstored }: KeysOptions): Keys {
   const all = new Map<string, Key>()
   const inHand = new Map<string, EventRow>()
   const withUnknown = new Set<Key>()
@@ -129,7 +133,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       epoch: undefined,
       checkedAt,
       budget: 'usual',
-      line: undefined,
+      route: undefined,
       topic: '',
       unknown: undefined,
     }
@@ -148,7 +152,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
   function become(key: Key, turn: Turn, source: Source): void {
     own(key).turn = turn
     own(key).source = source
-    if ('destination' in turn) own(key).line = turn.destination
+    if ('route' in turn) own(key).route = turn.route
     if (source.is !== 'polled' && turn.is !== 'publishing' && key.inFlight > 0 && key.queue.length === 0) onUnstored?.()
     if (source.is === 'polled' && !hasEvents(key)) remove(key)
     else places.put(key)
@@ -202,14 +206,14 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
       become(key, idle, key.source)
       return
     }
-    const destination = destinationOf(queue[0])
+    const route = routeOf(queue[0])
     own(key).topic = queue[0].topic
     // A slow key keeps its turn for what it has read. Any other would overtake the keys that have no events in memory.
     const hasTurn = turn.is === 'prefetching' || (turn.is === 'publishing' && key.budget === 'slow')
-    const line = hasTurn ? undefined : places.lines.get(destination)
-    if (line?.parked.size) park(key, { is: 'waiting', destination })
-    else if (isFromPoll && line?.prefetching.size) readAgain(key, { is: 'waiting', destination })
-    else become(key, { is: 'waiting', destination }, key.source)
+    const line = hasTurn ? undefined : places.lines.get(reasonOfRoute(route))
+    if (line?.parked.size) park(key, { is: 'waiting', route })
+    else if (isFromPoll && line?.prefetching.size) readAgain(key, { is: 'waiting', route })
+    else become(key, { is: 'waiting', route }, key.source)
   }
 
   function arrivedAtNewKey(arrival: Arrival, now: number): void {
@@ -218,8 +222,7 @@ export function createKeys({ limits, epochOf, destinationOf, onDue, onUnstored }
     const isIncomplete = evicted.hasIn(slot)
     // A late event may be the only sign that the events in front of it are unblocked.
     if (isIncomplete && scan !== 'late') {
-      const reason =
-        pausedTopic === undefined ? (`destination ${destinationOf(row)}` as const) : (`paused ${pausedTopic}` as const)
+      const reason = pausedTopic === undefined ? reasonOfRoute(routeOf(row)) : (`paused ${pausedTopic}` as const)
       if (evicted.isFullFor(reason)) {
         evicted.add(slot, reason, now)
         return

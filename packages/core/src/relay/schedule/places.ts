@@ -1,4 +1,4 @@
-import { type Key, type Reason, reasonOf } from './key.ts'
+import { type Key, type Reason, reasonOf, reasonOfRoute, type Route } from './key.ts'
 
 /** Keys with pending events that publish nothing now. Keys that this relay does not have in memory are not counted. */
 export interface WaitingKeys {
@@ -13,7 +13,8 @@ export interface WaitingKeys {
 }
 
 /** The keys that wait for one destination, each set in the order of their turns. */
-export interface Line {
+export interface Line extends Route {
+  readonly name: Reason
   /** With their next events in memory. */
   readonly loaded: ReadonlySet<Key>
   readonly prefetching: ReadonlySet<Key>
@@ -23,7 +24,9 @@ export interface Line {
 
 /** Finds keys by their state. The place of a key follows from its state alone, so no key is in two places or in none. */
 export interface Places {
-  readonly lines: ReadonlyMap<string, Line>
+  readonly lines: ReadonlyMap<Reason, Line>
+  /** Whether any line has keys without events. */
+  readonly hasParkedLine: boolean
   /** Keys without events in memory, by what they wait for. No set is empty. */
   readonly parked: ReadonlyMap<Reason, ReadonlySet<Key>>
   /** Parked and woken keys. */
@@ -47,46 +50,50 @@ export interface Places {
   /** Runs `move` for each key. In a line, these keys then come before those that were in their new place already. */
   moveToFront(keys: readonly Key[], move: (key: Key) => void): void
   /** Lets the other destinations go first. */
-  yieldLine(destination: string): void
+  yieldLine(line: Line): void
   counts(): WaitingKeys
 }
 
 interface Place extends Set<Key> {
-  readonly destination?: string
+  /** The name of the line that it is a part of. */
+  readonly line?: Reason
   readonly reason?: Reason
 }
+
+type OwnLine = Line & Record<'loaded' | 'prefetching' | 'parked', Place>
 
 /** `onDue` is called when a key is to be read now, or before all others. */
 export function createPlaces(onDue: () => void): Places {
   const placed = new Map<Key, Place>()
-  const lines = new Map<string, Record<keyof Line, Place>>()
+  const lines = new Map<Reason, OwnLine>()
   const parked = new Map<Reason, Place>()
   const [busy, filled, toRead, woken] = [new Set<Key>(), new Set<Key>(), new Set<Key>(), new Set<Key>()]
   const timed = new Map<Key, number>()
   let parkedKeys = 0
   let nextAt = Infinity
 
-  const newPlace = (of: Pick<Place, 'destination' | 'reason'>): Place => Object.assign(new Set<Key>(), of)
+  const newPlace = (of: Pick<Place, 'line' | 'reason'>): Place => Object.assign(new Set<Key>(), of)
 
-  function lineOf(destination: string): Record<keyof Line, Place> {
-    const known = lines.get(destination)
-    if (known !== undefined) return known
-    const line = {
-      loaded: newPlace({ destination }),
-      prefetching: newPlace({ destination }),
-      parked: newPlace({ destination, reason: `destination ${destination}` }),
+  function lineOf(route: Route): OwnLine {
+    const name = reasonOfRoute(route)
+    const line = lines.get(name) ?? {
+      ...route,
+      name,
+      loaded: newPlace({ line: name }),
+      prefetching: newPlace({ line: name }),
+      parked: newPlace({ line: name, reason: name }),
     }
-    lines.set(destination, line)
+    lines.set(name, line)
     return line
   }
 
   function placeOf(key: Key): Place {
     const { turn, source, queue, inFlight } = key
     if (turn.is === 'publishing') return busy
-    if (queue.length > 0) return turn.is === 'waiting' ? lineOf(turn.destination).loaded : filled
+    if (queue.length > 0) return turn.is === 'waiting' ? lineOf(turn.route).loaded : filled
     if (inFlight > 0) return busy
-    if (turn.is === 'prefetching') return lineOf(turn.destination).prefetching
-    if (turn.is === 'waiting') return lineOf(turn.destination).parked
+    if (turn.is === 'prefetching') return lineOf(turn.route).prefetching
+    if (turn.is === 'waiting') return lineOf(turn.route).parked
     const reason = reasonOf(key)
     if (reason !== undefined) return parked.get(reason) ?? newPlace({ reason })
     return source.is === 'woken' ? woken : toRead
@@ -94,17 +101,17 @@ export function createPlaces(onDue: () => void): Places {
 
   function leave(key: Key, place: Place | undefined): void {
     if (place === undefined) return
-    const { reason, destination } = place
+    const { reason } = place
     place.delete(key)
     if (reason !== undefined) {
       parkedKeys -= 1
       timed.delete(key)
       if (place.size === 0) parked.delete(reason)
     }
-    if (destination === undefined) return
-    const line = lineOf(destination)
+    const line = place.line && lines.get(place.line)
+    if (line === undefined) return
     if (place === line.prefetching) toRead.delete(key)
-    if (line.loaded.size + line.prefetching.size + line.parked.size === 0) lines.delete(destination)
+    if (line.loaded.size + line.prefetching.size + line.parked.size === 0) lines.delete(line.name)
   }
 
   function park(key: Key, place: Place, reason: Reason): void {
@@ -127,6 +134,9 @@ export function createPlaces(onDue: () => void): Places {
     filled,
     toRead,
     woken,
+    get hasParkedLine() {
+      return [...lines.values()].some((line) => line.parked.size > 0)
+    },
     get stuck() {
       return parkedKeys + woken.size
     },
@@ -167,18 +177,18 @@ export function createPlaces(onDue: () => void): Places {
       for (const key of keys) move(key)
       const moved = new Set(keys)
       for (const place of new Set(keys.map((key) => placed.get(key))))
-        if (place?.destination !== undefined) for (const key of [...place]) if (!moved.has(key)) yieldKey(key)
+        if (place?.line !== undefined) for (const key of [...place]) if (!moved.has(key)) yieldKey(key)
     },
-    yieldLine(destination) {
-      const line = lines.get(destination)
-      lines.delete(destination)
-      if (line !== undefined) lines.set(destination, line)
+    yieldLine({ name }) {
+      const line = lines.get(name)
+      lines.delete(name)
+      if (line !== undefined) lines.set(name, line)
     },
     counts() {
       const counts = { blocked: 0, uncounted: 0, destination: 0, reading: toRead.size + woken.size }
       for (const line of lines.values()) counts.destination += line.loaded.size + line.parked.size
-      for (const [reason, { size, destination }] of parked)
-        if (destination === undefined) counts[reason.startsWith('delayed') ? 'uncounted' : 'blocked'] += size
+      for (const [reason, { size, line }] of parked)
+        if (line === undefined) counts[reason.startsWith('delayed') ? 'uncounted' : 'blocked'] += size
       return counts
     },
   }

@@ -1,4 +1,3 @@
-import { readLineName } from './line-name.ts'
 import type { Key } from './key.ts'
 
 export type WaitingKey = Pick<Key, 'lane' | 'topic'>
@@ -10,8 +9,8 @@ export type WaitingKey = Pick<Key, 'lane' | 'topic'>
 export function waitingFor(keys: Iterable<Key>): Map<string, WaitingKey[]> {
   const waiting = new Map<string, WaitingKey[]>()
   for (const key of keys) {
-    if (key.line === undefined || key.source.is === 'blocked') continue
-    const { destination } = readLineName(key.line)
+    if (key.route === undefined || key.source.is === 'blocked') continue
+    const { destination } = key.route
     const others = waiting.get(destination)
     if (others === undefined) waiting.set(destination, [key])
     else others.push(key)

@@ -1,5 +1,7 @@
 import type { Failure } from '../../contract/publisher.ts'
 import { stackOf } from '../../contract/stack.ts'
+import { withFallback } from '../../contract/user-functions.ts'
+import type { RelaySettings } from '../../options.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
@@ -40,19 +42,33 @@ export interface Decision {
   readonly unknown?: UnknownTries
 }
 
-export interface Judgement {
+export interface JudgingRules {
   readonly policy: FailurePolicy
   readonly random: () => number
+  /** Longest pause before an uncounted retry. */
+  readonly longestPauseMs: number
+}
+
+export interface Judgement extends JudgingRules {
   readonly nowMs: number
   /** What this relay remembers of the batch's first event. */
   readonly before: UnknownTries | undefined
   /** How many events the destination has acknowledged to this relay so far. */
   readonly acknowledgedNow: number
-  /**
-   * Longest pause before an uncounted retry: within the broker's deduplication window, so the broker still drops the
-   * duplicate.
-   */
-  readonly longestPauseMs: number
+}
+
+export function judgingRulesOf(settings: RelaySettings): JudgingRules {
+  const { maxAttempts, backoffMinMs: baseMs, backoffMaxMs: capMs } = settings
+  const { dedupe, defaults } = settings.publisher.capabilities
+  const exhausted = settings.onExhausted === 'block' ? 'held' : 'failed'
+  // An uncounted retry comes before the broker forgets the event id, with some margin.
+  const dedupeMs = dedupe.by === 'broker' && dedupe.windowMs > 0 ? dedupe.windowMs / 4 : Infinity
+  return {
+    policy: { maxAttempts, backoff: { baseMs, capMs }, exhausted },
+    random: withFallback('random', settings.random, 1),
+    // It may also be what ends an outage, so it waits no longer than the publisher suggests for those.
+    longestPauseMs: Math.min(capMs, dedupeMs, defaults?.breakerMaxMs ?? Infinity),
+  }
 }
 
 /**

@@ -1,313 +1,254 @@
-import { createAllowance } from '../../connection/allowance.ts'
-import type { RelaySignal } from '../../contract/signals.ts'
-import { sqlFault, sqlState } from '../../contract/sql-state.ts'
-import { acknowledgeStatement } from '../../storage/relay/acknowledge.ts'
-import type { Names } from '../../storage/names.ts'
-import {
-  type Acknowledged,
-  readSettled,
-  type SettleEntry,
-  type Settled,
-  settleStatement,
-} from '../../storage/relay/settle.ts'
 import { createPace, pause, retryPauseMs } from '../../connection/pace.ts'
-import type { Session } from '../../connection/session.ts'
+import type { RelaySignal } from '../../contract/signals.ts'
+import type { SqlSession } from '../../contract/sql-client.ts'
+import { sqlFault, sqlState } from '../../contract/sql-state.ts'
+import type { Names } from '../../storage/names.ts'
+import { acknowledgeStatement } from '../../storage/relay/acknowledge.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import { type Acknowledged, readSettled, type Settled, settleStatement } from '../../storage/relay/settle.ts'
+import { toSignalEvent } from '../publish/relay-event.ts'
+import type { Batch } from '../schedule/in-flight.ts'
+import { type Decision, type FailurePolicy, insteadOf } from './decide-outcome.ts'
+import { isAcknowledged, type Queued, SettleQueue } from './settle-queue.ts'
 
-/** The outcomes of one batch that are being stored. */
-export interface Settlement {
-  readonly slot: number
-  readonly epoch: string
-  readonly entries: readonly SettleEntry[]
-  /** Empty at first. The settler adds the ids whose outcome the table has taken. */
+/** The outcomes of some events of a batch. */
+export interface Settlement extends Pick<Decision, 'entries'> {
+  readonly batch: Batch
+  /** One for each entry. */
+  readonly rows: readonly EventRow[]
+  /** The events that become failed or held. */
+  readonly ended: NonNullable<Decision['ended']>[]
+  /** The ids whose outcome the table has taken. */
   readonly stored: Set<string>
-  /**
-   * The database refuses this outcome because of the row's values. Returns what to store instead, if anything is left.
-   */
-  readonly refused: (entry: SettleEntry, cause: unknown) => SettleEntry | undefined
-  /**
-   * Called once, when every entry is stored or void. `owned` is false when the slot belonged to another relay by then.
-   */
-  readonly done: (result: { readonly owned: boolean; readonly stored: ReadonlySet<string> }) => void
+  /** False if the slot belonged to another relay by then. */
+  isOwned: boolean
+  /** The table differs from what the relay expected, so it shows what is next for the key. */
+  isChanged: boolean
+  /** Entries that are neither stored nor void. */
+  left: number
 }
 
-export interface Settler {
-  readonly waiting: number
-  push(settlement: Settlement): void
-  /** Work waits for the outcomes that are here or about to come, so they must not wait for more. */
-  readonly hurry: () => void
-  /** Resolves when every outcome is stored. The caller must limit the wait. */
-  idle(): Promise<void>
+interface Part extends Queued {
+  readonly of: Settlement
 }
 
-export interface SettlerOptions {
-  readonly session: Session
+export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
+  readonly session: SqlSession
   readonly names: Names
   readonly group: string
-  readonly owner: () => string
-  readonly emit: (signal: RelaySignal) => void
-  readonly stopped: AbortSignal
+  readonly lease: { readonly relay: string }
+  readonly scheduler: { readonly publishing: number }
   /** This many acknowledgements do not wait for more. */
   readonly enough: number
-  /** Whether any publish call is running. */
-  readonly isPublishing: () => boolean
   /** What happens to an acknowledged event. */
   readonly acknowledged: () => Acknowledged
+  readonly onStored: (settlement: Settlement) => void
+  /** The database refuses every outcome for this event, and is asked again later. */
+  readonly onRefused: (batch: Batch, row: EventRow, cause: unknown) => void
+  readonly emit: (signal: RelaySignal) => void
+  readonly stopped: AbortSignal
 }
-
-/** Events in one statement. Larger batches gain nothing more and hold their row locks longer. */
-const maxBatch = 2000
-
-/**
- * Acknowledged events are saved in this many statements if there are enough of them. The copy of a changed row costs
- * less WAL if its page has room, which comes from rows of the page that an earlier statement changed: 409 bytes an
- * event, and 471 in a single statement. Divided by slot, because the events of a key must be saved in order: an event
- * published again after a crash is then followed by all later ones of its key.
- */
-const parts = 8
-const minToDivide = 400
 
 /** How long to wait before settling a row again that another session has locked. */
 const lockedPauseMs = 20
 
-/** How long after a locked row batches use the slower statement that skips locked rows. */
+/** How long after a locked row the slower statement is used, which skips locked rows. */
 const cautiousMs = 2000
 
 /** How long to wait before storing an outcome again that the database refused: an operator has to fix the table. */
 const refusedPauseMs = 2000
 
-/** Under a steady load, acknowledgements wait this long for others, in ms. A kill publishes those that wait again. */
-const storeEveryMs = 1000
-
 /**
- * Collects outcomes and stores them in batches, one statement at a time; outcomes that arrive during a statement form
- * the next batch. A few acknowledgements that nothing waits for may wait for more.
- * A batch whose answer was lost is sent again unchanged: the statement counts nothing twice.
+ * Stage 5: stores outcomes, one statement at a time. `decide-outcome.ts` decides what they are. An outcome is:
+ *
+ * queued: it waits for others, as long as `settle-queue.ts` says.
+ * sent: if the answer is lost, its statement is sent again unchanged. The statement counts nothing twice.
+ * postponed: its row is locked or refused. It is queued again after a pause, so one row delays no other.
+ * stored or void: `onStored` gets it, together with the others of its settlement.
  */
-export function createSettler(options: SettlerOptions): Settler {
-  const { session, names, group, owner, emit, stopped, acknowledged, enough } = options
-  const formsOf = (statement: typeof settleStatement): Record<Acknowledged, ReturnType<typeof settleStatement>> => ({
-    kept: statement(names, 'kept'),
-    deleted: statement(names, 'deleted'),
-    skipped: statement(names, 'skipped'),
-  })
-  const settleSql = formsOf(settleStatement)
-  const acknowledgeSql = formsOf(acknowledgeStatement)
-  let queue: Settlement[] = []
-  let queuedEvents = 0
-  let active = false
-  let isHurried = false
-  let wasFull = false
-  const allowance = createAllowance(storeEveryMs)
-  const pace = createPace()
-  stopped.addEventListener('abort', pace.wake)
-  let parked = 0
-  let isFailing = false
-  /** Another session had a row locked: until then batches skip locked rows. */
-  let lockedUntil = 0
-  const idleWaiters = new Set<() => void>()
+export class Settler {
+  readonly #options: SettlerOptions
+  readonly #queue: SettleQueue<Part>
+  readonly #sql: Record<'any' | 'acknowledged', Record<Acknowledged, ReturnType<typeof settleStatement>>>
+  readonly #pace = createPace()
+  readonly #idleWaiters = new Set<() => void>()
+  #isActive = false
+  #postponed = 0
+  #isFailing = false
+  #cautiousUntil = 0
 
-  function reportFailure(cause: unknown): void {
-    emit({ kind: 'database', use: 'settle', ok: false, cause })
-    isFailing = true
+  constructor(options: SettlerOptions) {
+    const formsOf = (statement: typeof settleStatement): Record<Acknowledged, ReturnType<typeof statement>> => ({
+      kept: statement(options.names, 'kept'),
+      deleted: statement(options.names, 'deleted'),
+      skipped: statement(options.names, 'skipped'),
+    })
+    this.#options = options
+    this.#queue = new SettleQueue(options.enough)
+    this.#sql = { any: formsOf(settleStatement), acknowledged: formsOf(acknowledgeStatement) }
+    options.stopped.addEventListener('abort', this.#pace.wake)
   }
 
-  function recovered(): void {
-    if (isFailing) emit({ kind: 'database', use: 'settle', ok: true, cause: undefined })
-    isFailing = false
+  get isIdle(): boolean {
+    return this.#queue.length === 0 && this.#postponed === 0 && !this.#isActive
   }
 
-  function waitMs(): number {
-    const isEndOfBacklog = wasFull && !options.isPublishing()
-    const isDue = isHurried || queuedEvents >= enough || isEndOfBacklog || idleWaiters.size > 0
-    return isDue ? 0 : allowance.waitMs(performance.now())
+  store(batch: Batch, rows: readonly EventRow[], { entries, ended }: Pick<Decision, 'entries' | 'ended'>): void {
+    const progress = { stored: new Set<string>(), isOwned: true, isChanged: false, left: entries.length }
+    // The other events of its slot wait for this one.
+    if (batch.isIsolated) this.hurry()
+    this.#add({ of: { batch, rows, entries, ended: ended ? [ended] : [], ...progress }, slot: batch.key.slot, entries })
   }
 
-  async function work(): Promise<void> {
-    while (queue.length > 0 && !stopped.aborted) {
-      const ms = waitMs()
-      if (ms > 0) await pace.wait(ms)
+  hurry(): void {
+    this.#queue.hurry()
+    this.#pace.wake()
+  }
+
+  /** Resolves when every outcome is stored. The caller must limit the wait. */
+  idle(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#idleWaiters.add(resolve)
+      this.#pace.wake()
+      this.#notifyIdle()
+    })
+  }
+
+  #add(part: Part): void {
+    this.#queue.add(part)
+    if (!this.#isActive) void this.#work()
+    else if (this.#waitMs() === 0) this.#pace.wake()
+  }
+
+  #waitMs(): number {
+    return this.#idleWaiters.size > 0 ? 0 : this.#queue.waitMs(this.#options.scheduler, performance.now())
+  }
+
+  async #work(): Promise<void> {
+    this.#isActive = true
+    while (this.#queue.length > 0 && !this.#options.stopped.aborted) {
+      const ms = this.#waitMs()
+      if (ms > 0) await this.#pace.wait(ms)
       // One turn of the event loop collects more outcomes.
       await new Promise((resolve) => setImmediate(resolve))
-      if (waitMs() > 0) continue
-      wasFull = queuedEvents >= enough
-      allowance.take(performance.now())
-      const batch = takeBatch()
-      isHurried &&= queue.length > 0
-      for (const part of divide(batch)) await write(part)
+      if (this.#waitMs() > 0) continue
+      for (const parts of this.#queue.take(performance.now())) await this.#write(parts)
     }
-    active = false
-    notifyIdle()
+    this.#isActive = false
+    this.#notifyIdle()
   }
 
-  function add(item: Settlement): void {
-    queue.push(item)
-    queuedEvents += item.entries.length
-    isHurried ||= !isPlain(item)
-    if (!active) {
-      active = true
-      void work()
-    } else if (waitMs() === 0) pace.wake()
-  }
-
-  function hurry(): void {
-    isHurried = true
-    pace.wake()
-  }
-
-  /** As many as fit, all with a failure or all without: entries without one use a cheaper statement. */
-  function takeBatch(): Settlement[] {
-    const batch: Settlement[] = []
-    const rest: Settlement[] = []
-    const plain = queue[0] !== undefined && isPlain(queue[0])
-    let events = 0
-    for (const item of queue) {
-      const fits = batch.length === 0 || events + item.entries.length <= maxBatch
-      if (!fits || isPlain(item) !== plain) rest.push(item)
-      else {
-        batch.push(item)
-        events += item.entries.length
-      }
-    }
-    queue = rest
-    queuedEvents -= events
-    return batch
-  }
-
-  async function write(batch: readonly Settlement[]): Promise<void> {
-    const plain = batch.every(isPlain)
+  async #write(parts: readonly Part[]): Promise<void> {
+    const { session, group, lease, acknowledged, stopped } = this.#options
+    const entries = parts.flatMap((part) => part.entries)
+    const slots = new Map(
+      parts.map(({ slot, of }) => [`${String(slot)}:${of.batch.epoch}`, { slot, epoch: of.batch.epoch }]),
+    )
     for (let failures = 0; ; failures++) {
       const started = performance.now()
-      const direct = plain && started > lockedUntil
+      const kind = started > this.#cautiousUntil && parts.every(isAcknowledged) ? 'acknowledged' : 'any'
       try {
-        const entries = batch.flatMap((item) => item.entries)
-        const toStatement = (direct ? acknowledgeSql : settleSql)[acknowledged()]
-        const { rows } = await session.run(toStatement({ group, owner: owner(), slots: slotsOf(batch), entries }))
-        recovered()
-        apply(batch, readSettled(rows), performance.now() - started)
-        return
-      } catch (error) {
-        if (direct && sqlFault(error) === 'locked') {
-          lockedUntil = performance.now() + cautiousMs
+        const toStatement = this.#sql[kind][acknowledged()]
+        const { rows } = await session.run(
+          toStatement({ group, owner: lease.relay, slots: [...slots.values()], entries }),
+        )
+        this.#report(undefined)
+        return this.#apply(parts, readSettled(rows), performance.now() - started)
+      } catch (cause) {
+        if (kind === 'acknowledged' && sqlFault(cause) === 'locked') {
+          this.#cautiousUntil = performance.now() + cautiousMs
           continue
         }
-        if (sqlFault(error) === 'statement') return isolate(batch, error)
-        if (!stopped.aborted) reportFailure(error)
+        if (sqlFault(cause) === 'statement') return this.#findRefused(parts, cause)
+        if (!stopped.aborted) this.#report({ cause })
         if (!(await pause(retryPauseMs(failures), stopped))) return
       }
     }
   }
 
-  /** The statement is refused because of one row: halve the batch until that row is alone. */
-  async function isolate(batch: readonly Settlement[], error: unknown): Promise<void> {
-    const [item] = batch
-    if (item === undefined) return
-    if (batch.length > 1) {
-      const middle = Math.ceil(batch.length / 2)
-      await write(batch.slice(0, middle))
-      await write(batch.slice(middle))
+  /** The statement is refused because of one row. It is halved until that row is alone. */
+  async #findRefused(parts: readonly Part[], cause: unknown): Promise<void> {
+    const [part] = parts
+    const [entry] = part?.entries ?? []
+    if (part === undefined || entry === undefined) return
+    if (parts.length > 1) {
+      const middle = Math.ceil(parts.length / 2)
+      await this.#write(parts.slice(0, middle))
+      return this.#write(parts.slice(middle))
+    }
+    if (part.entries.length > 1) {
+      for (const each of part.entries) await this.#write([{ ...part, entries: [each] }])
       return
     }
-    if (item.entries.length > 1) {
-      for (const part of split(item)) await write([part])
-      return
+    const row = part.of.rows.find(({ id }) => id === entry.id)
+    // Value (22), constraint (23) and limit (54) errors repeat. Any other may be temporary.
+    if (row !== undefined && /^(22|23|54)/.test(sqlState(cause) ?? '')) {
+      const instead = insteadOf(entry, cause, this.#options.exhausted)
+      if (entry.failure?.end === undefined && instead?.failure?.end !== undefined) {
+        part.of.ended.push({ row, cause })
+        part.of.isChanged = true
+      }
+      if (instead !== undefined) return this.#write([{ ...part, entries: [instead] }])
+      this.#options.onRefused(part.of.batch, row, cause)
     }
-    const [entry] = item.entries
-    // Value (22), constraint (23) and limit (54) errors repeat; any other may be temporary.
-    const instead =
-      entry !== undefined && /^(22|23|54)/.test(sqlState(error) ?? '') ? item.refused(entry, error) : undefined
-    if (instead !== undefined) {
-      await write([{ ...item, entries: [instead] }])
-      return
-    }
-    reportFailure(error)
-    park(item, refusedPauseMs)
+    this.#report({ cause })
+    this.#postpone(part, refusedPauseMs)
   }
 
-  function apply(batch: readonly Settlement[], settled: Settled, durationMs: number): void {
+  #apply(parts: readonly Part[], settled: Settled, durationMs: number): void {
     let failed = 0
-    for (const item of batch) {
-      const owned = settled.owned.has(item.slot)
-      const locked = item.entries.filter(({ id }) => !settled.closed.has(id))
-      for (const { id, failure } of item.entries) {
+    for (const part of parts) {
+      const { of: settlement, entries } = part
+      const locked = entries.filter(({ id }) => !settled.closed.has(id))
+      for (const { id, failure } of entries) {
         if (!(failure === undefined ? settled.published : settled.counted).has(id)) continue
-        item.stored.add(id)
+        settlement.stored.add(id)
         if (failure?.end !== undefined) failed += 1
       }
-      if (locked.length > 0) park({ ...item, entries: locked }, lockedPauseMs)
-      else item.done({ owned, stored: item.stored })
+      settlement.isOwned &&= settled.owned.has(part.slot)
+      settlement.left -= entries.length - locked.length
+      if (locked.length > 0) this.#postpone({ ...part, entries: locked }, lockedPauseMs)
+      else if (settlement.left === 0) this.#finish(settlement)
     }
-    const failedAttempts = settled.counted.size
-    emit({
-      kind: 'settled',
-      published: settled.published.size,
-      failedAttempts,
-      failed,
-      durationMs,
-      // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
-      counted: failedAttempts,
+    this.#options.emit(settledSignal(settled.published.size, settled.counted.size, failed, durationMs))
+  }
+
+  #finish(settlement: Settlement): void {
+    const { onStored, emit, exhausted } = this.#options
+    const { entries, stored, ended } = settlement
+    const last = entries.at(-1)
+    settlement.isChanged ||= last?.failure !== undefined && !stored.has(last.id)
+    onStored(settlement)
+    for (const { row, cause } of ended) {
+      const event = { ...toSignalEvent(row), attempts: row.attempts + 1 }
+      if (stored.has(row.id)) emit({ kind: 'failed', event, held: exhausted === 'held', cause })
+    }
+  }
+
+  #postpone(part: Part, ms: number): void {
+    this.#postponed += 1
+    void pause(ms, this.#options.stopped).then((hasWaited) => {
+      this.#postponed -= 1
+      if (hasWaited) this.#add(part)
+      this.hurry()
+      this.#notifyIdle()
     })
   }
 
-  /** Queues an item again after a delay. It joins the next batch, so one row delays no other. */
-  function park(item: Settlement, ms: number): void {
-    parked += 1
-    void pause(ms, stopped).then((waited) => {
-      parked -= 1
-      if (waited) add(item)
-      hurry()
-      notifyIdle()
-    })
+  #report(fault: { readonly cause: unknown } | undefined): void {
+    const ok = fault === undefined
+    if (!ok || this.#isFailing) this.#options.emit({ kind: 'database', use: 'settle', ok, cause: fault?.cause })
+    this.#isFailing = !ok
   }
 
-  function notifyIdle(): void {
-    if (queue.length > 0 || active || parked > 0) return
-    for (const resolve of idleWaiters) resolve()
-    idleWaiters.clear()
-  }
-
-  return {
-    get waiting() {
-      return queue.length + parked + (active ? 1 : 0)
-    },
-    push: add,
-    hurry,
-    idle: () =>
-      new Promise((resolve) => {
-        idleWaiters.add(resolve)
-        pace.wake()
-        notifyIdle()
-      }),
+  #notifyIdle(): void {
+    if (!this.isIdle) return
+    for (const resolve of this.#idleWaiters) resolve()
+    this.#idleWaiters.clear()
   }
 }
 
-/** One item per entry; the whole is done when its last entry is, in any order. */
-function split(item: Settlement): Settlement[] {
-  let left = item.entries.length
-  let whole = true
-  return item.entries.map((entry) => ({
-    ...item,
-    entries: [entry],
-    done({ owned, stored }) {
-      left -= 1
-      whole &&= owned
-      if (left === 0) item.done({ owned: whole, stored })
-    },
-  }))
-}
-
-function divide(batch: Settlement[]): Settlement[][] {
-  const events = batch.reduce((sum, { entries }) => sum + entries.length, 0)
-  if (events < minToDivide || !batch.every(isPlain)) return [batch]
-  return Array.from({ length: parts }, (_, part) => batch.filter(({ slot }) => slot % parts === part)).filter(
-    (items) => items.length > 0,
-  )
-}
-
-function isPlain({ entries }: Settlement): boolean {
-  return entries.every(({ failure }) => failure === undefined)
-}
-
-function slotsOf(batch: readonly Settlement[]): { slot: number; epoch: string }[] {
-  const slots = new Map(batch.map(({ slot, epoch }) => [`${String(slot)}:${epoch}`, { slot, epoch }]))
-  return [...slots.values()]
+export function settledSignal(published: number, failedAttempts = 0, failed = 0, durationMs = 0): RelaySignal {
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
+  return { kind: 'settled', published, failedAttempts, failed, durationMs, counted: failedAttempts }
 }

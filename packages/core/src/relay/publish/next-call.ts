@@ -1,0 +1,116 @@
+import type { OutboxEvent } from '../../contract/event.ts'
+import type { Failure, Publisher, Rejection } from '../../contract/publisher.ts'
+import type { RelaySignal } from '../../contract/signals.ts'
+import { saysPromise, syncResult } from '../../contract/user-functions.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { Outcome } from './outcome.ts'
+import type { LoadPayloads } from './payload-loader.ts'
+import { toEvent } from './relay-event.ts'
+
+export interface CallContext {
+  readonly outbox: string
+  readonly publisher: Publisher
+  /** That of the publisher, which never returns a promise. */
+  readonly validate: (event: OutboxEvent) => Rejection | undefined
+  readonly batchSize: number
+  readonly batchBytes: number
+  readonly load: LoadPayloads
+  readonly emit: (signal: RelaySignal) => void
+}
+
+/** How long a key waits when its payloads could not be loaded. */
+const loadRetryMs = 1000
+
+const noPayloads: ReadonlyMap<string, Uint8Array> = new Map()
+
+export interface Call {
+  readonly events: readonly OutboxEvent[]
+  readonly destination: string
+  /** What happens to the first row when there is nothing to publish. */
+  readonly rest?: Pick<Outcome, 'failure' | 'pauseMs' | 'isUnsent'>
+}
+
+/** The next events for one call: one destination, within count and bytes, ending before an invalid one. */
+export async function nextCall(rows: readonly EventRow[], from: number, context: CallContext): Promise<Call> {
+  const { publisher } = context
+  const wanted = takeRows(rows, from, context)
+  const missing = wanted.filter(({ payload, size }) => payload === null && size !== null)
+  const payloads = missing.length === 0 ? noPayloads : await context.load(missing.map(({ id }) => id))
+  if (payloads === undefined) return { events: [], destination: '', rest: { pauseMs: loadRetryMs } }
+  const events: OutboxEvent[] = []
+  let destination = ''
+  for (const row of wanted) {
+    const payload = row.payload ?? payloads.get(row.eventId) ?? null
+    // A row that was deleted or could not be read ends the batch; the key is read again.
+    if (payload === null && row.size !== null) return { events, destination, rest: {} }
+    const event = toEvent(row, context.outbox, payload)
+    const where = destinationOf(event, publisher)
+    const failure = typeof where === 'string' ? whyUnsent(event, context) : where
+    // The table has no trace of an attempt that is not counted.
+    if (failure?.kind === 'transient')
+      context.emit({ kind: 'fault', what: `${publisher.name}: a function returned a promise`, cause: failure.cause })
+    if (failure !== undefined) return { events, destination, rest: { failure, isUnsent: true } }
+    if (events.length > 0 && where !== destination) break
+    destination = where as string
+    events.push(event)
+  }
+  return { events, destination }
+}
+
+/** At least one row, then as many as fit. */
+function takeRows(rows: readonly EventRow[], from: number, { batchSize, batchBytes }: CallContext): EventRow[] {
+  const taken: EventRow[] = []
+  let bytes = 0
+  for (let index = from; index < rows.length && taken.length < batchSize; index++) {
+    const row = rows[index]
+    if (row === undefined) break
+    bytes += row.size ?? 0
+    if (taken.length > 0 && bytes > batchBytes) break
+    taken.push(row)
+  }
+  return taken
+}
+
+/** The destination that a row waits for. An event without one is retried when its batch starts, without a breaker. */
+export function destinationOfRow(row: EventRow, outbox: string, publisher: Publisher): string {
+  const where = destinationOf(toEvent(row, outbox), publisher)
+  return typeof where === 'string' ? where : ''
+}
+
+function destinationOf(event: OutboxEvent, publisher: Publisher): string | Failure {
+  try {
+    const destination: unknown = publisher.destination(event)
+    if (typeof destination === 'string') return destination
+    syncResult('destination', destination)
+    throw new TypeError(`it returned ${typeof destination}`)
+  } catch (cause) {
+    return retried(
+      `${publisher.name} cannot name the destination of event ${event.eventId} of topic ${event.topic}`,
+      cause,
+    )
+  }
+}
+
+function whyUnsent(event: OutboxEvent, { publisher, validate }: CallContext): Failure | undefined {
+  const { maxEventBytes } = publisher.capabilities
+  const bytes = event.payload?.byteLength ?? 0
+  if (bytes > maxEventBytes) {
+    const reason = `the payload has ${String(bytes)} bytes, but ${publisher.name} accepts at most ${String(maxEventBytes)}`
+    return { kind: 'permanent', cause: new Error(reason) }
+  }
+  try {
+    // Only a text is a valid reason. Otherwise the broker decides, instead of every event failing permanently.
+    const reason: unknown = validate(event)?.reason
+    return typeof reason === 'string' ? { kind: 'permanent', cause: new Error(reason) } : undefined
+  } catch (cause) {
+    return retried(`${publisher.name} could not validate the event`, cause)
+  }
+}
+
+/**
+ * A user's function may throw only for a while, so its event is retried. Attempts count, or an event for which it always
+ * throws would block its key forever. A promise is wrong for every event, and counting would fail the whole backlog.
+ */
+function retried(what: string, cause: unknown): Failure {
+  return { kind: saysPromise(cause) ? 'transient' : 'rejected', cause: new Error(what, { cause }) }
+}

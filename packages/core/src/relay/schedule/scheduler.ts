@@ -1,0 +1,291 @@
+import type { RelaySignal } from '../../contract/signals.ts'
+import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { Isolation } from '../lease/isolation.ts'
+import type { SlotTable } from '../lease/slot-table.ts'
+import type { Limits } from '../limits.ts'
+import type { Outcome } from '../publish/outcome.ts'
+import type { Decision } from '../settle/decide-outcome.ts'
+import { type Breakers, createBreakers, wholePublisher } from './breaker.ts'
+import { type Batch, createInFlight, type InFlight, type InFlightLimits } from './in-flight.ts'
+import type { Key, Route } from './key.ts'
+import { createKeys, type Keys, type Stop } from './keys.ts'
+import { firstOf, type Line } from './places.ts'
+import type { RateBudget } from './rate-budget.ts'
+import { createRateLimits, type RateLimits } from './rate-limits.ts'
+
+export interface SchedulerOptions extends Omit<InFlightLimits, 'slowMs'> {
+  readonly breakerMinMs: number
+  readonly breakerMaxMs: number
+  /** The outcomes of a batch are stored before the next batch of its key starts. */
+  readonly waitsUntilStored: boolean
+  /** A batch has one event. */
+  readonly oneByOne: boolean
+  readonly limits: Limits
+  readonly budget: RateBudget
+  readonly slots: SlotTable
+  readonly isolation: Isolation
+  readonly destinationOf: (row: EventRow) => string
+  readonly emit: (signal: RelaySignal) => void
+}
+
+/** What keys have begun to wait for: to be read from the table, or for their outcomes to be stored. */
+export interface Needs {
+  read: boolean
+  store: boolean
+}
+
+/** Keys to check when there is no room for the first ones. */
+const maxPassed = 100
+
+/** All lines together read this part of the queues before there is room, so that one statement serves many calls. */
+const partReadEarly = 1 / 4
+
+/**
+ * Stage 3: chooses the keys that publish next. No I/O and no clock. `keys.ts` lists the states of a key.
+ *
+ * Keys wait in a line for each destination. They take turns in their line, and the lines take turns too. A batch is then:
+ * publishing: `next` has handed it out. Its events use the room of their destination.
+ * storing: the publisher has `answered`. Its events are still in flight, so their slot stays with this relay.
+ * done: all its events are `released`.
+ */
+export class Scheduler {
+  readonly keys: Keys
+  readonly breakers: Breakers
+  readonly inFlight: InFlight
+  readonly rates: RateLimits
+  readonly #options: SchedulerOptions
+  /** Lines whose next events were too large for their room. To read more of their keys would only fill memory. */
+  readonly #tooLarge = new WeakMap<Line, { readonly bytes: number; readonly keys: number; readonly at: number }>()
+  readonly #acknowledged = new Map<string, number>()
+  #needs: Needs = { read: false, store: false }
+  #publishing = 0
+  /** The time of the current call. */
+  #now = 0
+
+  constructor(options: SchedulerOptions) {
+    const { limits, budget, slots, breakerMinMs: minMs, breakerMaxMs: maxMs } = options
+    const now = (): number => this.#now
+    this.#options = options
+    this.keys = createKeys({
+      limits,
+      epochOf: (slot) => slots.epoch(slot),
+      routeOf: (row) => this.#route(options.destinationOf(row), row),
+      onDue: () => void (this.#needs.read = true),
+      onUnstored: () => void (this.#needs.store = true),
+    })
+    this.breakers = createBreakers({ minMs, maxMs })
+    this.rates = createRateLimits({ budget, slots: () => slots.size, now })
+    this.inFlight = createInFlight({ ...options, slowMs: limits.slowMs }, now, this.rates)
+  }
+
+  /** How many batches are at the publisher. */
+  get publishing(): number {
+    return this.#publishing
+  }
+
+  get isBusy(): boolean {
+    return this.#publishing > 0 || this.inFlight.events > 0
+  }
+
+  get isPublisherDown(): boolean {
+    return !this.breakers.closed(wholePublisher)
+  }
+
+  /** Whether most events at the publisher are in slow calls. */
+  isSlow(now: number): boolean {
+    this.#now = now
+    return this.inFlight.isSlow()
+  }
+
+  /** How many events a destination has acknowledged so far. */
+  acknowledgedBy(destination: string): number {
+    return this.#acknowledged.get(destination) ?? 0
+  }
+
+  /** The needs since the last call. */
+  takeNeeds(): Needs {
+    const needs = this.#needs
+    this.#needs = { read: false, store: false }
+    return needs
+  }
+
+  /** All batches that may start now, and when more may start although nothing else happens. */
+  next(now: number): { readonly batches: readonly Batch[]; readonly nextAt: number } {
+    this.#now = now
+    const batches: Batch[] = []
+    let probeAt = Infinity
+    // A copy, because a line that starts a key moves to the end.
+    for (const line of [...this.keys.places.lines.values()]) {
+      if (this.breakers.closed(line.destination)) this.#takeTurns(line, batches)
+      else probeAt = Math.min(probeAt, this.#probe(line, batches))
+    }
+    return { batches, nextAt: Math.min(probeAt, this.#options.isolation.waitsUntil(now), this.rates.nextAt()) }
+  }
+
+  /** Whether a batch may make its next call, to this destination. */
+  mayContinue({ key, epoch, destination }: Batch, to: string): boolean {
+    if (this.#options.slots.epoch(key.slot) !== epoch) return false
+    // It differs only if it depends on a payload that was loaded since.
+    return to === destination || (this.breakers.closed(to) && !this.rates.has(to))
+  }
+
+  /** A destination has acknowledged events. True if that ends an outage. */
+  acknowledged(destination: string, events: number): boolean {
+    this.#acknowledged.set(destination, this.acknowledgedBy(destination) + events)
+    return this.#isAvailable(destination)
+  }
+
+  /** The publisher has answered for the first `events` of a batch. Returns those that had no answer before. */
+  answered(batch: Batch, events: number, now: number): readonly EventRow[] {
+    this.#now = now
+    const rows = batch.rows.slice(batch.answered, events)
+    batch.answered = events
+    this.inFlight.answered(batch, rows)
+    return rows
+  }
+
+  /** A batch has made its last call. Its key continues with the events in memory, before the outcomes are stored. */
+  ended(batch: Batch, outcome: Outcome, decision: Decision, now: number): void {
+    const { failure, isUnsent, destination = batch.destination } = outcome
+    if (failure?.kind === 'unavailable') {
+      const down = failure.destination === undefined ? wholePublisher : destination
+      if (this.breakers.unavailable(down, now, failure.cause, failure))
+        this.#options.emit({ kind: 'breaker', destination: down, open: true, cause: failure.cause })
+    } else if (isUnsent !== true && (failure?.kind === 'rejected' || failure?.kind === 'transient'))
+      this.#isAvailable(destination)
+    this.breakers.probeEnded(batch.key.lane, now, isUnsent === true ? undefined : failure?.cause)
+    this.keys.tried(batch.key, decision.unknown)
+    this.keys.answered(batch.key, this.#stopOf(batch, outcome, decision, now))
+    this.#publishing -= 1
+  }
+
+  /** These events are no longer in flight: their outcomes are stored, or they have none. True if the batch is done. */
+  release(batch: Batch, rows: readonly EventRow[]): boolean {
+    this.inFlight.free(batch, rows)
+    this.keys.stored(batch.key, rows)
+    batch.released += rows.length
+    return batch.released === batch.rows.length
+  }
+
+  #route(destination: string, { topic }: EventRow): Route {
+    return { destination, topic: this.#options.budget.limitedTopic(topic, destination) }
+  }
+
+  #takeTurns(line: Line, batches: Batch[]): void {
+    const { keys, inFlight } = this
+    const { destination, topic } = line
+    if (this.#isStillTooLarge(line)) return
+    const passed: Key[] = []
+    const before = batches.length
+    for (const key of line.loaded) {
+      if (inFlight.roomFor(destination, topic) <= 0 || passed.length >= maxPassed) break
+      const fitting = this.#mayStart(key) ? inFlight.fitting(key, destination) : undefined
+      if (fitting === undefined) passed.push(key)
+      else if (fitting.length === 0) {
+        this.#tooLarge.set(line, { bytes: inFlight.bytesOf(destination), keys: line.loaded.size, at: this.#now })
+        passed.push(key)
+      } else if (this.#isCurrent(key)) {
+        this.#tooLarge.delete(line)
+        batches.push(this.#start(key, line, fitting))
+      } else {
+        // The keys behind it are read with it, so that all keep their order. Otherwise retries that hang, whose copies are always
+        // newer, would take every turn.
+        keys.places.moveToFront([...line.loaded].slice(passed.length), (each) => keys.readAgain(each))
+        break
+      }
+    }
+    if (passed.length >= maxPassed) for (const key of passed) keys.places.yieldKey(key)
+    if (batches.length > before) keys.places.yieldLine(line)
+    if (line.parked.size > 0) this.#prefetch(line)
+  }
+
+  /** To try the same keys of 100 such lines after every answer took a quarter of a core. */
+  #isStillTooLarge(line: Line): boolean {
+    const last = this.#tooLarge.get(line)
+    if (last === undefined || last.bytes === 0 || this.#now > last.at + this.#options.limits.slowMs) return false
+    const { destination, loaded } = line
+    return last.bytes === this.inFlight.bytesOf(destination) && last.keys === loaded.size && last.keys < maxPassed
+  }
+
+  /** Parked keys are read shortly before their turn. */
+  #prefetch(line: Line): void {
+    const { keys, inFlight } = this
+    const { queue, keysPerRead } = this.#options.limits
+    const bytes = inFlight.bytesOf(line.destination)
+    const isFull = bytes > 0 && this.#tooLarge.get(line)?.bytes === bytes
+    const room = isFull ? 0 : inFlight.roomFor(line.destination, line.topic)
+    const early = Math.floor((queue * partReadEarly) / keys.places.lines.size)
+    const wanted = Math.min(Math.max(room, early), keysPerRead)
+    const coming = line.loaded.size + line.prefetching.size
+    if (coming <= wanted / 2) for (const key of firstOf(line.parked, wanted - coming)) keys.readAgain(key)
+  }
+
+  /** While a destination is unavailable, one key at a time probes it. The others keep no events. Returns when that is due. */
+  #probe(line: Line, batches: Batch[]): number {
+    const { keys, breakers } = this
+    const [key, ...others] = line.loaded
+    for (const other of others) keys.park(other)
+    const at = breakers.probeAt(line.destination)
+    if (at > this.#now) return at
+    if (key !== undefined) {
+      const fitting = this.#mayStart(key) ? this.inFlight.fitting(key, line.destination) : []
+      if (fitting.length === 0) return Infinity
+      if (!this.#isCurrent(key)) keys.readAgain(key)
+      // It was the last probe: the next is another key, in case its own event is the cause.
+      else if (breakers.admit(line.destination, key.lane, this.#now) === 'wait') keys.park(key)
+      else {
+        batches.push(this.#start(key, line, fitting))
+        keys.places.yieldLine(line)
+        return Infinity
+      }
+    }
+    if (line.prefetching.size === 0) for (const next of firstOf(line.parked, 1)) keys.readAgain(next)
+    return Infinity
+  }
+
+  #mayStart({ slot, queue: [first], inFlight }: Key): boolean {
+    const { waitsUntilStored, slots, isolation } = this.#options
+    if (waitsUntilStored && inFlight > 0) return false
+    return first === undefined || !slots.isolated(slot) || isolation.mayStart(slot, first.eventId, this.#now)
+  }
+
+  /** If the slot has moved since the events were read, another relay may have published them. */
+  #isCurrent({ slot, epoch, queue }: Key): boolean {
+    const isOwn = epoch !== undefined && epoch === this.#options.slots.epoch(slot)
+    return isOwn && this.keys.isCurrent(queue[0]?.readAt ?? 0, this.#now)
+  }
+
+  #start(key: Key, { destination, topic }: Route, fitting: readonly EventRow[]): Batch {
+    const { slots, isolation, oneByOne, destinationOf } = this.#options
+    const isIsolated = slots.isolated(key.slot)
+    const isOfLine = (row: EventRow): boolean =>
+      destinationOf(row) === destination && this.#route(destination, row).topic === topic
+    const end = fitting.findIndex((row, index) => index > 0 && (isIsolated || oneByOne || !isOfLine(row)))
+    const rows = end < 0 ? fitting : fitting.slice(0, end)
+    const batch: Batch = { key, epoch: key.epoch ?? '', destination, rows, isIsolated, answered: 0, released: 0 }
+    if (isIsolated && rows[0] !== undefined) isolation.start(key.slot, rows[0].eventId)
+    this.keys.started(key, rows.length)
+    this.inFlight.add(batch)
+    this.#publishing += 1
+    return batch
+  }
+
+  #isAvailable(destination: string): boolean {
+    const closed = this.breakers.answered(destination)
+    for (const each of closed) this.#options.emit({ kind: 'breaker', destination: each, open: false, cause: undefined })
+    return closed.length > 0
+  }
+
+  /** How a key waits behind the first event that was not acknowledged. */
+  #stopOf(batch: Batch, outcome: Outcome, { entries, pauseMs }: Decision, now: number): Stop | undefined {
+    const first = batch.rows[outcome.acknowledged]
+    if (first === undefined) return undefined
+    const { destination = batch.destination } = outcome
+    const failure = entries.at(-1)?.failure
+    if (pauseMs !== undefined)
+      return { is: 'delayed', by: first.id, eventId: first.eventId, until: now + pauseMs, destination }
+    if (outcome.failure?.kind === 'unavailable') return { is: 'waiting', route: this.#route(destination, first) }
+    if (failure === undefined || failure.end === 'failed') return { is: 'to-read' }
+    return { is: 'blocked', by: first.id, until: failure.end === 'held' ? Infinity : now + failure.retryInMs }
+  }
+}

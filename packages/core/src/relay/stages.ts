@@ -1,0 +1,166 @@
+import type { Lender } from '../connection/pool.ts'
+import type { EventKind } from '../contract/handler-set.ts'
+import type { RelayState } from '../contract/relay-state.ts'
+import type { RelaySignal } from '../contract/signals.ts'
+import type { SqlConnector, SqlSession } from '../contract/sql-client.ts'
+import { withoutPromise } from '../contract/user-functions.ts'
+import type { RelaySettings } from '../options.ts'
+import type { Names } from '../storage/names.ts'
+import type { OtherReplica } from '../storage/relay/slots.ts'
+import type { WakeUp } from '../storage/wake.ts'
+import { samplerChannel } from './diagnostics.ts'
+import { Isolation, Suspects } from './lease/isolation.ts'
+import { Lease } from './lease/lease.ts'
+import { createSlotTable, type SlotTable } from './lease/slot-table.ts'
+import type { Limits } from './limits.ts'
+import { destinationOfRow } from './publish/next-call.ts'
+import { createPayloadLoader } from './publish/payload-loader.ts'
+import { createPublisherLink, type PublisherLink } from './publish/publisher-link.ts'
+import { Sender, type SenderOptions } from './publish/sender.ts'
+import { Reader } from './read/reader.ts'
+import { relayState } from './relay-state.ts'
+import { requireSchema } from './require-schema.ts'
+import type { RateBudget } from './schedule/rate-budget.ts'
+import { Scheduler } from './schedule/scheduler.ts'
+import { waitingFor } from './schedule/waiting-for.ts'
+import { createSessions, type Sessions } from './sessions.ts'
+import { type JudgingRules, judgingRulesOf } from './settle/decide-outcome.ts'
+import { createPurger, type Purger } from './settle/purger.ts'
+import { Settler, type SettlerOptions } from './settle/settler.ts'
+
+/** The consumer around the relay of an inbox. An event that its publisher acknowledges without settling it is skipped. */
+export interface Replica {
+  readonly name: string
+  /** What it adds to each heartbeat. */
+  readonly state: () => Pick<RelayState, 'receiver' | 'handlers' | 'handled'>
+  /** Gets the live replicas with other handlers, from each heartbeat. */
+  readonly see: (others: readonly OtherReplica[]) => void
+  readonly skipped: (event: EventKind) => void
+}
+
+export interface StageOptions {
+  readonly client: SqlConnector
+  /** That of `relayMany`. */
+  readonly pool: Lender | undefined
+  readonly names: Names
+  /** The name that its publisher sees. */
+  readonly outbox: string
+  readonly settings: RelaySettings
+  readonly budget: RateBudget
+  readonly limits: Limits
+  readonly replica: Replica | undefined
+  readonly emit: (signal: RelaySignal) => void
+}
+
+/** What the stages ask the engine, and what they report to it. */
+export interface StageEvents
+  extends Pick<SenderOptions, 'mayPublish' | 'onAcknowledged' | 'onProgress'>,
+    Pick<SettlerOptions, 'onStored' | 'onRefused' | 'stopped'> {
+  readonly onWakeUp: (wakeUp: WakeUp) => void
+  /** Another relay has released slots or asks for some, or the connection of the heartbeats has ended. */
+  readonly onSlotsFreed: () => void
+  /** The slots have changed, or the publisher has connected. */
+  readonly onChange: () => void
+}
+
+export interface Stages {
+  readonly sessions: Sessions
+  readonly checkSchema: (session: SqlSession) => Promise<void>
+  readonly slots: SlotTable
+  readonly lease: Lease
+  readonly suspects: Suspects
+  readonly reader: Reader
+  readonly scheduler: Scheduler
+  readonly link: PublisherLink
+  readonly sender: Sender
+  readonly retryRules: JudgingRules
+  readonly settler: Settler
+  readonly purger: Purger
+}
+
+/** Acknowledgements that are worth a statement. */
+const enoughToStore = 200
+
+/** Each part knows only those above it. Nothing runs yet. */
+export function createStages(options: StageOptions, events: StageEvents): Stages {
+  const { client, names, outbox, settings, budget, limits, replica, emit } = options
+  const { publisher } = settings
+  const isConsumer = replica !== undefined
+  const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
+  const common = { ...settings, ...events, batchSize, names, outbox, limits, budget, emit }
+  const oneByOne = settings.batchSize === 1
+  // An event that a consumer skips is stored before the next one takes effect, or a new handler could get it out of order.
+  const waitsUntilStored = oneByOne || isConsumer
+  const checkSchema = (session: SqlSession): Promise<void> =>
+    requireSchema(session, names, settings, replica && 'inbox')
+
+  const sessions = createSessions(client, options.pool, names, settings, events)
+  const slots = createSlotTable(settings)
+  const isolation = new Isolation(slots)
+  const scheduler = new Scheduler({
+    ...common,
+    slots,
+    isolation,
+    oneByOne,
+    waitsUntilStored,
+    countsCalls: isConsumer,
+    destinationOf: (row) => destinationOfRow(row, outbox, publisher),
+  })
+  const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
+  const link = createPublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
+  const purger = createPurger({ ...common, settings, session: sessions.load })
+  const lease = new Lease({
+    ...common,
+    session: sessions.lease,
+    slots,
+    link,
+    purger,
+    inFlight: scheduler.inFlight,
+    state: () => ({ ...stateOf(options, scheduler, link), ...replica?.state() }),
+    onReplicas: replica?.see,
+  })
+  const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })
+  const checkServer = (): Promise<void> => checkSchema(sessions.read)
+  const reader = new Reader({ ...common, session: sessions.read, slots, scheduler, checkServer })
+  const sender = new Sender({
+    ...common,
+    link,
+    suspects,
+    reader,
+    scheduler,
+    validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
+    load: createPayloadLoader(sessions.load, names, emit),
+  })
+  const retryRules = judgingRulesOf(settings)
+  const settler = new Settler({
+    ...common,
+    session: sessions.settle,
+    lease,
+    scheduler,
+    exhausted: retryRules.policy.exhausted,
+    // A key may wait for each, and with a small `maxInFlight` all keys soon do.
+    enough: waitsUntilStored ? 1 : Math.min(enoughToStore, scheduler.inFlight.maxUnsaved / 2),
+    acknowledged: isConsumer ? () => 'skipped' : purger.acknowledged,
+  })
+  return { sessions, checkSchema, slots, lease, suspects, reader, scheduler, link, sender, retryRules, settler, purger }
+}
+
+/** What a heartbeat stores. The outage of a destination that no event waits for ends here, because no probe ever would end it. */
+function stateOf(
+  { names, settings, budget, emit }: StageOptions,
+  scheduler: Scheduler,
+  link: PublisherLink,
+): RelayState {
+  const { keys, breakers, rates, inFlight } = scheduler
+  const now = performance.now()
+  const waiting = waitingFor(breakers.open().length + rates.reached().length > 0 ? keys.values() : [])
+  for (const destination of breakers.closeUnused(waiting, now))
+    emit({ kind: 'breaker', destination, open: false, cause: undefined, unused: true })
+  for (const { what, fix } of budget.newNotices()) emit({ kind: 'notice', what, fix })
+  const uncounted = keys.uncounted().filter(({ wasCounted }) => wasCounted !== true)
+  const samples = samplerChannel(names.schema).hasSubscribers
+  const { publisher } = settings
+  const { lines } = keys.places
+  const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
+  return relayState(parts, now)
+}

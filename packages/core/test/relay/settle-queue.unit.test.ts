@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { type Queued, SettleQueue } from '../../src/relay/settle/settle-queue.ts'
+
+const entry = { id: '1', eventId: 'e', attempts: 0, requeues: 0 }
+const acknowledged = (events: number, slot = 0): Queued => ({
+  slot,
+  entries: Array.from({ length: events }, () => entry),
+})
+const rejected: Queued = {
+  slot: 0,
+  entries: [{ ...entry, failure: { outcome: 'rejected', error: 'no', retryInMs: 1 } }],
+}
+
+/** It has stored three times in a row, most recently this many events. */
+function underLoad(last = 1): SettleQueue<Queued> {
+  const queue = new SettleQueue<Queued>(200)
+  for (const events of [1, 1, last]) {
+    queue.add(acknowledged(events))
+    queue.take(0)
+  }
+  queue.add(acknowledged(1))
+  return queue
+}
+
+describe('under a steady load, an acknowledgement', () => {
+  it.each<[string, (queue: SettleQueue<Queued>) => void, number]>([
+    ['waits for others', () => undefined, 1000],
+    ['does not wait once there are enough', (queue) => queue.add(acknowledged(199)), 0],
+    ['does not wait next to a failure', (queue) => queue.add(rejected), 0],
+    ['does not wait when work depends on it', (queue) => queue.hurry(), 0],
+  ])('%s', (_, happen, ms) => {
+    const queue = underLoad()
+    happen(queue)
+    expect(queue.waitMs({ publishing: 0 }, 0)).toBe(ms)
+  })
+
+  it('does not wait at the end of a backlog', () => {
+    expect([1, 0].map((publishing) => underLoad(200).waitMs({ publishing }, 0))).toEqual([1000, 0])
+  })
+})
+
+describe('one statement', () => {
+  function statementsOf(items: readonly Queued[]): Queued[][] {
+    const queue = new SettleQueue<Queued>(200)
+    for (const item of items) queue.add(item)
+    const statements = []
+    while (queue.length > 0) statements.push(...queue.take(0))
+    return statements
+  }
+
+  it('has only failures or only acknowledgements', () => {
+    const [first, second] = [acknowledged(1), acknowledged(2)]
+    expect(statementsOf([first, rejected, second])).toEqual([[first, second], [rejected]])
+  })
+
+  it('has all events of a slot when many are divided', () => {
+    const statements = statementsOf([0, 1, 0, 8].map((slot) => acknowledged(100, slot)))
+    expect(statements.map((items) => items.map(({ slot }) => slot))).toEqual([[0, 0, 8], [1]])
+  })
+})
