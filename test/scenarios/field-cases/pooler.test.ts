@@ -1,4 +1,5 @@
 import { createOutbox, fromPg, type Outbox, type PgClient, type PgPool, type RelaySignal } from '@inorder/core'
+import { relayMany } from '@inorder/core/many'
 import { available, type PgBouncerServer, type PostgresServer, startPgBouncer, startPostgres } from '@inorder/harness'
 import { type MemoryBroker, memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
@@ -96,6 +97,38 @@ describe.skipIf(!available('pgbouncer'))('through a pooler in transaction mode',
     expect(await locks()).toBe(0)
     expect(signals.filter(({ kind }) => kind === 'fault' || kind === 'lease-lost')).toEqual([])
   }, 60_000)
+
+  it.each([
+    ['relay', { pool_mode: 'transaction' }, false],
+    ['relay', { pool_mode: 'transaction', server_round_robin: '1' }, false],
+    ['relay', { pool_mode: 'session' }, true],
+    ['relayMany', { pool_mode: 'transaction' }, false],
+    ['relayMany', { pool_mode: 'session' }, true],
+  ])('a %s behind a pooler with %j listens: %s', async (kind, settings, listens) => {
+    await using own = await startPgBouncer({ port: server.port, settings })
+    const pool = new pg.Pool({ connectionString: own.url(database) }).on('error', () => undefined)
+    const sent: string[] = []
+    const plain = fromPg(pool)
+    const client: typeof plain = {
+      ...plain,
+      async connect() {
+        const connection = await plain.connect()
+        return { ...connection, run: (statement) => (sent.push(statement.text), connection.run(statement)) }
+      },
+    }
+    const outbox = createOutbox({ client, schema: 'listening' })
+    await outbox.migrate()
+    await pool.query("select listening.enqueue('orders')")
+    const broker = memoryBroker()
+    const publisher = memoryPublisher(broker)
+    const outboxes = [{ client, schema: 'listening' }]
+    const relay = kind === 'relay' ? outbox.relay({ publisher }) : relayMany({ outboxes, publisher })
+    await relay.start()
+    await broker.until(({ count }) => count === 1, { signal: AbortSignal.timeout(30_000) })
+    await relay.stop()
+    await pool.end()
+    expect(sent.some((text) => text.startsWith('listen '))).toBe(listens)
+  })
 })
 
 function payloadsOf(broker: MemoryBroker, key: string): unknown[] {

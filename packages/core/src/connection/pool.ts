@@ -190,7 +190,8 @@ export class Pool implements Lender {
 
   async #listen(connection: PooledConnection, channels: readonly string[]): Promise<void> {
     for (const channel of channels) {
-      if (this.#listening.has(channel) || !connection.canListen) continue
+      if (this.#listening.has(channel)) continue
+      if (!(await connection.canListen())) return
       await connection.listen(channel)
       if (this.#all.has(connection)) this.#listening.set(channel, connection)
     }

@@ -4,6 +4,7 @@ import { applySettingsStatement, type ServerSettings } from '../storage/apply-se
 import { listenStatement } from '../storage/wake.ts'
 import { type Connection, openConnection } from './connection.ts'
 import { explainConnection } from './connection-errors.ts'
+import { keepsSession } from './keeps-session.ts'
 import { requireWritable } from './require-writable.ts'
 import { inTransaction } from './transaction.ts'
 
@@ -23,6 +24,9 @@ export interface PooledConnectionOptions {
   readonly onEnd: () => void
 }
 
+/** When a connection asks again whether it keeps its session, if the application's pool was too busy to tell, in ms. */
+const askAgainMs = 60_000
+
 /** One connection of a `Pool`. It logs in when it is first lent, and closes itself after an error of the connection. */
 export class PooledConnection implements Lent {
   /** Names of its prepared statements. */
@@ -35,6 +39,8 @@ export class PooledConnection implements Lent {
   /** Set if a single statement needs a transaction too: the statements that begin each one. */
   #prelude: readonly Statement[] | undefined
   #prepares = true
+  #keepsSession: boolean | undefined
+  #askAt = 0
 
   constructor(options: PooledConnectionOptions) {
     this.#options = options
@@ -71,9 +77,14 @@ export class PooledConnection implements Lent {
     )
   }
 
-  /** False if its client cannot receive notifications. */
-  get canListen(): boolean {
-    return this.#connection?.onNotification !== undefined
+  /** False if its client cannot receive notifications, or a pooler lends its server session to others. */
+  async canListen(): Promise<boolean> {
+    if (this.#connection?.onNotification === undefined) return false
+    if (this.#keepsSession === undefined && performance.now() >= this.#askAt) {
+      this.#keepsSession = await keepsSession(this.#options.client, { run: (statement) => this.#send(statement) })
+      this.#askAt = performance.now() + askAgainMs
+    }
+    return this.#keepsSession === true
   }
 
   async listen(channel: string): Promise<void> {
@@ -100,9 +111,11 @@ export class PooledConnection implements Lent {
     const { strict, processId } = await requireWritable(connection)
     // A stricter default would refuse the statements of a relay with 40001, each an error in the server's log.
     if (strict) this.#prelude = []
+    const isDirect = processId === connection.processId
+    if (isDirect) this.#keepsSession = true
     if (settings === undefined) return
     // A `set_config` inside the statement would come too late: the server locks the tables and plans first.
-    if (processId === connection.processId) await this.#send(applySettingsStatement(settings, 'session'))
+    if (isDirect) await this.#send(applySettingsStatement(settings, 'session'))
     else this.#prelude = [applySettingsStatement(settings, 'transaction')]
   }
 
