@@ -121,15 +121,19 @@ export class Engine {
   }
 
   async stop(graceMs: number): Promise<void> {
-    const { settings, emit } = this.#options
-    const { lease, sender, link, settler } = this.stages
+    const { settings, limits, emit } = this.#options
+    const { slots, lease, sender, link, settler } = this.stages
     const graceEndsAt = performance.now() + graceMs
     const inTime = async (work: Promise<unknown>): Promise<boolean> =>
       (await within(work, leftToStop(graceEndsAt))) !== late
     this.#isStopping = true
     this.#passNeedsOn()
+    // Most stops are quick, and release all slots with one statement.
+    if (graceMs > limits.slowMs && (await within(this.#quiet(), limits.slowMs)) === late) lease.leave()
     // A publish call ends by its own deadline. After the grace it is aborted, and ends within the publisher's grace.
-    if ((await within(this.#quiet(), graceMs)) === late) {
+    if ((await within(this.#quiet(), graceEndsAt - performance.now())) === late) {
+      // An aborted call may still write until the publisher is closed.
+      slots.keepAll()
       sender.abortAll(new Error('the relay stops'))
       await within(this.#quiet(), settings.publishGraceMs + lastPollMs)
     }

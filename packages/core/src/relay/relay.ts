@@ -29,7 +29,7 @@ export interface Relay extends AsyncDisposable {
   start(): Promise<void>
   /**
    * Starts no more batches, and resolves when nothing is in flight: every outcome is stored, the slots are released,
-   * the publisher and the connections are closed. After `graceMs` (default 10,000) running publish calls are aborted.
+   * the publisher and the connections are closed. A slow call delays only the release of its own slot. After `graceMs` (default 10,000) running publish calls are aborted.
    * Even if nothing answers, it ends at most 4 s and `publishGraceMs` later. Events whose outcomes could not be stored are
    * published again.
    */

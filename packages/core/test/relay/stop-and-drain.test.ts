@@ -159,3 +159,31 @@ describe('drain', () => {
     await crashing.close()
   })
 })
+
+it('a relay that stops during a slow call passes its other slots on immediately, and that one after the call', async () => {
+  const slow = gate()
+  const calls: string[] = []
+  await using fixture = await outboxFixture(async ({ key }) => {
+    calls.push(key ?? '')
+    if (key === 'slow') await slow.opened
+    return undefined
+  })
+  // No slot becomes stale during the test, so the other relay takes only what it sees as its share.
+  const options = { leaseMs: 3_600_000, publishTimeoutMs: 3_600_000 }
+  const [first, second] = [fixture.relay(options), fixture.relay(options)]
+  await first.start()
+  await fixture.enqueue({ key: 'slow', payload: '1' }, { key: 'slow', payload: '2' })
+  await fixture.when(() => calls.length > 0)
+  await second.start()
+  await fixture.pool.query('update outbox.relays set renewals = 1')
+  const stopped = first.stop({ graceMs: 3_600_000 })
+  try {
+    await expect.poll(() => second.health().slots).toBe(255)
+    expect(calls).toEqual(['slow'])
+  } finally {
+    slow.open()
+  }
+  await stopped
+  await expect.poll(() => second.health().slots).toBe(256)
+  expect(fixture.delivered).toEqual(['1', '2'])
+})

@@ -45,6 +45,7 @@ export interface LeaseOptions extends Registration {
  * registered: it has an id, and has not read its slots. Nothing may be published.
  * holding: heartbeats renew the lease, and take or give up slots.
  * doubtful: no heartbeat was answered in time. Nothing may be published. The next one renews the lease, or registers a new id.
+ * leaving: the relay stops. It takes no slot, and releases each one when nothing of it is in flight.
  * ended, abandoned: it sends no more heartbeats.
  */
 export class Lease {
@@ -59,6 +60,7 @@ export class Lease {
   #known: Heartbeat | undefined
   /** Only next to other relays does a heartbeat name its process. That saves a lone relay the looks. */
   #hasOthers = false
+  #isLeaving = false
   #free = 0
   #isolatedSlots = 0
   #seen: SeenProcesses = new Map()
@@ -105,6 +107,13 @@ export class Lease {
   releaseSoon(): void {
     const { slots, stopped } = this.#options
     if (slots.draining > 0 && !stopped.aborted) this.#inTurn(() => this.#releaseDrained()).catch(() => undefined)
+  }
+
+  /** Others stop counting this relay, and get each slot as soon as nothing of it is in flight. */
+  leave(): void {
+    this.#isLeaving = true
+    this.#options.slots.drainAll()
+    this.hurry()
   }
 
   /** Releases all slots immediately, and notifies the other relays. */
@@ -188,14 +197,15 @@ export class Lease {
     await this.#forgive(sent)
     await this.#releaseDrained()
     clock.endBeat(sent + answer.nextExpiryMs, performance.now())
-    const lacksSlots = kind === 'renewal' && answer.others.some((owned) => owned > slots.size + 1)
+    const lacksSlots = kind === 'renewal' && !this.#isLeaving && answer.others.some((owned) => owned > slots.size + 1)
     if (lacksSlots && clock.wantsShare(performance.now())) await this.#announce()
   }
 
   /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only its handlers. */
   async #renew(kind: 'first' | 'renewal', sent: number): Promise<RowSet> {
     const { session, group, leaseMs } = this.#options
-    const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal: kind === 'renewal' }
+    const renewal = kind === 'renewal' && !this.#isLeaving
+    const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal }
     const send = (state: Partial<RelayState>): Promise<RowSet> =>
       session.runInProcess((id) => {
         const processId = this.#hasOthers ? id : undefined
@@ -215,7 +225,8 @@ export class Lease {
   async #share(answer: Heartbeat, sent: number): Promise<void> {
     const { session, names, group, slots, inFlight, emit, onChange } = this.#options
     const { gained: found, lost } = slots.reconcile(answer.owned, sent)
-    const { claim, giveUp } = decideSlots({ ...answer, owned: slots.size - slots.draining })
+    const shares = { ...answer, owned: slots.size - slots.draining }
+    const { claim, giveUp } = this.#isLeaving ? { claim: 0, giveUp: 0 } : decideSlots(shares)
     const statement = claim > 0 ? claimStatement(names)(group, this.#relay, claim, this.#formerIds) : undefined
     const claimed = statement === undefined ? [] : readClaimed((await session.run(statement)).rows)
     slots.gain(claimed, sent)

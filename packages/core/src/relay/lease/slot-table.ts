@@ -34,6 +34,10 @@ export interface SlotTable {
   acquit(slot: number, eventId: string): void
   /** Starts to give up `count` slots, first those with nothing in flight. */
   drain(count: number, now: number, isIdle: (slot: number) => boolean): void
+  /** Starts to give up every slot, however long that takes. */
+  drainAll(): void
+  /** Keeps the slots that were not released yet. */
+  keepAll(): void
   /** These slots are being released and cannot be kept any more. */
   releasing(slots: readonly number[]): void
   /** Keeps slots whose release takes too long because a call hangs. Their other keys continue. */
@@ -125,6 +129,14 @@ export function createSlotTable({ leaseMs }: { readonly leaseMs: number }): Slot
       const candidates = [...owned.keys()].filter((slot) => !draining.has(slot)).sort((a, b) => b - a)
       const rank = (slot: number): number => (isIdle(slot) ? 0 : stuck.has(slot) ? 2 : 1)
       for (const slot of candidates.sort((a, b) => rank(a) - rank(b)).slice(0, count)) draining.set(slot, now)
+      usable = undefined
+    },
+    drainAll() {
+      for (const slot of owned.keys()) draining.set(slot, Infinity)
+      usable = undefined
+    },
+    keepAll() {
+      draining.clear()
       usable = undefined
     },
     releasing(slots) {

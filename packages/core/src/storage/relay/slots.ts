@@ -45,7 +45,7 @@ export interface HeartbeatParameters {
   readonly relay: string
   readonly leaseMs: number
   readonly beatMs: number
-  /** Whether this counts as a renewal. */
+  /** Whether this counts as a renewal. Without one, the relay has none and gets no share of the slots. */
   readonly renewal: boolean
   readonly state: Partial<RelayState>
   /** The server's process of this session, as the client knows it. Behind a pooler it is another one, and is not noted. */
@@ -55,16 +55,17 @@ export interface HeartbeatParameters {
 /**
  * Renews the lease of a relay, and reads how many slots each relay of its group owns.
  *
- * Parameters: $1 relay group, $2 relay, $3 lease in ms, $4 heartbeat in ms, $5 1 to count this as a renewal, $6 state of the
+ * Parameters: $1 relay group, $2 relay, $3 lease in ms, $4 heartbeat in ms, $5 1 for a renewal or 0 to reset them, $6 state of the
  * relay as JSON, $7 process id or null. Locks: the relay's own row. Reads the 256 slots of the group.
  *
  * - An expired lease is not renewed.
- * - Other relays count only after their first renewal. So a relay that crashes at every start gets no share of the slots.
+ * - Other relays count only after their first renewal. So a relay that crashes at every start gets no share of the slots, and
+ *   neither does one that stops.
  */
 export function heartbeatStatement(names: Names): (relay: HeartbeatParameters) => Statement {
   const relays = names.table('relays')
   const text = `with renewed as (
-  update ${relays} set expires_at = clock_timestamp() + $3::float8 * interval '1 ms', renewals = renewals + $5::int,
+  update ${relays} set expires_at = clock_timestamp() + $3::float8 * interval '1 ms', renewals = (renewals + 1) * $5::int,
     state = $6::jsonb || jsonb_build_object('atMs', floor(extract(epoch from clock_timestamp()) * 1000))
       || coalesce((select jsonb_build_object('process', ${noteSql}) from pg_stat_get_activity(pg_backend_pid()) a where a.pid = $7::bigint), '{}')
   where id = $2 and expires_at > clock_timestamp() returning state->>'process' process),
