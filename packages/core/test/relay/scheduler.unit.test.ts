@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { firstLane, slotCount } from '../../src/contract/lane.ts'
 import { Isolation } from '../../src/relay/lease/isolation.ts'
 import { createSlotTable } from '../../src/relay/lease/slot-table.ts'
@@ -94,4 +94,19 @@ it.each<[string, (keys: Keys, key: Key) => unknown]>([
   keys.readAgain(keyWith(keys, [eventRow('3')], firstLane(2)))
   goOn(keys, key)
   expect(key.queue).toHaveLength(1)
+})
+
+it('an unavailable destination costs nothing until its probe is due', () => {
+  const scheduler = someScheduler()
+  const { keys, breakers } = scheduler
+  const dead = Array.from({ length: 50 }, (_, n) => {
+    breakers.unavailable(`customer-${n}`, n, new Error('refused'))
+    return keyWith(keys, [eventRow(String(n + 1), { topic: `customer-${n}` })], firstLane(n))
+  })
+  expect(scheduler.next(50)).toEqual({ batches: [], nextAt: 100 })
+  const asked = vi.spyOn(breakers, 'probeAt')
+  const healthy = keyWith(keys, [eventRow('51')], firstLane(51))
+  expect(startedLanes(scheduler, 60)).toEqual([healthy.lane])
+  expect(startedLanes(scheduler, 101)).toEqual(dead.slice(0, 2).map(({ lane }) => lane))
+  expect(asked).toHaveBeenCalledTimes(2)
 })

@@ -115,13 +115,13 @@ export class Reader {
     const { scheduler } = this.#options
     const { places } = scheduler.keys
     const { dueAt, pollAt } = this.#plan
-    const { reading, uncounted } = places.counts()
+    const reading = places.toRead.size + places.woken.size
     const wantsRoom = this.#wantsRoom()
     const hasMore = this.#hasWorked || !this.#knowsAllSlots() || reading > 0 || this.canContinue
     return {
       hasMore,
       nextAt: Math.min(dueAt, places.nextAt, wantsRoom ? pollAt : Infinity),
-      isIdle: !hasMore && !this.#hasFound && !wantsRoom && uncounted === 0 && !scheduler.isBusy && dueAt > now,
+      isIdle: !hasMore && !this.#hasFound && !wantsRoom && !places.hasDelayed && !scheduler.isBusy && dueAt > now,
     }
   }
 

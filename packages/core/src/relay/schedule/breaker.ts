@@ -61,6 +61,8 @@ export function createBreakers(pause: BreakerPause): Breakers {
   const states = new Map<string, State>()
   /** For each destination the lane that probes the whole publisher there. */
   const probing = new Map<string, string>()
+  /** For each lane that is a probe, its destination. */
+  const probes = new Map<string, string>()
 
   function nextProbeAt(name: string, destination: string): number {
     const state = states.get(name)
@@ -103,6 +105,7 @@ export function createBreakers(pause: BreakerPause): Breakers {
         state.until = now + pause.maxMs
       }
       if (whole === 'probe') probing.set(destination, lane)
+      if (whole === 'probe' || own === 'probe') probes.set(lane, destination)
       return whole === 'probe' ? whole : own
     },
     unavailable(destination, now, cause, asked = {}) {
@@ -134,9 +137,12 @@ export function createBreakers(pause: BreakerPause): Breakers {
       return unused
     },
     probeEnded(lane, now, cause) {
-      for (const [destination, probe] of probing) if (probe === lane) probing.delete(destination)
-      for (const state of states.values()) {
-        if (state.probe !== lane) continue
+      const destination = probes.get(lane)
+      if (destination === undefined) return
+      probes.delete(lane)
+      if (probing.get(destination) === lane) probing.delete(destination)
+      for (const state of [states.get(wholePublisher), states.get(destination)]) {
+        if (state?.probe !== lane) continue
         state.cause = cause ?? state.cause
         again(state, now)
       }

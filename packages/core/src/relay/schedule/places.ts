@@ -25,6 +25,10 @@ export interface Line extends Route {
 /** Finds keys by their state. The place of a key follows from its state alone, so no key is in two places or in none. */
 export interface Places {
   readonly lines: ReadonlyMap<Reason, Line>
+  /** The lines in the order of their turns, without those that rest. */
+  readonly active: ReadonlySet<Line>
+  /** Whether any key waits for an uncounted retry. */
+  readonly hasDelayed: boolean
   /** Whether any line has keys without events. */
   readonly hasParkedLine: boolean
   /** Keys without events in memory, by what they wait for. No set is empty. */
@@ -51,6 +55,9 @@ export interface Places {
   moveToFront(keys: readonly Key[], move: (key: Key) => void): void
   /** Lets the other destinations go first. */
   yieldLine(line: Line): void
+  /** A line rests until `resume`, or until one of its keys has events in memory. */
+  rest(line: Line): void
+  resume(line: Line): void
   counts(): WaitingKeys
 }
 
@@ -66,17 +73,21 @@ type OwnLine = Line & Record<'loaded' | 'prefetching' | 'parked', Place>
 export function createPlaces(onDue: () => void): Places {
   const placed = new Map<Key, Place>()
   const lines = new Map<Reason, OwnLine>()
+  const active = new Set<Line>()
   const parked = new Map<Reason, Place>()
   const [busy, filled, toRead, woken] = [new Set<Key>(), new Set<Key>(), new Set<Key>(), new Set<Key>()]
   const timed = new Map<Key, number>()
   let parkedKeys = 0
+  let delayedKeys = 0
   let nextAt = Infinity
 
   const newPlace = (of: Pick<Place, 'line' | 'reason'>): Place => Object.assign(new Set<Key>(), of)
 
   function lineOf(route: Route): OwnLine {
     const name = reasonOfRoute(route)
-    const line = lines.get(name) ?? {
+    const known = lines.get(name)
+    if (known !== undefined) return known
+    const line = {
       ...route,
       name,
       loaded: newPlace({ line: name }),
@@ -84,13 +95,19 @@ export function createPlaces(onDue: () => void): Places {
       parked: newPlace({ line: name, reason: name }),
     }
     lines.set(name, line)
+    active.add(line)
     return line
   }
 
   function placeOf(key: Key): Place {
     const { turn, source, queue, inFlight } = key
     if (turn.is === 'publishing') return busy
-    if (queue.length > 0) return turn.is === 'waiting' ? lineOf(turn.route).loaded : filled
+    if (queue.length > 0 && turn.is === 'waiting') {
+      const line = lineOf(turn.route)
+      active.add(line)
+      return line.loaded
+    }
+    if (queue.length > 0) return filled
     if (inFlight > 0) return busy
     if (turn.is === 'prefetching') return lineOf(turn.route).prefetching
     if (turn.is === 'waiting') return lineOf(turn.route).parked
@@ -105,18 +122,22 @@ export function createPlaces(onDue: () => void): Places {
     place.delete(key)
     if (reason !== undefined) {
       parkedKeys -= 1
+      if (reason.startsWith('delayed')) delayedKeys -= 1
       timed.delete(key)
       if (place.size === 0) parked.delete(reason)
     }
     const line = place.line && lines.get(place.line)
     if (line === undefined) return
     if (place === line.prefetching) toRead.delete(key)
-    if (line.loaded.size + line.prefetching.size + line.parked.size === 0) lines.delete(line.name)
+    if (line.loaded.size + line.prefetching.size + line.parked.size > 0) return
+    lines.delete(line.name)
+    active.delete(line)
   }
 
   function park(key: Key, place: Place, reason: Reason): void {
     parked.set(reason, place)
     parkedKeys += 1
+    if (reason.startsWith('delayed')) delayedKeys += 1
     const until = 'until' in key.source ? key.source.until : Infinity
     if (until < Infinity) timed.set(key, until)
     if (until >= nextAt) return
@@ -134,8 +155,12 @@ export function createPlaces(onDue: () => void): Places {
     filled,
     toRead,
     woken,
+    active,
+    get hasDelayed() {
+      return delayedKeys > 0
+    },
     get hasParkedLine() {
-      return [...lines.values()].some((line) => line.parked.size > 0)
+      return lines.size > active.size || [...active].some((line) => line.parked.size > 0)
     },
     get stuck() {
       return parkedKeys + woken.size
@@ -179,10 +204,12 @@ export function createPlaces(onDue: () => void): Places {
       for (const place of new Set(keys.map((key) => placed.get(key))))
         if (place?.line !== undefined) for (const key of [...place]) if (!moved.has(key)) yieldKey(key)
     },
-    yieldLine({ name }) {
-      const line = lines.get(name)
-      lines.delete(name)
-      if (line !== undefined) lines.set(name, line)
+    yieldLine(line) {
+      if (active.delete(line)) active.add(line)
+    },
+    rest: (line) => void active.delete(line),
+    resume(line) {
+      if (lines.get(line.name) === line) active.add(line)
     },
     counts() {
       const counts = { blocked: 0, uncounted: 0, destination: 0, reading: toRead.size + woken.size }

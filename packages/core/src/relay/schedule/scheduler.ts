@@ -56,7 +56,11 @@ export class Scheduler {
   readonly #options: SchedulerOptions
   /** Lines whose next events were too large for their room. To read more of their keys would only fill memory. */
   readonly #tooLarge = new WeakMap<Line, { readonly bytes: number; readonly keys: number; readonly at: number }>()
+  /** Only of destinations with uncounted tries, which this number decides about. */
   readonly #acknowledged = new Map<string, number>()
+  /** The lines of unavailable destinations cost nothing until their probe is due, or its answer comes. */
+  readonly #resting = new Map<string, { readonly lines: Set<Line>; readonly until: number }>()
+  #restingUntil = Infinity
   #needs: Needs = { read: false, store: false }
   #publishing = 0
   /** The time of the current call. */
@@ -97,7 +101,7 @@ export class Scheduler {
     return this.inFlight.isSlow()
   }
 
-  /** How many events a destination has acknowledged so far. */
+  /** How many events a destination has acknowledged since one of its tries was not counted. */
   acknowledgedBy(destination: string): number {
     return this.#acknowledged.get(destination) ?? 0
   }
@@ -113,13 +117,17 @@ export class Scheduler {
   next(now: number): { readonly batches: readonly Batch[]; readonly nextAt: number } {
     this.#now = now
     const batches: Batch[] = []
+    if (now >= this.#restingUntil) this.#resumeDue()
     let probeAt = Infinity
     // A copy, because a line that starts a key moves to the end.
-    for (const line of [...this.keys.places.lines.values()]) {
+    for (const line of [...this.keys.places.active]) {
       if (this.breakers.closed(line.destination)) this.#takeTurns(line, batches)
       else probeAt = Math.min(probeAt, this.#probe(line, batches))
     }
-    return { batches, nextAt: Math.min(probeAt, this.#options.isolation.waitsUntil(now), this.rates.nextAt()) }
+    return {
+      batches,
+      nextAt: Math.min(probeAt, this.#restingUntil, this.#options.isolation.waitsUntil(now), this.rates.nextAt()),
+    }
   }
 
   /** Whether a batch may make its next call, to this destination. */
@@ -131,7 +139,8 @@ export class Scheduler {
 
   /** A destination has acknowledged events. True if that ends an outage. */
   acknowledged(destination: string, events: number): boolean {
-    this.#acknowledged.set(destination, this.acknowledgedBy(destination) + events)
+    const before = this.#acknowledged.get(destination)
+    if (before !== undefined) this.#acknowledged.set(destination, before + events)
     return this.#isAvailable(destination)
   }
 
@@ -154,6 +163,8 @@ export class Scheduler {
     } else if (isUnsent !== true && (failure?.kind === 'rejected' || failure?.kind === 'transient'))
       this.#isAvailable(destination)
     this.breakers.probeEnded(batch.key.lane, now, isUnsent === true ? undefined : failure?.cause)
+    this.#resume(batch.destination)
+    if (decision.unknown !== undefined) this.#acknowledged.set(batch.destination, decision.unknown.acknowledgedThen)
     this.keys.tried(batch.key, decision.unknown)
     this.keys.answered(batch.key, this.#stopOf(batch, outcome, decision, now))
     this.#publishing -= 1
@@ -226,7 +237,7 @@ export class Scheduler {
     const [key, ...others] = line.loaded
     for (const other of others) keys.park(other)
     const at = breakers.probeAt(line.destination)
-    if (at > this.#now) return at
+    if (at > this.#now) return this.isPublisherDown ? at : this.#rest(line, at)
     if (key !== undefined) {
       const fitting = this.#mayStart(key) ? this.inFlight.fitting(key, line.destination) : []
       if (fitting.length === 0) return Infinity
@@ -241,6 +252,27 @@ export class Scheduler {
     }
     if (line.prefetching.size === 0) for (const next of firstOf(line.parked, 1)) keys.readAgain(next)
     return Infinity
+  }
+
+  #rest(line: Line, until: number): number {
+    const { lines } = this.#resting.get(line.destination) ?? { lines: new Set<Line>() }
+    this.#resting.set(line.destination, { lines: lines.add(line), until })
+    this.#restingUntil = Math.min(this.#restingUntil, until)
+    this.keys.places.rest(line)
+    return until
+  }
+
+  #resume(destination: string): void {
+    for (const line of this.#resting.get(destination)?.lines ?? []) this.keys.places.resume(line)
+    this.#resting.delete(destination)
+  }
+
+  #resumeDue(): void {
+    this.#restingUntil = Infinity
+    this.#resting.forEach(({ until }, destination) => {
+      if (until <= this.#now) this.#resume(destination)
+      else this.#restingUntil = Math.min(this.#restingUntil, until)
+    })
   }
 
   #mayStart({ slot, queue: [first], inFlight }: Key): boolean {
@@ -273,6 +305,7 @@ export class Scheduler {
   #isAvailable(destination: string): boolean {
     const closed = this.breakers.answered(destination)
     for (const each of closed) this.#options.emit({ kind: 'breaker', destination: each, open: false, cause: undefined })
+    if (closed.length > 0) this.#resume(destination)
     return closed.length > 0
   }
 
