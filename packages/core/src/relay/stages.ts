@@ -20,6 +20,7 @@ import { Sender, type SenderOptions } from './publish/sender.ts'
 import { Reader } from './read/reader.ts'
 import { relayState } from './relay-state.ts'
 import { requireSchema } from './require-schema.ts'
+import { Congestion } from './schedule/congestion.ts'
 import type { RateBudget } from './schedule/rate-budget.ts'
 import { Scheduler } from './schedule/scheduler.ts'
 import { waitingFor } from './schedule/waiting-for.ts'
@@ -97,6 +98,8 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const sessions = createSessions(client, options.pool, names, settings, events)
   const slots = createSlotTable(settings)
   const isolation = new Isolation(slots)
+  const congestion =
+    publisher.capabilities.runsHandlers === true ? undefined : new Congestion(settings.publishTimeoutMs)
   const scheduler = new Scheduler({
     ...common,
     slots,
@@ -104,6 +107,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     oneByOne,
     waitsUntilStored,
     countsCalls: isConsumer,
+    cap: () => congestion?.limit ?? Infinity,
     destinationOf: (row) => destinationOfRow(row, outbox, publisher),
   })
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
@@ -125,6 +129,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const sender = new Sender({
     ...common,
     link,
+    congestion,
     suspects,
     reader,
     scheduler,

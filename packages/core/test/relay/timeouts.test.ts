@@ -112,3 +112,18 @@ describe('a call without an answer', () => {
     expect(await fixture.states()).toEqual({ pending: keys })
   })
 })
+
+it('a link that is slower than the relay costs no attempt', async () => {
+  // It carries one event at a time, and loses all that wait when a call times out.
+  let link = Promise.resolve()
+  const publish: Publisher['publish'] = async (events, signal) => {
+    const carried = (link = link.then(() => (signal.aborted ? undefined : pause(20))))
+    await Promise.race([carried, once(signal, 'abort')])
+    if (!signal.aborted) return { acknowledged: events.length }
+    return { acknowledged: 0, failure: { kind: 'unknown', cause: signal.reason } }
+  }
+  await using fixture = await outboxFixture(undefined, { publisher: { publish } })
+  await insertEvents(fixture.pool, 300, { key: 'n::text' })
+  const counts = await fixture.relay({ publishTimeoutMs: 1000, backoffMinMs: 10, backoffMaxMs: 10 }).drain()
+  expect([counts.published, counts.failedAttempts]).toEqual([300, 0])
+})

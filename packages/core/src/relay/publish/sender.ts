@@ -3,6 +3,7 @@ import type { OutboxEvent } from '../../contract/event.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { Suspects } from '../lease/isolation.ts'
 import type { Reader } from '../read/reader.ts'
+import type { Congestion } from '../schedule/congestion.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import type { Scheduler } from '../schedule/scheduler.ts'
 import { createDeadlines, DeadlineError, type Deadlines } from './deadlines.ts'
@@ -16,6 +17,8 @@ export interface SenderOptions extends CallContext {
   readonly publishTimeoutMs: number
   readonly publishGraceMs: number
   readonly link: PublisherLink
+  /** Absent for handlers, which no link connects. */
+  readonly congestion: Congestion | undefined
   readonly suspects: Suspects
   readonly reader: Pick<Reader, 'confirm'>
   readonly scheduler: Pick<Scheduler, 'keys' | 'mayContinue'>
@@ -96,8 +99,9 @@ export class Sender {
     rows: readonly EventRow[],
     timedOut: string | undefined,
   ): Promise<Outcome> {
-    const { publisher, onAcknowledged, emit } = this.#options
+    const { publisher, congestion, onAcknowledged, emit } = this.#options
     const started = performance.now()
+    const start = congestion?.begin(started)
     const [first] = events
     const outcome =
       first !== undefined && first.eventId === timedOut
@@ -107,9 +111,11 @@ export class Sender {
     this.#timeouts.ended(destination, outcome, rows[acknowledged]?.eventId)
     if (acknowledged > 0) onAcknowledged(destination, acknowledged)
     if (fault !== undefined) emit({ kind: 'fault', what: `${publisher.name}: ${fault}`, cause: failure?.cause })
-    const durationMs = performance.now() - started
+    const ended = performance.now()
+    const isCongested = start !== undefined && congestion?.end(start, outcome, ended) === true
+    const durationMs = ended - started
     emit({ kind: 'published', destination, events: rows.map(toSignalEvent), acknowledged, failure, durationMs })
-    return outcome
+    return isCongested && failure !== undefined ? { ...outcome, failure: { ...failure, passing: true } } : outcome
   }
 
   async #callInTime(events: readonly OutboxEvent[]): Promise<Outcome> {

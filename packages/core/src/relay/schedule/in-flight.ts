@@ -11,6 +11,8 @@ export interface InFlightLimits {
   readonly slowMs: number
   /** The limits of events count batches instead, and a batch is one call. For a consumer, where each call takes a connection. */
   readonly countsCalls?: boolean
+  /** Takes the place of `maxInFlight` while it is lower. */
+  readonly cap?: () => number
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
@@ -123,6 +125,7 @@ export function createInFlight(
   let apart: EventRow | undefined
   const large = Math.min(limits.batchBytes * batchesOfAKey, maxInFlightBytes / 2)
 
+  const mostSent = (): number => Math.min(maxInFlight, limits.cap?.() ?? Infinity)
   const waitsForDatabase = (): boolean => events - unanswered >= maxUnsaved
 
   function recentLoads(): typeof recent {
@@ -149,14 +152,14 @@ export function createInFlight(
     const { current, before } = recentLoads()
     const bytes = current.bytes + before.bytes
     return (
-      current.events + before.events < maxInFlight && (bytes === 0 || bytes + size <= maxInFlightBytes || size === 0)
+      current.events + before.events < mostSent() && (bytes === 0 || bytes + size <= maxInFlightBytes || size === 0)
     )
   }
 
   function roomFor(destination: string, topic?: string): number {
     if (waitsForDatabase()) return 0
     const own = (perDestination.get(destination) ?? nothing).events
-    const share = own === sent.events ? maxInFlight - own : halfLeft(maxInFlight, sent.events, own)
+    const share = own === sent.events ? mostSent() - own : halfLeft(mostSent(), sent.events, own)
     const room = share <= 0 && mayBegin(destination, 0) ? 1 : share
     const most = Math.min(maxInFlightPerDestination, laggingShare(destination, maxInFlight))
     return Math.min(room, most - own, rates?.room(destination, topic) ?? Infinity)
