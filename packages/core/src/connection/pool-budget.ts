@@ -60,3 +60,45 @@ export function reserveConnections(client: SqlConnector, user: 'relays' | 'relay
   reservations.set(pool, others.add(taken))
   return taken
 }
+
+/** Those of its relay, and one that stores messages. */
+export const sessionsOfAConsumer: number = sessionsOfARelay + 1
+
+/** The connections of a pool that the handlers of one consumer may use. */
+export interface HandlerReservation extends Reservation {
+  /** Of all consumers on the pool: how many handlers may run, and the max that leaves the application one connection then. */
+  readonly all: { readonly consumers: number; readonly handlers: number; readonly neededMax: number }
+}
+
+interface Handlers {
+  readonly concurrency: number
+  readonly isDefault: boolean
+}
+
+const consumersOf = new WeakMap<object, Set<Handlers>>()
+
+/** Consumers with the default concurrency divide what their relays, the other consumers and the application leave. */
+export function reserveHandlers(client: SqlConnector, own: Handlers): HandlerReservation {
+  const { pool = client, maxSessions: max = Infinity } = client
+  const consumers = (consumersOf.get(pool) ?? new Set()).add(own)
+  consumersOf.set(pool, consumers)
+  const kept = (): number =>
+    1 + Math.min(consumers.size * sessionsOfAConsumer, Math.max(sessionsOfAConsumer, Math.floor(max / 2)))
+  function shareOf({ concurrency, isDefault }: Handlers): number {
+    if (!isDefault || consumers.size <= 1 || max === Infinity) return concurrency
+    const fixed = [...consumers].filter((each) => !each.isDefault)
+    const left = fixed.reduce((rest, each) => rest - each.concurrency, max - kept())
+    return Math.max(1, Math.min(concurrency, Math.floor(left / (consumers.size - fixed.length))))
+  }
+  return {
+    get connections() {
+      return shareOf(own)
+    },
+    get all() {
+      const handlers = [...consumers].reduce((sum, each) => sum + shareOf(each), 0)
+      const neededMax = handlers + (handlers + kept() <= max ? kept() : 1 + consumers.size * sessionsOfAConsumer)
+      return { consumers: consumers.size, handlers, neededMax }
+    },
+    release: () => void consumers.delete(own),
+  }
+}

@@ -1,4 +1,4 @@
-import { sessionsOfARelay } from '../connection/pool-budget.ts'
+import { sessionsOfAConsumer } from '../connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { DecodedEvent, EventRegistry, EventSchemas } from '../contract/event-registry.ts'
@@ -165,9 +165,6 @@ export const relayOptionNames = [
   'logger',
 ] as const
 
-/** Those of the relay, one that stores messages, and one for the application. */
-export const otherConnections: number = sessionsOfARelay + 2
-
 const dayMs = 24 * 3600 * 1000
 
 const table: OptionTable = {
@@ -213,7 +210,8 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
   const isValid = (name: string): boolean => !problems.some(({ path }) => path === name || path === 'options')
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
   refuseProblems('createConsumer', problems)
-  const free = (given.client.maxSessions ?? Infinity) - otherConnections
+  // One is for the application.
+  const free = (given.client.maxSessions ?? Infinity) - sessionsOfAConsumer - 1
   return {
     ...given,
     concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),

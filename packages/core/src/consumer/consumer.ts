@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { within } from '../connection/pace.ts'
+import { type HandlerReservation, reserveHandlers } from '../connection/pool-budget.ts'
 import { Session } from '../connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { wireNames } from '../contract/event.ts'
@@ -29,7 +30,6 @@ import {
   type ConsumerOptions,
   type ConsumerSettings,
   handlerSetOf,
-  otherConnections,
   readConsumerOptions,
   relayOptionNames,
 } from './consumer-options.ts'
@@ -93,6 +93,7 @@ export interface ConsumerHealth extends RelayHealth {
 interface Running {
   readonly receiving: Receiving
   readonly waker: Waker
+  readonly reservation: HandlerReservation
   /** Resolves when the start has succeeded or failed. */
   started: Promise<unknown>
   received: Promise<void>
@@ -165,6 +166,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       state: () => ({ receiver: receiverState(), handlers, handled: own.handled }),
       see: (live) => others.see(live, performance.now(), relaySettings.leaseMs),
       skipped,
+      concurrency: () => running?.reservation.connections ?? Infinity,
     },
     onRunning() {
       endTolerance ??= client.tolerateBreaks?.()
@@ -231,8 +233,13 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       notice: notices.warn,
       stopped: halt.signal,
     })
-    const close = (): Promise<unknown> => Promise.all([session.close(), waker.close()])
-    return { receiving, waker, halt, close, started: Promise.resolve(), received: Promise.resolve() }
+    const { concurrency } = settings
+    const reservation = reserveHandlers(client, { concurrency, isDefault: options.concurrency === undefined })
+    function close(): Promise<unknown> {
+      reservation.release()
+      return Promise.all([session.close(), waker.close()])
+    }
+    return { receiving, waker, reservation, halt, close, started: Promise.resolve(), received: Promise.resolve() }
   }
 
   async function begin(current: Running): Promise<void> {
@@ -240,12 +247,13 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     if (current.halt.signal.aborted) return
     await relay.start()
     current.received = current.receiving.run()
-    const { concurrency } = settings
     const { maxSessions = Infinity } = client
-    if (concurrency === 1 || concurrency + otherConnections <= maxSessions) return
+    const { consumers, handlers: all, neededMax } = current.reservation.all
+    if (all === 1 || neededMax <= maxSessions) return
+    const who = consumers === 1 ? `The consumer ${name}` : `The consumer ${name} and the others on its pool`
     notices.warn(
-      `The consumer ${name} may run ${String(concurrency)} handlers, but its pool has only ${String(maxSessions)} connections.`,
-      `Raise max of the pool to ${String(concurrency + otherConnections)}, or lower concurrency.`,
+      `${who} may run ${String(all)} handlers, but its pool has only ${String(maxSessions)} connections.`,
+      `Raise max of the pool to ${String(neededMax)}, or lower concurrency.`,
     )
   }
 

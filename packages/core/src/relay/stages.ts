@@ -37,6 +37,8 @@ export interface Replica {
   /** Gets the live replicas with other handlers, from each heartbeat. */
   readonly see: (others: readonly OtherReplica[]) => void
   readonly skipped: (event: EventKind) => void
+  /** How many handlers its share of the pool allows now. */
+  readonly concurrency: () => number
 }
 
 export interface StageOptions {
@@ -107,7 +109,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     oneByOne,
     waitsUntilStored,
     countsCalls: isConsumer,
-    cap: () => congestion?.limit ?? Infinity,
+    cap: () => congestion?.limit ?? replica?.concurrency() ?? Infinity,
     destinationOf: (row) => destinationOfRow(row, outbox, publisher),
   })
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs

@@ -35,6 +35,28 @@ describe('handlers', () => {
     release.open()
   })
 
+  it.each([
+    [{}, [3, 3], false],
+    [{ concurrency: 5 }, [2, 5], false],
+    [{ concurrency: 10 }, [1, 10], true],
+  ])('next to a consumer with %j on a pool of 16 run %j at a time, and warn: %s', async (other, expected, warns) => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    const client = { ...fromPg(fixture.pool), maxSessions: 16 }
+    const options = { client, handlers: { orders: () => release.opened }, handlerTimeoutMs: 60_000 }
+    const consumers = [fixture.replica(options), fixture.replica({ ...options, ...other, name: 'mail' })]
+    for (const consumer of consumers) await consumer.migrate()
+    for (const consumer of consumers) await consumer.start()
+    for (const { store } of consumers)
+      await store(Array.from({ length: 30 }, (_, n) => message('a', { key: String(n) })))
+    try {
+      await expect.poll(() => consumers.map((consumer) => consumer.health().lanesInFlight)).toEqual(expected)
+    } finally {
+      release.open()
+    }
+    expect(fixture.signals.some((signal) => signal.kind === 'notice' && signal.what.includes('pool'))).toBe(warns)
+  })
+
   it('that are missing skip their events with one notice, and a replay runs the one that was added', async () => {
     await using fixture = await consumerFixture()
     const before = await fixture.started({ handlers: { placed: effect } })
