@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { gate } from '../support/gate.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 
 // What a relay finds after others died. crash-isolation.release.test.ts lets them die.
@@ -17,6 +18,30 @@ describe('an event of a slot whose owners crashed', () => {
     await fixture.relay().drain()
     expect([...fixture.delivered].sort()).toEqual(['1', '2', '3'])
     expect(noted).toEqual([1, 1, 1])
+  })
+
+  it('is not suspected while its call waits for a broker that does not answer, and is again once it does', async () => {
+    const [call, broker] = [gate(), gate()]
+    const check = () => broker.opened.then(() => ({ ok: true, findings: [] }))
+    let calls = 0
+    const wait = () => ((calls += 1), call.opened.then(() => undefined))
+    await using fixture = await outboxFixture(wait, { publisher: { check } })
+    const slots = async (where: string) =>
+      (await fixture.pool.query(`select from outbox.slots where ${where}`)).rowCount
+    await fixture.relay().drain()
+    await fixture.pool.query('update outbox.slots set crashes = 2')
+    await fixture.enqueue({ payload: '1' })
+    const drained = fixture.relay({ publishTimeoutMs: 3_600_000 }).drain()
+    try {
+      await expect.poll(() => calls).toBe(1)
+      await expect.poll(() => slots('suspect is not null')).toBe(0)
+      broker.open()
+      await expect.poll(() => slots('suspect is not null')).toBe(1)
+    } finally {
+      call.open()
+    }
+    await drained
+    expect(await slots('crashes > 0')).toBe(0)
   })
 
   it('fails without another attempt after three crashes', async () => {

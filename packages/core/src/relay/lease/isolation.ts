@@ -1,3 +1,4 @@
+import { late, within } from '../../connection/pace.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
@@ -15,6 +16,15 @@ const preferenceMs = 1000
 
 /** How long a key waits when its event could not be stored as the suspect, in ms. */
 const retryMs = 1000
+
+/** How long a call, and then the question about its destination, may take until the suspect is withdrawn, in ms. */
+const quickMs = 250
+
+/** What the stage `publish` does for a suspect. */
+interface SuspectCalls {
+  publish(): Promise<Outcome>
+  destinationAnswers(): Promise<boolean>
+}
 
 interface Trial {
   readonly eventId: string
@@ -96,18 +106,21 @@ export class Suspects {
   }
 
   /** Publishes an event after storing it as the suspect. The suspect of too many crashes fails without a call. */
-  async publish(slot: number, epoch: string, row: EventRow, publish: () => Promise<Outcome>): Promise<Outcome> {
+  async publish(slot: number, epoch: string, row: EventRow, calls: SuspectCalls): Promise<Outcome> {
     const { slots, isolation, emit } = this.#options
     const crashes = slots.suspicion(slot, row.eventId)
     if (crashes >= crashesUntilFailed)
       return { acknowledged: 0, failure: { kind: 'permanent', cause: crashed(row, crashes) } }
+    const entry = { slot, epoch, suspect: row.eventId }
     try {
-      if (!(await this.#write({ slot, epoch, suspect: row.eventId }))) return { acknowledged: 0, pauseMs: retryMs }
+      if (!(await this.#write(entry))) return { acknowledged: 0, pauseMs: retryMs }
     } catch (cause) {
       emit({ kind: 'database', use: 'ownership', ok: false, cause })
       return { acknowledged: 0, pauseMs: retryMs }
     }
-    const outcome = await publish()
+    const call = calls.publish()
+    this.#withdrawInOutage(entry, call, calls).catch(() => undefined)
+    const outcome = await call
     isolation.cameThrough(slot)
     return outcome
   }
@@ -118,6 +131,16 @@ export class Suspects {
     if (eventId === undefined) return
     this.#options.slots.acquit(slot, eventId)
     this.#write({ slot, epoch, cleared: eventId }).catch(() => undefined)
+  }
+
+  /** A process that is killed while its broker hangs has not died of its event. */
+  async #withdrawInOutage(entry: SuspectEntry, call: Promise<Outcome>, calls: SuspectCalls): Promise<void> {
+    const isPending = async (): Promise<boolean> => (await Promise.race([call, Promise.resolve(late)])) === late
+    if ((await within(call, quickMs)) !== late) return
+    const answers = calls.destinationAnswers()
+    if ((await within(answers, quickMs)) === true || !(await isPending())) return
+    await this.#write({ slot: entry.slot, epoch: entry.epoch })
+    if ((await answers) && (await isPending())) await this.#write(entry)
   }
 
   /** Resolves with whether the slot is still owned. The entry is committed then. */

@@ -10,7 +10,7 @@ import { createDeadlines, DeadlineError, type Deadlines } from './deadlines.ts'
 import { type Call, type CallContext, nextCall } from './next-call.ts'
 import { type Outcome, outside, readOutcome } from './outcome.ts'
 import type { PublisherLink } from './publisher-link.ts'
-import { toSignalEvent } from './relay-event.ts'
+import { toEvent, toSignalEvent } from './relay-event.ts'
 import { createTimeouts, type Timeouts } from './timeouts.ts'
 
 export interface SenderOptions extends CallContext {
@@ -52,10 +52,19 @@ export class Sender {
 
   /** Never rejects: errors become the outcome. */
   async publish(batch: Batch): Promise<Outcome> {
-    const { key, epoch, rows } = batch
+    const {
+      key,
+      epoch,
+      destination,
+      isIsolated,
+      rows: [first],
+    } = batch
     try {
-      if (!batch.isIsolated || rows[0] === undefined) return await this.#publishInOrder(batch)
-      return await this.#options.suspects.publish(key.slot, epoch, rows[0], () => this.#publishInOrder(batch))
+      if (!isIsolated || first === undefined) return await this.#publishInOrder(batch)
+      return await this.#options.suspects.publish(key.slot, epoch, first, {
+        publish: () => this.#publishInOrder(batch),
+        destinationAnswers: () => this.#timeouts.answers(toEvent(first, this.#options.outbox), destination),
+      })
     } catch (cause) {
       // Should be unreachable, but a key must not hang because of a bug here.
       this.#options.emit({ kind: 'fault', what: 'a run could not be completed', cause })

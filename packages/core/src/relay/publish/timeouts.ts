@@ -9,11 +9,14 @@ import type { Outcome } from './outcome.ts'
 export interface Timeouts {
   /** Makes the call for an event that timed out before, and asks at the same time whether its destination answers. */
   retry(event: OutboxEvent, destination: string, call: () => Promise<Outcome>): Promise<Outcome>
+  /** Whether the destination of this event answers at all. Never rejects. */
+  answers(event: OutboxEvent, destination: string): Promise<boolean>
   /** A call has ended. `stoppedAt` is the id of its first event without an acknowledgement. */
   ended(destination: string, outcome: Outcome, stoppedAt: string | undefined): void
 }
 
 interface Question {
+  readonly answered: Promise<boolean>
   answer?: { readonly is: Answering; readonly at: number }
 }
 
@@ -34,15 +37,16 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
     const about = publisher.answering === undefined ? wholePublisher : destination
     const shared = open.get(about)
     if (shared !== undefined) return shared
-    const question: Question = {}
-    open.set(about, question)
-    void deadlines
+    const answered = deadlines
       .run((signal) => answering(event, signal))
       .catch((): Answering => 'nothing')
       .then((is) => {
         open.delete(about)
         if (is !== late) question.answer = { is, at: performance.now() }
+        return is !== late && is !== 'nothing'
       })
+    const question: Question = { answered }
+    open.set(about, question)
     return question
   }
 
@@ -60,6 +64,7 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
       const isAlone = (timedOut.get(destination) ?? event.eventId) === event.eventId
       return { ...outcome, isEventAtFault: answer.is === 'writes' || (answer.is === 'reads' && isAlone) }
     },
+    answers: (event, destination) => ask(event, destination).answered,
     ended(destination, { acknowledged, failure }, stoppedAt) {
       if (acknowledged > 0) timedOut.delete(destination)
       if (failure?.timedOut !== true || stoppedAt === undefined) return
