@@ -103,8 +103,8 @@ export const slots: readonly Mutant[] = [
     promise: 'P4',
     breaks: 'After the crash it is unknown which event was in flight.',
     file: core('relay/lease/isolation.ts'),
-    text: "await this.#write(entry)))",
-    becomes: "await this.#write({ slot, epoch })))",
+    text: 'await this.#write(entry)))',
+    becomes: 'await this.#write({ slot, epoch })))',
     test: at('relay/suspected-events.test.ts', 'is stored as suspected before it is published'),
   },
   {

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { Failure, Publisher } from '../../src/contract/publisher.ts'
 import { handlerPublisher } from '../../src/handlers/handler-publisher.ts'
-import { outboxFixture } from '../support/outbox-fixture.ts'
+import { insertEvents, outboxFixture } from '../support/outbox-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 
 const quick = { backoffMinMs: 5, backoffMaxMs: 10, publishTimeoutMs: 100, publishGraceMs: 50, maxAttempts: 2 }
@@ -117,7 +117,7 @@ it('a link that is slower than the relay costs no attempt', async () => {
   // It carries one event at a time, and loses all that wait when a call times out.
   let link = Promise.resolve()
   const publish: Publisher['publish'] = async (events, signal) => {
-    const carried = (link = link.then(() => (signal.aborted ? undefined : pause(20))))
+    const carried = (link = link.then(() => (signal.aborted ? undefined : delay(20))))
     await Promise.race([carried, once(signal, 'abort')])
     if (!signal.aborted) return { acknowledged: events.length }
     return { acknowledged: 0, failure: { kind: 'unknown', cause: signal.reason } }
