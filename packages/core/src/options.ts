@@ -155,7 +155,7 @@ export interface RelayOptions {
    * what the group has stored.
    */
   readonly retainPublishedMs?: number
-  /** How often a part of the continuous background sweep runs, in ms. Default 1,000, minimum 10. */
+  /** How often a part of the continuous background sweep runs, in ms. Default 1,000, minimum 10. Many dead rows slow it down. */
   readonly sweepIntervalMs?: number
   /**
    * A statement that takes longer times out with its connection, in ms. Default 30,000, minimum 100. This is also the

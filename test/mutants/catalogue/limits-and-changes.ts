@@ -68,8 +68,8 @@ export const limitsAndChanges: readonly Mutant[] = [
     promise: 'P4',
     breaks: 'While the keys of a dead destination fill memory, a poll reads one event.',
     file: core('relay/read/reader.ts'),
-    text: 'await this.#poll(asked)',
-    becomes: 'await this.#poll(scheduler.keys.places.stuck < this.#options.limits.keys / 2 ? asked : 1)',
+    text: 'await this.#poll(asked,',
+    becomes: 'await this.#poll(scheduler.keys.places.stuck < this.#options.limits.keys / 2 ? asked : 1,',
     test,
   },
   {

@@ -176,7 +176,7 @@ export class Engine {
       // An answer in flight does not include events committed before a later call of `drain`.
       const drains = [...this.#drains]
       try {
-        await this.#readRound()
+        await this.#readRound({ forDrain: drains.length > 0 })
         if (failures > 0) emit({ kind: 'database', use: 'find', ok: true, cause: undefined })
         if (!this.#isStopping && client.isEnding?.() === true) emit(endingPool)
         failures = 0
@@ -189,11 +189,11 @@ export class Engine {
     }
   }
 
-  async #readRound(): Promise<void> {
+  async #readRound(round: { readonly forDrain: boolean }): Promise<void> {
     const { reader, scheduler, sessions } = this.stages
     this.#timer.beginRound()
     this.#startBatches()
-    for await (const read of reader.round()) {
+    for await (const read of reader.round(round)) {
       if (read.is === 'backlog') {
         // Behind thousands of publish calls, the round trips of a new connection took half a second.
         sessions.settle.connect().catch(() => undefined)

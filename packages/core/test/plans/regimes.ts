@@ -45,7 +45,10 @@ export const usual: Regime['expected'] = {
   read_keys: { indexes: { unpublished: 'lane' }, buffers: pages({ scans: heads, rows: heads }) },
   due: { indexes: { events: 'waiting', e: 'events_pkey' }, buffers: pages({ scans: 1 }) },
   // One scan steps from each lane to the next.
-  sweep: { indexes: { events: 'lane' }, buffers: pages({ scans: 2 * heads, rows: 2 * heads }) },
+  sweep: {
+    indexes: { events: 'lane', waiting: 'waiting', last_row: 'events_pkey' },
+    buffers: pages({ scans: 2 * heads, rows: 2 * heads }),
+  },
   // Each id is looked up to lock its row and again to write it.
   settle: {
     indexes: { e: 'events_pkey' },

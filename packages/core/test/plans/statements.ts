@@ -5,7 +5,7 @@ import { claimStatement } from '../../src/storage/consumer/claim-for-handler.ts'
 import { storeEventsStatement } from '../../src/storage/consumer/store-events.ts'
 import { beginSlotsStatement } from '../../src/storage/relay/begin-slots.ts'
 import { dueStatement } from '../../src/storage/relay/due.ts'
-import { firstEventsStatement } from '../../src/storage/relay/first-events.ts'
+import { sweepStatement } from '../../src/storage/relay/sweep.ts'
 import { insertEventsStatement } from '../../src/storage/write/insert-events.ts'
 import { loadPayloadsStatement } from '../../src/storage/relay/load-payloads.ts'
 import { namesOf } from '../../src/storage/names.ts'
@@ -42,7 +42,7 @@ const [poll, beginSlots, readKeys, due, sweep, settle, load] = [
   beginSlotsStatement(names),
   readKeysStatement(names),
   dueStatement(names),
-  firstEventsStatement(names),
+  sweepStatement(names),
   settleStatement(names),
   loadPayloadsStatement(names),
 ]

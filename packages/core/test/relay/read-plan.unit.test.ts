@@ -4,7 +4,7 @@ import { ReadPlan } from '../../src/relay/read/read-plan.ts'
 const poll = { asked: 100, isCut: true, nextDueMs: null, xmax: 1n }
 
 function inBacklog(): ReadPlan {
-  const plan = new ReadPlan({ pollLimit: 100, sweepIntervalMs: 1000, patienceMs: 500 })
+  const plan = new ReadPlan({ pollLimit: 100, patienceMs: 500 })
   plan.pageSize({ hasRoom: true }, 0)
   plan.polled(poll, 0)
   return plan
@@ -45,13 +45,6 @@ describe('in a backlog', () => {
     const plan = inBacklog()
     const memory = { isFull: true, isSlow: false, allWait }
     expect([0, 499, 500, 501].map((now) => plan.passesSlowKeys(memory, now))).toEqual(passes)
-  })
-
-  it('no sweep runs', () => {
-    const plan = inBacklog()
-    expect(plan.isSweepDue(5000)).toBe(false)
-    plan.polled({ ...poll, isCut: false }, 5000)
-    expect(plan.isSweepDue(5000)).toBe(true)
   })
 })
 

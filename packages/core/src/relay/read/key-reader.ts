@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { firstLane, lastLane, slotCount, slotOf } from '../../contract/lane.ts'
 import type { Row, SqlSession, Statement } from '../../contract/sql-client.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
-import { firstEventsStatement, readFirstEvents } from '../../storage/relay/first-events.ts'
+import { type FirstEvent, firstEventsStatement, readFirstEvents } from '../../storage/relay/first-events.ts'
 import type { Names } from '../../storage/names.ts'
 import { maxEventsOfAKey, readKeyPages, readKeysStatement } from '../../storage/relay/read-keys.ts'
 import { isOtherServer } from '../../storage/relay/server-name.ts'
+import { readSwept, sweepStatement, type Swept } from '../../storage/relay/sweep.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
 import type { Limits } from '../limits.ts'
 import type { Key } from '../schedule/key.ts'
@@ -35,12 +36,14 @@ export class KeyReader {
   readonly #options: KeyReaderOptions
   readonly #keysSql: ReturnType<typeof readKeysStatement>
   readonly #firstEventsSql: ReturnType<typeof firstEventsStatement>
+  readonly #sweepSql: ReturnType<typeof sweepStatement>
   #sweptTo = firstLane(0)
 
   constructor(options: KeyReaderOptions) {
     this.#options = options
     this.#keysSql = readKeysStatement(options.names, options.limits.inlineBytes)
     this.#firstEventsSql = firstEventsStatement(options.names)
+    this.#sweepSql = sweepStatement(options.names)
   }
 
   /** Reads the next events of these keys. False if another server has answered. */
@@ -78,19 +81,31 @@ export class KeyReader {
     const now = performance.now()
     const next = evicted.next(now)
     const count = Math.ceil(limits.keysPerRead * (scheduler.isSlow(now) ? partIfEvicted : 1))
-    if (next !== undefined) evicted.searched(await this.#compare(next.from, lastLane(next.slot), count, server))
+    if (next === undefined) return
+    const to = lastLane(next.slot)
+    const rows = await this.#run(this.#firstEventsSql(next.from, to, count, server))
+    evicted.searched(rows === undefined ? next.from : this.#compare(readFirstEvents(rows), count, to))
   }
 
   /** No poll returns rows that were changed by hand, so the table is compared with memory, a few keys at a time. */
-  async sweep(server: Server): Promise<void> {
+  async sweep(
+    mostSlots: number,
+    unreadFrom: string | undefined,
+    server: Server,
+  ): Promise<(Swept & { slots: number }) | undefined> {
     const { limits, slots, scheduler } = this.#options
     const first = slots.usable().find((slot) => slot >= slotOf(this.#sweptTo)) ?? slots.usable()[0]
-    if (first === undefined) return
+    if (first === undefined) return undefined
     let last = first
-    while (slots.epoch(last + 1) !== undefined) last += 1
+    while (last + 1 < first + mostSlots && slots.epoch(last + 1) !== undefined) last += 1
     const from = slotOf(this.#sweptTo) === first ? this.#sweptTo : firstLane(first)
     const count = Math.ceil(limits.keysPerRead * (scheduler.keys.evicted.hasIn(first) ? partIfEvicted : 1))
-    this.#sweptTo = (await this.#compare(from, lastLane(last), count, server)) ?? firstLane((last + 1) % slotCount)
+    const rows = await this.#run(this.#sweepSql(from, lastLane(last), count, server, unreadFrom))
+    if (rows === undefined) return undefined
+    const swept = readSwept(rows, unreadFrom)
+    const next = this.#compare(swept.firsts, count, lastLane(last))
+    this.#sweptTo = next ?? firstLane((last + 1) % slotCount)
+    return { ...swept, slots: (next === undefined ? last : slotOf(next)) - first + 1 }
   }
 
   async #run(statement: Statement): Promise<readonly Row[] | undefined> {
@@ -108,11 +123,8 @@ export class KeyReader {
   }
 
   /** Returns the lane at which to continue. Undefined when the range has no more keys. */
-  async #compare(from: string, to: string, count: number, server: Server): Promise<string | undefined> {
+  #compare(firsts: readonly FirstEvent[], count: number, to: string): string | undefined {
     const { topics, scheduler } = this.#options
-    const rows = await this.#run(this.#firstEventsSql(from, to, count, server))
-    if (rows === undefined) return from
-    const firsts = readFirstEvents(rows)
     for (const event of firsts)
       if (event.topic === null || topics?.includes(event.topic) !== false) scheduler.keys.swept(event)
     const last = firsts[count - 1]?.lane

@@ -1,6 +1,5 @@
 export interface ReadPlanOptions {
   readonly pollLimit: number
-  readonly sweepIntervalMs: number
   readonly patienceMs: number
 }
 
@@ -38,7 +37,6 @@ export class ReadPlan {
   #rowsBeforeDue = 0
   #polledAt = 0
   #fullSince = Infinity
-  #sweepAt = 0
 
   constructor(options: ReadPlanOptions) {
     this.#options = options
@@ -113,14 +111,5 @@ export class ReadPlan {
   /** The events of a poll are in memory. */
   pageRead({ hasRoom }: { readonly hasRoom: boolean }): void {
     this.#pages = this.#isBacklog && hasRoom ? (this.#pages + 1) % pagesTogether : 0
-  }
-
-  /** In a backlog a sweep would find the keys that polls are about to read. */
-  isSweepDue(now: number): boolean {
-    return now >= this.#sweepAt && !this.#isBacklog
-  }
-
-  swept(now: number): void {
-    this.#sweepAt = now + this.#options.sweepIntervalMs
   }
 }

@@ -11,6 +11,7 @@ import { KeyReader, type KeyReaderOptions } from './key-reader.ts'
 import { ReadPlan } from './read-plan.ts'
 import { createSlotGroups, type SlotGroups } from './slot-groups.ts'
 import { decideBeginning } from './survey.ts'
+import { SweepPlan } from './sweep-plan.ts'
 
 export interface ReaderOptions extends KeyReaderOptions {
   readonly pollLimit: number
@@ -54,6 +55,7 @@ const scansOfASurvey = 5
 export class Reader {
   readonly #options: ReaderOptions
   readonly #plan: ReadPlan
+  readonly #sweeps: SweepPlan
   readonly #groups: SlotGroups
   readonly #byKey: KeyReader
   readonly #pollSql: ReturnType<typeof pollStatement>
@@ -70,6 +72,8 @@ export class Reader {
   #survey: { readonly gained: ReadonlyMap<number, string>; readonly parts: SlotsBegin[] } | undefined
   /** The last poll, if a short one may follow it. */
   #ordinary: LastPoll | undefined
+  /** The last id that was given out. Polls read it from the sequence if their role may. Otherwise sweeps estimate it. */
+  #lastId: { readonly isEstimate: boolean; readonly id: string | null } = { isEstimate: false, id: null }
   #ordersByKey = false
   #hasFound = false
   #hasWorked = false
@@ -77,7 +81,8 @@ export class Reader {
   constructor(options: ReaderOptions) {
     const { names, limits, slots, pollLimit, sweepIntervalMs } = options
     this.#options = options
-    this.#plan = new ReadPlan({ pollLimit, sweepIntervalMs, patienceMs: limits.patienceMs })
+    this.#plan = new ReadPlan({ pollLimit, patienceMs: limits.patienceMs })
+    this.#sweeps = new SweepPlan(sweepIntervalMs)
     this.#groups = createSlotGroups((slot) => slots.epoch(slot))
     this.#byKey = new KeyReader(options)
     this.#pollSql = pollStatement(names, limits)
@@ -95,8 +100,12 @@ export class Reader {
     return this.#wantsRoom() && this.#hasRoom()
   }
 
-  /** One round of reading. It throws when the database is unusable, and the next round starts again. */
-  async *round(): AsyncGenerator<Read, void> {
+  /**
+   * One round of reading. It throws when the database is unusable, and the next round starts again.
+   *
+   * @param forDrain it must miss no due event, whatever that costs
+   */
+  async *round({ forDrain }: { readonly forDrain: boolean }): AsyncGenerator<Read, void> {
     const { slots, scheduler } = this.#options
     this.#hasWorked = false
     if (!this.#server.isChecked) await this.#options.checkServer()
@@ -106,7 +115,8 @@ export class Reader {
     slots.keepStuck(performance.now())
     const gained = this.#groups.unknown(slots.usable())
     if (gained.size > 0) yield* this.#begin(gained)
-    if (this.#isOnCheckedServer()) yield* this.#pollSlots()
+    if (this.#isOnCheckedServer())
+      yield* this.#pollSlots(forDrain ? undefined : this.#sweeps.dueWithinMs(performance.now()))
     if (this.#isOnCheckedServer()) yield* this.#readKeys()
     else this.#hasWorked = true
   }
@@ -139,6 +149,7 @@ export class Reader {
     this.#options.scheduler.keys.changed([], performance.now())
     this.#groups.clear()
     this.#survey = this.#ordinary = undefined
+    this.#lastId = { isEstimate: false, id: null }
     return false
   }
 
@@ -170,15 +181,15 @@ export class Reader {
     }
   }
 
-  async *#pollSlots(): AsyncGenerator<Read, void> {
+  async *#pollSlots(dueWithinMs: number | undefined): AsyncGenerator<Read, void> {
     const { scheduler, emit } = this.#options
-    if (performance.now() >= this.#plan.dueAt) await this.#makeDue()
+    if (performance.now() >= this.#plan.dueAt) await this.#makeDue(dueWithinMs)
     const began = performance.now()
     const allWait = this.#waitsForPublisher() || scheduler.inFlight.waitsForDatabase
     const memory = { isFull: this.#isFull(), isSlow: scheduler.isSlow(began), allWait }
     if (this.#plan.passesSlowKeys(memory, began)) scheduler.keys.shed('usual')
     const asked = this.#plan.pageSize({ hasRoom: this.#hasRoom() }, began)
-    const found = asked === 0 ? undefined : await this.#poll(asked)
+    const found = asked === 0 ? undefined : await this.#poll(asked, dueWithinMs)
     if (found === undefined) return
     this.#lineUp()
     yield { is: 'events', slots: found.slots }
@@ -189,8 +200,8 @@ export class Reader {
   }
 
   /** Makes due events pending. A table that another session has locked can still be read. */
-  async #makeDue(): Promise<void> {
-    const { affected } = await this.#options.session.run(this.#dueSql()).catch((error: unknown) => {
+  async #makeDue(dueWithinMs: number | undefined): Promise<void> {
+    const { affected } = await this.#options.session.run(this.#dueSql(dueWithinMs)).catch((error: unknown) => {
       if (sqlFault(error) !== 'locked') throw error
       return { affected: 0 }
     })
@@ -199,7 +210,10 @@ export class Reader {
   }
 
   /** Gives the events of one poll to their keys. Undefined if another server has answered. */
-  async #poll(asked: number): Promise<{ slots: number[]; lanes: number; at: number } | undefined> {
+  async #poll(
+    asked: number,
+    dueWithinMs: number | undefined,
+  ): Promise<{ slots: number[]; lanes: number; at: number } | undefined> {
     const { topics, limits, scheduler } = this.#options
     const { keys } = scheduler
     const { ahead, newFrom, isBacklog } = this.#plan
@@ -208,13 +222,24 @@ export class Reader {
     const page = Math.ceil(asked / Math.max(1, groups.length))
     // Behind stuck keys, a key with a new event is read separately. In a backlog that moves, pages are cheaper.
     const anyAhead = isBacklog && (keys.places.stuck >= limits.queue || keys.places.hasParkedLine)
-    const polled = await this.#ask({ groups, topics, page, ahead, anyAhead, newFrom, changes: this.#changes })
+    const polled = await this.#ask({
+      groups,
+      topics,
+      page,
+      ahead,
+      anyAhead,
+      newFrom,
+      changes: this.#changes,
+      dueWithinMs,
+    })
     const now = polled.readAt
     if (!this.#meet(polled)) return undefined
     this.#changes = polled.changes
     this.#ordersByKey = polled.ordering === 'key'
     if (polled.pausedTopics !== null) keys.changed(polled.pausedTopics, now)
-    const { arrivals, truncated: isCut, skipped } = this.#groups.accept(polled, page)
+    this.#lastId = { isEstimate: polled.lastId === null, id: polled.lastId ?? this.#lastId.id }
+    const { arrivals, truncated: isCut, skipped } = this.#groups.accept({ ...polled, lastId: this.#lastId.id }, page)
+    this.#sweeps.polled(arrivals.length, polled.nextDueMs, now)
     this.#plan.polled({ asked, isCut, nextDueMs: polled.nextDueMs, xmax: this.#server.xmax }, now)
     keys.slotsLost(skipped)
     this.#search(skipped)
@@ -249,15 +274,21 @@ export class Reader {
 
   async *#readKeys(): AsyncGenerator<Read, void> {
     yield* this.#readDueKeys()
-    if (this.#plan.isSweepDue(performance.now()) && this.#knowsAllSlots()) {
-      await this.#byKey.sweep(this.#server.name)
-      this.#plan.swept(performance.now())
-    }
+    // In a backlog it would find the keys that polls are about to read.
+    if (this.#sweeps.isDue(performance.now()) && !this.#plan.isBacklog && this.#knowsAllSlots()) await this.#sweep()
     if (!this.#hasRoom() || !this.#isSearching()) return
     await this.#byKey.search(this.#server.name)
     this.#hasWorked = true
     // Before the next poll, or its keys would be read behind these.
     yield* this.#readDueKeys()
+  }
+
+  async #sweep(): Promise<void> {
+    const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
+    const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
+    if (swept === undefined) return
+    this.#sweeps.swept(swept, swept.slots, performance.now())
+    if (swept.lastId !== null) this.#lastId = { isEstimate: true, id: swept.lastId }
   }
 
   /** The last statement has room for woken keys. Keys that become due during these wait for the next poll. */

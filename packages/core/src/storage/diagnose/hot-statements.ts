@@ -2,7 +2,7 @@ import { firstLane, lastLane, slotCount } from '../../contract/lane.ts'
 import type { Statement } from '../../contract/sql-client.ts'
 import { beginSlotsStatement } from '../relay/begin-slots.ts'
 import { dueStatement } from '../relay/due.ts'
-import { firstEventsStatement } from '../relay/first-events.ts'
+import { sweepStatement } from '../relay/sweep.ts'
 import { loadPayloadsStatement } from '../relay/load-payloads.ts'
 import type { Names } from '../names.ts'
 import { pollStatement } from '../relay/poll.ts'
@@ -24,7 +24,7 @@ export function hotStatements(names: Names): Readonly<Record<string, Statement>>
     }),
     begin: beginSlotsStatement(names)(slots, null, 1000),
     keys: readKeysStatement(names)(ids, 100, null),
-    sweep: firstEventsStatement(names)(firstLane(0), lastLane(slotCount - 1), 500),
+    sweep: sweepStatement(names)(firstLane(0), lastLane(slotCount - 1), 500),
     due: dueStatement(names)(),
     load: loadPayloadsStatement(names)(ids),
     settle: settleStatement(names)({

@@ -23,18 +23,22 @@ export interface FirstEvent {
 export function firstEventsStatement(
   names: Names,
 ): (from: string, to: string, keys: number, server?: string) => Statement {
+  const text = `${firstEventsSql(names)}\n${otherServerSql(names, '$4', 4)}`
+  const name = statementName('sweep', text)
+  return (from, to, keys, server) => ({ name, text, values: [from, to, keys, server ?? null] })
+}
+
+/** `before` and `after` are more branches of the union, which the server runs in their order. */
+export function firstEventsSql(names: Names, before = '', after = ''): string {
   const columns = 'lane, id, topic, ordering, status, available_at'
-  const next = (after: string): string => `select ${columns} from ${names.table('events')}
-   where status in ('pending', 'held') and (lane, id) ${after} and lane <= $2::bigint order by lane, id limit 1`
-  const text = `with recursive first_events as (
+  const next = (from: string): string => `select ${columns} from ${names.table('events')}
+   where status in ('pending', 'held') and (lane, id) ${from} and lane <= $2::bigint order by lane, id limit 1`
+  return `with recursive first_events as (
   (select first_event.*, 1 number from (${next('>= ($1::bigint, 0::bigint)')}) first_event)
   union all
   select next_event.*, previous.number + 1
   from first_events previous cross join lateral (${next('> (previous.lane, 9223372036854775807)')}) next_event where previous.number < $3::int)
-select lane, id, case when ordering <> 'total' then topic end, ${waitsSql(names, 'e')} is not null from first_events e
-${otherServerSql(names, '$4', 4)}`
-  const name = statementName('sweep', text)
-  return (from, to, keys, server) => ({ name, text, values: [from, to, keys, server ?? null] })
+${before}select lane, id, case when ordering <> 'total' then topic end, ${waitsSql(names, 'e')} is not null from first_events e${after}`
 }
 
 export function readFirstEvents(rows: readonly Row[]): FirstEvent[] {

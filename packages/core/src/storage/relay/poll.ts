@@ -1,5 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { changesSql } from '../changes.ts'
+import { nextDueSql } from './due.ts'
 import { type EventRow, eventRowColumns, eventRowWidth, inlinePayloadBytes, readEventRow } from './event-row.ts'
 import { readWaits, type Waits, waitsSql } from './event-waits.ts'
 import { type Names, quoteLiteral, statementName } from '../names.ts'
@@ -33,6 +34,8 @@ export interface PollParameters {
   readonly newFrom: string
   /** `changes` of the last poll. */
   readonly changes?: string | undefined
+  /** How far back to look for events that are due. Default: without a limit. */
+  readonly dueWithinMs?: number | undefined
 }
 
 /** An event that a poll returned. */
@@ -95,7 +98,7 @@ export function opaqueSql(condition: string): string {
  * Parameters: $1 topics or null, $2 events of a group, $3 and $4 a group of slots each: its first unread id and its slots,
  * $5 to $8 the ranges that were read: group, first id, id behind the last, snapshot, $9 newest events to look at, $10 the
  * first transaction that counts as new, or dead rows would be looked at for as long as an old snapshot pins them, $11
- * `changes`, $12 1 for `anyAhead`. Locks: none; it writes nothing, because its own transaction id would be missing from its snapshot's list.
+ * `changes`, $12 1 for `anyAhead`, $13 `dueWithinMs`. Locks: none; it writes nothing, because its own transaction id would be missing from its snapshot's list.
  *
  * | Scan | What it finds | Index |
  * | --- | --- | --- |
@@ -137,8 +140,7 @@ polled as materialized (
 read_before as materialized (
   select place, first, below, seen from unnest($5::int[], $6::bigint[], $7::bigint[], $8::text[]::pg_snapshot[]) ranges(place, first, below, seen) ${all})
 select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'server', ${serverSql(names)},
-    'nextDueMs', (select ((extract(epoch from available_at) - extract(epoch from clock_timestamp())) * 1000)::text
-      from (select available_at from ${events} waiting where available_at is not null order by available_at, id limit 1) next_due),
+    'nextDueMs', ${nextDueSql(names, '$13')}::text,
     'lastId', (select ${lastIdSql('id_sequence')}::text from changes),
     'sequence', (select id_sequence::text from changes),
     'changes', (select version from changes),
@@ -185,7 +187,7 @@ where e.available_at is null and ((select $12::int = 1) or e.id = (
     and (first_of_key.lane, first_of_key.id) >= (e.lane, 0) and first_of_key.lane <= e.lane
   order by first_of_key.lane, first_of_key.id limit 1))`
   const name = statementName('find', text)
-  return ({ groups, topics, page: limit, ahead, anyAhead, newFrom, changes }) => {
+  return ({ groups, topics, page: limit, ahead, anyAhead, newFrom, changes, dueWithinMs }) => {
     const ranges = groups.flatMap(({ late }, index) => late.map((range) => ({ ...range, group: index + 1 })))
     return {
       name,
@@ -203,6 +205,7 @@ where e.available_at is null and ((select $12::int = 1) or e.id = (
         newFrom,
         changes ?? null,
         anyAhead === true ? 1 : 0,
+        dueWithinMs ?? null,
       ],
     }
   }

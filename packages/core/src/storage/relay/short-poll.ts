@@ -2,6 +2,7 @@ import { idAfter } from '../../contract/lane.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { counterWithoutPauses } from '../changes.ts'
 import { type Names, statementName } from '../names.ts'
+import { nextDueSql } from './due.ts'
 import { eventRowColumns, readEventRow } from './event-row.ts'
 import { type Arrival, inSlotsSql, lastIdSql, opaqueSql, type Polled, type PollParameters, slotBits } from './poll.ts'
 import { serverSql } from './server-name.ts'
@@ -23,7 +24,7 @@ export function isOrdinary({ changes, arrivals }: Polled): boolean {
  * events, and only notices everything else. `readShortPoll` then asks for the full poll of `poll.ts`, which explains the scans.
  *
  * Parameters: $1 topics or null, $2 slots as bits, $3 the first unread id, $4 the last id to pass, $5 the snapshot of the last
- * poll, $6 the sequence of the ids. Indexes: the primary key, `arrival` and `waiting`. Locks: none.
+ * poll, $6 the sequence of the ids, $7 `dueWithinMs`. Indexes: the primary key, `arrival` and `waiting`. Locks: none.
  *
  * - A server that was idle spends most of a poll on setting up its plan, so this one has few nodes: it costs
  *   less than half of the full poll.
@@ -50,8 +51,7 @@ export function shortPollStatement(
     const text = `select about.*, e.lane, e.status = 'held' or e.available_at is not null, ${eventRowColumns(inlineBytes)}
 from (select holds_version, ordering, pg_current_snapshot()::text, ${serverSql(names)},
     ${lastIdSql('$6::oid')},
-    (select date_part('epoch', available_at) - date_part('epoch', clock_timestamp()) from ${events} waiting
-      where available_at is not null order by available_at, id limit 1),
+    ${nextDueSql(names, '$7')},
     coalesce((select true from ${names.table('holds')} limit 1),
       (select true from ${events} beyond where beyond.id > (select $4::bigint) order by beyond.id limit 1), ${isLate})
   from ${names.table('settings')} limit 1) about
@@ -61,18 +61,26 @@ left join (select * from ${events} unread where (unread.id, 0) >= ((select $3::b
     return { name: statementName('find', text), text }
   }
   const [afterQuiet, afterRunning] = [statementOf(late), statementOf(`${late}, ${ended}`)]
-  return ({ groups: [group, ...others], topics, ahead }, { sequence }) => {
+  return ({ groups: [group, ...others], topics, ahead, dueWithinMs }, { sequence }) => {
     const [range, ...more] = group?.late ?? []
     if (group === undefined || range === undefined || others.length + more.length + ahead > 0) return undefined
     const { slots, unreadFrom } = group
-    const values = [topics, slotBits(slots), unreadFrom, idAfter(unreadFrom, scan), range.seen, sequence]
+    const values = [
+      topics,
+      slotBits(slots),
+      unreadFrom,
+      idAfter(unreadFrom, scan),
+      range.seen,
+      sequence,
+      dueWithinMs ?? null,
+    ]
     return { ...(range.seen.endsWith(':') ? afterQuiet : afterRunning), values }
   }
 }
 
 /** The answer as a full poll with this page would have given it. Undefined if that has to run. */
 export function readShortPoll(rows: readonly Row[], last: LastPoll, page: number, readAt: number): Polled | undefined {
-  const [counter, ordering, snapshot, server, lastId, nextDueSeconds, isUnusual] = (rows[0] ?? []) as (string | null)[]
+  const [counter, ordering, snapshot, server, lastId, nextDueMs, isUnusual] = (rows[0] ?? []) as (string | null)[]
   if (isUnusual !== null || counter !== counterWithoutPauses(last.changes)) return undefined
   const arrivals: Arrival[] = []
   for (const row of rows) {
@@ -87,7 +95,7 @@ export function readShortPoll(rows: readonly Row[], last: LastPoll, page: number
     server: server as string,
     ordering: ordering ?? null,
     lastId: lastId ?? null,
-    nextDueMs: nextDueSeconds === null ? null : Number(nextDueSeconds) * 1000,
+    nextDueMs: nextDueMs === null ? null : Number(nextDueMs),
     pausedTopics: null,
     beyond: [null],
     arrivals,
