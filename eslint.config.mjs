@@ -34,7 +34,7 @@ const noTestSwitches = [
 
 const timerNames = ['setTimeout', 'setInterval']
 const noTimers =
-  'Only connection/pace.ts, contract/user-functions.ts, relay/relay.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
+  'Only connection/pace.ts, contract/user-functions.ts, contract/waits.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
 
 export default defineConfig(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/.turbo/**', '**/generated/**'] },
@@ -106,6 +106,7 @@ export default defineConfig(
     ignores: [
       'packages/core/src/connection/pace.ts',
       'packages/core/src/contract/user-functions.ts',
+      'packages/core/src/contract/waits.ts',
       'packages/core/src/relay/publish/deadlines.ts',
     ],
     rules: {

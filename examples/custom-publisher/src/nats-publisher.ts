@@ -1,4 +1,5 @@
-import { type Failure, type Finding, orAbort, type OutboxEvent, type Publisher, type Receipt } from '@inorder/core'
+import type { Failure, Finding, OutboxEvent, Publisher, Receipt } from '@inorder/core'
+import { orAbort, publishInOrder } from '@inorder/core/adapter'
 import { connect, Events, nanos, type NatsConnection, NatsError } from 'nats'
 import { headersOf, maxEventBytes, messageId, subjectOf, validate } from './message.ts'
 
@@ -68,15 +69,7 @@ export function natsPublisher({ servers, streams = [] }: NatsPublisherOptions): 
       void watch(current)
     },
 
-    async publish(run, signal) {
-      const receipts: Receipt[] = []
-      for (const event of run) {
-        const sent = await send(event, signal)
-        if ('kind' in sent) return { acknowledged: receipts.length, failure: sent, receipts }
-        receipts.push(sent)
-      }
-      return { acknowledged: receipts.length, receipts }
-    },
+    publish: (run, signal) => publishInOrder(run, (event) => send(event, signal)),
 
     async check() {
       const findings: Finding[] = []

@@ -6,8 +6,8 @@ import {
   type PublisherCapabilities,
   type Receipt,
   type Rejection,
-  type RunResult,
 } from '@inorder/core'
+import { publishInOrder } from '@inorder/core/adapter'
 import { admittedLookup } from './addresses.ts'
 import type { Target } from './endpoint.ts'
 import {
@@ -163,16 +163,6 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     })
   }
 
-  async function publishInOrder(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
-    const receipts: Receipt[] = []
-    for (const event of run) {
-      const sent = await deliver(event, signal).catch((cause: unknown): Failure => ({ kind: 'unknown', cause }))
-      if ('kind' in sent) return { acknowledged: receipts.length, failure: sent, receipts }
-      receipts.push(sent)
-    }
-    return { acknowledged: receipts.length, receipts }
-  }
-
   return {
     name: settings.name,
     capabilities,
@@ -201,7 +191,7 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     },
 
     async publish(run, signal) {
-      const publishing = publishInOrder(run, signal)
+      const publishing = publishInOrder(run, (event) => deliver(event, signal))
       const { publishing: all } = current ?? {}
       all?.add(publishing)
       try {

@@ -13,6 +13,7 @@ import {
   type RunResult,
   type Submit,
 } from '@inorder/core'
+import { publishInOrder } from '@inorder/core/adapter'
 import type { Verdict } from './answers.ts'
 import { isTimeout, recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
 import { findingsOf, movedKeys, readTopic } from './findings.ts'
@@ -168,29 +169,17 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     return verdict === 'unknown' ? unknown : { ...unknown, passing: true, retryAfterMs }
   }
 
-  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
-    const receipts: Receipt[] = []
-    try {
-      for (;;) {
-        const [next] = run.slice(receipts.length)
-        if (next === undefined) return { acknowledged: receipts.length, receipts }
-        const topic = settings.topic(next)
-        const rejection = validate(next)
-        if (rejection !== undefined)
-          return stopped(receipts, { kind: 'permanent', destination: topic, cause: new Error(rejection.reason) })
-        const partitions = await topics.partitionsOf(topic, signal)
-        if (typeof partitions !== 'number') return stopped(receipts, partitions)
-        const partition = partitionOf(next, partitions)
-        const piece = pieceOf(run.slice(receipts.length), { topic, partition, partitions, signal })
-        const result = await laneOf(topic, partition)(piece, signal)
-        if (result === undefined)
-          return stopped(receipts, { kind: 'unavailable', destination: topic, cause: signal.reason })
-        receipts.push(...(result.receipts ?? []))
-        if (result.failure !== undefined) return stopped(receipts, result.failure)
-      }
-    } catch (error) {
-      return stopped(receipts, { kind: 'unknown', cause: error })
-    }
+  function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    return publishInOrder(run, async (next, rest) => {
+      const topic = settings.topic(next)
+      const rejection = validate(next)
+      if (rejection !== undefined) return { kind: 'permanent', destination: topic, cause: new Error(rejection.reason) }
+      const partitions = await topics.partitionsOf(topic, signal)
+      if (typeof partitions !== 'number') return partitions
+      const partition = partitionOf(next, partitions)
+      const result = await laneOf(topic, partition)(pieceOf(rest, { topic, partition, partitions, signal }), signal)
+      return result ?? { kind: 'unavailable', destination: topic, cause: signal.reason }
+    })
   }
 
   /** The first events that go to the same partition, are valid and fit one batch. */

@@ -13,6 +13,7 @@ import {
   required,
   textOption,
 } from '@inorder/core'
+import { backoff, sleep } from '@inorder/core/adapter'
 import { type Access, connectProblem, saysNoTopic, topicProblem, verdictOf } from './failure.ts'
 import { decodeRecord, type RecordHeaders } from './record.ts'
 
@@ -192,7 +193,8 @@ function createConnection(cluster: ReadableCluster, signal: AbortSignal): Connec
           const verdict = verdictOf(error)
           const mayPass = verdict === 'partition' || (answered && verdict !== 'topic')
           if (!mayPass || failures === tries) throw readingFailed(error, cluster.access, topic)
-          await delay(Math.min(1000, 50 * 2 ** failures), undefined, { signal })
+          await sleep(backoff(failures, { minMs: 50, maxMs: 1000 }), signal)
+          signal.throwIfAborted()
         }
       }
     },

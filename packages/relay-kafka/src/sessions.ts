@@ -1,7 +1,6 @@
-import { setTimeout as delay } from 'node:timers/promises'
-import { orAbort, reconnectPauseMs } from '@inorder/core'
+import { keepConnected } from '@inorder/core/adapter'
 import { type Access, connectProblem } from './failure.ts'
-import { noop, type Session } from './session.ts'
+import type { Session } from './session.ts'
 
 /** The current session, and those that are ending. */
 export interface Sessions {
@@ -28,33 +27,11 @@ export interface Cluster {
 export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sessions {
   /** Those with open sockets. */
   const all = new Set<Session>()
-  let current: Session | undefined
-  let recovery: Promise<void> | undefined
-  /** The current attempt to connect. */
-  let attempt: Promise<unknown> | undefined
-  let closing = new AbortController()
-  let problem: unknown = new Error('Not connected: call connect first')
-
-  async function open(...signals: AbortSignal[]): Promise<void> {
-    const session = await openInTime(signals)
-    if (current !== undefined || closing.signal.aborted) {
-      session.destroy(new Error('Not needed any more'))
-      await session.ended
-      return
-    }
-    current = session
-    all.add(session)
-  }
-
-  async function tryToOpen(...signals: AbortSignal[]): Promise<void> {
-    const mine = open(...signals)
-    attempt = mine
-    try {
-      await mine
-    } finally {
-      if (attempt === mine) attempt = undefined
-    }
-  }
+  const kept = keepConnected<Session>({
+    open: openInTime,
+    onOpen: (session) => all.add(session),
+    end: endNow,
+  })
 
   async function openInTime(signals: readonly AbortSignal[]): Promise<Session> {
     try {
@@ -66,54 +43,32 @@ export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sess
   }
 
   function retire(session: Session, reason: unknown, end: 'when idle' | 'immediately'): void {
-    if (current === session) {
-      current = undefined
-      problem = reason
-      if (!closing.signal.aborted) recovery ??= recover().finally(() => (recovery = undefined))
-    }
+    kept.lose(session, reason)
     if (end === 'when idle' && session.inFlight > 0) return
     void session.ended.then(() => all.delete(session))
     // A plain error: kafkajs reads its code, which distinguishes a lost connection from one that was closed here.
     session.destroy(new Error(`The connection was replaced: ${String(reason)}`))
   }
 
-  async function recover(): Promise<void> {
-    const { signal } = closing
-    for (let tries = 0; current === undefined && !signal.aborted; tries++) {
-      try {
-        await tryToOpen(signal)
-      } catch (error) {
-        problem = error
-        await delay(reconnectPauseMs(tries), undefined, { signal }).catch(noop)
-      }
-    }
+  async function endNow(session: Session, reason: unknown): Promise<void> {
+    retire(session, reason, 'immediately')
+    await session.ended
   }
 
   return {
     get problem() {
-      return problem
+      return kept.problem
     },
     retire,
-    async connect(signal) {
-      if (closing.signal.aborted) closing = new AbortController()
-      if (current !== undefined) return
-      await tryToOpen(signal, closing.signal)
-      closing.signal.throwIfAborted()
-    },
-    async usable(signal) {
-      if (current === undefined && attempt !== undefined) await orAbort(attempt, signal).catch(noop)
-      return current
-    },
+    connect: kept.connect,
+    usable: kept.afterAttempt,
     release(session) {
       session.inFlight -= 1
-      if (current !== session) retire(session, problem, 'when idle')
+      if (kept.current !== session) retire(session, kept.problem, 'when idle')
     },
     async close() {
-      closing.abort(new Error('The publisher was closed'))
-      await recovery
-      const left = [...all]
-      for (const session of left) retire(session, closing.signal.reason, 'immediately')
-      await Promise.all(left.map((session) => session.ended))
+      await kept.close()
+      await Promise.all([...all].map((session) => endNow(session, new Error('The publisher was closed'))))
     },
   }
 }

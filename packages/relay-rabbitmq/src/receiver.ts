@@ -2,6 +2,7 @@ import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promi
 import { isDeepStrictEqual } from 'node:util'
 import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
 import type { Message } from 'amqplib'
+import { withDeadline } from '@inorder/core/adapter'
 import { addressOf, discard, noop, textOf, withSignals } from './connection.ts'
 import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
@@ -68,11 +69,12 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     }
   }
 
-  async function inTime<T>(reading: Reading, request: Promise<T>): Promise<T> {
-    const late = AbortSignal.timeout(connectTimeoutMs)
-    return ask(reading, withSignals(request, [late])).catch((error: unknown) => {
-      throw error === late.reason ? new Error(`no answer for ${connectTimeoutMs} ms (connectTimeoutMs)`) : error
-    })
+  function inTime<T>(reading: Reading, request: Promise<T>): Promise<T> {
+    const message = `no answer for ${connectTimeoutMs} ms (connectTimeoutMs)`
+    return ask(
+      reading,
+      withDeadline({ ms: connectTimeoutMs, message }, () => request),
+    )
   }
 
   function requestsOf(reading: Reading): Request {

@@ -1,6 +1,5 @@
-import { setTimeout as delay } from 'node:timers/promises'
 import { setMaxListeners } from 'node:events'
-import { reconnectPauseMs } from '@inorder/core'
+import { reconnectPauseMs, sleep } from '@inorder/core/adapter'
 import { type Address, nameOf, reachable } from './connection.ts'
 import { createNode, type Node } from './node.ts'
 import type { Settings } from './options.ts'
@@ -77,7 +76,7 @@ export function clusterServers(settings: Settings, seeds: readonly At[]): Server
     for (let tries = 0; !signal.aborted; tries++) {
       await learn([signal]).catch(noop)
       for (const node of serving) node.wake()
-      await delay(reconnectPauseMs(tries), undefined, { signal }).catch(noop)
+      await sleep(reconnectPauseMs(tries), signal)
       if (serving.size > 0 && [...serving].every((node) => node.session() !== undefined)) return
     }
   }

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { reconnectPauseMs } from '@inorder/core'
+import { keepConnected } from '@inorder/core/adapter'
 import type { Address } from './connection.ts'
 import type { Settings } from './options.ts'
 import { canSend, destroy, openSession, type Session } from './session.ts'
@@ -34,21 +34,18 @@ export interface NodeHooks {
 
 export function createNode(settings: Settings, at: Required<Address> | undefined, hooks: NodeHooks): Node {
   const unfenced = new Set<Session>()
-  let current: Session | undefined
-  let recovery: Promise<void> | undefined
-  let lastProblem: unknown = new Error('Not connected: call connect first')
-
-  function adopt(session: Session): void {
-    if (current !== undefined || hooks.closing().aborted) {
-      destroy(session.redis)
-      return
-    }
-    current = session
-    lastProblem = new Error('The connection to Redis is ending')
-    const ended = (): void => retire(session, new Error('The connection to Redis was lost'))
-    if (session.redis.status === 'ready') session.redis.once('end', ended)
-    else ended()
-  }
+  const kept = keepConnected<Session>({
+    open: (signals) =>
+      openSession(settings, at, unfenced, [...signals, AbortSignal.timeout(settings.connectTimeoutMs)]),
+    onOpen(session) {
+      const ended = (): void => retire(session, new Error('The connection to Redis was lost'))
+      if (session.redis.status === 'ready') session.redis.once('end', ended)
+      else ended()
+    },
+    end: ({ redis }) => destroy(redis),
+    isWanted: () => hooks.wanted() || unfenced.size > 0,
+    closing: hooks.closing,
+  })
 
   function retire(session: Session, reason: unknown): void {
     if (session.fenceWait !== undefined) return
@@ -60,53 +57,22 @@ export function createNode(settings: Settings, at: Required<Address> | undefined
       const fenced = new Promise<void>((resolve) => (session.fenced = resolve))
       session.fenceWait = Promise.race([fenced, delay(settings.fenceTimeoutMs, undefined, { ref: false })])
     }
-    if (current === session) current = undefined
-    lastProblem = reason
-    wake()
+    kept.lose(session, reason)
     if (!hooks.closing().aborted) hooks.lost()
-  }
-
-  function wake(): void {
-    if (current === undefined && !hooks.closing().aborted) recovery ??= recover().finally(() => (recovery = undefined))
-  }
-
-  async function recover(): Promise<void> {
-    const signal = hooks.closing()
-    const wanted = (): boolean => hooks.wanted() || unfenced.size > 0
-    for (let tries = 0; current === undefined && !signal.aborted && wanted(); tries++) {
-      try {
-        adopt(await openSession(settings, at, unfenced, [signal, AbortSignal.timeout(settings.connectTimeoutMs)]))
-      } catch (error) {
-        lastProblem = error
-        await delay(reconnectPauseMs(tries), undefined, { signal }).catch(noop)
-      }
-    }
   }
 
   return {
     at,
-    session: () => (current !== undefined && canSend(current.redis) ? current : undefined),
-    problem: () => lastProblem,
-    wake,
+    session: () => (kept.current !== undefined && canSend(kept.current.redis) ? kept.current : undefined),
+    problem: () => (kept.current === undefined ? kept.problem : new Error('The connection to Redis is ending')),
+    connect: kept.connect,
+    wake: kept.reconnect,
     retire,
 
-    async connect(signal) {
-      if (current !== undefined) return
-      const closing = hooks.closing()
-      const limits = [signal, closing, AbortSignal.timeout(settings.connectTimeoutMs)]
-      try {
-        adopt(await openSession(settings, at, unfenced, limits))
-      } catch (error) {
-        lastProblem = error
-        throw error
-      }
-      closing.throwIfAborted()
-    },
-
     async close() {
-      const session = current
+      const session = kept.current
       if (session !== undefined) retire(session, hooks.closing().reason)
-      await recovery
+      await kept.close()
       if (unfenced.size > 0) {
         const last = await openSession(settings, at, unfenced, [AbortSignal.timeout(settings.fenceTimeoutMs)]).catch(
           noop,

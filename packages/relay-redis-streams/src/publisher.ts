@@ -16,6 +16,7 @@ import {
 } from '@inorder/core'
 import { cloudEventHeaders } from '@inorder/core/cloudevents'
 import { ReplyError } from 'ioredis'
+import { publishInOrder } from '@inorder/core/adapter'
 import { clusterServers } from './cluster.ts'
 import { failureOf, findingsOf, replyCode } from './failure.ts'
 import type { Node } from './node.ts'
@@ -174,35 +175,17 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
     return servers.several ? { ...failure, destination: stream } : failure
   }
 
-  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
-    const receipts: Receipt[] = []
-    try {
-      let next = run[0]
-      while (next !== undefined) {
-        const stream = destination(next)
-        const rejection = validate(next)
-        if (rejection !== undefined) {
-          const failure = { kind: 'permanent' as const, destination: stream, cause: new Error(rejection.reason) }
-          return stopped(receipts.length, failure, receipts)
-        }
-        if (signal.aborted) {
-          return stopped(receipts.length, { kind: 'unavailable', destination: stream, cause: signal.reason }, receipts)
-        }
-        const rest = run.slice(receipts.length, receipts.length + mostEvents)
-        const end = rest.findIndex((event) => destination(event) !== stream || validate(event) !== undefined)
-        const events = end === -1 ? rest : rest.slice(0, end)
-        const result = await laneOf(stream)({ events, signal }, signal)
-        if (result === undefined) {
-          return stopped(receipts.length, { kind: 'unavailable', destination: stream, cause: signal.reason }, receipts)
-        }
-        receipts.push(...(result.receipts ?? []))
-        if (result.failure !== undefined) return stopped(receipts.length, result.failure, receipts)
-        next = run[receipts.length]
-      }
-      return { acknowledged: receipts.length, receipts }
-    } catch (error) {
-      return stopped(receipts.length, { kind: 'unknown', cause: error }, receipts)
-    }
+  function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    return publishInOrder(run, async (next, rest) => {
+      const stream = destination(next)
+      const rejection = validate(next)
+      if (rejection !== undefined) return { kind: 'permanent', destination: stream, cause: new Error(rejection.reason) }
+      const first = rest.slice(0, mostEvents)
+      const end = first.findIndex((event) => destination(event) !== stream || validate(event) !== undefined)
+      const events = end === -1 ? first : first.slice(0, end)
+      const result = signal.aborted ? undefined : await laneOf(stream)({ events, signal }, signal)
+      return result ?? { kind: 'unavailable', destination: stream, cause: signal.reason }
+    })
   }
 
   /** Runs the script without events. CLIENT PAUSE WRITE stops it like an append, but lets reads and PING pass. */

@@ -2,14 +2,12 @@ import { setMaxListeners } from 'node:events'
 import {
   type Answering,
   coalesce,
-  type Failure,
   type Finding,
   firstAbort,
   type Health,
   type OutboxEvent,
   type Publisher,
   type PublisherCapabilities,
-  type Receipt,
   type Rejection,
   type RunResult,
   type Submit,
@@ -20,6 +18,7 @@ import {
   SendMessageBatchCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs'
+import { publishInOrder } from '@inorder/core/adapter'
 import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf, isDenied } from './failure.ts'
 import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'
@@ -143,33 +142,22 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     return looking
   }
 
-  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
-    const receipts: Receipt[] = []
-    try {
-      for (const event of run) {
-        const queue = settings.queue(event)
-        if (!isFifo(queue)) {
-          const cause = new Error(
-            `The queue ${queue} is not a FIFO queue: the option queue must name one that ends with .fifo`,
-          )
-          return stopped(receipts, { kind: 'unavailable', destination: queue, cause })
-        }
-        const entry = messageOf(event)
-        if ('reason' in entry)
-          return stopped(receipts, { kind: 'permanent', destination: queue, cause: new Error(entry.reason) })
-        const connection = current
-        if (connection === undefined)
-          return stopped(receipts, { kind: 'unavailable', cause: new Error('Not connected: call connect first') })
-        const sent = await laneOf(connection, queue)({ entry, signal }, signal)
-        if (sent === undefined)
-          return stopped(receipts, { kind: 'unavailable', destination: queue, cause: signal.reason })
-        if ('failure' in sent) return stopped(receipts, sent.failure)
-        receipts.push(sent.receipt)
+  function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    return publishInOrder(run, async (event) => {
+      const queue = settings.queue(event)
+      if (!isFifo(queue)) {
+        const cause = new Error(
+          `The queue ${queue} is not a FIFO queue: the option queue must name one that ends with .fifo`,
+        )
+        return { kind: 'unavailable', destination: queue, cause }
       }
-      return { acknowledged: receipts.length, receipts }
-    } catch (error) {
-      return stopped(receipts, { kind: 'unknown', cause: error })
-    }
+      const entry = messageOf(event)
+      if ('reason' in entry) return { kind: 'permanent', destination: queue, cause: new Error(entry.reason) }
+      if (current === undefined) return { kind: 'unavailable', cause: new Error('Not connected: call connect first') }
+      const sent = await laneOf(current, queue)({ entry, signal }, signal)
+      if (sent === undefined) return { kind: 'unavailable', destination: queue, cause: signal.reason }
+      return 'failure' in sent ? sent.failure : sent.receipt
+    })
   }
 
   async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
@@ -277,8 +265,4 @@ async function sayHello(connection: Connection, queues: readonly string[], abort
     const words = String(failure.cause)
     throw new Error(`SQS at ${await addressOf(connection.client)} cannot be used: ${words}`, { cause: error })
   }
-}
-
-function stopped(receipts: readonly Receipt[], failure: Failure): RunResult {
-  return { acknowledged: receipts.length, failure, receipts }
 }

@@ -1,14 +1,8 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { GetQueueAttributesCommand, type Message, type SQSClient } from '@aws-sdk/client-sqs'
-import {
-  firstAbort,
-  orAbort,
-  OutboxError,
-  type ReceivedMessage,
-  type Receiver,
-  type ReceiverContext,
-} from '@inorder/core'
+import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
+import { withDeadline } from '@inorder/core/adapter'
 import { failureOf, isDenied } from './failure.ts'
 import { isFifo, type ReceiverSettings, receiverSettingsOf, type SqsFifoReceiverOptions } from './options.ts'
 import { deletePage, type Page, putBack, receivePage } from './page.ts'
@@ -164,16 +158,8 @@ async function problemOf(cause: unknown, client: SQSClient, queue: string): Prom
 }
 
 /** The SDK does not watch the signal while it waits for credentials or for its next attempt. */
-async function inTime<T>(signal: AbortSignal, request: (limit: AbortSignal) => Promise<T>): Promise<T> {
-  const late = new AbortController()
-  const timer = setTimeout(() => late.abort(new Error(`SQS did not answer within ${deadlineMs} ms`)), deadlineMs)
-  const limit = firstAbort([signal, late.signal])
-  try {
-    return await orAbort(request(limit.signal), limit.signal)
-  } finally {
-    clearTimeout(timer)
-    limit.release()
-  }
+function inTime<T>(signal: AbortSignal, request: (limit: AbortSignal) => Promise<T>): Promise<T> {
+  return withDeadline({ ms: deadlineMs, message: `SQS did not answer within ${deadlineMs} ms`, signal }, request)
 }
 
 /** A signal that aborts `ms` after another. */

@@ -1,7 +1,4 @@
-/** Waiting. Every wait here ends with a signal or a wake-up. */
-
-/** Longest wait of one timer: a larger number of milliseconds overflows and fires immediately. */
-export const longestTimerMs: number = 2 ** 31 - 1
+import { backoff, longestTimerMs } from '../contract/waits.ts'
 
 /** The waits of a loop. */
 export interface Pace {
@@ -34,28 +31,6 @@ export function createPace(): Pace {
   }
 }
 
-/** Resolves with true after `ms`, or with false as soon as the signal aborts. */
-export function pause(ms: number, signal: AbortSignal): Promise<boolean> {
-  return new Promise((resolve) => {
-    if (signal.aborted) {
-      resolve(false)
-      return
-    }
-    const timer = setTimeout(
-      () => {
-        signal.removeEventListener('abort', cut)
-        resolve(true)
-      },
-      Math.min(ms, longestTimerMs),
-    )
-    const cut = (): void => {
-      clearTimeout(timer)
-      resolve(false)
-    }
-    signal.addEventListener('abort', cut, { once: true })
-  })
-}
-
 /** The result of work that timed out. */
 export const late: unique symbol = Symbol('late')
 
@@ -74,5 +49,5 @@ export async function within<T>(work: Promise<T>, ms: number): Promise<T | typeo
 
 /** Waits of growing length between two connection attempts: 50 ms, doubling to 2 s. */
 export function retryPauseMs(failures: number): number {
-  return Math.min(2000, 50 * 2 ** Math.min(failures, 10))
+  return backoff(failures, { minMs: 50, maxMs: 2000 })
 }

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
-import { late, pause, retryPauseMs, within } from '../connection/pace.ts'
+import { late, retryPauseMs, within } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { firstAbort, orAbort } from '../contract/first-abort.ts'
 import type { ReceivedMessage, Receiver } from '../contract/receiver.ts'
@@ -75,7 +76,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
       try {
         if (isBusy() && (await orAbort(writer.isFull(), signal))) {
           become('full')
-          await pause(fullPauseMs, signal)
+          await sleep(fullPauseMs, signal)
           continue
         }
         const written = await orAbort(writer.write(messages), signal)
@@ -87,7 +88,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
       } catch (cause) {
         signal.throwIfAborted()
         become('not-storing', cause)
-        await pause(retryPauseMs(faults++), signal)
+        await sleep(retryPauseMs(faults++), signal)
       }
     }
   }
@@ -115,7 +116,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
 
   const receive = (): Promise<void> =>
     scoped(async (signal) => {
-      void pause(failures === 0 ? 0 : provenMs, signal).then((hasLasted) => {
+      void sleep(failures === 0 ? 0 : provenMs, signal).then((hasLasted) => {
         if (hasLasted && (now.status === 'connecting' || now.status === 'refused')) become('receiving')
       })
       await receiver.receive({ name, signal, notice, store: (messages) => store(messages, signal) })
@@ -138,7 +139,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
           become(isRefusal(cause) ? 'refused' : 'connecting', cause)
         }
         checking = undefined
-        await pause(now.status === 'refused' ? refusedPauseMs : reconnectPauseMs(failures), stopped)
+        await sleep(now.status === 'refused' ? refusedPauseMs : reconnectPauseMs(failures), stopped)
         failures += 1
       }
     },

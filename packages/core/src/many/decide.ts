@@ -1,3 +1,5 @@
+import { backoff } from '../contract/waits.ts'
+
 /**
  * What a process does for one outbox.
  *
@@ -29,5 +31,5 @@ export function decide(activity: OutboxActivity, now: number, idleMs: number): '
 
 /** Waits of growing length after a failed start or a list that could not be read: 1 s, doubling to 10 s. */
 export function restartPauseMs(failures: number): number {
-  return Math.min(10_000, 1000 * 2 ** Math.min(failures, 10))
+  return backoff(failures, { minMs: 1000, maxMs: 10_000 })
 }

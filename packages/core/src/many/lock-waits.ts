@@ -1,7 +1,8 @@
 import type { SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import { silenceError } from '../connection/connection.ts'
-import { pause, within } from '../connection/pace.ts'
+import { within } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import type { Borrower, Lender } from '../connection/pool.ts'
 import type { Lent } from '../connection/pooled-connection.ts'
 import { Session } from '../connection/session.ts'
@@ -98,7 +99,7 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
 
   async function watch(): Promise<void> {
     // The search for work reports a database that does not answer.
-    while (locked.size > 0 && (await pause(lookMs, stopped.signal))) await look(ownSession).catch(() => undefined)
+    while (locked.size > 0 && (await sleep(lookMs, stopped.signal))) await look(ownSession).catch(() => undefined)
     watching = undefined
   }
 
@@ -168,7 +169,7 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
       })
       if (result === 'timed out') {
         countTimeout(names, statement)
-        if (isRetry) void pause(restMs, stopped.signal).then(endRetry)
+        if (isRetry) void sleep(restMs, stopped.signal).then(endRetry)
         continue
       }
       if (isRetry) endRetry()

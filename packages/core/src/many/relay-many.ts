@@ -9,7 +9,8 @@ import {
   type RelayHealth,
 } from '../relay/index.ts'
 import { errorText } from '../contract/error-text.ts'
-import { pause, within } from '../connection/pace.ts'
+import { within } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { namesOf } from '../storage/names.ts'
 import {
   type ListedOutbox,
@@ -160,7 +161,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
 
   async function refreshForever(): Promise<void> {
     let failures = 0
-    while (await pause(Math.min(settings.refreshMs, list.ok ? Infinity : restartPauseMs(failures)), stopped.signal)) {
+    while (await sleep(Math.min(settings.refreshMs, list.ok ? Infinity : restartPauseMs(failures)), stopped.signal)) {
       await refreshOnce()
       failures = list.ok ? 0 : failures + 1
     }

@@ -1,7 +1,8 @@
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import type { RelaySettings } from '../options.ts'
-import { createPace, pause, retryPauseMs } from '../connection/pace.ts'
+import { createPace, retryPauseMs } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import type { Names } from '../storage/names.ts'
 import { decide, isSearched } from './decide.ts'
 import { createLockWaits, lockTimeoutMs } from './lock-waits.ts'
@@ -107,7 +108,7 @@ export function serveDatabase(
         await pool.closeUnused(idleMs)
         await pace.wait(settings.pollMaxMs)
       } catch {
-        await pause(retryPauseMs(failures), stopped.signal)
+        await sleep(retryPauseMs(failures), stopped.signal)
         failures += 1
       }
     }

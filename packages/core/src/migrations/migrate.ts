@@ -1,5 +1,5 @@
 import { type Connection, withConnection } from '../connection/connection.ts'
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { checkOptions, numberOption, objectOption, type OptionTable } from '../contract/option-table.ts'
@@ -103,7 +103,7 @@ async function retryWhileBusy<T>(
           { cause: error },
         )
       }
-      await pause(letPassMs, signal)
+      await sleep(letPassMs, signal)
     }
   }
 }

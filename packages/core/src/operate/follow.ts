@@ -1,4 +1,4 @@
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import {
   functionOption,
   numberOption,
@@ -113,7 +113,7 @@ async function* changes(
     memory.last = look.moment
     if (look.skipped) onSkipped()
     yield* untold(look.found, memory)
-    if (!look.full) await pause(intervalMs, signal)
+    if (!look.full) await sleep(intervalMs, signal)
   }
 }
 

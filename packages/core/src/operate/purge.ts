@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import {
   flagOption,
   functionOption,
@@ -126,7 +126,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
       while (total < maxRows && !signal.aborted) {
         const { mine, deleted, reached, finished } = await step(scope, after)
         if (!mine) {
-          await pause(turnMs, signal)
+          await sleep(turnMs, signal)
           continue
         }
         total += deleted

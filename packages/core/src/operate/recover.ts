@@ -1,4 +1,4 @@
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import {
   flagOption,
   functionOption,
@@ -211,7 +211,7 @@ async function answerOf(
     tell(progress)
     const isOver = progress.open === 0 || progress.failedAgain > 0
     if (isOver || performance.now() >= deadline || isAborted(signal)) return progress
-    await pause(lookMs, signal)
+    await sleep(lookMs, signal)
   }
 }
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
 import { absentEventsStatement, readAbsentEvents } from '../storage/operate/absent-events.ts'
@@ -75,7 +75,7 @@ export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOp
     while (!signal.aborted) {
       const taken = readTaken((await session.run(statement)).rows)
       if (taken.mine) return taken
-      await pause(turnMs, signal)
+      await sleep(turnMs, signal)
     }
     return undefined
   }

@@ -1,5 +1,5 @@
 import { answerMs, type Connection, withConnection } from '../connection/connection.ts'
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { explainSchema } from '../contract/schema-fault.ts'
@@ -62,7 +62,7 @@ export async function withSession<T>(
           } catch (error) {
             const fault = sqlFault(error)
             if (failures >= tries || (fault !== 'conflict' && fault !== 'locked')) throw error
-            await pause(retryMs, never)
+            await sleep(retryMs, never)
           }
         }
       }

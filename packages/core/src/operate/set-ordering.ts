@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { Ordering } from '../contract/event.ts'
 import {
@@ -109,7 +109,7 @@ export async function setOrdering(
         const fault = sqlFault(error)
         if (error instanceof OutboxError || (fault !== 'locked' && fault !== 'conflict')) throw error
         const late = performance.now() >= until
-        if (late || !(await pause(letPassMs, signal))) throw busy(error)
+        if (late || !(await sleep(letPassMs, signal))) throw busy(error)
       }
     }
   })

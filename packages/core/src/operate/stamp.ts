@@ -1,4 +1,4 @@
-import { pause } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { readMissed, stampLanesStatement } from '../storage/operate/stamp-lanes.ts'
 import type { OpenedLanes } from '../storage/operate/take-events.ts'
@@ -19,6 +19,6 @@ export async function stampLanes(session: SqlSession, parts: OperatorParts, open
   for (let tried = 1; left.lanes.length > 0; tried++) {
     left = readMissed((await session.run(statement(left))).rows)
     if (left.lanes.length === 0 || tried >= tries) return
-    await pause(lockedMs, never)
+    await sleep(lockedMs, never)
   }
 }

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
-import { late, pause, retryPauseMs, within } from '../connection/pace.ts'
+import { late, retryPauseMs, within } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
@@ -183,7 +184,7 @@ export class Engine {
         await this.#rest(drains)
       } catch (cause) {
         if (!this.#halt.signal.aborted) emit({ kind: 'database', use: 'find', ok: false, cause })
-        await pause(retryPauseMs(failures), stopped)
+        await sleep(retryPauseMs(failures), stopped)
         failures += 1
       }
     }

@@ -1,6 +1,7 @@
 import { createAllowance } from '../connection/allowance.ts'
 import { openConnection } from '../connection/connection.ts'
-import { pause, within } from '../connection/pace.ts'
+import { within } from '../connection/pace.ts'
+import { sleep } from '../contract/waits.ts'
 import { Session } from '../connection/session.ts'
 import type { SqlConnector, Statement } from '../contract/sql-client.ts'
 import type { Names } from '../storage/names.ts'
@@ -58,7 +59,7 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
   async function sendKept(session: Session): Promise<void> {
     await session.run(takeWanted()).catch(ignore)
     resting = new AbortController()
-    if (!isWanted() && !closed.signal.aborted) await pause(keptMs, resting.signal)
+    if (!isWanted() && !closed.signal.aborted) await sleep(keptMs, resting.signal)
     if (isWanted()) return
     kept = undefined
     await session.close()
@@ -67,7 +68,7 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
   async function run(): Promise<void> {
     while (isWanted()) {
       const waitMs = allowance.waitMs(performance.now())
-      if (waitMs > 0) await pause(waitMs, closed.signal)
+      if (waitMs > 0) await sleep(waitMs, closed.signal)
       allowance.take(performance.now())
       await (kept === undefined ? sendAlone() : sendKept(kept))
     }

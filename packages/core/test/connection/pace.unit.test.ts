@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createDeadlines } from '../../src/relay/publish/deadlines.ts'
-import { createPace, late, pause, retryPauseMs, within } from '../../src/connection/pace.ts'
+import { createPace, late, retryPauseMs, within } from '../../src/connection/pace.ts'
+import { sleep } from '../../src/contract/waits.ts'
 
 const never = new Promise<never>(() => undefined)
 const hourMs = 3_600_000
@@ -28,16 +29,16 @@ describe('the wait between two polls', () => {
 
 describe('a pause', () => {
   it('ends when its signal aborts, before or during it', async () => {
-    await pause(hourMs, AbortSignal.abort())
+    await sleep(hourMs, AbortSignal.abort())
     const controller = new AbortController()
-    const pausing = pause(hourMs, controller.signal)
+    const pausing = sleep(hourMs, controller.signal)
     controller.abort()
     await pausing
   })
 
   it('longer than the timer limit does not end immediately', async () => {
     const controller = new AbortController()
-    const pausing = pause(2 ** 40, controller.signal)
+    const pausing = sleep(2 ** 40, controller.signal)
     expect(await within(pausing, 5)).toBe(late)
     controller.abort()
     await pausing

@@ -1,4 +1,4 @@
-import { orAbort } from '@inorder/core'
+import { withDeadline } from '@inorder/core/adapter'
 import type { Fetched, Place, Range } from '../reader.ts'
 
 /**
@@ -49,14 +49,8 @@ export interface MemberBytes {
 export const answerMs = 10_000
 
 /** The answer to a request. Rejects when `signal` aborts, or after `ms`. */
-export async function inTime<T>(request: Promise<T>, signal: AbortSignal, ms: number = answerMs): Promise<T> {
-  const late = new AbortController()
-  const timer = setTimeout(() => late.abort(new Error(`no answer within ${ms} ms`)), ms)
-  try {
-    return await orAbort(request, signal, late.signal)
-  } finally {
-    clearTimeout(timer)
-  }
+export function inTime<T>(request: Promise<T>, signal: AbortSignal, ms: number = answerMs): Promise<T> {
+  return withDeadline({ ms, signal }, () => request)
 }
 
 /** A commit names each topic once. */

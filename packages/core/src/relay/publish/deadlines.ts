@@ -1,4 +1,5 @@
-import { late, longestTimerMs } from '../../connection/pace.ts'
+import { late } from '../../connection/pace.ts'
+import { longestTimerMs } from '../../contract/waits.ts'
 
 export interface Deadlines {
   /**

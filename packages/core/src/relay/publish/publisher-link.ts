@@ -1,6 +1,7 @@
 import type { Publisher } from '../../contract/publisher.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
-import { late, pause, retryPauseMs, within } from '../../connection/pace.ts'
+import { late, retryPauseMs, within } from '../../connection/pace.ts'
+import { sleep } from '../../contract/waits.ts'
 
 /**
  * The life of a publisher.
@@ -104,7 +105,7 @@ export function createPublisherLink({ publisher, timeoutMs, emit, onReady }: Pub
         if (isClosing()) return
         cause = error
         if (failures === 0) emit({ kind: 'breaker', destination: publisher.name, open: true, cause: error })
-        await pause(retryPauseMs(failures), closing.signal)
+        await sleep(retryPauseMs(failures), closing.signal)
       } finally {
         closing.signal.removeEventListener('abort', abort)
       }

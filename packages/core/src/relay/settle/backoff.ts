@@ -1,10 +1,9 @@
+import { backoff } from '../../contract/waits.ts'
+
 export interface Backoff {
   readonly baseMs: number
   readonly capMs: number
 }
-
-/** 2^30 of the smallest base is far beyond any cap; the exponent is limited before it is used. */
-const maxExponent = 30
 
 /**
  * The wait after the n-th counted failure: exponential with equal jitter, uniform in [d/2, d] for d = min(cap, base *
@@ -12,7 +11,7 @@ const maxExponent = 30
  * random value outside 0 to 1 counts as 1: a time computed from it could not be stored.
  */
 export function backoffMs(failures: number, { baseMs, capMs }: Backoff, random: () => number): number {
-  const longest = Math.min(capMs, baseMs * 2 ** Math.min(Math.max(failures, 1) - 1, maxExponent))
+  const longest = backoff(Math.max(failures, 1) - 1, { minMs: baseMs, maxMs: capMs })
   const drawn: unknown = random()
   return longest / 2 + ((typeof drawn === 'number' && drawn >= 0 && drawn <= 1 ? drawn : 1) * longest) / 2
 }

@@ -1,4 +1,5 @@
-import { pause, retryPauseMs } from '../../connection/pace.ts'
+import { retryPauseMs } from '../../connection/pace.ts'
+import { sleep } from '../../contract/waits.ts'
 import {
   decideRules,
   defaultRetainMs,
@@ -152,8 +153,8 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
 
   async function loop(): Promise<void> {
     let hasMore = false
-    while (await pause(hasMore ? 0 : Math.max(intervalMs, retryPauseMs(failures)), stopped))
-      hasMore = await reportedRound(stepsPerRound, () => pause(betweenBatchesMs, stopped))
+    while (await sleep(hasMore ? 0 : Math.max(intervalMs, retryPauseMs(failures)), stopped))
+      hasMore = await reportedRound(stepsPerRound, () => sleep(betweenBatchesMs, stopped))
   }
 
   return {

@@ -1,4 +1,5 @@
-import { createPace, pause, retryPauseMs } from '../../connection/pace.ts'
+import { createPace, retryPauseMs } from '../../connection/pace.ts'
+import { sleep } from '../../contract/waits.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../../contract/sql-state.ts'
@@ -161,7 +162,7 @@ export class Settler {
         }
         if (sqlFault(cause) === 'statement') return this.#findRefused(parts, cause)
         if (!stopped.aborted) this.#report({ cause })
-        if (!(await pause(retryPauseMs(failures), stopped))) return
+        if (!(await sleep(retryPauseMs(failures), stopped))) return
       }
     }
   }
@@ -227,7 +228,7 @@ export class Settler {
 
   #postpone(part: Part, ms: number): void {
     this.#postponed += 1
-    void pause(ms, this.#options.stopped).then((hasWaited) => {
+    void sleep(ms, this.#options.stopped).then((hasWaited) => {
       this.#postponed -= 1
       if (hasWaited) this.#add(part)
       this.hurry()

@@ -1,0 +1,24 @@
+// The entry point `@inorder/core/adapter`: what every adapter would otherwise write itself.
+
+export { coalesce, type CoalesceOptions, type Submit } from './coalesce.ts'
+export { errorText } from './error-text.ts'
+export { type FirstAbort, firstAbort, orAbort } from './first-abort.ts'
+export {
+  checkOptions,
+  choiceOption,
+  flagOption,
+  functionOption,
+  listOption,
+  nameOption,
+  numberOption,
+  objectOption,
+  optionProblems,
+  type OptionRule,
+  type OptionTable,
+  refuseProblems,
+  required,
+  textOption,
+} from './option-table.ts'
+export { publishInOrder } from './publish-in-order.ts'
+export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from './reconnect.ts'
+export { backoff, type Deadline, sleep, withDeadline } from './waits.ts'
