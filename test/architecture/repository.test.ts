@@ -36,6 +36,15 @@ test('files have kebab-case names that say what is inside', () => {
   expect(files.flatMap((path) => nameFaults(path, ''))).toEqual([])
 })
 
+test('no two types of core share a name', () => {
+  const names = sources
+    .filter((path) => path.startsWith('packages/core/src/'))
+    .flatMap((path) =>
+      [...read(path).matchAll(/^(?:export )?(?:interface|type|class) (\w+)/gm)].map(([, name]) => name),
+    )
+  expect(names.filter((name, place) => names.indexOf(name) !== place)).toEqual([])
+})
+
 test('an index only re-exports', () => {
   expect(faults(indexFaults, sources)).toEqual([])
 })

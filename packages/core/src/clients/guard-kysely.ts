@@ -7,13 +7,13 @@ interface Compiled {
   readonly sql: string
 }
 
-interface Connection {
+interface KyselyConnection {
   executeQuery(query: Compiled, ...rest: unknown[]): Promise<unknown>
   streamQuery(...given: unknown[]): AsyncGenerator
 }
 
 interface Provider {
-  provideConnection(use: (connection: Connection) => Promise<unknown>, ...rest: unknown[]): Promise<unknown>
+  provideConnection(use: (connection: KyselyConnection) => Promise<unknown>, ...rest: unknown[]): Promise<unknown>
 }
 
 interface Executor extends Provider {
@@ -39,7 +39,7 @@ export const guardKysely: Guard = (tx, scope) => {
       // A handler's statement that was started in time may still run: the consumer's check before the commit waits behind it.
       const isInTime = scope.user === 'handler' && !scope.isOver()
       const turn = isInTime ? { ...scope, isOver: () => failed?.aborted === true } : scope
-      function lend(connection: Connection): Promise<unknown> {
+      function lend(connection: KyselyConnection): Promise<unknown> {
         const used = use(guardConnection(connection, turn))
         // A stream or `startTransaction` keeps the connection until its caller ends it, which a failed caller never does.
         return failed === undefined || failed.aborted ? used : orAbort(used, failed)
@@ -56,7 +56,7 @@ export const guardKysely: Guard = (tx, scope) => {
   return copy.withoutPlugins() as typeof tx
 }
 
-function guardConnection(connection: Connection, scope: Scope): Connection {
+function guardConnection(connection: KyselyConnection, scope: Scope): KyselyConnection {
   const own = {
     executeQuery: (query: Compiled, ...rest: unknown[]) =>
       sendGuarded(query.sql, scope, (instead) =>

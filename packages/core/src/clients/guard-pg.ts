@@ -1,12 +1,11 @@
 import type { Duplex } from 'node:stream'
 import { notInTransaction, refuseRelease } from './refusals.ts'
-import { type Guard, handleOf, type Scope, sendGuarded } from './scope.ts'
+import { type Call, type Guard, handleOf, type Scope, sendGuarded } from './scope.ts'
 
-type Call = (...given: unknown[]) => unknown
 type Callback = (error: unknown) => void
 
 /** The first argument of `query`. With `submit` it is a cursor, a stream or a COPY, which speaks to the server itself. */
-interface Request
+interface PgRequest
   extends Partial<Pick<Duplex, 'destroy' | 'resume' | 'destroyed' | 'readableEnded' | 'writableEnded'>> {
   readonly text?: unknown
   readonly callback?: unknown
@@ -16,7 +15,7 @@ interface Request
   /** Of pg-copy-streams: null after its end. */
   readonly connection?: unknown
   /** Of pg-query-stream. */
-  readonly cursor?: Request
+  readonly cursor?: PgRequest
   /** Of pg-cursor. */
   readonly state?: string
   close?(callback: () => void): void
@@ -25,10 +24,10 @@ interface Request
 /** A client of pg that sends nothing after the end of its scope. */
 export const guardPg: Guard = (client, scope) => {
   const real = client as { query: Call }
-  const submitted: Request[] = []
+  const submitted: PgRequest[] = []
 
   function query(...given: unknown[]): unknown {
-    const request = (given[0] ?? {}) as Request
+    const request = (given[0] ?? {}) as PgRequest
     const callbacks = given.filter((each) => typeof each === 'function')
     if (scope.isOver()) return refuse(request, (callbacks[0] ?? request.callback) as Callback | undefined, scope)
     if (request.submit !== undefined && submitted.push(request) === 1)
@@ -70,7 +69,7 @@ function withCaller(answer: Promise<unknown>, called: Call): Promise<unknown> {
 }
 
 /** Fails a request where its caller expects the error. */
-function refuse(request: Request, callback: Callback | undefined, { calls }: Scope): unknown {
+function refuse(request: PgRequest, callback: Callback | undefined, { calls }: Scope): unknown {
   const error = notInTransaction(calls)
   if (request.submit === undefined) return failWith(error, callback)
   // Without a listener the error would end the process. A later reader still gets it.
@@ -89,7 +88,7 @@ function refuse(request: Request, callback: Callback | undefined, { calls }: Sco
 }
 
 /** Frees the connection from a request that is still open. Its reader or writer gets the error. */
-function abandon(request: Request, error: Error): void {
+function abandon(request: PgRequest, error: Error): void {
   const { cursor = request, connection, destroyed, readableEnded, writableEnded } = request
   if ([destroyed, readableEnded, writableEnded].includes(true) || ['done', 'error'].includes(cursor.state ?? '')) return
   request.on?.('error', ignore)

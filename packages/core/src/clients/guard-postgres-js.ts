@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { resultOf } from '../contract/handle.ts'
 import { notInTransaction } from './refusals.ts'
-import { type Guard, handleOf, inScope, refuseIfOver, type Scope, sendGuarded } from './scope.ts'
-
-type Call = (...given: unknown[]) => unknown
+import { type Call, type Guard, handleOf, inScope, refuseIfOver, type Scope, sendGuarded } from './scope.ts'
 
 /** A query of postgres.js. It calls its `handler` when it is awaited, and never if it is a part of another query. */
 interface LazyQuery {

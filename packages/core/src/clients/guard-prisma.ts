@@ -1,14 +1,12 @@
 import { AsyncResource } from 'node:async_hooks'
 import { resultOf } from '../contract/handle.ts'
-import { handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
-
-type Call = (...given: unknown[]) => unknown
+import { type Call, handleOf, inScope, type Scope, sendGuarded } from './scope.ts'
 
 /**
  * The queries of one transaction that have started and not ended, each with a function that reports it in the context of its
  * caller. Prisma sends a query some time after its start, and may need many statements for it.
  */
-type InFlight = Map<Promise<unknown>, () => void>
+type StartedQueries = Map<Promise<unknown>, () => void>
 
 /**
  * Runs `work` with a handle for `tx`, and then waits for the queries that it has started. Prisma would send their remaining
@@ -20,7 +18,7 @@ export async function withPrismaHandle<Tx extends object, T>(
   tx: Tx,
   outer: Pick<Scope, 'calls'> & Partial<Scope>,
   work: (handle: Tx) => T | PromiseLike<T>,
-  { inFlight = new Map(), isClosed }: { readonly inFlight?: InFlight; readonly isClosed?: () => boolean } = {},
+  { inFlight = new Map(), isClosed }: { readonly inFlight?: StartedQueries; readonly isClosed?: () => boolean } = {},
 ): Promise<T> {
   const earlier = new Set(inFlight.keys())
   try {
@@ -34,7 +32,7 @@ export async function withPrismaHandle<Tx extends object, T>(
   }
 }
 
-function savepointsOf(tx: { $transaction?: Call }, scope: Scope, inFlight: InFlight): object {
+function savepointsOf(tx: { $transaction?: Call }, scope: Scope, inFlight: StartedQueries): object {
   if (tx.$transaction === undefined) return {}
   const begin = (work: Call, ...rest: unknown[]): unknown =>
     tx.$transaction?.((inner: object) => withPrismaHandle(inner, scope, work, { inFlight }), ...rest)
@@ -55,7 +53,7 @@ async function inTurn(queries: readonly PromiseLike<unknown>[]): Promise<unknown
   return results
 }
 
-function start(query: PromiseLike<unknown>, scope: Scope, inFlight: InFlight): Promise<unknown> {
+function start(query: PromiseLike<unknown>, scope: Scope, inFlight: StartedQueries): Promise<unknown> {
   const started = Promise.resolve(sendGuarded(undefined, scope, () => query.then((result) => result)))
   const forget = (): boolean => inFlight.delete(started)
   inFlight.set(

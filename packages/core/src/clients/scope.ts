@@ -3,6 +3,9 @@ import { refusedEndSql } from '../storage/guarded-statement.ts'
 import { endOf } from './ending-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
 
+/** Any method of a library. */
+export type Call = (...given: unknown[]) => unknown
+
 /** How long a handle works, and for whom. A guard takes a library's object and a scope, and returns the handle. */
 export interface Scope {
   readonly calls: Calls

@@ -8,7 +8,7 @@ interface Level {
   /** The transaction around a savepoint. */
   readonly root: Level | undefined
   /** Those in flight, and those that have failed. */
-  readonly enqueues: Map<Promise<unknown>, Call<unknown>>
+  readonly enqueues: Map<Promise<unknown>, Awaitable<unknown>>
   /** A savepoint shares those of its transaction. */
   readonly slots: Set<number>
   /** The end of its last savepoint, until that has come. It never rejects. */
@@ -38,7 +38,7 @@ const { levels, inside } = ((globalThis as Record<symbol, Shared | undefined>)[
  * A promise that knows whether its result was ever asked for. `await` and `Promise.all` call `then` of a promise that has a class
  * of its own.
  */
-class Call<T> extends Promise<T> {
+class Awaitable<T> extends Promise<T> {
   isAwaited = false
   hasFailed = false
 
@@ -83,7 +83,7 @@ export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
   if (level === undefined) return enqueue
   const { enqueues, open } = level
   noteWork(open, level)
-  const call = new Call<T>((resolve) => {
+  const call = new Awaitable<T>((resolve) => {
     resolve(enqueue)
   })
   enqueues.set(enqueue, call)

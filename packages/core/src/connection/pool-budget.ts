@@ -8,7 +8,7 @@ export interface Reservation {
   release(): void
 }
 
-interface Taken {
+interface Reserved {
   connections: number
   /** How many it keeps in any case. */
   readonly kept: number
@@ -28,7 +28,7 @@ export function fixedReservation(connections: number): Reservation {
 export const sessionsOfARelay = 4
 
 /** Module state, because every outbox has its own client for the one pool of the application. */
-const reservations = new WeakMap<object, Set<Taken>>()
+const reservations = new WeakMap<object, Set<Reserved>>()
 
 /**
  * Reserves half of a pool, or what one relay needs if that is more. Later reservations get what is left, and what each `relayMany`
@@ -42,7 +42,7 @@ export function reserveConnections(client: SqlConnector, user: 'relays' | 'relay
   const others = reservations.get(pool) ?? new Set()
   const all = Math.max(1, max - Math.ceil(max / 5))
   const least = user === 'relayMany' ? leastOfMany : 1
-  const sum = (of: keyof Taken): number => [...others].reduce((total, other) => total + other[of], 0)
+  const sum = (of: keyof Reserved): number => [...others].reduce((total, other) => total + other[of], 0)
   if (all - sum('kept') < least)
     throw new OutboxError(
       'OPTIONS_INVALID',
@@ -70,21 +70,21 @@ export interface HandlerReservation extends Reservation {
   readonly all: { readonly consumers: number; readonly handlers: number; readonly neededMax: number }
 }
 
-interface Handlers {
+interface HandlerDemand {
   readonly concurrency: number
   readonly isDefault: boolean
 }
 
-const consumersOf = new WeakMap<object, Set<Handlers>>()
+const consumersOf = new WeakMap<object, Set<HandlerDemand>>()
 
 /** Consumers with the default concurrency divide what their relays, the other consumers and the application leave. */
-export function reserveHandlers(client: SqlConnector, own: Handlers): HandlerReservation {
+export function reserveHandlers(client: SqlConnector, own: HandlerDemand): HandlerReservation {
   const { pool = client, maxSessions: max = Infinity } = client
   const consumers = (consumersOf.get(pool) ?? new Set()).add(own)
   consumersOf.set(pool, consumers)
   const kept = (): number =>
     1 + Math.min(consumers.size * sessionsOfAConsumer, Math.max(sessionsOfAConsumer, Math.floor(max / 2)))
-  function shareOf({ concurrency, isDefault }: Handlers): number {
+  function shareOf({ concurrency, isDefault }: HandlerDemand): number {
     if (!isDefault || consumers.size <= 1 || max === Infinity) return concurrency
     const fixed = [...consumers].filter((each) => !each.isDefault)
     const left = fixed.reduce((rest, each) => rest - each.concurrency, max - kept())

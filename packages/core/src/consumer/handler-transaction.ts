@@ -32,7 +32,7 @@ export interface HandlerTransaction {
  * - `disconnected`: the handler has failed, and so has its connection.
  * - `committing`: if the answer is lost, the row tells whether the event took effect.
  */
-type Step = 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
+type HandlerStep = 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
 
 /** After its signal, a handler has this long to end with its own answer, in ms. */
 const lastWordMs = 100
@@ -55,7 +55,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
   const began = performance.now()
   let waitedMs = 0
-  let step: Step = 'claiming'
+  let step: HandlerStep = 'claiming'
   let guard: HandlerGuard | undefined
   let claimed: readonly unknown[] | undefined
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>

@@ -43,7 +43,7 @@ export interface Request {
 }
 
 /** The topics that share a retention, so that one scan serves them. */
-export interface Scope {
+export interface PurgeScope {
   readonly retainMs: number
   /** Whether the scope has every topic but `topics`. */
   readonly isExcept: boolean
@@ -116,7 +116,7 @@ function wishesFor(wishes: readonly Wish[], topic: string | null): Wish[] {
 }
 
 /** One scope for each retention that ends, the longest first: its events are then not in the way of the next scan. */
-export function scopesOf(rules: readonly Rule[]): Scope[] {
+export function scopesOf(rules: readonly Rule[]): PurgeScope[] {
   const retentions = [...new Set(rules.map(({ retainMs }) => retainMs))].filter((ms) => ms < Infinity)
   return retentions
     .sort((a, b) => b - a)

@@ -1,4 +1,4 @@
-import { decideRules, explicitWishesOf, type Scope, scopesOf } from '../contract/retention.ts'
+import { decideRules, explicitWishesOf, type PurgeScope, scopesOf } from '../contract/retention.ts'
 import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
 import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
@@ -293,7 +293,7 @@ async function lookAtRetention(parts: CheckParts): Promise<readonly Found[]> {
   return [...found, ...judgeOverridden(parts.names, decideRules(wishes), wishes)]
 }
 
-async function overdueMsOf({ ask, names }: CheckParts, scope: Scope, cursor: string | undefined): Promise<number> {
+async function overdueMsOf({ ask, names }: CheckParts, scope: PurgeScope, cursor: string | undefined): Promise<number> {
   let after = cursor
   for (let steps = 0; steps < mostSteps; steps++) {
     const { deleted, overdueMs, reached, finished } = readPurge(

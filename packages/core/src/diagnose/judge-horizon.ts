@@ -9,10 +9,10 @@ import type { ReplicationSlot } from '../storage/diagnose/replication-slots.ts'
 import type { DiagnoseLimits } from './diagnose-options.ts'
 import { advice, cautiousSql, type Fix, type Found, sql } from './finding.ts'
 
-type Limits = Required<DiagnoseLimits>
+type FullLimits = Required<DiagnoseLimits>
 
 /** Old transactions, standbys and slots that hold back vacuum. Those that the next two checks report are left out. */
-export function judgeHorizon({ holders, hidden, role }: HorizonHolders, limits: Limits): Found[] {
+export function judgeHorizon({ holders, hidden, role }: HorizonHolders, limits: FullLimits): Found[] {
   const old = holders.filter((holder) => isOld(holder, limits) && holder.kind !== 'prepared' && !isIdleWriter(holder))
   const unseen: Found[] =
     hidden === 0
@@ -29,14 +29,14 @@ export function judgeHorizon({ holders, hidden, role }: HorizonHolders, limits: 
 }
 
 /** Transactions that wrote something and are idle: their writes are invisible, and may hold locks. */
-export function judgeIdle({ holders }: HorizonHolders, limits: Limits, isInbox = false): Found[] {
+export function judgeIdle({ holders }: HorizonHolders, limits: FullLimits, isInbox = false): Found[] {
   const caution = 'Not if it is a handler of the consumer: that ends at handlerTimeoutMs, and its key waits until then.'
   return holders
     .filter((holder) => isIdleWriter(holder) && isOld(holder, limits))
     .map((holder) => holds(holder, isInbox ? cautiousSql(caution, terminateSql(holder.holder)) : fixOf(holder)))
 }
 
-export function judgePrepared({ holders }: HorizonHolders, limits: Limits): Found[] {
+export function judgePrepared({ holders }: HorizonHolders, limits: FullLimits): Found[] {
   return holders
     .filter((holder) => holder.kind === 'prepared' && isOld(holder, limits))
     .map((holder) =>
@@ -51,7 +51,7 @@ export function judgePrepared({ holders }: HorizonHolders, limits: Limits): Foun
 }
 
 /** Slots that keep WAL: those without a reader, and those whose reader is far behind. */
-export function judgeSlots(slots: readonly ReplicationSlot[], { walBytes }: Limits): Found[] {
+export function judgeSlots(slots: readonly ReplicationSlot[], { walBytes }: FullLimits): Found[] {
   return slots
     .filter(({ active, retainedBytes }) => !active || retainedBytes > walBytes)
     .map(({ name, kind, active, retainedBytes }): Found => {
@@ -91,7 +91,7 @@ function isIdleWriter({ state, writes }: HorizonHolder): boolean {
   return writes && state?.startsWith('idle in transaction') === true
 }
 
-function isOld({ openMs, transactions }: HorizonHolder, limits: Limits): boolean {
+function isOld({ openMs, transactions }: HorizonHolder, limits: FullLimits): boolean {
   return (openMs ?? 0) >= limits.transactionMs || transactions >= limits.transactions
 }
 

@@ -1,4 +1,4 @@
-import type { Rule, Scope, Wish } from '../contract/retention.ts'
+import type { Rule, PurgeScope, Wish } from '../contract/retention.ts'
 import type { Vocabulary } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
 import { forgetWishesSql } from '../storage/retentions.ts'
@@ -7,7 +7,7 @@ import { days } from './judge-events.ts'
 
 /** How far the oldest published event of a scope is past its retention, in ms. */
 export interface Overdue {
-  readonly scope: Scope
+  readonly scope: PurgeScope
   readonly overdueMs: number
 }
 

@@ -21,7 +21,7 @@ export interface LockWaits {
   /** Reads which tables are locked, and repeats that until none is. */
   look(session: SqlSession): Promise<void>
   /** The locked tables of an outbox, and since when it has any. */
-  lockOf(names: Names): TableLock | undefined
+  lockOf(names: Names): LockedTables | undefined
   isWaiting(names: Names): boolean
   /** The pool for the relay of an outbox. It repeats a statement or a transaction until no lock is in its way. */
   poolOf(names: Names): Lender
@@ -34,7 +34,7 @@ type Attempt<T> = { readonly answer: T } | 'blocked' | 'timed out'
 /** Stands for the statements of a transaction, which are not known before it runs. */
 const anyTransaction: Statement = { text: '', values: [] }
 
-interface TableLock {
+interface LockedTables {
   readonly tables: readonly TableName[]
   readonly since: number
 }
@@ -59,7 +59,7 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
   const waiters = new Set<Waiter>()
   /** Timeouts in a row, by the text of the statement. */
   const timeouts = new WeakMap<Names, Map<string, number>>()
-  let locked = new Map<string, TableLock>()
+  let locked = new Map<string, LockedTables>()
   let watching: Promise<void> | undefined
   let retrying: Waiter | undefined
 

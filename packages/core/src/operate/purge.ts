@@ -15,7 +15,7 @@ import {
   type RelayRetention,
   retentionOptions,
   type Rule,
-  type Scope,
+  type PurgeScope,
   scopesOf,
 } from '../contract/retention.ts'
 import { listener } from '../contract/user-functions.ts'
@@ -108,7 +108,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
     const filter = JSON.stringify({ retainPublishedMs: retainPublishedMs ?? common, force, retentions })
     let total = 0
 
-    async function step(scope: Scope, after: string | undefined): Promise<Purged> {
+    async function step(scope: PurgeScope, after: string | undefined): Promise<Purged> {
       if (dryRun)
         return readPurge((await session.run(countPurgeableStatement(names)(scope, maxRows - total, after))).rows)
       const limit = Math.min(batchSize, maxRows - total)
@@ -121,7 +121,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
     }
 
     /** Resolves with whether the scope is finished. */
-    async function scan(scope: Scope): Promise<boolean> {
+    async function scan(scope: PurgeScope): Promise<boolean> {
       let after: string | undefined
       while (total < maxRows && !signal.aborted) {
         const { mine, deleted, reached, finished } = await step(scope, after)

@@ -90,7 +90,7 @@ export interface Why extends WhyFacts {
   readonly next: string
 }
 
-type Answer = Pick<Why, 'state' | 'sentence' | 'action'>
+type WhyAnswer = Pick<Why, 'state' | 'sentence' | 'action'>
 
 /** Decides which reason to report first. Pure. */
 export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
@@ -102,7 +102,7 @@ export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
   return { ...facts, state, sentence, action, verdict, next: action }
 }
 
-function answer(facts: WhyFacts, terms: Vocabulary): Answer {
+function answer(facts: WhyFacts, terms: Vocabulary): WhyAnswer {
   const { nowMs, event, failures, line, discarded, laterPublished, released } = facts
   if (event === undefined) return absent(discarded, terms)
   const ofInbox = terms.isInbox ? withoutHandler(event, terms) : undefined
@@ -140,7 +140,7 @@ const neverAgain = 'No handler runs for it again, also not in a replay.'
 const wouldBeEmpty = 'Discard it, or requeue it without its content: it then arrives as a tombstone.'
 
 /** Rows of an inbox that no handler has got. */
-function withoutHandler(event: EventFacts, terms: Vocabulary): Answer | undefined {
+function withoutHandler(event: EventFacts, terms: Vocabulary): WhyAnswer | undefined {
   const { id, status: state, topic } = event
   if (event.skipped === true && isErased(event))
     return { state: 'skipped', sentence: 'It had no effect.', action: neverAgain }
@@ -166,7 +166,7 @@ function withoutHandler(event: EventFacts, terms: Vocabulary): Answer | undefine
   }
 }
 
-function absent(discarded: DiscardFacts | undefined, terms: Vocabulary): Answer {
+function absent(discarded: DiscardFacts | undefined, terms: Vocabulary): WhyAnswer {
   if (discarded !== undefined)
     return {
       state: 'discarded',
@@ -180,7 +180,7 @@ function absent(discarded: DiscardFacts | undefined, terms: Vocabulary): Answer 
   }
 }
 
-function scheduled(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer {
+function scheduled(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): WhyAnswer {
   const { availableAtMs } = event
   const state = 'scheduled'
   if (availableAtMs === null)
@@ -211,7 +211,7 @@ function inLine(
   failures: readonly FailureFacts[],
   line: LineFacts | undefined,
   terms: Vocabulary,
-): Answer {
+): WhyAnswer {
   const [held] = line?.holds ?? []
   if (held !== undefined) return paused(held)
   const { stop, before } = line ?? { stop: null, before: 0 }
@@ -234,7 +234,7 @@ function inLine(
   return ready(nowMs, event, line, terms)
 }
 
-function paused({ topic, reason, heldBy, heldAtMs }: PauseFacts): Answer {
+function paused({ topic, reason, heldBy, heldAtMs }: PauseFacts): WhyAnswer {
   return {
     state: 'paused',
     sentence: `${heldBy ?? 'An operator'} paused its ${topic === null ? 'key' : 'topic'} at ${time(heldAtMs)}${reason === null ? '' : `: ${reason}`}.`,
@@ -242,7 +242,7 @@ function paused({ topic, reason, heldBy, heldAtMs }: PauseFacts): Answer {
   }
 }
 
-function blocked(nowMs: number, stop: EventFacts, before: number, isCounted = true): Answer {
+function blocked(nowMs: number, stop: EventFacts, before: number, isCounted = true): WhyAnswer {
   const front = inFront(before)
   if (stop.status === 'pending' && stop.availableAtMs === null)
     return {
@@ -268,7 +268,7 @@ function relaysOf(line: LineFacts | undefined): number {
   return (line?.groups ?? []).reduce((total, each) => total + each.relays, 0)
 }
 
-function noRelay({ topic }: EventFacts, { relay, startRelayForTopic }: Vocabulary): Answer {
+function noRelay({ topic }: EventFacts, { relay, startRelayForTopic }: Vocabulary): WhyAnswer {
   return {
     state: 'no-relay',
     sentence: `No live ${relay} serves the topic ${topic}.`,
@@ -276,7 +276,7 @@ function noRelay({ topic }: EventFacts, { relay, startRelayForTopic }: Vocabular
   }
 }
 
-function unserved(event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer | undefined {
+function unserved(event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): WhyAnswer | undefined {
   if (relaysOf(line) === 0) return noRelay(event, terms)
   const owner = line?.owner
   if (owner?.live === true) return undefined
@@ -296,9 +296,9 @@ function unavailable(
   line: LineFacts | undefined,
   nowMs: number,
   terms: Vocabulary,
-): Answer | undefined {
+): WhyAnswer | undefined {
   const { publisher = 'ready', publisherCause, unavailable: down = [], atMs = nowMs } = line?.owner?.state ?? {}
-  const answer = (what: string, fix = terms.fixBroker): Answer => ({
+  const answer = (what: string, fix = terms.fixBroker): WhyAnswer => ({
     state: 'unavailable',
     sentence: `${what}. This costs no attempts.`,
     action: `${fix}. The ${terms.relay} then ${terms.publishes} everything automatically, in order.`,
@@ -340,7 +340,7 @@ function uncounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
   return { ...event, id: first.id, attempts: first.tries, availableAtMs, lastError }
 }
 
-function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): Answer {
+function ready(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): WhyAnswer {
   const { relay } = terms
   const { attempts, readyAtMs } = event
   const { owner = null, before = 0 } = line ?? {}

@@ -1,4 +1,4 @@
-import type { Scope } from '../contract/retention.ts'
+import type { PurgeScope } from '../contract/retention.ts'
 import type { Row, Statement } from '../contract/sql-client.ts'
 import type { Names } from './names.ts'
 
@@ -22,7 +22,7 @@ export interface Purged {
   readonly finished: boolean
 }
 
-export type PurgeStep = (scope: Scope, limit: number, after?: string) => Statement
+export type PurgeStep = (scope: PurgeScope, limit: number, after?: string) => Statement
 
 const isExpired = `status = 'published' and published_at < now() - $1::float8 * interval '1 ms'`
 
@@ -78,7 +78,7 @@ expired as materialized (
   select id, published_at from scanned where (topic = any($4::text[])) <> ($5::int = 1) limit (select $2::int))`
 }
 
-function scanValues({ retainMs, topics, isExcept }: Scope, limit: number, after: string | undefined): unknown[] {
+function scanValues({ retainMs, topics, isExcept }: PurgeScope, limit: number, after: string | undefined): unknown[] {
   return [retainMs, limit, after ?? null, topics, Number(isExcept)]
 }
 

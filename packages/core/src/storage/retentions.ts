@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { defaultRetainMs, type RelayRetention, type Scope, type Wish } from '../contract/retention.ts'
+import { defaultRetainMs, type RelayRetention, type PurgeScope, type Wish } from '../contract/retention.ts'
 import type { Row, Statement } from '../contract/sql-client.ts'
 import { type Names, quoteLiteral } from './names.ts'
 
@@ -7,7 +7,7 @@ import { type Names, quoteLiteral } from './names.ts'
 export interface Retentions {
   readonly wishes: readonly Wish[]
   /** The time up to which a scope has no published event left, if a relay has stored it. */
-  cursorOf(scope: Scope): string | undefined
+  cursorOf(scope: PurgeScope): string | undefined
 }
 
 const defaultMs = String(defaultRetainMs)
@@ -71,7 +71,7 @@ export function readRetentions(rows: readonly Row[]): Retentions {
 }
 
 /** A cursor holds for these topics with any retention, and for no other set of topics. */
-export function scopeKey({ isExcept, topics }: Scope): string {
+export function scopeKey({ isExcept, topics }: PurgeScope): string {
   return createHash('sha256')
     .update(JSON.stringify([isExcept, topics]))
     .digest('hex')
@@ -119,7 +119,7 @@ where leaving.id = $1 and stored.relay_group = leaving.relay_group
  *
  * The cursor stays 30 s behind the clock, because a settle sets `published_at` before it commits.
  */
-export function storeCursorStatement(names: Names, scope: Scope, to: string): Statement {
+export function storeCursorStatement(names: Names, scope: PurgeScope, to: string): Statement {
   const retentions = names.table('retentions')
   return {
     text: `update ${retentions} set purged_scope = $1, purged_to = least($2::text::timestamptz, now() - interval '30 s')

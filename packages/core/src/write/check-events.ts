@@ -17,7 +17,7 @@ export async function checkEvents(
   registry: EventRegistry | undefined,
 ): Promise<NewEvent[]> {
   if (registry === undefined) return checkPlainEvents(inputs, limits)
-  const outcomes: Outcome[] = []
+  const outcomes: CheckedEvent[] = []
   for (const input of inputs) outcomes.push(await checkTyped(input, limits, registry))
   return allOrNone(outcomes)
 }
@@ -27,7 +27,7 @@ export function checkPlainEvents(inputs: readonly EventInput[], limits: EventLim
   return allOrNone(inputs.map((input) => checkEvent(input, limits)))
 }
 
-function allOrNone(outcomes: readonly Outcome[]): NewEvent[] {
+function allOrNone(outcomes: readonly CheckedEvent[]): NewEvent[] {
   const events: NewEvent[] = []
   const problems: Problem[] = []
   const causes: unknown[] = []
@@ -45,9 +45,9 @@ function allOrNone(outcomes: readonly Outcome[]): NewEvent[] {
   })
 }
 
-type Outcome = { readonly event: NewEvent } | { readonly problems: readonly Problem[]; readonly cause?: unknown }
+type CheckedEvent = { readonly event: NewEvent } | { readonly problems: readonly Problem[]; readonly cause?: unknown }
 
-async function checkTyped(input: EventInput, limits: EventLimits, registry: EventRegistry): Promise<Outcome> {
+async function checkTyped(input: EventInput, limits: EventLimits, registry: EventRegistry): Promise<CheckedEvent> {
   const typed = await typeEvent(input, registry)
   if ('problems' in typed) return typed
   const checked = checkEvent(typed.input, limits)

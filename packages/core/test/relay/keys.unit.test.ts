@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { type Key, reasonOfRoute } from '../../src/relay/schedule/key.ts'
 import type { Keys, Stop } from '../../src/relay/schedule/keys.ts'
 import type { EventRow } from '../../src/storage/relay/event-row.ts'
-import type { Arrival } from '../../src/storage/relay/poll.ts'
+import type { PolledEvent } from '../../src/storage/relay/poll.ts'
 import { eventRow } from '../support/event-row.ts'
 import { keyWith, someKeys } from '../support/some-keys.ts'
 
@@ -17,7 +17,7 @@ beforeEach(() => {
   keys = someKeys()
 })
 
-const arrive = (id: string, changes: Partial<Arrival> = {}, now = 0): boolean =>
+const arrive = (id: string, changes: Partial<PolledEvent> = {}, now = 0): boolean =>
   keys.arrived({ group: 0, scan: 'new', lane, waitsMs: null, row: eventRow(id), ...changes }, now)
 
 /** The events that would be published now. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { firstLane } from '../../src/contract/lane.ts'
 import { createSlotGroups, type SlotGroups } from '../../src/relay/read/slot-groups.ts'
-import type { Arrival, Polled } from '../../src/storage/relay/poll.ts'
+import type { PolledEvent, Polled } from '../../src/storage/relay/poll.ts'
 import { eventRow } from '../support/event-row.ts'
 
 const arrival = (
   id: number,
-  { slot = 1, group = 0, scan = 'new' }: Partial<Arrival> & { slot?: number } = {},
-): Arrival => ({
+  { slot = 1, group = 0, scan = 'new' }: Partial<PolledEvent> & { slot?: number } = {},
+): PolledEvent => ({
   group,
   scan,
   lane: firstLane(slot),
@@ -15,7 +15,7 @@ const arrival = (
   row: eventRow(String(id)),
 })
 
-const polled = (snapshot: string, ...arrivals: Arrival[]): Polled => ({
+const polled = (snapshot: string, ...arrivals: PolledEvent[]): Polled => ({
   snapshot,
   server: 's',
   nextDueMs: null,
@@ -35,7 +35,7 @@ function begun(epochs: Map<number, string>): SlotGroups {
   return groups
 }
 
-const ids = (arrivals: readonly Arrival[]): string[] => arrivals.map(({ row }) => row.id)
+const ids = (arrivals: readonly PolledEvent[]): string[] => arrivals.map(({ row }) => row.id)
 
 describe('slots with a position', () => {
   it('read on behind the last event, and again for late commits', () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { usualLimits } from '../../src/relay/limits.ts'
 import { createSlotGroups } from '../../src/relay/read/slot-groups.ts'
 import {
-  type Arrival,
+  type PolledEvent,
   type Polled,
   type PollParameters,
   pollStatement,
@@ -23,7 +23,7 @@ interface Reader {
   /** All that the statement returns. */
   readonly answer: (changes?: Partial<PollParameters>) => Promise<Polled>
   /** Polls once, and returns what counts of the answer. */
-  readonly poll: (changes?: Partial<PollParameters>) => Promise<readonly Arrival[]>
+  readonly poll: (changes?: Partial<PollParameters>) => Promise<readonly PolledEvent[]>
 }
 
 /** Reads like a relay that owns all slots and has read every current event. */
@@ -42,7 +42,7 @@ async function reader(slots = everySlot, page = 1000): Promise<Reader> {
   return { answer, poll: async (changes) => groups.accept(await answer(changes), page).arrivals }
 }
 
-const payloads = (arrivals: readonly Arrival[]): string =>
+const payloads = (arrivals: readonly PolledEvent[]): string =>
   arrivals.map(({ row }) => Buffer.from(row.payload ?? []).toString()).join('')
 
 /** What a script does: writers begin with their first event, and end in any order. */

@@ -23,7 +23,7 @@ const loadRetryMs = 1000
 
 const noPayloads: ReadonlyMap<string, Uint8Array> = new Map()
 
-export interface Call {
+export interface PublishCall {
   readonly events: readonly OutboxEvent[]
   readonly destination: string
   /** What happens to the first row when there is nothing to publish. */
@@ -31,7 +31,7 @@ export interface Call {
 }
 
 /** The next events for one call: one destination, within count and bytes, ending before an invalid one. */
-export async function nextCall(rows: readonly EventRow[], from: number, context: CallContext): Promise<Call> {
+export async function nextCall(rows: readonly EventRow[], from: number, context: CallContext): Promise<PublishCall> {
   const { publisher } = context
   const wanted = takeRows(rows, from, context)
   const missing = wanted.filter(({ payload, size }) => payload === null && size !== null)

@@ -7,7 +7,7 @@ import type { Congestion } from '../schedule/congestion.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import type { Scheduler } from '../schedule/scheduler.ts'
 import { createDeadlines, DeadlineError, type Deadlines } from './deadlines.ts'
-import { type Call, type CallContext, nextCall } from './next-call.ts'
+import { type PublishCall, type CallContext, nextCall } from './next-call.ts'
 import { type Outcome, outside, readOutcome } from './outcome.ts'
 import type { PublisherLink } from './publisher-link.ts'
 import { toEvent, toSignalEvent } from './relay-event.ts'
@@ -104,7 +104,7 @@ export class Sender {
   }
 
   async #call(
-    { events, destination }: Call,
+    { events, destination }: PublishCall,
     rows: readonly EventRow[],
     timedOut: string | undefined,
   ): Promise<Outcome> {

@@ -4,7 +4,7 @@ export interface ReadPlanOptions {
 }
 
 /** What the keys in memory leave for more events. */
-export interface Memory {
+export interface QueueState {
   readonly isFull: boolean
   /** Most events at the publisher are in slow calls. */
   readonly isSlow: boolean
@@ -79,7 +79,7 @@ export class ReadPlan {
   }
 
   /** Whether to drop the events of the keys that keep memory full. They must not delay the events behind theirs. */
-  passesSlowKeys({ isFull, isSlow, allWait }: Memory, now: number): boolean {
+  passesSlowKeys({ isFull, isSlow, allWait }: QueueState, now: number): boolean {
     // Thousands of slow calls make a little room all the time.
     const waits = (isFull || (this.#isBacklog && isSlow)) && !allWait
     this.#fullSince = waits ? Math.min(this.#fullSince, now) : Infinity

@@ -1,5 +1,5 @@
 import { compareIds, idAfter, slotOf } from '../../contract/lane.ts'
-import { type Arrival, isAhead, type Polled, type PolledSlots } from '../../storage/relay/poll.ts'
+import { type PolledEvent, isAhead, type Polled, type PolledSlots } from '../../storage/relay/poll.ts'
 import { advance, lateRanges, type Position, samePosition, unreadFrom } from './position.ts'
 
 /** Slots with the same position. Usually there is one group, and a second one for recently gained slots. */
@@ -11,7 +11,7 @@ interface Group {
 /** The part of a poll's answer that still applies. */
 export interface Accepted {
   /** In the order of ids, so that each key is in order. */
-  readonly arrivals: readonly Arrival[]
+  readonly arrivals: readonly PolledEvent[]
   /** A page was cut, so there may be more to read now. */
   readonly truncated: boolean
   /** Slots with too many late events. Their position has passed those, so their keys must be searched. */

@@ -3,7 +3,7 @@ import type { Key, Reason } from './key.ts'
 import type { Places } from './places.ts'
 
 /** Where the search for evicted keys continues. */
-export interface Search {
+export interface SlotSearch {
   readonly slot: number
   readonly from: string
 }
@@ -24,7 +24,7 @@ export interface Evicted {
   /** Whether a search has begun, or could begin. */
   isDue(now: number): boolean
   /** Begins or continues a search, if one is due. */
-  next(now: number): Search | undefined
+  next(now: number): SlotSearch | undefined
   /** The search has come to this lane, or to the end of its slot. */
   searched(to: string | undefined): void
   clear(slot: number): void
@@ -43,7 +43,7 @@ export function createEvicted(places: Pick<Places, 'parked' | 'stuck'>, limit: n
   /** The slots of each reason, oldest first, with the time at which each is searched at the latest. */
   const slotsOf = new Map<Reason | 'unread', Map<number, number>>()
   const incomplete = new Set<number>()
-  let search: Search | undefined
+  let search: SlotSearch | undefined
 
   const isFullFor = (reason: Reason | 'unread'): boolean =>
     reason !== 'unread' && slotsOf.has(reason) && places.parked.has(reason) && places.stuck >= limit / 2

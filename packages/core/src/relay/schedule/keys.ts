@@ -2,7 +2,7 @@ import { compareIds, slotOf } from '../../contract/lane.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { Waits } from '../../storage/relay/event-waits.ts'
 import type { FirstEvent } from '../../storage/relay/first-events.ts'
-import { type Arrival, isAhead } from '../../storage/relay/poll.ts'
+import { type PolledEvent, isAhead } from '../../storage/relay/poll.ts'
 import type { KeyPage } from '../../storage/relay/read-keys.ts'
 import { erasedError } from '../../storage/erased.ts'
 import type { Limits } from '../limits.ts'
@@ -52,7 +52,7 @@ export interface Keys {
   /** State of events whose attempts are not counted. */
   uncounted(): (UnknownTries & { readonly lane: string; readonly nextAt: number | undefined })[]
   /** A poll returned an event. True when it is new or changed. */
-  arrived(arrival: Arrival, now: number): boolean
+  arrived(arrival: PolledEvent, now: number): boolean
   /** A sweep or a search returned the first event of a key. */
   swept(event: Omit<FirstEvent, 'topic'>): void
   /** Keys to read now. They stay due until `read`. */
@@ -216,7 +216,7 @@ export function createKeys({ limits, epochOf, routeOf, onDue, onUnstored }: Keys
     else become(key, { is: 'waiting', route }, key.source)
   }
 
-  function arrivedAtNewKey(arrival: Arrival, now: number): void {
+  function arrivedAtNewKey(arrival: PolledEvent, now: number): void {
     const { lane, row, scan, waitsMs, pausedTopic } = arrival
     const slot = slotOf(lane)
     const isIncomplete = evicted.hasIn(slot)
@@ -242,7 +242,7 @@ export function createKeys({ limits, epochOf, routeOf, onDue, onUnstored }: Keys
     become(key, idle, scan === 'ahead' ? toRead : polled)
   }
 
-  function arrivedAt(key: Key, { row, scan, waitsMs }: Arrival, now: number): boolean {
+  function arrivedAt(key: Key, { row, scan, waitsMs }: PolledEvent, now: number): boolean {
     const { turn, source, queue } = key
     if (isAhead(scan)) return false
     if (scan === 'late' && compareIds(row.id, queue[0]?.id ?? row.id) <= 0) own(key).checkedAt = -Infinity

@@ -30,7 +30,7 @@ const burst = 0.1
 const turnMs = 1000
 
 /** Events that a relay has paid for in advance, and may send at `at`. */
-interface Turn {
+interface Booking {
   readonly at: number
   readonly intervalMs: number
   events: number
@@ -44,7 +44,7 @@ interface Turn {
  */
 export function createRateLimits({ budget, slots, now }: RateLimitsOptions): RateLimits {
   const { paidAt } = budget
-  const turns = new Map<string, Turn>()
+  const turns = new Map<string, Booking>()
   /** The names without room, and when they have some. */
   const full = new Map<string, number>()
 
@@ -56,7 +56,7 @@ export function createRateLimits({ budget, slots, now }: RateLimitsOptions): Rat
   }
 
   /** A turn counts only while another relay has paid behind it. Otherwise this relay gets its payment back. */
-  function turnOf(name: string): Turn | undefined {
+  function turnOf(name: string): Booking | undefined {
     const turn = turns.get(name)
     if (turn === undefined) return undefined
     if (paidAt.get(name) === turn.at) paidAt.set(name, turn.at - turn.events * turn.intervalMs)

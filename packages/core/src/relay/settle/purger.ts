@@ -5,7 +5,7 @@ import {
   defaultRetainMs,
   type RelayRetention,
   type Rule,
-  type Scope,
+  type PurgeScope,
   scopesOf,
   type Wish,
   wishesOf,
@@ -103,7 +103,7 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
   }
 
   /** Resolves with whether there is more to do. */
-  async function step(scope: Scope, cursor: string | undefined): Promise<boolean> {
+  async function step(scope: PurgeScope, cursor: string | undefined): Promise<boolean> {
     const key = scopeKey(scope)
     const scan = scans.get(key) ?? { after: cursor, hasSkipped: false }
     const { deleted, skipped, kept, reached, finished } = readPurge(

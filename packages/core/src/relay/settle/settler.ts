@@ -29,7 +29,7 @@ export interface Settlement extends Pick<Decision, 'entries'> {
   left: number
 }
 
-interface Part extends Queued {
+interface SettlementPart extends Queued {
   readonly of: Settlement
 }
 
@@ -69,7 +69,7 @@ const refusedPauseMs = 2000
  */
 export class Settler {
   readonly #options: SettlerOptions
-  readonly #queue: SettleQueue<Part>
+  readonly #queue: SettleQueue<SettlementPart>
   readonly #sql: Record<'any' | 'acknowledged', Record<Acknowledged, ReturnType<typeof settleStatement>>>
   readonly #pace = createPace()
   readonly #idleWaiters = new Set<() => void>()
@@ -115,7 +115,7 @@ export class Settler {
     })
   }
 
-  #add(part: Part): void {
+  #add(part: SettlementPart): void {
     this.#queue.add(part)
     if (!this.#isActive) void this.#work()
     else if (this.#waitMs() === 0) this.#pace.wake()
@@ -139,7 +139,7 @@ export class Settler {
     this.#notifyIdle()
   }
 
-  async #write(parts: readonly Part[]): Promise<void> {
+  async #write(parts: readonly SettlementPart[]): Promise<void> {
     const { session, group, lease, acknowledged, stopped } = this.#options
     const entries = parts.flatMap((part) => part.entries)
     const slots = new Map(
@@ -168,7 +168,7 @@ export class Settler {
   }
 
   /** The statement is refused because of one row. It is halved until that row is alone. */
-  async #findRefused(parts: readonly Part[], cause: unknown): Promise<void> {
+  async #findRefused(parts: readonly SettlementPart[], cause: unknown): Promise<void> {
     const [part] = parts
     const [entry] = part?.entries ?? []
     if (part === undefined || entry === undefined) return
@@ -196,7 +196,7 @@ export class Settler {
     this.#postpone(part, refusedPauseMs)
   }
 
-  #apply(parts: readonly Part[], settled: Settled, durationMs: number): void {
+  #apply(parts: readonly SettlementPart[], settled: Settled, durationMs: number): void {
     let failed = 0
     for (const part of parts) {
       const { of: settlement, entries } = part
@@ -226,7 +226,7 @@ export class Settler {
     }
   }
 
-  #postpone(part: Part, ms: number): void {
+  #postpone(part: SettlementPart, ms: number): void {
     this.#postponed += 1
     void sleep(ms, this.#options.stopped).then((hasWaited) => {
       this.#postponed -= 1

@@ -39,7 +39,7 @@ export interface PollParameters {
 }
 
 /** An event that a poll returned. */
-export interface Arrival extends Waits {
+export interface PolledEvent extends Waits {
   readonly group: number
   /** `overflow` says that the group has more late events than a poll can sort. */
   readonly scan: 'new' | 'late' | 'ahead' | 'newest' | 'overflow'
@@ -48,7 +48,7 @@ export interface Arrival extends Waits {
 }
 
 /** Whether an event is not a part of the page, and may lie behind it. */
-export const isAhead = (scan: Arrival['scan']): boolean => scan === 'ahead' || scan === 'newest'
+export const isAhead = (scan: PolledEvent['scan']): boolean => scan === 'ahead' || scan === 'newest'
 
 export interface Polled {
   readonly snapshot: string
@@ -68,7 +68,7 @@ export interface Polled {
   readonly pausedTopics: readonly string[] | null
   /** For each group the first id behind the rows that `new` may pass; null when the table ends before. */
   readonly beyond: readonly (string | null)[]
-  readonly arrivals: readonly Arrival[]
+  readonly arrivals: readonly PolledEvent[]
   /** When the relay received the answer, by its own clock. */
   readonly readAt: number
 }
@@ -222,13 +222,13 @@ type About = Omit<Polled, 'arrivals' | 'nextDueMs' | 'readAt'> & { readonly next
 
 export function readPolled(rows: readonly Row[], readAt = 0): Polled {
   let about: About | undefined
-  const arrivals: Arrival[] = []
+  const arrivals: PolledEvent[] = []
   for (const row of rows) {
     const event = readEventRow(row, 5, readAt)
     if (event === undefined) about = JSON.parse(row[0] as string) as About
     else {
       const { waitsMs, pausedTopic } = readWaits(row[4], event)
-      const scan = row[2] as Arrival['scan']
+      const scan = row[2] as PolledEvent['scan']
       arrivals.push({ group: Number(row[1]) - 1, scan, lane: row[3] as string, waitsMs, pausedTopic, row: event })
     }
   }

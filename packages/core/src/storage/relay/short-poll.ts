@@ -4,7 +4,15 @@ import { counterWithoutPauses } from '../changes.ts'
 import { type Names, statementName } from '../names.ts'
 import { nextDueSql } from './due.ts'
 import { eventRowColumns, readEventRow } from './event-row.ts'
-import { type Arrival, inSlotsSql, lastIdSql, opaqueSql, type Polled, type PollParameters, slotBits } from './poll.ts'
+import {
+  type PolledEvent,
+  inSlotsSql,
+  lastIdSql,
+  opaqueSql,
+  type Polled,
+  type PollParameters,
+  slotBits,
+} from './poll.ts'
 import { serverSql } from './server-name.ts'
 
 /** Most events of one answer. A literal in the text, so that it caps the planner's estimate. */
@@ -15,7 +23,7 @@ export type LastPoll = Pick<Polled, 'changes' | 'sequence'>
 
 /** Whether a short poll could have given this answer. Only then is the next one worth trying. */
 export function isOrdinary({ changes, arrivals }: Polled): boolean {
-  const isPlain = ({ scan, waitsMs }: Arrival): boolean => scan === 'new' && waitsMs === null
+  const isPlain = ({ scan, waitsMs }: PolledEvent): boolean => scan === 'new' && waitsMs === null
   return counterWithoutPauses(changes) !== undefined && arrivals.length < maxPage && arrivals.every(isPlain)
 }
 
@@ -82,7 +90,7 @@ left join (select * from ${events} unread where (unread.id, 0) >= ((select $3::b
 export function readShortPoll(rows: readonly Row[], last: LastPoll, page: number, readAt: number): Polled | undefined {
   const [counter, ordering, snapshot, server, lastId, nextDueMs, isUnusual] = (rows[0] ?? []) as (string | null)[]
   if (isUnusual !== null || counter !== counterWithoutPauses(last.changes)) return undefined
-  const arrivals: Arrival[] = []
+  const arrivals: PolledEvent[] = []
   for (const row of rows) {
     const event = readEventRow(row, 9, readAt)
     if (row[8] === 't') return undefined
