@@ -65,8 +65,8 @@ export const failures: readonly Mutant[] = [
     promise: 'P4',
     breaks: 'After a few failures a key waits for days.',
     file: core('relay/settle/backoff.ts'),
-    text: "maxMs: capMs",
-    becomes: "maxMs: Infinity",
+    text: 'maxMs: capMs',
+    becomes: 'maxMs: Infinity',
     test: at('relay/backoff.unit.test.ts', 'doubles from the base to the cap'),
   },
   {

@@ -76,7 +76,8 @@ export function serveDatabase(
         outbox.searched(found.has(outbox.names))
       }
     } catch (cause) {
-      for (const outbox of outboxes) outbox.unreachable(cause)
+      // A stop ends the search in flight, which says nothing about the database.
+      if (!stopped.signal.aborted) for (const outbox of outboxes) outbox.unreachable(cause)
       throw cause
     }
   }

@@ -1,8 +1,10 @@
 import { startPostgres } from '@inorder/harness'
 import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import type { SqlConnection } from '../../src/contract/sql-client.ts'
 import { findOutboxes } from '../../src/many/find-outboxes.ts'
 import { consumerSql } from '../support/consumer-fixture.ts'
+import { gate } from '../support/gate.ts'
 import { manyFixture } from '../support/many-fixture.ts'
 
 const idle = { idleMs: 50 }
@@ -101,4 +103,29 @@ describe('a frozen server', () => {
     await fixture.when(() => fixture.delivered.includes('after'))
     await fixture.when(() => relays.health().unavailable.length === 0)
   })
+})
+
+it('a stop during the search for work reports no outbox as not served', async () => {
+  await using fixture = await manyFixture()
+  await fixture.create('idle')
+  const client = fromPg(fixture.pool)
+  let searches = 0
+  const searching = gate()
+  async function connect(): Promise<SqlConnection> {
+    const connection = await client.connect()
+    return {
+      ...connection,
+      run(statement) {
+        const isAsleep =
+          statement.name?.includes('work') === true && ++searches > 1 && !('idle' in relays.health().relays)
+        if (!isAsleep) return connection.run(statement)
+        searching.open()
+        return new Promise(() => undefined)
+      },
+    }
+  }
+  const relays = await fixture.serve({ outboxes: [{ client: { ...client, connect }, schema: 'idle' }], ...idle })
+  await searching.opened
+  await relays.stop()
+  expect(fixture.changes).toEqual([])
 })
