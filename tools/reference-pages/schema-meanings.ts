@@ -37,7 +37,7 @@ export const tableMeanings: Readonly<
       version: 'Its version of Inorder.',
       started_at: 'When it started.',
       expires_at: 'When its lease ends, by the database clock. The relay renews it every third of `leaseMs`.',
-      renewals: 'How often it renewed its lease.',
+      renewals: 'How often it renewed its lease. 0 again while it waits for slow calls in a stop.',
       state: 'What it reported with its last heartbeat: attempts, publisher, unavailable destinations.',
     },
   },

@@ -48,7 +48,7 @@ export async function requireSchema(
   if (isBehind((await session.run(sequencePlaceStatement(names, 'events'))).rows) !== true) return
   throw new OutboxError(
     'SCHEMA_CHANGED',
-    `The sequence of ${names.table('events')} is behind the table, so new events would overtake pending ones. Batch the statements that \`inorder doctor\` prints.`,
+    `The sequence of ${names.table('events')} is behind the table, so new events would overtake pending ones. Run the statements that \`inorder doctor\` prints.`,
   )
 }
 
@@ -76,7 +76,7 @@ function refuseRemoteRows(names: Names, rows: readonly Row[]): void {
 
 function refuseState({ schema }: Names, state: SchemaState | undefined, use: 'outbox' | 'inbox'): void {
   const owner = use === 'inbox' ? 'consumer' : 'outbox'
-  const remedy = `Batch ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
+  const remedy = `Run ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
   if (state === undefined) {
     throw new OutboxError('SCHEMA_MISSING', `There is no ${use} in schema "${schema}" of this database. ${remedy}`)
   }

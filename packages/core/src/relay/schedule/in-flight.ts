@@ -33,7 +33,7 @@ export interface Batch {
  * Events that were handed to the publisher and have no stored outcome, and the room for more.
  *
  * `maxInFlight` limits the events at the publisher. Answered events whose outcome is being stored have their own limit,
- * so publishing and storing batch in parallel. After a crash both kinds are published again.
+ * so publishing and storing run in parallel. After a crash both kinds are published again.
  *
  * Slow destinations cannot take all events or bytes:
  * - A destination gets half of what the others leave. Alone, it gets all events up to `maxInFlightPerDestination`.
