@@ -35,7 +35,7 @@ module.exports = {
       comment: 'Every other module depends on the contract, so the contract depends on none.',
       severity: 'error',
       from: { path: `${core}contract/` },
-      to: { pathNot: `${core}contract/` },
+      to: { pathNot: [`${core}contract/`, '^timers/promises$'] },
     },
     {
       name: 'storage-imports-the-contract-only',
@@ -204,7 +204,7 @@ module.exports = {
       from: { pathNot: '^packages/core/' },
       to: {
         path: core,
-        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/redact)\\.ts$`,
+        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/(redact|adapter))\\.ts$`,
       },
     },
     {

@@ -103,13 +103,13 @@ export class Engine {
 
   /** Resolves when nothing is due, when the signal aborts, or with `endDrains`. */
   untilIdle(signal: AbortSignal | undefined): Promise<void> {
+    if (signal?.aborted === true) return Promise.resolve()
     return new Promise((resolve) => {
       const done = (): void => {
         this.#drains.delete(done)
         signal?.removeEventListener('abort', done)
         resolve()
       }
-      if (signal?.aborted === true) return done()
       this.#drains.add(done)
       signal?.addEventListener('abort', done)
       this.#timer.expectMore()

@@ -145,7 +145,7 @@ export class Suspects {
 
   /** Resolves with whether the slot is still owned. The entry is committed then. */
   async #write(entry: SuspectEntry): Promise<boolean> {
-    const { entries, owned } = (this.#next ??= { entries: new Map(), owned: this.#flush() })
+    const { entries, owned } = (this.#next ??= { entries: new Map<number, SuspectEntry>(), owned: this.#flush() })
     // The cleared event and the next one of the same slot are one entry: a row is updated once.
     const { cleared } = entries.get(entry.slot) ?? {}
     entries.set(entry.slot, cleared === undefined ? entry : { cleared, ...entry })

@@ -154,7 +154,8 @@ export class Settler {
           toStatement({ group, owner: lease.relay, slots: [...slots.values()], entries }),
         )
         this.#report(undefined)
-        return this.#apply(parts, readSettled(rows), performance.now() - started)
+        this.#apply(parts, readSettled(rows), performance.now() - started)
+        return
       } catch (cause) {
         if (kind === 'acknowledged' && sqlFault(cause) === 'locked') {
           this.#cautiousUntil = performance.now() + cautiousMs
