@@ -47,7 +47,7 @@ test('the map and the import rules agree inside core', () => {
   const rows = rowsBelow('Inside core')
   const modules = rows.map(({ name }) => name)
   // A single file of a module, for importers that may not use the rest of it.
-  const files = rows.flatMap((row) => row.mayImport).filter((name) => name.includes('/'))
+  const files = new Set(rows.flatMap((row) => row.mayImport).filter((name) => name.includes('/')))
   for (const { name, mayImport: mapped } of rows) {
     const others = [...modules.filter((other) => other !== name), ...files]
     const allowed = others.filter((other) => mayImport(forbidden, inCore(name), inCore(other)))

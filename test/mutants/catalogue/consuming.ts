@@ -61,7 +61,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     name: 'batch-lost-in-an-outage',
     breaks: 'A batch is acknowledged although the database was away.',
     file: core('consumer/receiving.ts'),
-    text: 'await pause(retryPauseMs(faults++), signal)',
+    text: 'await sleep(retryPauseMs(faults++), signal)',
     becomes: 'return',
     test: receiving('keeps a batch while the database is away, and spends no attempt'),
   },

@@ -68,7 +68,8 @@ describe('an idle relay does not keep reading', () => {
     await fixture.polling({ sweepIntervalMs: 10, pollMaxMs: 20, topics: ['orders'] })
     await using _writer = await openTransaction(fixture, sql)
     await fixture.polled()
-    await expect.poll(() => fixture.read.polls.at(-1)).toBeLessThan(100)
+    // Up to 1,000 rows are cheaper to pass than to skip, and the last jump may come just before the last rows.
+    await expect.poll(() => fixture.read.polls.at(-1)).toBeLessThan(1100)
     await fixture.enqueue({ payload: 'next' })
     expect(await fixture.deliveries(1)).toEqual(['next'])
   })
