@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import { cp, readdir, readFile, rm } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { dirname, join, relative } from 'node:path'
 import type { JsonTestResults } from 'vitest/reporters'
 import { latestRelease } from '../chaos/released-core.ts'
 import { exceptedIn } from './exceptions.ts'
@@ -9,12 +9,25 @@ import { copyRelease, root } from './release-copy.ts'
 // Runs the tests of the latest release against today's sources: those of its `npm test` that use a server. Its unit tests
 // call inner functions, which may change. Arguments go to vitest.
 
+/** Inner files of core that those tests import, and that are elsewhere today. Empty this list after a release. */
+const moved = {
+  'relay/slot-groups.ts': "export * from './read/slot-groups.ts'",
+  'relay/slots/relay-state.ts': "export * from '../relay-state.ts'",
+  'relay/sessions/session.ts': `import { Session } from '../../connection/session.ts'
+export const createSession = (client, options) => new Session({ client, ...options })`,
+}
+
 await using release = await copyRelease(latestRelease)
 const { folder } = release
 for (const name of await readdir(join(folder, 'packages'))) {
   await rm(join(folder, 'packages', name, 'src'), { recursive: true })
   for (const part of ['src', 'package.json'])
     await cp(join(root, 'packages', name, part), join(folder, 'packages', name, part), { recursive: true })
+}
+for (const [file, text] of Object.entries(moved)) {
+  const path = join(folder, 'packages/core/src', file)
+  await mkdir(dirname(path), { recursive: true })
+  await writeFile(path, text)
 }
 
 console.log(`Running the tests of ${latestRelease} against today's sources …`)
