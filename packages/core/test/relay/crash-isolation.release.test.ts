@@ -161,6 +161,8 @@ describe('the crash count of a slot', () => {
           fixture.signals.indexOf(signal) > fixture.signals.indexOf(lost),
       )
       fixture.signals.length = 0
+      // Before the stop, which would reset it.
+      expect(await crashes(fixture)).toEqual([0])
       await relay.stop()
     }
     expect(await crashes(fixture)).toEqual([0])

@@ -286,7 +286,10 @@ export class Reader {
   async #sweep(): Promise<void> {
     const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
     const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
-    if (swept === undefined) return
+    if (swept === undefined) {
+      this.#sweeps.skipped(performance.now())
+      return
+    }
     this.#sweeps.swept(swept, swept.slots, performance.now())
     if (swept.lastId !== null) this.#lastId = { isEstimate: true, id: swept.lastId }
   }

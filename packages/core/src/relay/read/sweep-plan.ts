@@ -51,6 +51,11 @@ export class SweepPlan {
     if (this.#due !== undefined) this.#due.from = dueFrom(nextDueMs, now)
   }
 
+  /** The relay had no slots, or another server has answered. */
+  skipped(now: number): void {
+    this.#at = now + this.#intervalMs
+  }
+
   swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, now: number): void {
     const allowed = freeEntries + entriesOfAnEvent * this.#found
     this.#found = 0
