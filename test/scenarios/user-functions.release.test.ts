@@ -378,7 +378,8 @@ describe('the functions in the API reports', () => {
     .join('\n')
     .matchAll(/^ +(?:readonly )?(\w+)\??(?:\(|: .*(?:=>|\b(?:Serialize|Parse|Handler|Made)\b))/gm)
   const names = [...new Set([...members].map(([, name = '']) => name))].filter(
-    (name) => !['send', 'sizeOf', 'passed'].includes(name),
+    // An adapter gives these to `coalesce` and `keepConnected`. No application does.
+    (name) => !['send', 'sizeOf', 'passed', 'open', 'end', 'onOpen', 'isWanted', 'closing'].includes(name),
   )
 
   const rows = [ofAnEvent, ofEnqueue, unwaited, awaitedOnes].flatMap(Object.keys).map((row) => row.split(' ')[1])
