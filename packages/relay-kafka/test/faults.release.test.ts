@@ -2,7 +2,7 @@ import { cpSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { exampleEvent as event } from '@inorder/conformance'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { available, type KafkaServer, startKafka, startProxy, type TcpProxy } from '@inorder/harness'
+import { available, type KafkaServer, startKafka, startProxy, type TcpProxy, until } from '@inorder/harness'
 import kafkajs from 'kafkajs'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { clientName, kafkaPublisher, type KafkaPublisherOptions } from './clients.ts'
@@ -193,7 +193,9 @@ describe.skipIf(!available('kafka'))('kafkaPublisher', () => {
     await publisher.close()
     expect(tap.openSockets()).toBe(0)
     expect(tap.produced()).toBe(tries)
-    expect(timers()).toBeLessThanOrEqual(timersBefore)
+    // kafkajs cannot cancel its short pause between two lookups. It must end without another connection or request.
+    await until(() => expect(timers()).toBeLessThanOrEqual(timersBefore), { timeoutMs: 1000 })
+    expect([tap.openSockets(), tap.produced()]).toEqual([0, tries])
   })
 
   test('ends at its deadline when a topic lookup gets no answer, and then uses a new connection', async () => {
