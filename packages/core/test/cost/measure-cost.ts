@@ -14,7 +14,8 @@ export interface Cost {
  * on a busy machine. The tests of plans limit what one poll costs.
  */
 const notMeasured = 'pg_stat_(activity|user_tables|statements)'
-const leftOut = { 'with polls': notMeasured, 'without polls': `${notMeasured}|read_before` }
+const [fullPoll, shortPoll] = ['read_before', '^select about\\.']
+const leftOut = { 'with polls': notMeasured, 'without polls': `${notMeasured}|${fullPoll}|${shortPoll}` }
 
 /**
  * The cost of `work` for the server, per event. The server needs pg_stat_statements, and nothing else may write.
