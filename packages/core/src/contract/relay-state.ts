@@ -36,6 +36,8 @@ export interface RelayState {
   readonly eventsInFlight: number
   /** Keys that wait until a call ends, not for an outage or `maxPerSecond`. Absent from older relays. */
   readonly keysWithoutPlace?: number
+  /** A relay of `relayMany` whose outbox is not busy takes only slots with events, so others may have no owner. */
+  readonly takesSlotsOnDemand?: true
   /** Only for the relay of a consumer. */
   readonly receiver?: ReceiverState
   /** Only for the relay of a consumer. Absent from older replicas. */

@@ -11,6 +11,8 @@ export interface OutboxActivity {
   readonly phase: 'asleep' | 'starting' | 'awake' | 'stopping'
   /** Whether a relay may have something to do. True until a search has found nothing. */
   readonly hasWork: boolean
+  /** Its relay has only the slots that had events, so it does not see all new ones. */
+  readonly isSparse: boolean
   /** When its relay last published or started. */
   readonly activeAt: number
   /** A relay that could not start is started again at this time. */
@@ -18,8 +20,12 @@ export interface OutboxActivity {
 }
 
 /** Whether the search for work includes an outbox. A busy relay needs no search. */
-export function isSearched({ phase, hasWork, activeAt }: OutboxActivity, now: number, idleMs: number): boolean {
-  return phase === 'asleep' ? !hasWork : phase === 'awake' && now >= activeAt + idleMs
+export function isSearched(
+  { phase, hasWork, isSparse, activeAt }: OutboxActivity,
+  now: number,
+  idleMs: number,
+): boolean {
+  return phase === 'asleep' ? !hasWork : phase === 'awake' && (isSparse || now >= activeAt + idleMs)
 }
 
 export function decide(activity: OutboxActivity, now: number, idleMs: number): 'start' | 'stop' | undefined {

@@ -44,7 +44,7 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
   readonly refreshMs?: number
   /**
    * How long the relay of an outbox runs after its last event, in ms. Default 10,000, minimum 0. A shorter time costs more
-   * starts, each of some twenty statements.
+   * starts, each of some thirty statements.
    */
   readonly idleMs?: number
   /** Whether the outboxes share `maxPerSecond`, or each has the whole limit. Default `shared`. */

@@ -22,7 +22,7 @@ import {
 } from './many-options.ts'
 import { restartPauseMs } from './decide.ts'
 import { serveDatabase, type ServedDatabase } from './served-database.ts'
-import { createServedOutbox, type ServedOutbox } from './served-outbox.ts'
+import { ServedOutbox } from './served-outbox.ts'
 
 /** Relays for many outboxes. */
 export interface ManyRelays extends AsyncDisposable {
@@ -109,7 +109,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     const database = databases.get(pool) ?? serveDatabase(client, relaySettings, settings.idleMs)
     databases.set(pool, database)
     const names = namesOf(schema)
-    const outbox = createServedOutbox({
+    const outbox = new ServedOutbox({
       name,
       names,
       client,
@@ -200,7 +200,9 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
     health() {
       const now = performance.now()
       const all = [...served.values()].map(({ outbox }) => outbox)
-      const running = all.filter(({ phase }) => phase !== 'asleep').map((each) => [each.name, each.health()] as const)
+      const running = all
+        .filter(({ phase }) => phase !== 'asleep')
+        .map((each) => [each.name, each.relay.health()] as const)
       return {
         state,
         live: running.every(([, { live }]) => live),

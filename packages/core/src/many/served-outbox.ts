@@ -1,125 +1,98 @@
 import type { Lender } from '../connection/pool.ts'
 import type { RelaySignal } from '../contract/signals.ts'
-import type { SqlConnector } from '../contract/sql-client.ts'
-import type { RelaySettings } from '../options.ts'
-import { createRelay, type Log, type RateBudget, type RelayHealth } from '../relay/index.ts'
+import { createRelay, Demand, type RateBudget, type Relay, type RelayParts } from '../relay/index.ts'
 import type { Names } from '../storage/names.ts'
 import { type OutboxActivity, restartPauseMs } from './decide.ts'
 
-/** An outbox of the list, with a relay that runs only while it has something to do. */
-export interface ServedOutbox extends OutboxActivity {
+export interface ServedOutboxOptions extends Pick<RelayParts, 'client' | 'names' | 'settings' | 'log' | 'limits'> {
   readonly name: string
-  readonly names: Names
-  /** Why it is not served, and since when. */
-  readonly fault: { readonly cause: unknown; readonly at: number } | undefined
-  health(): RelayHealth
-  /** Another process committed an event. */
-  wake(): void
-  /** The result of a search that included this outbox. */
-  searched(hasWork: boolean): void
-  /** The database could not be searched, or a table of this outbox stays locked. */
-  unreachable(cause: unknown): void
-  /** Starts its relay, and never rejects. A relay that can't start is started again later. */
-  start(): Promise<void>
-  stop(graceMs?: number): Promise<void>
-}
-
-export interface ServedOutboxOptions {
-  readonly name: string
-  readonly names: Names
-  readonly client: SqlConnector
   readonly pool: Lender
-  readonly settings: RelaySettings
   readonly budget: RateBudget
-  readonly log: Log
   /** Called when the outbox can no longer be served, and when it can be again. */
   readonly onFault: (fault: { readonly cause: unknown } | undefined) => void
 }
 
-export function createServedOutbox(options: ServedOutboxOptions): ServedOutbox {
-  const { name, names, client, pool, settings, budget, log, onFault } = options
-  const relay = createRelay({
-    client,
-    names,
-    settings,
-    log,
-    onRunning: () => undefined,
-    observe,
-    listed: { name, budget, pool },
-  })
-  let phase: OutboxActivity['phase'] = 'asleep'
-  let hasWork = true
-  let activeAt = 0
-  let retryAt = 0
-  let failures = 0
-  let fault: ServedOutbox['fault']
+/** An outbox of the list, with a relay that runs only while it has something to do. */
+export class ServedOutbox implements OutboxActivity {
+  readonly name: string
+  readonly names: Names
+  readonly relay: Relay
+  readonly #demand = new Demand()
+  readonly #onFault: ServedOutboxOptions['onFault']
+  phase: OutboxActivity['phase'] = 'asleep'
+  hasWork = true
+  activeAt = 0
+  retryAt = 0
+  /** Why it is not served, and since when. */
+  fault: { readonly cause: unknown; readonly at: number } | undefined
+  #failures = 0
 
-  function report(next: { readonly cause: unknown } | undefined): void {
-    const was = fault
-    fault = next === undefined ? undefined : { cause: next.cause, at: was?.at ?? performance.now() }
-    if ((was === undefined) !== (next === undefined)) onFault(next)
+  constructor({ name, pool, budget, onFault, ...parts }: ServedOutboxOptions) {
+    this.name = name
+    this.names = parts.names
+    this.#onFault = onFault
+    const listed = { name, budget, pool, demand: this.#demand }
+    this.relay = createRelay({ ...parts, listed, observe: (signal) => this.#observe(signal) })
   }
 
-  function observe(signal: RelaySignal): void {
-    if (signal.kind === 'database') {
-      const { ok, cause } = relay.health().database
-      report(ok ? undefined : { cause })
-    } else if (signal.kind === 'published' || (signal.kind === 'found' && signal.lanes > 0)) {
-      activeAt = performance.now()
-      hasWork = true
+  get isSparse(): boolean {
+    return this.#demand.isSparse
+  }
+
+  /** Another process committed an event. */
+  wake(): void {
+    this.hasWork = true
+  }
+
+  /** The result of a search that included this outbox. */
+  searched(found: boolean): void {
+    // A wake-up may have arrived during the search.
+    this.hasWork = found || (this.phase === 'asleep' && this.hasWork)
+    if (found && this.isSparse) this.relay.wake()
+    if (this.phase === 'asleep' && this.#failures === 0) this.#report(undefined)
+  }
+
+  /** The database could not be searched, or a table of this outbox stays locked. */
+  unreachable(cause: unknown): void {
+    if (this.phase === 'asleep') this.#report({ cause })
+  }
+
+  /** Starts its relay, and never rejects. A relay that can't start is started again later. */
+  async start(): Promise<void> {
+    this.phase = 'starting'
+    this.#demand.begin()
+    try {
+      await this.relay.start()
+      this.#failures = this.retryAt = 0
+      this.activeAt = performance.now()
+      this.phase = 'awake'
+      this.#report(undefined)
+    } catch (cause) {
+      this.retryAt = performance.now() + restartPauseMs(this.#failures++)
+      this.phase = 'asleep'
+      this.#report({ cause })
     }
   }
 
-  return {
-    name,
-    names,
-    get phase() {
-      return phase
-    },
-    get hasWork() {
-      return hasWork
-    },
-    get activeAt() {
-      return activeAt
-    },
-    get retryAt() {
-      return retryAt
-    },
-    get fault() {
-      return fault
-    },
-    health: () => relay.health(),
-    wake() {
-      hasWork = true
-    },
-    searched(found) {
-      // A wake-up may have arrived during the search.
-      hasWork = found || (phase === 'asleep' && hasWork)
-      if (phase === 'asleep' && failures === 0) report(undefined)
-    },
-    unreachable(cause) {
-      if (phase === 'asleep') report({ cause })
-    },
-    async start() {
-      phase = 'starting'
-      try {
-        await relay.start()
-        failures = 0
-        retryAt = 0
-        activeAt = performance.now()
-        phase = 'awake'
-        report(undefined)
-      } catch (cause) {
-        retryAt = performance.now() + restartPauseMs(failures)
-        failures += 1
-        phase = 'asleep'
-        report({ cause })
-      }
-    },
-    async stop(graceMs) {
-      phase = 'stopping'
-      await relay.stop(graceMs === undefined ? {} : { graceMs })
-      phase = 'asleep'
-    },
+  async stop(graceMs?: number): Promise<void> {
+    this.phase = 'stopping'
+    await this.relay.stop(graceMs === undefined ? {} : { graceMs })
+    this.phase = 'asleep'
+  }
+
+  #report(next: { readonly cause: unknown } | undefined): void {
+    const was = this.fault
+    this.fault = next === undefined ? undefined : { cause: next.cause, at: was?.at ?? performance.now() }
+    if ((was === undefined) !== (next === undefined)) this.#onFault(next)
+  }
+
+  #observe(signal: RelaySignal): void {
+    if (signal.kind === 'database') {
+      const { ok, cause } = this.relay.health().database
+      this.#report(ok ? undefined : { cause })
+    } else if (signal.kind === 'published' || (signal.kind === 'found' && signal.lanes > 0)) {
+      this.activeAt = performance.now()
+      this.hasWork = true
+    }
   }
 }

@@ -91,9 +91,11 @@ export class Engine {
 
   /** Events were committed in these slots, or in any. */
   announce(named: WakeUp['slots']): void {
-    const { reader, slots } = this.stages
+    const { reader, slots, lease } = this.stages
     const own = reader.ordersByKey ? named?.filter((slot) => slots.epoch(slot) !== undefined) : undefined
     if (own?.length !== 0) this.#timer.announced(own)
+    const isAllOwn = own !== undefined && own.length === named?.length
+    if (!isAllOwn && this.#options.demand?.note() === true) lease.hurry()
   }
 
   wake(): void {

@@ -10,6 +10,7 @@ import type { Names } from '../storage/names.ts'
 import type { WakeUp } from '../storage/wake.ts'
 import { relayChannel } from './diagnostics.ts'
 import { Engine, leftToStop } from './engine.ts'
+import type { Demand } from './lease/demand.ts'
 import { type Limits, usualLimits } from './limits.ts'
 import { Log } from './log.ts'
 import { countsOf, type RelayCounts } from './relay-counts.ts'
@@ -52,7 +53,7 @@ export interface RelayParts {
   readonly names: Names
   readonly settings: RelaySettings
   /** Called when the relay starts and stops. While it runs, its outbox passes the slots of new events to `announce`. */
-  readonly onRunning: (running: boolean, announce: (slots: WakeUp['slots']) => void) => void
+  readonly onRunning?: (running: boolean, announce: (slots: WakeUp['slots']) => void) => void
   /** The name in the wake-ups of that outbox. */
   readonly sender?: string
   /** Receives every signal before `onSignal` does. It must not throw. */
@@ -60,8 +61,13 @@ export interface RelayParts {
   readonly limits?: Limits
   /** One that it shares with other parts of the process. */
   readonly log?: Log
-  /** In `relayMany`: the name of its outbox, and the rate limit and connections that it shares with the others. */
-  readonly listed?: { readonly name: string; readonly budget: RateBudget; readonly pool: Lender }
+  /** In `relayMany`: the name of its outbox, the rate limit and connections that it shares with the others, and its need for slots. */
+  readonly listed?: {
+    readonly name: string
+    readonly budget: RateBudget
+    readonly pool: Lender
+    readonly demand: Demand
+  }
   /** In a consumer, whose schema is an inbox. */
   readonly replica?: Replica
 }
@@ -121,14 +127,14 @@ export function createRelay(parts: RelayParts): Relay {
     if (state !== 'new' && state !== 'stopped')
       throw new OutboxError('RELAY_STATE', `Cannot start a relay that is ${state}. Stop it first.`)
     state = 'starting'
-    onRunning(true, announce)
+    onRunning?.(true, announce)
     starting = startNow(sessions)
     try {
       await starting
     } catch (error) {
       state = 'stopped'
       engine = undefined
-      onRunning(false, announce)
+      onRunning?.(false, announce)
       throw error
     } finally {
       starting = undefined
@@ -138,8 +144,8 @@ export function createRelay(parts: RelayParts): Relay {
   async function startNow(sessions: number): Promise<void> {
     if (listed === undefined) requireSessions(client, sessions)
     databaseErrors.clear()
-    const { name: outbox = names.schema, pool } = listed ?? {}
-    engine = new Engine({ client, pool, names, outbox, settings, budget, limits, replica, sender, emit })
+    const { name: outbox = names.schema, pool, demand } = listed ?? {}
+    engine = new Engine({ client, pool, demand, names, outbox, settings, budget, limits, replica, sender, emit })
     await engine.join()
     state = 'running'
     engine.run()
@@ -155,7 +161,7 @@ export function createRelay(parts: RelayParts): Relay {
     const current = running()
     if (current === undefined) return
     state = 'stopping'
-    onRunning(false, announce)
+    onRunning?.(false, announce)
     await current.stop(Math.max(0, graceEndsAt - performance.now()))
     state = 'stopped'
     lastId = current.stages.lease.relay

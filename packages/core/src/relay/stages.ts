@@ -9,6 +9,7 @@ import type { Names } from '../storage/names.ts'
 import type { OtherReplica } from '../storage/relay/slots.ts'
 import type { WakeUp } from '../storage/wake.ts'
 import { samplerChannel } from './diagnostics.ts'
+import type { Demand } from './lease/demand.ts'
 import { Isolation, Suspects } from './lease/isolation.ts'
 import { Lease } from './lease/lease.ts'
 import { createSlotTable, type SlotTable } from './lease/slot-table.ts'
@@ -43,8 +44,9 @@ export interface Replica {
 
 export interface StageOptions {
   readonly client: SqlConnector
-  /** That of `relayMany`. */
+  /** Those of `relayMany`. */
   readonly pool: Lender | undefined
+  readonly demand: Demand | undefined
   readonly names: Names
   /** The name that its publisher sees. */
   readonly outbox: string
@@ -119,6 +121,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     ...common,
     session: sessions.lease,
     slots,
+    demand: options.demand,
     link,
     purger,
     inFlight: scheduler.inFlight,
@@ -154,7 +157,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
 
 /** What a heartbeat stores. The outage of a destination that no event waits for ends here, because no probe ever would end it. */
 function stateOf(
-  { names, settings, budget, emit }: StageOptions,
+  { names, settings, budget, demand, emit }: StageOptions,
   scheduler: Scheduler,
   link: PublisherLink,
 ): RelayState {
@@ -169,5 +172,5 @@ function stateOf(
   const { publisher } = settings
   const { lines } = keys.places
   const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
-  return relayState(parts, now)
+  return { ...relayState(parts, now), ...(demand?.isSparse === true && { takesSlotsOnDemand: true }) }
 }

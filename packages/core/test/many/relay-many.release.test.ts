@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import type { ListedOutbox } from '../../src/many/many-options.ts'
 import { createOutbox } from '../../src/outbox.ts'
+import { overview } from '../../src/watch.ts'
 import { manyFixture } from '../support/many-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 
@@ -110,6 +111,35 @@ describe('an idle outbox', () => {
     await using outbox = createOutbox({ client: fromPg(fixture.pool), schema: 'a' })
     await outbox.transaction(fixture.pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key: null, payload: 1 }))
     await fixture.when(() => fixture.delivered.includes('1'))
+  })
+
+  it.each([
+    ['a wake-up', { pollMaxMs: 3_600_000 }],
+    ['the search', { listen: false }],
+  ])('takes only the slots that %s shows events in, and its share once it is busy', async (_, options) => {
+    await using fixture = await manyFixture()
+    await fixture.create('a')
+    await using outbox = createOutbox({ client: fromPg(fixture.pool), schema: 'a' })
+    const write = (keys: number[]): Promise<unknown> =>
+      outbox.transaction(fixture.pool, (tx) =>
+        outbox.enqueue(
+          tx,
+          keys.map((key) => ({ topic: 'orders', key: String(key), payload: key })),
+        ),
+      )
+    const taken = async (): Promise<unknown> =>
+      (await fixture.pool.query('select from a.slots where epoch > 0')).rowCount
+    await write([1])
+    // No heartbeat comes by itself, and the relay does not stop.
+    await fixture.serve({ outboxes: fixture.listed('a'), leaseMs: 3_600_000, idleMs: 3_600_000, ...options })
+    await fixture.when(() => fixture.delivered.length === 1)
+    await write([2])
+    await fixture.when(() => fixture.delivered.length === 2)
+    expect(await taken()).toBe(2)
+    expect((await overview({ client: fromPg(fixture.pool), schema: 'a' })).verdict.problems).toEqual([])
+    await write(Array.from({ length: 40 }, (_key, key) => key))
+    await fixture.when(() => fixture.delivered.length === 42)
+    expect(await taken()).toBe(256)
   })
 
   it('publishes a scheduled event when it is due', async () => {

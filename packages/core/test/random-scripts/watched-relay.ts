@@ -101,7 +101,6 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     client: aroundStatements({ maxSessions: setup.connections, connect }, run),
     names,
     settings: readRelayOptions({ ...setup.options, publisher, onSignal }),
-    onRunning: () => undefined,
     limits: { ...usualLimits, ...setup.limits, onReached: (limit) => model.count(limit) },
   })
 

@@ -119,7 +119,6 @@ export async function outboxFixture(
         names: namesOf(schema),
         settings,
         limits: { ...usualLimits, ...limits },
-        onRunning: () => undefined,
       })
       await started.start()
       return started

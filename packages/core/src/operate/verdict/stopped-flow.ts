@@ -120,7 +120,7 @@ function betweenOwners({ nowMs, relays, counted, terms: { relay } }: VerdictFact
   for (const group of groupsOf(relays)) {
     const members = relays.filter((each) => each.group === group)
     const free = slotCount - sum(members.map(({ slots }) => slots))
-    if (free <= 0) continue
+    if (free <= 0 || members.some(({ state }) => state.takesSlotsOnDemand)) continue
     const { dueMs, example } = longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(members, topic)))
     return {
       cause: 'between-owners',

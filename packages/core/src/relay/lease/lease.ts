@@ -15,9 +15,11 @@ import {
   readClaimed,
   readHeartbeat,
   releaseStatement,
+  waitingSlotsStatement,
 } from '../../storage/relay/slots.ts'
 import { notifyStatement } from '../../storage/wake.ts'
 import { findDeadRelays, type SeenProcesses } from './dead-relays.ts'
+import { type Demand, mostEvents } from './demand.ts'
 import { decideSlots } from './fair-share.ts'
 import { LeaseClock } from './lease-clock.ts'
 import { type Registration, registerRelay } from './register.ts'
@@ -26,6 +28,8 @@ import type { SlotTable } from './slot-table.ts'
 export interface LeaseOptions extends Registration {
   readonly session: Session
   readonly slots: SlotTable
+  /** Only in `relayMany`. */
+  readonly demand: Demand | undefined
   readonly link: { readonly isStuck: boolean }
   /** Whether an event of a slot is at the publisher, or its outcome being stored. */
   readonly inFlight: { hasIn(slot: number): boolean }
@@ -43,7 +47,7 @@ export interface LeaseOptions extends Registration {
  * Stage 1: keeps the lease of this relay and its share of the slots.
  *
  * registered: it has an id, and has not read its slots. Nothing may be published.
- * holding: heartbeats renew the lease, and take or give up slots.
+ * holding: heartbeats renew the lease, and take or give up slots. While its `Demand` is sparse, it takes only slots with events.
  * doubtful: no heartbeat was answered in time. Nothing may be published. The next one renews the lease, or registers a new id.
  * leaving: the relay stops. It takes no slot, and releases each one when nothing of it is in flight.
  * ended, abandoned: it sends no more heartbeats.
@@ -133,6 +137,10 @@ export class Lease {
     return this.#options.link.isStuck
   }
 
+  get #wantsShare(): boolean {
+    return !this.#isLeaving && this.#options.demand?.isSparse !== true
+  }
+
   /** A heartbeat and a release are several statements each. They run one at a time. */
   #inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.#last.then(work)
@@ -197,14 +205,14 @@ export class Lease {
     await this.#forgive(sent)
     await this.#releaseDrained()
     clock.endBeat(sent + answer.nextExpiryMs, performance.now())
-    const lacksSlots = kind === 'renewal' && !this.#isLeaving && answer.others.some((owned) => owned > slots.size + 1)
+    const lacksSlots = kind === 'renewal' && this.#wantsShare && answer.others.some((owned) => owned > slots.size + 1)
     if (lacksSlots && clock.wantsShare(performance.now())) await this.#announce()
   }
 
   /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only its handlers. */
   async #renew(kind: 'first' | 'renewal', sent: number): Promise<RowSet> {
     const { session, group, leaseMs } = this.#options
-    const renewal = kind === 'renewal' && !this.#isLeaving
+    const renewal = kind === 'renewal' && this.#wantsShare
     const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal }
     const send = (state: Partial<RelayState>): Promise<RowSet> =>
       session.runInProcess((id) => {
@@ -226,8 +234,9 @@ export class Lease {
     const { session, names, group, slots, inFlight, emit, onChange } = this.#options
     const { gained: found, lost } = slots.reconcile(answer.owned, sent)
     const shares = { ...answer, owned: slots.size - slots.draining }
-    const { claim, giveUp } = this.#isLeaving ? { claim: 0, giveUp: 0 } : decideSlots(shares)
-    const statement = claim > 0 ? claimStatement(names)(group, this.#relay, claim, this.#formerIds) : undefined
+    const only = this.#isLeaving ? [] : await this.#demandedSlots()
+    const { claim, giveUp } = only === undefined ? decideSlots(shares) : { claim: only.length, giveUp: 0 }
+    const statement = claim > 0 ? claimStatement(names)(group, this.#relay, claim, this.#formerIds, only) : undefined
     const claimed = statement === undefined ? [] : readClaimed((await session.run(statement)).rows)
     slots.gain(claimed, sent)
     this.#free = answer.free - claimed.length
@@ -236,6 +245,14 @@ export class Lease {
     if (givesUp) slots.drain(giveUp, performance.now(), (slot) => !inFlight.hasIn(slot))
     if (gained > 0 || givesUp) onChange()
     if (gained + lost > 0) emit({ kind: 'slots', owned: slots.size, gained, lost })
+  }
+
+  /** Undefined if it takes its share. */
+  async #demandedSlots(): Promise<number[] | undefined> {
+    const { session, names, slots, demand } = this.#options
+    if (demand?.isSparse !== true) return undefined
+    const { rows } = await session.run(waitingSlotsStatement(names, mostEvents + 1))
+    return demand.slotsFor(rows.map(([slot]) => Number(slot)))?.filter((slot) => slots.epoch(slot) === undefined)
   }
 
   async #forgive(now: number): Promise<void> {

@@ -120,20 +120,21 @@ type Suspicions = Readonly<Record<string, number>>
 /**
  * Takes free slots and raises their epochs.
  *
- * Parameters: $1 relay group, $2 relay, $3 slots to take at most, $4 earlier relay ids of this process. Locks: the slots that
- * it takes, skipping those that another relay is taking.
+ * Parameters: $1 relay group, $2 relay, $3 slots to take at most, $4 earlier relay ids of this process, $5 the only slots to
+ * take or null. Locks: the slots that it takes, skipping those that another relay is taking.
  *
  * If the owner never released a slot, this counts as a crash of the slot, and of the event that the owner was publishing.
  * It does not count if the owner was this process, which is alive and only lost its lease.
  */
 export function claimStatement(
   names: Names,
-): (group: string, relay: string, slots: number, before: readonly string[]) => Statement {
+): (group: string, relay: string, slots: number, before: readonly string[], only?: readonly number[]) => Statement {
   const relays = names.table('relays')
   const slots = names.table('slots')
   const text = `with free_slots as materialized (
   select s.slot, s.owner is not null and s.owner <> all($4::text[]) crashed from ${slots} s
-  where s.relay_group = $1 and (s.owner is null or not exists (select 1 from ${relays} r where r.id = s.owner and r.expires_at > clock_timestamp()))
+  where s.relay_group = $1 and ($5::int[] is null or s.slot = any($5::int[]))
+    and (s.owner is null or not exists (select 1 from ${relays} r where r.id = s.owner and r.expires_at > clock_timestamp()))
   order by s.slot limit $3 for update of s skip locked)
 update ${slots} s set owner = $2, epoch = s.epoch + 1, released_at = null, suspect = null, crashes = s.crashes + free_slots.crashed::int,
   suspicions = case when free_slots.crashed and s.suspect is not null
@@ -141,7 +142,7 @@ update ${slots} s set owner = $2, epoch = s.epoch + 1, released_at = null, suspe
 from free_slots where s.relay_group = $1 and s.slot = free_slots.slot
   and exists (select 1 from ${relays} r where r.id = $2 and r.expires_at > clock_timestamp())
 returning s.slot, s.epoch, s.crashes, s.suspicions`
-  return (group, relay, count, before) => ({ text, values: [group, relay, count, before] })
+  return (group, relay, count, before, only) => ({ text, values: [group, relay, count, before, only ?? null] })
 }
 
 export function readClaimed(rows: readonly Row[]): OwnedSlot[] {
@@ -151,6 +152,14 @@ export function readClaimed(rows: readonly Row[]): OwnedSlot[] {
     crashes: Number(crashes),
     suspicions: JSON.parse(suspicions as string) as Suspicions,
   }))
+}
+
+/** The slot of each pending or due event, at most `events` of each kind. Indexes: `arrival` and `waiting`. Locks: none. */
+export function waitingSlotsStatement(names: Names, events: number): Statement {
+  const from = `select (lane >> 56) + 128 from ${names.table('events')}`
+  const text = `(${from} pending where (status = 'pending') is true and (xid, id) > ('0', 0) order by xid, id limit ${String(events)})
+union all (${from} due where available_at <= (select clock_timestamp()) order by available_at, id limit ${String(events)})`
+  return { text, values: [] }
 }
 
 /**
