@@ -51,7 +51,7 @@ module.exports = {
       from: { path: `${core}migrations/` },
       to: {
         path: core,
-        pathNot: [`${core}(contract|connection|migrations)/`, `${core}storage/(names|schema-state)\\.ts$`],
+        pathNot: [`${core}(contract|connection|migrations)/`, `${core}storage/(names|schemas)\\.ts$`],
       },
     },
     ...useCases.map((useCase) => ({

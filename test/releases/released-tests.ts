@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import type { JsonTestResults } from 'vitest/reporters'
@@ -9,7 +10,10 @@ import { copyRelease, root } from './release-copy.ts'
 // Runs the tests of the latest release against today's sources: those of its `npm test` that use a server. Its unit tests
 // call inner functions, which may change. Arguments go to vitest.
 
-/** Inner files of core that those tests import, and that are elsewhere today. Empty this list after a release. */
+/**
+ * Inner files of core that those tests import, and that are in another folder today. Empty this list after a release. A file of
+ * `storage` that was merged with others of its folder needs no entry.
+ */
 const moved = {
   'relay/slot-groups.ts': "export * from './read/slot-groups.ts'",
   'relay/slots/relay-state.ts': "export * from '../relay-state.ts'",
@@ -19,10 +23,17 @@ export const createSession = (client, options) => new Session({ client, ...optio
 
 await using release = await copyRelease(latestRelease)
 const { folder } = release
+const storage = join(folder, 'packages/core/src/storage')
+const releasedFiles = await readdir(storage, { recursive: true })
 for (const name of await readdir(join(folder, 'packages'))) {
   await rm(join(folder, 'packages', name, 'src'), { recursive: true })
   for (const part of ['src', 'package.json'])
     await cp(join(root, 'packages', name, part), join(folder, 'packages', name, part), { recursive: true })
+}
+for (const file of releasedFiles.filter((name) => !existsSync(join(storage, name)))) {
+  const siblings = await readdir(join(root, 'packages/core/src/storage', dirname(file)))
+  const exports = siblings.filter((name) => name.endsWith('.ts')).map((name) => `export * from './${name}'`)
+  await writeFile(join(storage, file), exports.join('\n'))
 }
 for (const [file, text] of Object.entries(moved)) {
   const path = join(folder, 'packages/core/src', file)

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
+import { within as valueWithin } from '@inorder/core/adapter'
 import { exampleEvent } from './example-event.ts'
 import type { ConformanceSubject, Delivered, Restore } from './subject.ts'
 
@@ -122,16 +123,8 @@ export async function withFixture<T>(
 
 /** Resolves with the promise, or fails the case when it has not settled in time. */
 export async function within<T>(promise: Promise<T>, ms: number, what: string): Promise<T> {
-  const timer = new AbortController()
-  const late = delay(ms, undefined, { signal: timer.signal }).then(() =>
-    assert.fail(`Expected ${what} within ${String(ms)} ms, saw nothing`),
-  )
-  try {
-    return await Promise.race([promise, late])
-  } finally {
-    timer.abort()
-    late.catch(() => undefined)
-  }
+  return ((await valueWithin(promise, ms)) ?? assert.fail(`Expected ${what} within ${String(ms)} ms, saw nothing`))
+    .value
 }
 
 /** Fails with both values in the message. For two lists it shows the part after their common beginning. */

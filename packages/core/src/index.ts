@@ -98,7 +98,7 @@ export type {
 
 // Consuming
 export { createInbox, type Inbox, type InboxOptions, type InboxPurgeOptions, type Processed } from './consume/inbox.ts'
-export type { Claim } from './storage/consume/claim-event.ts'
+export type { Claim } from './storage/consume/processed-events.ts'
 
 // Operating
 export type { Operator, OperatorOptions } from './operate/operator.ts'
@@ -151,16 +151,15 @@ export type {
   PauseFacts,
 } from './storage/operate/event-facts.ts'
 export type { FailureGroup, FailureGroups } from './storage/operate/failure-groups.ts'
-export type { EventContent } from './storage/operate/event-content.ts'
+export type { EventContent } from './storage/operate/event-facts.ts'
 export type { ContentOptions, ContentReference } from './operate/explain-event.ts'
-export type { AuditFacts } from './storage/operate/list-audit.ts'
+export type { AuditFacts } from './storage/operate/audit.ts'
 export type { RelayFacts } from './storage/operate/list-relays.ts'
 export type { BlockedKey, BlockedKeys } from './storage/operate/stopped-lanes.ts'
 export type { PauseTarget } from './storage/operate/hold-lane.ts'
 export type * from './operate/old-names.ts'
 export type { DuplicateRisk } from './operate/consequence.ts'
-export type { LaterPublished } from './storage/operate/count-later-published.ts'
-export type { Released } from './storage/operate/count-released.ts'
+export type { LaterPublished, Released } from './storage/operate/consequences.ts'
 export { innermostCause } from './contract/innermost-cause.ts'
 
 // Writing an adapter
@@ -173,7 +172,7 @@ export {
   warnOfIgnored,
 } from './contract/client-options.ts'
 export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce.ts'
-export { type FirstAbort, firstAbort, orAbort } from './contract/first-abort.ts'
+export { type FirstAbort, firstAbort, orAbort } from './contract/waits.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
 export type { ReceivedMessage, Receiver, ReceiverContext } from './contract/receiver.ts'

@@ -25,6 +25,7 @@ import type { RelaySignal, SignalEvent } from './contract/signals.ts'
 import type { SqlClient } from './contract/sql-client.ts'
 import type { Serialize } from './contract/event.ts'
 import { syncFunctionOption } from './contract/user-functions.ts'
+import { longestTimerMs } from './contract/waits.ts'
 
 /** Options of an outbox. */
 export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
@@ -191,9 +192,7 @@ export interface RelayOptions {
 type OldName = 'findLimit' | 'maxRun' | 'maxRunBytes' | 'backoffBaseMs' | 'backoffCapMs'
 
 const mebibyte = 1024 * 1024
-/** The limit of a timer, 24.8 days: with a longer time it would fire immediately. */
-const longestMs = 2 ** 31 - 1
-const ms = (min: number): ReturnType<typeof numberOption> => numberOption({ min, max: longestMs, integer: false })
+const ms = (min: number): ReturnType<typeof numberOption> => numberOption({ min, max: longestTimerMs, integer: false })
 
 const outboxTable: OptionTable = {
   client: required(clientOption()),

@@ -35,7 +35,7 @@ export type { VerdictCause, VerdictProblem } from './operate/verdict/problem.ts'
 export type { Verdict } from './operate/verdict/verdict.ts'
 export { type LogEntry, logEntryOf } from './relay/log-entry.ts'
 export type { HistoryStep } from './storage/operate/count-history.ts'
-export type { ListedState } from './storage/operate/list-in-state.ts'
+export type { ListedState } from './storage/operate/list-events.ts'
 
 /** The outbox that is watched. */
 export interface WatchedOutbox {

@@ -1,4 +1,5 @@
 import { type EventSchemas, OutboxError, type RelayOptions } from '@inorder/core'
+import { within } from '@inorder/core/adapter'
 import {
   type DynamicModule,
   type FactoryProvider,
@@ -188,15 +189,8 @@ function withDeadline<Options>(
 ): (injected: readonly unknown[]) => Promise<Options> {
   checkFactoryOptions(owner, { useFactory, timeoutMs })
   return async (injected) => {
-    let timer: NodeJS.Timeout | undefined
-    const late = new Promise<never>((_resolve, reject) => {
-      const message = `${owner}: useFactory did not end within ${String(timeoutMs)} ms. Check what it waits for, or raise timeoutMs.`
-      timer = setTimeout(() => reject(new OutboxError('OPTIONS_INVALID', message)), timeoutMs)
-    })
-    try {
-      return await Promise.race([useFactory(...injected), late])
-    } finally {
-      clearTimeout(timer)
-    }
+    const answer = await within(useFactory(...injected), timeoutMs)
+    const late = `${owner}: useFactory did not end within ${String(timeoutMs)} ms. Check what it waits for, or raise timeoutMs.`
+    return answer === undefined ? refuse(late) : answer.value
   }
 }

@@ -10,6 +10,7 @@ import {
   required,
   textOption,
 } from '@inorder/core'
+import { longestTimerMs } from '@inorder/core/adapter'
 import type { Abstract } from '@nestjs/common'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */
@@ -51,7 +52,7 @@ const table: OptionTable = {
 const factoryTable: OptionTable = {
   useFactory: required(functionOption()),
   // A timer of Node.js fires immediately above this maximum.
-  timeoutMs: numberOption({ min: 1, max: 2 ** 31 - 1 }),
+  timeoutMs: numberOption({ min: 1, max: longestTimerMs }),
 }
 
 /** @throws OutboxError OPTIONS_INVALID */

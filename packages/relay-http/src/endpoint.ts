@@ -1,15 +1,7 @@
 import { createHash } from 'node:crypto'
 import { isIP } from 'node:net'
-import {
-  listOption,
-  nameOption,
-  objectOption,
-  optionProblems,
-  type OptionTable,
-  type Problem,
-  required,
-  urlProblem,
-} from '@inorder/core'
+import { type Problem, urlProblem } from '@inorder/core'
+import { listOption, nameOption, objectOption, optionProblems, type OptionTable, required } from '@inorder/core/adapter'
 import { type Admits, refusal } from './addresses.ts'
 
 /** Where an event is delivered, and what its signature is made with. */

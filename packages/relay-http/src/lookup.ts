@@ -1,5 +1,6 @@
 import { inspect, types } from 'node:util'
-import { type Failure, orAbort, type OutboxEvent, textOption } from '@inorder/core'
+import type { Failure, OutboxEvent } from '@inorder/core'
+import { orAbort, textOption } from '@inorder/core/adapter'
 import { redactForeign } from '@inorder/core/redact'
 import { endpointProblems, formerNameOf, type HttpEndpoint, type Target, targetOf } from './endpoint.ts'
 import type { Settings } from './options.ts'

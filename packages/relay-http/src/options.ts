@@ -1,4 +1,5 @@
 import type { SecureContextOptions } from 'node:tls'
+import type { OutboxEvent } from '@inorder/core'
 import {
   choiceOption,
   functionOption,
@@ -7,10 +8,9 @@ import {
   objectOption,
   optionProblems,
   type OptionTable,
-  type OutboxEvent,
   refuseProblems,
   required,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { type Admits, admitting } from './addresses.ts'
 import { endpointProblems, type HttpEndpoint } from './endpoint.ts'
 import type { HeaderChoice } from './record.ts'

@@ -1,13 +1,5 @@
-import {
-  type Failure,
-  firstAbort,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Receipt,
-  type Rejection,
-} from '@inorder/core'
-import { publishInOrder } from '@inorder/core/adapter'
+import type { Failure, OutboxEvent, Publisher, PublisherCapabilities, Receipt, Rejection } from '@inorder/core'
+import { firstAbort, publishInOrder } from '@inorder/core/adapter'
 import { admittedLookup } from './addresses.ts'
 import type { Target } from './endpoint.ts'
 import {

@@ -1,4 +1,4 @@
-import { coalesce, type Submit } from '@inorder/core'
+import { coalesce, type Submit } from '@inorder/core/adapter'
 
 type Work<Result> = () => Promise<Result>
 

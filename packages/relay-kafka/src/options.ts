@@ -1,19 +1,16 @@
+import { type ClientOptionRule, type OutboxEvent, type Problem, routing, syncFunctionOption } from '@inorder/core'
 import {
   choiceOption,
-  type ClientOptionRule,
   flagOption,
+  longestTimerMs,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
   type OptionTable,
-  type OutboxEvent,
-  type Problem,
   refuseProblems,
   required,
-  routing,
-  syncFunctionOption,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 
 const compressions = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
@@ -72,7 +69,6 @@ export interface PublisherOptions<Config> {
   readonly metadataMaxAgeMs?: number
 }
 
-const maxTimerMs = 2 ** 31 - 1
 const maxBytes = 64 * 1024 * 1024
 
 const table: OptionTable = {
@@ -92,9 +88,9 @@ const table: OptionTable = {
   compression: choiceOption(...compressions),
   idempotent: flagOption(),
   cloudEvents: cloudEventsOption(),
-  connectTimeoutMs: numberOption({ min: 1, max: maxTimerMs }),
-  requestTimeoutMs: numberOption({ min: 100, max: maxTimerMs }),
-  metadataMaxAgeMs: numberOption({ min: 1, max: maxTimerMs }),
+  connectTimeoutMs: numberOption({ min: 1, max: longestTimerMs }),
+  requestTimeoutMs: numberOption({ min: 100, max: longestTimerMs }),
+  metadataMaxAgeMs: numberOption({ min: 1, max: longestTimerMs }),
 }
 
 /** The options with their defaults. */

@@ -1,19 +1,15 @@
-import {
-  type Answering,
-  coalesce,
-  type Failure,
-  firstAbort,
-  type Health,
-  orAbort,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Receipt,
-  type Rejection,
-  type RunResult,
-  type Submit,
+import type {
+  Answering,
+  Failure,
+  Health,
+  OutboxEvent,
+  Publisher,
+  PublisherCapabilities,
+  Receipt,
+  Rejection,
+  RunResult,
 } from '@inorder/core'
-import { publishInOrder } from '@inorder/core/adapter'
+import { coalesce, firstAbort, orAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
 import type { Verdict } from './answers.ts'
 import { isTimeout, recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
 import { findingsOf, movedKeys, readTopic } from './findings.ts'

@@ -1,19 +1,19 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import type { Arrival, DestinationReader, Problem } from '@inorder/core'
 import {
-  type Arrival,
-  type DestinationReader,
+  backoff,
   listOption,
   nameOption,
   objectOption,
   optionProblems,
   type OptionTable,
   orAbort,
-  type Problem,
+  reasonOf,
   refuseProblems,
   required,
+  sleep,
   textOption,
-} from '@inorder/core'
-import { backoff, sleep } from '@inorder/core/adapter'
+} from '@inorder/core/adapter'
 import { type Access, connectProblem, saysNoTopic, topicProblem, verdictOf } from './failure.ts'
 import { decodeRecord, type RecordHeaders } from './record.ts'
 
@@ -157,7 +157,7 @@ function arrivalOf(topic: string, partition: number, record: ReadRecord): Arriva
   try {
     return { ...place, event: decodeRecord(record) }
   } catch (error) {
-    return { ...place, foreign: error instanceof Error ? error.message : String(error) }
+    return { ...place, foreign: reasonOf(error) }
   }
 }
 

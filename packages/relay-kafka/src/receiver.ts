@@ -1,3 +1,4 @@
+import type { Problem, Receiver } from '@inorder/core'
 import {
   listOption,
   nameOption,
@@ -5,12 +6,10 @@ import {
   objectOption,
   optionProblems,
   type OptionTable,
-  type Problem,
-  type Receiver,
   refuseProblems,
   required,
   textOption,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import type { Access } from './failure.ts'
 import { readTopic } from './findings.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { orAbort } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
 import type { KafkaMessage } from './record.ts'
 
 /** A producer and its connections, used until its first fault. */

@@ -1,4 +1,5 @@
-import { type Failure, orAbort } from '@inorder/core'
+import type { Failure } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
 import { saysNoTopic, topicFailure } from './failure.ts'
 import type { GrownTopic } from './findings.ts'
 import type { Sessions } from './sessions.ts'

@@ -1,14 +1,5 @@
-import {
-  checkOptions,
-  choiceOption,
-  functionOption,
-  notify,
-  numberOption,
-  type OutboxEvent,
-  required,
-  syncResult,
-  warnOnce,
-} from '@inorder/core'
+import { notify, type OutboxEvent, syncResult, warnOnce } from '@inorder/core'
+import { checkOptions, choiceOption, functionOption, numberOption, orAbort, required } from '@inorder/core/adapter'
 import type { Delivery, Match } from './delivery.ts'
 import { type Fault, type FaultList, faultList } from './faults.ts'
 import { type MessageLog, messageLog } from './message-log.ts'
@@ -196,18 +187,12 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
     countTo: (destination) => counts.get(destination) ?? 0,
     async until(predicate, { signal }) {
       signal.throwIfAborted()
-      const { promise, resolve, reject } = deferred()
-      const waiter: Waiter = { predicate, resolve, reject }
-      const giveUp = (): void => reject(signal.reason)
-      signal.addEventListener('abort', giveUp, { once: true })
-      waiters.add(waiter)
-      settle(waiter)
-      try {
-        await promise
-      } finally {
-        waiters.delete(waiter)
-        signal.removeEventListener('abort', giveUp)
-      }
+      let waiter: Waiter | undefined
+      const met = new Promise<void>((resolve, reject) => {
+        waiters.add((waiter = { predicate, resolve, reject }))
+        settle(waiter)
+      })
+      await orAbort(met, signal).finally(() => waiter && waiters.delete(waiter))
     },
     untilReceived: (consumer, given) => broker.until(() => log?.isReceivedBy(consumer) === true, given),
     addForeign(destination, body) {
@@ -287,14 +272,4 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
     },
   }
   return broker
-}
-
-function deferred(): { promise: Promise<void>; resolve: () => void; reject: (reason: unknown) => void } {
-  let resolve = (): void => undefined
-  let reject: (reason: unknown) => void = () => undefined
-  const promise = new Promise<void>((yes, no) => {
-    resolve = yes
-    reject = no
-  })
-  return { promise, resolve, reject }
 }

@@ -1,10 +1,9 @@
-import { numberOption, type OptionRule, syncFunctionOption, textOption } from '@inorder/core'
+import { syncFunctionOption } from '@inorder/core'
+import { longestTimerMs, numberOption, type OptionRule, textOption } from '@inorder/core/adapter'
 
-// The largest delay of a Node timer.
-const maxTimerMs = 2 ** 31 - 1
 const matchNames: ReadonlySet<string> = new Set(['key', 'topic', 'eventId'])
 
-export const milliseconds: OptionRule = numberOption({ min: 0, max: maxTimerMs, integer: false })
+export const milliseconds: OptionRule = numberOption({ min: 0, max: longestTimerMs, integer: false })
 export const destinationName: OptionRule = textOption({ maxBytes: 4096 })
 export const times: OptionRule = numberOption({ min: 1, infinite: true })
 

@@ -1,8 +1,5 @@
-import { setTimeout as delay } from 'node:timers/promises'
 import {
-  checkOptions,
   type Failure,
-  numberOption,
   type OutboxEvent,
   type Publisher,
   type PublisherCapabilities,
@@ -11,9 +8,9 @@ import {
   routing,
   type RunResult,
   syncFunctionOption,
-  textOption,
   warnOnce,
 } from '@inorder/core'
+import { checkOptions, numberOption, orAbort, sleep, textOption } from '@inorder/core/adapter'
 import { inside, type MemoryBroker } from './broker.ts'
 
 export interface MemoryPublisherOptions {
@@ -217,18 +214,11 @@ function unknown(acknowledged: number, cause: unknown): RunResult {
 /** Waits. Returns whether the time passed before the signal aborted. Uses no turn of the event loop for 0. */
 async function pause(ms: number, stop: AbortSignal): Promise<boolean> {
   if (stop.aborted || ms === 0) return !stop.aborted
-  return delay(ms, true, { signal: stop }).catch(() => false)
+  return sleep(ms, stop)
 }
 
 /** Returns whether the promise resolved before the signal aborted. */
 async function before(stop: AbortSignal, promise: Promise<void>): Promise<boolean> {
-  if (stop.aborted) return false
-  let giveUp = (): void => undefined
-  const aborted = new Promise<boolean>((resolve) => {
-    giveUp = () => resolve(false)
-    stop.addEventListener('abort', giveUp, { once: true })
-  })
-  const outcome = await Promise.race([promise.then(() => true), aborted])
-  stop.removeEventListener('abort', giveUp)
-  return outcome && !stop.aborted
+  await orAbort(promise, stop).catch(() => undefined)
+  return !stop.aborted
 }

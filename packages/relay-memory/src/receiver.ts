@@ -1,4 +1,5 @@
-import { checkOptions, listOption, OutboxError, type Receiver } from '@inorder/core'
+import { OutboxError, type Receiver } from '@inorder/core'
+import { checkOptions, listOption } from '@inorder/core/adapter'
 import { inside, type MemoryBroker } from './broker.ts'
 import type { Group } from './message-log.ts'
 import { destinationName } from './options.ts'

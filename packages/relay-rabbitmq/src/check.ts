@@ -1,6 +1,7 @@
 import type { Finding } from '@inorder/core'
+import { orAbort, reasonOf } from '@inorder/core/adapter'
 import { heartbeatOf } from './client-options.ts'
-import { addressOf, withSignals } from './connection.ts'
+import { addressOf } from './connection.ts'
 import type { Settings } from './options.ts'
 import type { Session } from './session.ts'
 
@@ -50,7 +51,7 @@ async function findInServer(session: Session, settings: Settings, used: readonly
   ]
   for (const { look, what, fix } of looks) {
     try {
-      await withSignals(look(), [late])
+      await orAbort(look(), late)
     } catch (cause) {
       if (late.aborted)
         return [
@@ -59,7 +60,7 @@ async function findInServer(session: Session, settings: Settings, used: readonly
             'Check the load and the log of the server',
           ),
         ]
-      findings.push(error(`${what}: ${cause instanceof Error ? cause.message : String(cause)}`, fix))
+      findings.push(error(`${what}: ${reasonOf(cause)}`, fix))
     }
   }
   for (const [where, { message }] of session.denials)

@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net'
-import { orAbort } from '@inorder/core'
+import { orAbort, reasonOf } from '@inorder/core/adapter'
 import { type ChannelModel, connect, type Options } from 'amqplib'
 import { addressNow, passwordOf, socketOptions } from './client-options.ts'
 
@@ -48,7 +48,7 @@ export async function atFirstServer<T>(
     } catch (error) {
       for (const signal of signals) signal.throwIfAborted()
       cause = error
-      problems.push(`${addressOf(url)}: ${error === late.reason ? `not usable within ${shareMs} ms` : textOf(error)}`)
+      problems.push(`${addressOf(url)}: ${error === late.reason ? `not usable within ${shareMs} ms` : reasonOf(error)}`)
     }
   }
   throw new Error(`No connection to RabbitMQ at ${problems.join('; ')}`, { cause })
@@ -71,14 +71,16 @@ async function connectTo(
   settings: ConnectionSettings,
   signals: readonly AbortSignal[],
 ): Promise<ChannelModel> {
+  const opening = (async () => connect(url, socketOptions(url, settings)))()
   try {
-    return await withSignals(connect(url, socketOptions(url, settings)), signals, discard)
+    return await orAbort(opening, ...signals)
   } catch (error) {
+    opening.then(discard, noop)
     for (const signal of signals) signal.throwIfAborted()
     const what = /CERT|UNABLE_TO_VERIFY/.test(String((error as { code?: unknown }).code))
       ? 'The certificate is not trusted: give its authority in socket.ca'
       : 'Check the option url (address, virtual host, user, password, amqp or amqps) and TLS in the option socket'
-    throw new Error(`${textOf(error)}. ${what}`, { cause: error })
+    throw new Error(`${reasonOf(error)}. ${what}`, { cause: error })
   }
 }
 
@@ -99,26 +101,6 @@ export function discard(model: ChannelModel, reason: Error = new Error('The conn
   model.on('error', noop)
   const { stream } = model.connection as { stream?: { destroy(error: Error): void } }
   stream?.destroy(reason)
-}
-
-/** The result of `work`, or the reason of the first signal that aborts. A later result is discarded. */
-export async function withSignals<T>(
-  work: Promise<T>,
-  signals: readonly AbortSignal[],
-  throwAway: (value: T) => void = noop,
-): Promise<T> {
-  try {
-    return await orAbort(work, ...signals)
-  } catch (error) {
-    work.then(throwAway, noop)
-    throw error
-  }
-}
-
-/** An address with several IP addresses fails with an error for each, and no message of its own. */
-export function textOf(error: unknown): string {
-  if (error instanceof AggregateError) return error.errors.map(textOf).join(', ')
-  return error instanceof Error ? error.message : String(error)
 }
 
 export function noop(): void {}

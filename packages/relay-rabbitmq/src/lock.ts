@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
+import { orAbort } from '@inorder/core/adapter'
 import type { ChannelModel } from 'amqplib'
 import { heartbeatOf } from './client-options.ts'
-import { type ConnectionSettings, noop, withSignals } from './connection.ts'
+import { type ConnectionSettings, noop } from './connection.ts'
 
 const accessRefused = 403
 const resourceLocked = 405
@@ -55,9 +56,9 @@ export function createLock({ name: publisher, urls }: ConnectionSettings): Lock 
 }
 
 async function declare(model: ChannelModel, name: string, signals: readonly AbortSignal[]): Promise<void> {
-  const channel = await withSignals(model.createChannel(), signals)
+  const channel = await orAbort(model.createChannel(), ...signals)
   channel.on('error', noop)
-  await withSignals(channel.assertQueue(name, { exclusive: true, durable: false, autoDelete: true }), signals)
+  await orAbort(channel.assertQueue(name, { exclusive: true, durable: false, autoDelete: true }), ...signals)
 }
 
 function denied(name: string, cause: unknown): Error {

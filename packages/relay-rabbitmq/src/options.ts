@@ -1,23 +1,26 @@
 import {
+  type OutboxEvent,
+  type Problem,
+  routing,
+  syncFunctionOption,
+  warnOfIgnored,
+  withoutPromise,
+} from '@inorder/core'
+import {
   choiceOption,
   flagOption,
   listOption,
+  longestTimerMs,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
   type OptionRule,
   type OptionTable,
-  type OutboxEvent,
-  type Problem,
   refuseProblems,
   required,
-  routing,
-  syncFunctionOption,
   textOption,
-  warnOfIgnored,
-  withoutPromise,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import type { Options } from 'amqplib'
 import { ignoredOf } from './client-options.ts'
@@ -94,7 +97,6 @@ export interface RabbitMqReaderOptions {
   readonly remove?: boolean
 }
 
-const maxTimerMs = 2 ** 31 - 1
 const mebibyte = 1024 * 1024
 export const connectTimeoutMs = 5000
 
@@ -102,7 +104,7 @@ export const connectTimeoutMs = 5000
 export const address: OptionRule = required({ check: () => undefined })
 
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
-export const duration: OptionRule = numberOption({ min: 1, max: maxTimerMs })
+export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs })
 
 const table: OptionTable = {
   url: address,

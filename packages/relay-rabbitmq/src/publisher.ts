@@ -1,15 +1,14 @@
 import { setMaxListeners } from 'node:events'
-import {
-  type Failure,
-  type Health,
-  orAbort,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Rejection,
-  type RunResult,
+import type {
+  Failure,
+  Health,
+  OutboxEvent,
+  Publisher,
+  PublisherCapabilities,
+  Rejection,
+  RunResult,
 } from '@inorder/core'
-import { keepConnected, publishInOrder } from '@inorder/core/adapter'
+import { keepConnected, orAbort, publishInOrder } from '@inorder/core/adapter'
 import { inspect, notConnected } from './check.ts'
 import type { Outgoing } from './confirms.ts'
 import { exchangeFailure, failureOf, isCertain } from './failure.ts'

@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Arrival, DestinationReader } from '@inorder/core'
+import { orAbort, reasonOf } from '@inorder/core/adapter'
 import type { ConsumeMessage } from 'amqplib'
-import { addressOf, discard, noop, withSignals } from './connection.ts'
+import { addressOf, discard, noop } from './connection.ts'
 import { type RabbitMqReaderOptions, type ReaderSettings, readerSettingsOf } from './options.ts'
 import { ask, openReading, type Reading } from './reading.ts'
 import { decodeMessage } from './record.ts'
@@ -126,7 +127,7 @@ async function takePage(session: Reading, queue: string, wanted: number): Promis
   const { consumerTag } = (await ask(session, consuming)) as { consumerTag: string }
   for (let quiet = 0; page.length < wanted; ) {
     const before = page.length
-    await withSignals(full, [signal, ended, AbortSignal.timeout(idleMs)]).catch((error: unknown) => {
+    await orAbort(full, signal, ended, AbortSignal.timeout(idleMs)).catch((error: unknown) => {
       if ((error as Error).name !== 'TimeoutError') throw error
     })
     await ask(session, channel.checkQueue(queue))
@@ -144,7 +145,7 @@ function arrivalOf(message: ConsumeMessage, destination: string, position: strin
   try {
     return { destination, position, event: decodeMessage(message) }
   } catch (error) {
-    return { destination, position, foreign: error instanceof Error ? error.message : String(error) }
+    return { destination, position, foreign: reasonOf(error) }
   }
 }
 
@@ -158,12 +159,12 @@ async function putBack({ model, channel }: Reading, { remove, connectTimeoutMs }
     await channel.close()
     await model.close()
   }
-  await withSignals(end(), [AbortSignal.timeout(connectTimeoutMs)])
+  await orAbort(end(), AbortSignal.timeout(connectTimeoutMs))
 }
 
 function unreadable(settings: ReaderSettings, signal: AbortSignal, queue: string, cause: unknown): Error {
   if (signal.aborted) return signal.reason as Error
   const where = settings.urls.map(addressOf).join(', ')
-  const why = cause instanceof Error ? cause.message : String(cause)
+  const why = reasonOf(cause)
   return new Error(`The queue ${queue} at ${where} cannot be read: ${why}`, { cause })
 }

@@ -1,5 +1,6 @@
+import { orAbort } from '@inorder/core/adapter'
 import type { Channel, ChannelModel } from 'amqplib'
-import { atFirstServer, type ConnectionSettings, withSignals } from './connection.ts'
+import { atFirstServer, type ConnectionSettings } from './connection.ts'
 
 /** A channel to read from. `ended` aborts with it or with its connection, with the reason. */
 export interface Reading {
@@ -17,7 +18,7 @@ export async function openReading(settings: ConnectionSettings, signal: AbortSig
     const end = (error: unknown): void => over.abort(reason ?? error ?? new Error('RabbitMQ closed the connection'))
     model.on('error', remember)
     model.on('close', end)
-    const channel = await withSignals(model.createChannel(), signals)
+    const channel = await orAbort(model.createChannel(), ...signals)
     channel.on('error', remember)
     channel.on('close', end)
     return { model, channel, ended: over.signal, signal }
@@ -27,7 +28,7 @@ export async function openReading(settings: ConnectionSettings, signal: AbortSig
 /** The answer to a request, or the reason why the channel ended. */
 export async function ask<T>({ signal, ended }: Reading, request: PromiseLike<T>): Promise<T> {
   try {
-    return await withSignals(Promise.resolve(request), [signal, ended])
+    return await orAbort(Promise.resolve(request), signal, ended)
   } catch (error) {
     throw ended.aborted ? ended.reason : error
   }

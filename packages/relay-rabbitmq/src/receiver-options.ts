@@ -1,3 +1,4 @@
+import { warnOfIgnored } from '@inorder/core'
 import {
   flagOption,
   listOption,
@@ -8,8 +9,7 @@ import {
   refuseProblems,
   required,
   textOption,
-  warnOfIgnored,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { heartbeatOf, ignoredOf } from './client-options.ts'
 import type { ConnectionSettings } from './connection.ts'
 import {

@@ -2,8 +2,8 @@ import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promi
 import { isDeepStrictEqual } from 'node:util'
 import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
 import type { Message } from 'amqplib'
-import { withDeadline } from '@inorder/core/adapter'
-import { addressOf, discard, noop, textOf, withSignals } from './connection.ts'
+import { orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
+import { addressOf, discard, noop } from './connection.ts'
 import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
 import { ask, openReading, type Reading } from './reading.ts'
@@ -60,11 +60,11 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     } catch (cause) {
       if (signal.aborted || cause instanceof OutboxError) throw cause
       const from = `the queue ${options.queue} at ${settings.urls.map(addressOf).join(', ')}`
-      throw new Error(`Receiving from ${from}: ${textOf(cause)}`, { cause })
+      throw new Error(`Receiving from ${from}: ${reasonOf(cause)}`, { cause })
     } finally {
       // The channel first, because the end of the connection can overtake its acknowledgements.
       const closing = (ended.aborted ? Promise.resolve() : channel.close()).then(() => model.close())
-      await withSignals(closing, [AbortSignal.timeout(closeMs)]).catch(noop)
+      await orAbort(closing, AbortSignal.timeout(closeMs)).catch(noop)
       discard(model)
     }
   }
@@ -129,7 +129,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
             if (reading.signal.aborted || reading.ended.aborted) throw error
             const what = `The receiver cannot bind the queue ${options.queue} to the exchange ${binding.exchange}`
             const fix = 'If the exchange was deleted, create it, and replay the events of that time from the outbox.'
-            notice?.(`${what}: ${textOf(error)}.`, fix)
+            notice?.(`${what}: ${reasonOf(error)}.`, fix)
           })
     }
   }
@@ -138,7 +138,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     const { channel } = reading
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()
-    const until = <T>(work: Promise<T>): Promise<T> => ask(reading, withSignals(work, [cancelled.signal]))
+    const until = <T>(work: Promise<T>): Promise<T> => ask(reading, orAbort(work, cancelled.signal))
     let wake = noop
     await inTime(reading, channel.prefetch(prefetch))
     for (const { name: queue } of queues) {

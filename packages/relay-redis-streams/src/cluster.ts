@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events'
-import { reconnectPauseMs, sleep } from '@inorder/core/adapter'
+import { firstAbort, reconnectPauseMs, sleep } from '@inorder/core/adapter'
 import { type Address, nameOf, reachable } from './connection.ts'
 import { createNode, type Node } from './node.ts'
 import type { Settings } from './options.ts'
 import { createLifetime, type Servers } from './servers.ts'
-import { destroy, openConnection } from './session.ts'
+import { destroy, noop, openConnection } from './session.ts'
 import { slotCount, slotOf } from './slot.ts'
 
 type At = Required<Address>
@@ -132,15 +132,9 @@ export function clusterServers(settings: Settings, seeds: readonly At[]): Server
  * Allows as many listeners on a signal as there are nodes: from 11 on Node would warn of a leak of the caller's signal.
  */
 async function withFollower<T>(signal: AbortSignal, work: (follower: AbortSignal) => Promise<T>): Promise<T> {
-  const follower = new AbortController()
+  const follower = firstAbort([signal])
   setMaxListeners(0, follower.signal)
-  const follow = (): void => follower.abort(signal.reason)
-  signal.addEventListener('abort', follow, { once: true })
-  try {
-    return await work(follower.signal)
-  } finally {
-    signal.removeEventListener('abort', follow)
-  }
+  return work(follower.signal).finally(() => follower.release())
 }
 
 /** Asks one node at a time, until one answers that can see the cluster. */
@@ -206,5 +200,3 @@ function addressOf(settings: Asking, host: string | null, port: number, asked: A
   const known = host === null || host === '' || host === '?' ? asked.host : host
   return reachable(settings.where, { host: known, port })
 }
-
-function noop(): void {}

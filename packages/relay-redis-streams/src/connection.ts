@@ -3,10 +3,10 @@ import {
   type ClientOptionRule,
   type ClientOptionTable,
   credentialsError,
-  type OptionRule,
   type Problem,
   sortClientOptions,
 } from '@inorder/core'
+import type { OptionRule } from '@inorder/core/adapter'
 import { Redis, type RedisOptions } from 'ioredis'
 
 /** A server's address. */

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { orAbort, type ReceivedMessage, type ReceiverContext } from '@inorder/core'
+import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
 import type { Link } from './link.ts'
 import { decodeEntry } from './record.ts'
 import { type Answer, type Request, take } from './take.ts'

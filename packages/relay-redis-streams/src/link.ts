@@ -1,9 +1,9 @@
-import { orAbort } from '@inorder/core'
+import { longestTimerMs, orAbort, reasonOf } from '@inorder/core/adapter'
 import { ReplyError } from 'ioredis'
 import { findSlots, redirectOf } from './cluster.ts'
 import { type Address, describe } from './connection.ts'
 import type { ReceiverSettings } from './receiver-options.ts'
-import { destroy, messageOf, openConnection } from './session.ts'
+import { destroy, openConnection } from './session.ts'
 import { slotOf } from './slot.ts'
 
 /** A node of a cluster. Undefined is the one server of the connection options. */
@@ -41,15 +41,15 @@ export async function openLink(settings: ReceiverSettings, place: Place, signal:
     for (let redirects = 0; ; redirects++) {
       const { redis, at, silent } = current
       // The socket's own timer, because a large reply may take longer while its bytes arrive.
-      redis.stream.setTimeout(Math.min(connectTimeoutMs + blockMs, 2 ** 31 - 1))
+      redis.stream.setTimeout(Math.min(connectTimeoutMs + blockMs, longestTimerMs))
       try {
         if (asking) redis.asking().catch(() => undefined)
         return await orAbort(redis.callBuffer(command, ...args), signal, silent)
       } catch (cause) {
         signal.throwIfAborted()
-        const redirect = cause instanceof ReplyError ? redirectOf(settings, messageOf(cause), at) : undefined
+        const redirect = cause instanceof ReplyError ? redirectOf(settings, reasonOf(cause), at) : undefined
         if (redirect === undefined || redirects === mostRedirects)
-          throw new Error(`Receiving from ${describe(where, at)}: ${messageOf(cause)}${hintAt(cause, at)}`, { cause })
+          throw new Error(`Receiving from ${describe(where, at)}: ${reasonOf(cause)}${hintAt(cause, at)}`, { cause })
         destroy(redis)
         current = await open(redirect.at)
         asking = redirect.asking
@@ -63,13 +63,13 @@ export async function openLink(settings: ReceiverSettings, place: Place, signal:
 }
 
 function hintAt(cause: unknown, at: Place): string {
-  const isCluster = at === undefined && /^(MOVED|ASK) /.test(messageOf(cause))
+  const isCluster = at === undefined && /^(MOVED|ASK) /.test(reasonOf(cause))
   return isCluster ? '. The server is a node of a cluster: set connection: { cluster: [{ host, port }] }' : ''
 }
 
 /** The text of the server's reply in an error of `call`. Empty for every other error. */
 export function replyOf(error: unknown): string {
-  return error instanceof Error && error.cause instanceof ReplyError ? messageOf(error.cause) : ''
+  return error instanceof Error && error.cause instanceof ReplyError ? reasonOf(error.cause) : ''
 }
 
 /** Finds the current node of each stream. It remembers the nodes, because those of the options may be down next time. */

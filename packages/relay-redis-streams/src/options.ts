@@ -1,18 +1,16 @@
+import { type OutboxEvent, routing, syncFunctionOption, warnOfIgnored } from '@inorder/core'
 import {
   choiceOption,
   flagOption,
+  longestTimerMs,
   nameOption,
   numberOption,
   optionProblems,
   type OptionRule,
   type OptionTable,
-  type OutboxEvent,
   refuseProblems,
   required,
-  routing,
-  syncFunctionOption,
-  warnOfIgnored,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
 import type { Trim } from './record.ts'
@@ -131,9 +129,7 @@ function waitOf({ waitReplicas, waitAof }: RedisStreamsOptions): Wait | undefine
   return waitReplicas === undefined ? undefined : { option: 'waitReplicas', ...waitReplicas }
 }
 
-// The largest delay of a Node timer.
-const maxTimerMs = 2 ** 31 - 1
-export const duration: OptionRule = numberOption({ min: 1, max: maxTimerMs })
+export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs })
 
 /** At most the number of slots in a cluster. */
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })

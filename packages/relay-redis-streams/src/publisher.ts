@@ -1,22 +1,18 @@
-import {
-  type Answering,
-  coalesce,
-  type Failure,
-  type Finding,
-  firstAbort,
-  type Health,
-  orAbort,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Receipt,
-  type Rejection,
-  type RunResult,
-  type Submit,
+import type {
+  Answering,
+  Failure,
+  Finding,
+  Health,
+  OutboxEvent,
+  Publisher,
+  PublisherCapabilities,
+  Receipt,
+  Rejection,
+  RunResult,
 } from '@inorder/core'
 import { cloudEventHeaders } from '@inorder/core/cloudevents'
 import { ReplyError } from 'ioredis'
-import { publishInOrder } from '@inorder/core/adapter'
+import { coalesce, firstAbort, orAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
 import { clusterServers } from './cluster.ts'
 import { failureOf, findingsOf, replyCode } from './failure.ts'
 import type { Node } from './node.ts'

@@ -1,18 +1,15 @@
+import { type Arrival, awaited, type DeliveredEvent, type DestinationReader, warnOfIgnored } from '@inorder/core'
 import {
-  type Arrival,
-  awaited,
-  type DeliveredEvent,
-  type DestinationReader,
   listOption,
   nameOption,
   optionProblems,
   type OptionTable,
   orAbort,
+  reasonOf,
   refuseProblems,
   required,
   textOption,
-  warnOfIgnored,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { Cluster, type Redis, ReplyError } from 'ioredis'
 import {
   anyConnection,
@@ -25,7 +22,7 @@ import {
 } from './connection.ts'
 import { shardCount } from './options.ts'
 import { decodeEntry, shardsOf } from './record.ts'
-import { destroy, messageOf, mustHaveDatabase } from './session.ts'
+import { destroy, mustHaveDatabase } from './session.ts'
 
 export interface RedisStreamsReaderOptions {
   /** Address of Redis, as for the publisher. Required. */
@@ -117,7 +114,7 @@ async function* readAll(
  */
 function readingError(where: Where, stream: string | undefined, cause: unknown): Error {
   const what = stream === undefined ? '' : `, stream ${stream}`
-  return new Error(`Reading ${describe(where)}${what}: ${messageOf(cause)}`, { cause })
+  return new Error(`Reading ${describe(where)}${what}: ${reasonOf(cause)}`, { cause })
 }
 
 /** Reads may be repeated, so in a cluster the client of ioredis follows the streams itself. */
@@ -157,7 +154,7 @@ function eventOf(fields: readonly Buffer[]): { readonly event: DeliveredEvent } 
   try {
     return { event: decodeEntry(fields) }
   } catch (error) {
-    return { foreign: messageOf(error) }
+    return { foreign: reasonOf(error) }
   }
 }
 

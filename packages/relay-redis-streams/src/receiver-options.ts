@@ -1,14 +1,13 @@
+import { type Problem, warnOfIgnored } from '@inorder/core'
 import {
   listOption,
   nameOption,
   optionProblems,
   type OptionTable,
-  type Problem,
   refuseProblems,
   required,
   textOption,
-  warnOfIgnored,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
 import { duration, shardCount } from './options.ts'
 import { shardsOf } from './record.ts'

@@ -1,12 +1,12 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { firstAbort, OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
+import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
+import { firstAbort, reasonOf } from '@inorder/core/adapter'
 import { nameOf } from './connection.ts'
 import { follow } from './follow.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
-import { messageOf } from './session.ts'
 import { createGroup, isUnused, mustBeSafe, otherShardsOf } from './stream-check.ts'
 
 /** Redis serves no other client while the script looks at the streams of a connection. */
@@ -154,7 +154,7 @@ function isRefusal(error: unknown): boolean {
 function explained(cause: unknown, group: string, streams: readonly string[]): unknown {
   const reply = replyOf(cause)
   if (reply.includes('WRONGTYPE'))
-    return new Error(`${messageOf(cause)}. Delete the key ${streams.join(' or ')}, or correct the option stream`, {
+    return new Error(`${reasonOf(cause)}. Delete the key ${streams.join(' or ')}, or correct the option stream`, {
       cause,
     })
   if (!reply.includes('NOGROUP')) return cause

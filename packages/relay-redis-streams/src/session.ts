@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { orAbort } from '@inorder/core'
+import { orAbort, reasonOf } from '@inorder/core/adapter'
 import { type Redis, ReplyError } from 'ioredis'
 import { type Address, clientOf, describe, type Where } from './connection.ts'
 import { replyCode, type ServerSettings } from './failure.ts'
@@ -116,7 +116,7 @@ function isOfSelect(error: unknown): boolean {
 }
 
 function connectingError(where: Where, at: Required<Address> | undefined, cause: unknown, tls: boolean): Error {
-  const why = isLate(cause) ? 'not usable in time (connectTimeoutMs, or the signal given)' : messageOf(cause)
+  const why = isLate(cause) ? 'not usable in time (connectTimeoutMs, or the signal given)' : reasonOf(cause)
   const to = `${describe(where, at)} (option ${where.option ?? 'connection'})`
   return new Error(`Connecting to ${to}: ${why}${hintAt(cause, tls)}`, { cause })
 }
@@ -131,7 +131,7 @@ function hintAt(cause: unknown, tls: boolean): string {
     return '; the certificate is not trusted: give its authority in connection.tls.ca'
   if (isOfSelect(cause)) return '; correct connection.db, or the path of the URL'
   if (tls && isLate(cause)) return '; a server without TLS never answers a client with it (connection.tls, rediss://)'
-  if (!tls && /ECONNRESET|Connection is closed/.test(messageOf(cause)))
+  if (!tls && /ECONNRESET|Connection is closed/.test(reasonOf(cause)))
     return '; a server with TLS ends a connection without it (connection.tls, rediss://)'
   return ''
 }
@@ -265,8 +265,4 @@ export function destroy(redis: Redis): void {
 }
 
 /** The text of an error. */
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
-}
-
-function noop(): void {}
+export function noop(): void {}

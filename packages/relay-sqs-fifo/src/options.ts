@@ -1,3 +1,4 @@
+import { type OutboxEvent, type Problem, routing, syncFunctionOption } from '@inorder/core'
 import {
   choiceOption,
   listOption,
@@ -6,14 +7,10 @@ import {
   objectOption,
   optionProblems,
   type OptionTable,
-  type OutboxEvent,
-  type Problem,
   refuseProblems,
   required,
-  routing,
-  syncFunctionOption,
   textOption,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
 import { clientConfig } from './client-options.ts'

@@ -1,16 +1,13 @@
 import { setMaxListeners } from 'node:events'
-import {
-  type Answering,
-  coalesce,
-  type Finding,
-  firstAbort,
-  type Health,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Rejection,
-  type RunResult,
-  type Submit,
+import type {
+  Answering,
+  Finding,
+  Health,
+  OutboxEvent,
+  Publisher,
+  PublisherCapabilities,
+  Rejection,
+  RunResult,
 } from '@inorder/core'
 import {
   GetQueueAttributesCommand,
@@ -18,7 +15,7 @@ import {
   SendMessageBatchCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs'
-import { publishInOrder } from '@inorder/core/adapter'
+import { coalesce, firstAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
 import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf, isDenied } from './failure.ts'
 import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'

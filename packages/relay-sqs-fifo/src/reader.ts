@@ -1,5 +1,6 @@
 import { GetQueueAttributesCommand, type Message, type SQSClient } from '@aws-sdk/client-sqs'
 import type { Arrival, DestinationReader } from '@inorder/core'
+import { reasonOf } from '@inorder/core/adapter'
 import { failureOf } from './failure.ts'
 import { readerClientOf, type SqsFifoReaderOptions } from './options.ts'
 import { deletePage, type Page, putBack, receivePage } from './page.ts'
@@ -155,7 +156,7 @@ function arrivalOf(message: Message, queue: string): Arrival {
   try {
     return { ...place, event: decodeMessage(message) }
   } catch (error) {
-    return { ...place, foreign: error instanceof Error ? error.message : String(error) }
+    return { ...place, foreign: reasonOf(error) }
   }
 }
 

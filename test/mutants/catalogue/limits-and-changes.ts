@@ -1,10 +1,11 @@
 import { at, core, type Mutant } from '../mutant.ts'
 
 const test = at('random-scripts/model.test.ts', 'keep their promises in any order of steps')
-const uncounted = {
-  text: 'auditSql(names, idsDetail)',
-  becomes: "auditSql(names, idsDetail).replace('holds_version + 1', 'holds_version')",
-}
+/** `next` is the SQL after the audit, which tells the statements of the file apart. */
+const uncounted = (next: string) => ({
+  text: `auditSql(names, idsDetail)}${next}`,
+  becomes: `auditSql(names, idsDetail).replace('holds_version + 1', 'holds_version')}${next}`,
+})
 
 /** Mutants that show only at a limit, or when a row changes under a relay. The model test finds most of them. */
 export const limitsAndChanges: readonly Mutant[] = [
@@ -31,16 +32,16 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'erase-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes the content of erased events from its memory.',
-    file: core('storage/operate/erase-events.ts'),
-    ...uncounted,
+    file: core('storage/operate/verbs.ts'),
+    ...uncounted('\n'),
     test,
   },
   {
     name: 'discard-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes discarded events from its memory.',
-    file: core('storage/operate/discard-events.ts'),
-    ...uncounted,
+    file: core('storage/operate/verbs.ts'),
+    ...uncounted(',\n'),
     test,
   },
   {

@@ -1,6 +1,6 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const requeue = core('storage/operate/requeue-events.ts')
+const requeue = core('storage/operate/verbs.ts')
 const requeued = (title: string): NamedTest => at('operate/requeue.test.ts', title)
 
 /** Mutants of operator actions. */

@@ -58,7 +58,7 @@ export const reading: readonly Mutant[] = [
     name: 'retry-blocks-no-key',
     promise: 'P3',
     breaks: 'The events behind a retrying one are published before it.',
-    file: core('storage/relay/event-waits.ts'),
+    file: core('storage/relay/event-row.ts'),
     text: 'when ${event}.available_at is not null',
     becomes: 'when false',
     test: at('statements/poll.test.ts', 'stop before a retrying or held one'),

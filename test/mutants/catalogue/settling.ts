@@ -1,7 +1,7 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
 const settle = core('storage/relay/settle.ts')
-const acknowledge = core('storage/relay/acknowledge.ts')
+const acknowledge = core('storage/relay/settle.ts')
 const settled = (title: string): NamedTest => at('statements/due-and-settle.test.ts', title)
 const acknowledged = (title: string): NamedTest => at('statements/acknowledge.test.ts', title)
 

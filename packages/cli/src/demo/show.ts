@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg, urlProblem } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
 import { readMigrationStatus } from '@inorder/core/doctor'
 import { type Delivery, type MemoryBroker, memoryBroker } from '@inorder/relay-memory'
 import pg from 'pg'
@@ -99,7 +100,7 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   const starting = [relays.start('relay-A'), relays.start('relay-B')]
   await using consumers = createConsumers({ databaseUrl, broker, screen, onApplied, ...timing })
   await consumers.startFirst()
-  await race(Promise.race([...starting, relays.failed]), interrupted)
+  await orAbort(Promise.race([...starting, relays.failed]), interrupted)
 
   const shop = createShop({
     db,
@@ -133,7 +134,7 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
     const late = await delayCommit()
     await at(0.2)
     const outage = await breakBroker(Math.min(2000, total * 0.2))
-    await race(Promise.all([...starting, joined]), interrupted)
+    await orAbort(Promise.all([...starting, joined]), interrupted)
     await at(0.45)
     await killRelay()
     await at(0.62)
@@ -178,14 +179,14 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   /** @throws if that takes longer than `quietMs`. */
   async function untilTrue(isTrue: () => boolean | Promise<boolean>): Promise<void> {
     const signal = patiently(interrupted)
-    while (!(await isTrue())) await race(pause(20), signal)
+    while (!(await isTrue())) await orAbort(pause(20), signal)
   }
 
   async function killRelay(): Promise<void> {
     say('fault', 'relay-B is killed after the broker stored its next events, before their outcomes are in the database')
-    const events = await race(relays.kill('relay-B'), interrupted)
+    const events = await orAbort(relays.kill('relay-B'), interrupted)
     say('fault', `relay-B died with ${events} in flight; other relays take over its slots within ${timing.leaseMs} ms`)
-    await race(relays.start('relay-C'), interrupted)
+    await orAbort(relays.start('relay-C'), interrupted)
   }
 
   async function killConsumer(): Promise<void> {
@@ -230,7 +231,7 @@ export async function runShow({ databaseUrl, seconds, screen, interrupted }: Sho
   say('demo', 'the shop closes, the remaining events take effect')
   const deadline = performance.now() + quietMs
   while ((await countUnpublished(db)) > 0 && performance.now() < deadline) await pause(20)
-  await race(relays.stop(), interrupted)
+  await orAbort(relays.stop(), interrupted)
   await consumers.drain(patiently(interrupted))
   interrupted.throwIfAborted()
   const verified = await outbox.operator({ actor: 'demo' }).verify(brokerReader(broker))
@@ -276,26 +277,4 @@ function patiently(signal: AbortSignal): AbortSignal {
 
 function nameOf(delivery: Delivery | undefined): string {
   return `${(delivery?.key ?? '').padEnd(9)} ${(delivery?.type ?? '').padEnd(15)}`
-}
-
-/** Waits for the promise, or throws the reason of the signal. */
-async function race<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  signal.throwIfAborted()
-  const { promise: aborted, stop } = abortOf(signal)
-  try {
-    return await Promise.race([promise, aborted])
-  } finally {
-    stop()
-  }
-}
-
-function abortOf(signal: AbortSignal): { promise: Promise<never>; stop: () => void } {
-  let listener = (): void => undefined
-  const promise = new Promise<never>((_, reject) => {
-    listener = () => {
-      reject(signal.reason as Error)
-    }
-    signal.addEventListener('abort', listener, { once: true })
-  })
-  return { promise, stop: () => signal.removeEventListener('abort', listener) }
 }

@@ -1,4 +1,4 @@
-import { orAbort } from '../contract/first-abort.ts'
+import { orAbort } from '../contract/waits.ts'
 import type { TextQuery } from './guarded-session.ts'
 import { notInTransaction } from './refusals.ts'
 import { type Guard, refuseIfOver, type Scope, sendGuarded } from './scope.ts'

@@ -1,7 +1,6 @@
-import { orAbort } from '../contract/first-abort.ts'
+import { orAbort, within } from '../contract/waits.ts'
 import type { RowSet, SqlConnection, SqlConnector, Statement } from '../contract/sql-client.ts'
 import { type ErrorContext, explainConnection } from './connection-errors.ts'
-import { late, within } from './pace.ts'
 
 export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
   /** How long connecting and the answer to each statement may take, in ms. */
@@ -34,7 +33,7 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
     try {
       if (silence !== undefined) throw silence as Error
       const answer = await within(signal === undefined ? start() : orAbort(start(), signal), ms)
-      if (answer !== late) return answer
+      if (answer !== undefined) return answer.value
       silence = silenceError(during, ms, afterOutage)
       throw silence
     } catch (error) {

@@ -1,5 +1,5 @@
 import type { SqlConnector, SqlSession } from '../contract/sql-client.ts'
-import { backendPidStatement, readBackendPid } from '../storage/backend-pid.ts'
+import { backendPidStatement, readBackendPid } from '../storage/session.ts'
 import { openConnection } from './connection.ts'
 
 /** How long the second connection may take, in ms. The first poll waits for it. */

@@ -1,7 +1,7 @@
 import type { SqlConnector, Statement } from '../contract/sql-client.ts'
-import type { ServerSettings } from '../storage/apply-settings.ts'
+import { within } from '../contract/waits.ts'
+import type { ServerSettings } from '../storage/session.ts'
 import { silenceError } from './connection.ts'
-import { late, within } from './pace.ts'
 import { type Reservation, reserveConnections } from './pool-budget.ts'
 import { type Lent, PooledConnection } from './pooled-connection.ts'
 
@@ -136,7 +136,7 @@ export class Pool implements Lender {
 
   async #wait(borrower: Borrower): Promise<PooledConnection> {
     const served = new Promise<void>((resolve) => this.#waiting.set(borrower, resolve))
-    if ((await within(served, borrower.timeoutMs)) === late) this.#waiting.delete(borrower)
+    if (!(await within(served, borrower.timeoutMs))) this.#waiting.delete(borrower)
     const connection = this.#lent.get(borrower)
     if (connection !== undefined) return connection
     borrower.closed.throwIfAborted()

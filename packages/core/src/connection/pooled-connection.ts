@@ -1,6 +1,6 @@
 import type { RowSet, SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
-import { applySettingsStatement, type ServerSettings } from '../storage/apply-settings.ts'
+import { applySettingsStatement, type ServerSettings } from '../storage/session.ts'
 import { listenStatement } from '../storage/wake.ts'
 import { type Connection, openConnection } from './connection.ts'
 import { explainConnection } from './connection-errors.ts'

@@ -1,6 +1,6 @@
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
-import { readServerState, type ServerState, serverStateStatement } from '../storage/server-state.ts'
+import { readServerState, type ServerState, serverStateStatement } from '../storage/session.ts'
 
 /**
  * Refuses a read-only session. A poll succeeds on a replica: without this check, a relay that connected during a

@@ -1,5 +1,5 @@
 import type { SqlConnection, Statement } from '../contract/sql-client.ts'
-import { statementTimeoutStatement } from '../storage/statement-timeout.ts'
+import { statementTimeoutStatement } from '../storage/session.ts'
 
 /** READ COMMITTED whatever the default is: an older snapshot would miss later commits. */
 const beginStatement: Statement = { text: 'begin isolation level read committed', values: [] }

@@ -18,9 +18,14 @@ import { removeParameters } from '../contract/reason-of.ts'
 import { sqlState } from '../contract/sql-state.ts'
 import { isUuid } from '../contract/uuid.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
-import { type Claim, claimEventStatement, withdrawClaimStatement } from '../storage/consume/claim-event.ts'
+import {
+  type Claim,
+  claimEventStatement,
+  purgeInboxStatement,
+  readPurgedInbox,
+  withdrawClaimStatement,
+} from '../storage/consume/processed-events.ts'
 import { namesOf } from '../storage/names.ts'
-import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/purge-inbox.ts'
 
 export interface InboxOptions<Tx, Db, Given extends Tx = Tx> {
   /** The PostgreSQL client: `fromPg(pool)`. */

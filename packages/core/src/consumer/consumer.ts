@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import { within } from '../connection/pace.ts'
 import { type HandlerReservation, reserveHandlers } from '../connection/pool-budget.ts'
 import { Session } from '../connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
@@ -9,6 +8,7 @@ import { type EventKind, handlerNames, kindText } from '../contract/handler-set.
 import type { ReceiverState } from '../contract/relay-state.ts'
 import { forgottenError } from '../contract/vocabulary.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
+import { within } from '../contract/waits.ts'
 import { inboxHistory } from '../migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'

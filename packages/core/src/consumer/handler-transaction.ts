@@ -1,7 +1,6 @@
 import { holdOpen } from '../connection/open-transactions.ts'
-import { late, within } from '../connection/pace.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { orAbort } from '../contract/first-abort.ts'
+import { orAbort, within } from '../contract/waits.ts'
 import { isBuilder } from '../contract/handle.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { withCauses } from '../contract/reason-of.ts'
@@ -134,12 +133,15 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     () => (step === 'committing' ? undefined : failureOf(unusable())),
     failureAfter,
   )
-  const outcome = await orAbort(ended, signal).catch(() => {
-    // A cursor that a handler left open also keeps the COMMIT from reaching the server.
-    if (step === 'committing') guard?.revoke()
-    return within(ended, answerMs)
-  })
-  if (outcome !== late) return outcome
+  const outcome = await orAbort(ended, signal).then(
+    (value) => ({ value }),
+    () => {
+      // A cursor that a handler left open also keeps the COMMIT from reaching the server.
+      if (step === 'committing') guard?.revoke()
+      return within(ended, answerMs)
+    },
+  )
+  if (outcome !== undefined) return outcome.value
   // A stream that a handler left open blocks its connection, and the server has no timeout for that.
   if (claimed !== undefined && isDatabaseAnswering()) endStuck(claimed)
   return failureAfter(signal.reason)

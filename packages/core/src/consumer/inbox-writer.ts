@@ -1,7 +1,7 @@
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
-import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/purge-inbox.ts'
+import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/processed-events.ts'
 import {
   countBacklogStatement,
   readCount,

@@ -1,8 +1,7 @@
 import { setMaxListeners } from 'node:events'
-import { late, retryPauseMs, within } from '../connection/pace.ts'
-import { sleep } from '../contract/waits.ts'
+import { retryPauseMs } from '../connection/pace.ts'
+import { firstAbort, orAbort, sleep, within } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { firstAbort, orAbort } from '../contract/first-abort.ts'
 import type { ReceivedMessage, Receiver } from '../contract/receiver.ts'
 import { reconnectPauseMs } from '../contract/reconnect.ts'
 import type { ReceiverStatus } from '../contract/relay-state.ts'
@@ -110,7 +109,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
   const check = (): Promise<void> =>
     scoped(async (signal) => {
       const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal, notice })), signal)
-      if ((await within(checked, checkMs)) === late)
+      if (!(await within(checked, checkMs)))
         throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
     })
 

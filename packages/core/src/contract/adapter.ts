@@ -2,7 +2,6 @@
 
 export { coalesce, type CoalesceOptions, type Submit } from './coalesce.ts'
 export { errorText } from './error-text.ts'
-export { type FirstAbort, firstAbort, orAbort } from './first-abort.ts'
 export {
   checkOptions,
   choiceOption,
@@ -21,4 +20,15 @@ export {
 } from './option-table.ts'
 export { publishInOrder } from './publish-in-order.ts'
 export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from './reconnect.ts'
-export { backoff, type Deadline, sleep, withDeadline } from './waits.ts'
+export { reasonOf } from './reason-of.ts'
+export {
+  backoff,
+  type Deadline,
+  type FirstAbort,
+  firstAbort,
+  longestTimerMs,
+  orAbort,
+  sleep,
+  withDeadline,
+  within,
+} from './waits.ts'

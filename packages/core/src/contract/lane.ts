@@ -33,21 +33,10 @@ export function compareIds(a: string, b: string): number {
   return a < b ? -1 : 1
 }
 
-export function smallerId(a: string, b: string): string {
-  return compareIds(a, b) <= 0 ? a : b
-}
-
 const largestId = 2n ** 63n - 1n
 
 /** A later id, at most the largest that the column holds. */
 export function idAfter(id: string, steps = 1): string {
   const next = BigInt(id) + BigInt(steps)
   return (next > largestId ? largestId : next).toString()
-}
-
-export function compareLanes(a: string, b: string): number {
-  const x = BigInt(a)
-  const y = BigInt(b)
-  if (x === y) return 0
-  return x < y ? -1 : 1
 }

@@ -1,5 +1,4 @@
-import { orAbort } from './first-abort.ts'
-import { backoff, sleep } from './waits.ts'
+import { backoff, orAbort, sleep } from './waits.ts'
 
 const shortestMs = 50
 /**

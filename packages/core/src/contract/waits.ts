@@ -1,5 +1,4 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { firstAbort, orAbort } from './first-abort.ts'
 
 /** Longest wait of one timer: a larger number of milliseconds overflows and fires immediately. */
 export const longestTimerMs: number = 2 ** 31 - 1
@@ -7,6 +6,15 @@ export const longestTimerMs: number = 2 ** 31 - 1
 /** Resolves with true after `ms`, or with false as soon as the signal aborts. */
 export function sleep(ms: number, signal: AbortSignal): Promise<boolean> {
   return delay(Math.min(ms, longestTimerMs), true, { signal }).catch(() => false)
+}
+
+/** The value of `work`, or undefined when it takes longer than `ms`. The work itself continues. */
+export function within<T>(work: T | PromiseLike<T>, ms: number): Promise<{ readonly value: T } | undefined> {
+  let timer: NodeJS.Timeout | undefined
+  return new Promise<{ readonly value: T } | undefined>((resolve, reject) => {
+    timer = setTimeout(resolve, Math.min(ms, longestTimerMs), undefined)
+    Promise.resolve(work).then((value) => resolve({ value }), reject)
+  }).finally(() => clearTimeout(timer))
 }
 
 export interface Deadline {
@@ -40,4 +48,48 @@ export function backoff(
 ): number {
   // The exponent is limited, because 0 times Infinity is not a number.
   return Math.min(maxMs, minMs * 2 ** Math.min(failures, 30))
+}
+
+export interface FirstAbort {
+  readonly signal: AbortSignal
+  /** Removes the listeners. Call it when the signal is no longer needed. */
+  release(): void
+}
+
+/**
+ * A signal that aborts with the first of several. Not `AbortSignal.any`: on Node 20 one that combines timeouts may be
+ * collected before it fires.
+ */
+export function firstAbort(signals: Iterable<AbortSignal>): FirstAbort {
+  const controller = new AbortController()
+  const release = listen(new Set(signals), (reason) => controller.abort(reason))
+  return { signal: controller.signal, release }
+}
+
+/**
+ * The result of `work`, or a rejection with the reason of the first signal that aborts. The work itself continues. No
+ * listener stays on the signals.
+ */
+export async function orAbort<T>(work: Promise<T>, ...signals: readonly AbortSignal[]): Promise<T> {
+  let release: (() => void) | undefined
+  try {
+    return await new Promise<T>((resolve, reject) => {
+      release = listen(signals, reject)
+      work.then(resolve, reject)
+    })
+  } finally {
+    release?.()
+  }
+}
+
+/** Calls back with the reason of each signal that aborts, until the returned function is called. */
+function listen(signals: Iterable<AbortSignal>, abort: (reason: unknown) => void): () => void {
+  const listeners = [...signals].map((signal) => ({ signal, listener: () => abort(signal.reason) }))
+  for (const { signal, listener } of listeners) {
+    if (signal.aborted) listener()
+    else signal.addEventListener('abort', listener, { once: true })
+  }
+  return () => {
+    for (const { signal, listener } of listeners) signal.removeEventListener('abort', listener)
+  }
 }

@@ -1,4 +1,4 @@
-import { orAbort } from '../contract/first-abort.ts'
+import { orAbort } from '../contract/waits.ts'
 import type { Publisher } from '../contract/publisher.ts'
 import { advice, type CheckFinding } from './finding.ts'
 

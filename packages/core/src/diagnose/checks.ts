@@ -2,36 +2,51 @@ import { decideRules, explicitWishesOf, type PurgeScope, scopesOf } from '../con
 import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
 import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
-import { clockStatement, readClock } from '../storage/operate/clock.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
 import { type CountedEvents, countEventsStatement, readCounted } from '../storage/operate/count-events.ts'
-import { describeSchemaStatement, readSchemaObjects } from '../storage/diagnose/describe-schema.ts'
+import {
+  describeSchemaStatement,
+  orderingDefaultStatement,
+  readOrderingDefault,
+  readSchemaObjects,
+} from '../storage/diagnose/describe-schema.ts'
 import { readFacts } from '../storage/operate/event-facts.ts'
-import { explainStatement, readPlanFacts } from '../storage/diagnose/explain.ts'
+import {
+  explainStatement,
+  hotStatements,
+  plannerSettingsStatement,
+  readPlanFacts,
+  readPlannerSettings,
+} from '../storage/diagnose/plans.ts'
 import {
   type HorizonHolders,
   horizonHoldersStatement,
   readHorizonHolders,
-} from '../storage/diagnose/horizon-holders.ts'
-import { hotStatements } from '../storage/diagnose/hot-statements.ts'
+  readReplicationSlots,
+  readVacuumStates,
+  replicationSlotsStatement,
+  vacuumStateStatement,
+} from '../storage/diagnose/vacuum.ts'
 import { madeColumns } from '../migrations/made-schema.ts'
-import { readWeakSettings, weakSettingsStatement } from '../storage/diagnose/durability.ts'
+import {
+  changeStatement,
+  publishedTablesStatement,
+  readPublishedTables,
+  readWeakSettings,
+  weakSettingsStatement,
+} from '../storage/diagnose/server.ts'
 import {
   idSequenceStatement,
   readIdSequence,
   readSequencePlace,
   sequencePlaceStatement,
 } from '../storage/relay/id-sequence.ts'
-import { changeStatement, publishedTablesStatement, readPublishedTables } from '../storage/diagnose/published-tables.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import type { Names } from '../storage/names.ts'
 import { type OldestEvents, oldestEventsStatement, readOldestEvents } from '../storage/diagnose/oldest-events.ts'
-import { orderingDefaultStatement, readOrderingDefault } from '../storage/diagnose/ordering-default.ts'
-import { plannerSettingsStatement, readPlannerSettings } from '../storage/diagnose/planner-settings.ts'
-import { readReplicationSlots, replicationSlotsStatement } from '../storage/diagnose/replication-slots.ts'
 import { readRoleRights, roleRightsStatement } from '../storage/diagnose/role-rights.ts'
 import { orderingStateStatement, readOrderingState } from '../storage/operate/set-ordering.ts'
 import { readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
-import { readVacuumStates, vacuumStateStatement } from '../storage/diagnose/vacuum-state.ts'
 import { type Ask, isDenied, isUnpublishable } from './ask.ts'
 import type { DiagnoseSettings } from './diagnose-options.ts'
 import type { CheckId, Found } from './finding.ts'

@@ -1,11 +1,10 @@
-import type { HorizonHolder, HorizonHolders } from '../storage/diagnose/horizon-holders.ts'
+import type { HorizonHolder, HorizonHolders, ReplicationSlot } from '../storage/diagnose/vacuum.ts'
 import {
   dropSlotSql,
   grantStatisticsSql,
   rollbackPreparedSql,
   terminateSql,
 } from '../storage/diagnose/repair-schema.ts'
-import type { ReplicationSlot } from '../storage/diagnose/replication-slots.ts'
 import type { DiagnoseLimits } from './diagnose-options.ts'
 import { advice, cautiousSql, type Fix, type Found, sql } from './finding.ts'
 

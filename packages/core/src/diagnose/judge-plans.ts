@@ -1,8 +1,7 @@
 import { prime } from '../migrations/0003-prime.ts'
-import type { PlanFacts } from '../storage/diagnose/explain.ts'
+import { type PlanFacts, type PlannerSetting, resetSettingSql } from '../storage/diagnose/plans.ts'
 import { unlessPagesSql, vacuumSql } from '../storage/diagnose/repair-schema.ts'
 import type { Names } from '../storage/names.ts'
-import { type PlannerSetting, resetSettingSql } from '../storage/diagnose/planner-settings.ts'
 import { advice, type Found, sql } from './finding.ts'
 
 /** The current plan of a relay's statement. */

@@ -4,7 +4,7 @@ import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import type { CountedEvents } from '../storage/operate/count-events.ts'
 import type { RelayFacts } from '../storage/operate/list-relays.ts'
 import type { Names } from '../storage/names.ts'
-import { type OrderingDefault, restoreOrderingDefaultSql } from '../storage/diagnose/ordering-default.ts'
+import { type OrderingDefault, restoreOrderingDefaultSql } from '../storage/diagnose/describe-schema.ts'
 import type { OrderingState } from '../storage/operate/set-ordering.ts'
 import { advice, type Found, sql } from './finding.ts'
 

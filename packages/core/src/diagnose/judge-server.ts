@@ -1,5 +1,11 @@
 import type { Vocabulary } from '../contract/vocabulary.ts'
-import { strengthenSql, type WeakSetting } from '../storage/diagnose/durability.ts'
+import {
+  type PublishedTable,
+  replicaIdentitySql,
+  strengthenSql,
+  unpublishSql,
+  type WeakSetting,
+} from '../storage/diagnose/server.ts'
 import {
   advanceSequenceSql,
   grantSequenceSql,
@@ -9,7 +15,6 @@ import {
   type SequencePlace,
 } from '../storage/relay/id-sequence.ts'
 import type { Names, TableName } from '../storage/names.ts'
-import { type PublishedTable, replicaIdentitySql, unpublishSql } from '../storage/diagnose/published-tables.ts'
 import { advice, cautiousSql, type Found, sql } from './finding.ts'
 
 /** All sessions together must take ids in ascending order. */

@@ -1,6 +1,6 @@
 import { keepPagesSql, resetAutovacuumSql, startAutovacuumSql, vacuumSql } from '../storage/diagnose/repair-schema.ts'
 import type { Names, TableName } from '../storage/names.ts'
-import type { VacuumState } from '../storage/diagnose/vacuum-state.ts'
+import type { VacuumState } from '../storage/diagnose/vacuum.ts'
 import { type Found, sql } from './finding.ts'
 
 /** Whether vacuum removes dead rows, and how many there are. */

@@ -1,6 +1,6 @@
 import { type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
 import type { SchemaKind } from '../migrations/schema-kind.ts'
-import { neededVersion, type SchemaState } from '../storage/schema-state.ts'
+import { neededVersion, type SchemaState } from '../storage/schemas.ts'
 import { advice, type CheckFinding, command, type Found } from './finding.ts'
 
 /** The applied steps of the schema, compared with those that this version knows. */

@@ -1,5 +1,7 @@
+import { setImmediate } from 'node:timers/promises'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { Failure } from '../contract/publisher.ts'
+import { orAbort } from '../contract/waits.ts'
 
 /**
  * Handler calls that timed out, because they had not ended when their signal aborted.
@@ -31,6 +33,10 @@ const mostCalls = 1000
 
 const givenUp: unique symbol = Symbol('given up')
 
+/** It gives up one turn after the signal, so that a handler that reacts to it can still decide the outcome. */
+const waitFor = (outcome: LateCall['outcome'], signal: AbortSignal): Promise<Failure | undefined | typeof givenUp> =>
+  orAbort(outcome, signal).catch(() => Promise.race([outcome, setImmediate(givenUp)]))
+
 export function createLateCalls(): LateCalls {
   const calls = new Map<string, LateCall>()
 
@@ -43,24 +49,6 @@ export function createLateCalls(): LateCalls {
       call.ended = true
       if (failure !== undefined && calls.get(key) === call) calls.delete(key)
     })
-  }
-
-  async function waitFor(
-    outcome: LateCall['outcome'],
-    signal: AbortSignal,
-  ): Promise<Failure | undefined | typeof givenUp> {
-    let giveUp = (): void => undefined
-    const aborted = new Promise<typeof givenUp>((resolve) => {
-      // One turn later, so that a handler that reacts to the signal can still decide the outcome.
-      giveUp = () => void setImmediate(() => resolve(givenUp))
-    })
-    if (signal.aborted) giveUp()
-    else signal.addEventListener('abort', giveUp, { once: true })
-    try {
-      return await Promise.race([outcome, aborted])
-    } finally {
-      signal.removeEventListener('abort', giveUp)
-    }
   }
 
   return {

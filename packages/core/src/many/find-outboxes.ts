@@ -8,7 +8,7 @@ import {
   textOption,
 } from '../contract/option-table.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
-import { listSchemasStatement, readListedSchemas } from '../storage/list-schemas.ts'
+import { listSchemasStatement, readListedSchemas } from '../storage/schemas.ts'
 import type { ListedOutbox } from './many-options.ts'
 
 export interface FindOutboxesOptions {

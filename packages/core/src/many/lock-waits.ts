@@ -1,8 +1,7 @@
 import type { SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import { silenceError } from '../connection/connection.ts'
-import { within } from '../connection/pace.ts'
-import { sleep } from '../contract/waits.ts'
+import { sleep, withDeadline } from '../contract/waits.ts'
 import type { Borrower, Lender } from '../connection/pool.ts'
 import type { Lent } from '../connection/pooled-connection.ts'
 import { Session } from '../connection/session.ts'
@@ -110,14 +109,12 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
     const waiter: Waiter = { names, statement, resume }
     function resume(): void {
       waiters.delete(waiter)
-      closed.removeEventListener('abort', resume)
       resolve()
     }
     waiters.add(waiter)
-    closed.addEventListener('abort', resume)
     if (!blocks(names, statement)) resumeWaiters()
-    await within(resumed, ms)
-    resume()
+    await withDeadline({ ms, signal: closed }, () => resumed).catch(() => undefined)
+    waiters.delete(waiter)
     return waiter === retrying
   }
 

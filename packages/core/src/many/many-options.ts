@@ -13,6 +13,7 @@ import {
 } from '../contract/option-table.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
+import { longestTimerMs } from '../contract/waits.ts'
 import { readRelayOptions, type RelayOptions, type RelaySettings } from '../options.ts'
 
 /** An outbox that `relayMany` serves. */
@@ -44,7 +45,7 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
   readonly refreshMs?: number
   /**
    * How long the relay of an outbox runs after its last event, in ms. Default 10,000, minimum 0. A shorter time costs more
-   * starts, each of some thirty statements.
+   * starts, each of some twenty statements.
    */
   readonly idleMs?: number
   /** Whether the outboxes share `maxPerSecond`, or each has the whole limit. Default `shared`. */
@@ -60,15 +61,13 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
   readonly onSignal?: (signal: RelaySignal, outbox: string) => void
 }
 
-const longestMs = 2 ** 31 - 1
-
 const manyTable: OptionTable = {
   outboxes: required({
     check: (value) =>
       typeof value === 'function' || Array.isArray(value) ? undefined : 'must be a list or a function',
   }),
-  refreshMs: numberOption({ min: 100, max: longestMs }),
-  idleMs: numberOption({ min: 0, max: longestMs }),
+  refreshMs: numberOption({ min: 100, max: longestTimerMs }),
+  idleMs: numberOption({ min: 0, max: longestTimerMs }),
   maxPerSecondScope: choiceOption('shared', 'each'),
   onOutbox: functionOption(),
   onFailed: functionOption(),

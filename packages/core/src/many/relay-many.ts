@@ -1,19 +1,21 @@
 import { OutboxError } from '../contract/errors.ts'
 import { awaited, notify, warnOnce } from '../contract/user-functions.ts'
 import {
-  createPublisherLink,
   createRateBudget,
   leftToStop,
+  type Limits,
   Log,
+  PublisherLink,
   type RateBudget,
   type RelayHealth,
+  usualLimits,
 } from '../relay/index.ts'
 import { errorText } from '../contract/error-text.ts'
-import { within } from '../connection/pace.ts'
-import { sleep } from '../contract/waits.ts'
+import { sleep, within } from '../contract/waits.ts'
 import { namesOf } from '../storage/names.ts'
 import {
   type ListedOutbox,
+  type ManySettings,
   type NamedOutbox,
   type OutboxChange,
   readList,
@@ -72,7 +74,10 @@ interface Served {
  * @throws OutboxError OPTIONS_INVALID with every problem in one error.
  */
 export function relayMany(options: RelayManyOptions): ManyRelays {
-  const settings = readManyOptions(options)
+  return serveMany(readManyOptions(options), usualLimits)
+}
+
+export function serveMany(settings: ManySettings, limits: Limits): ManyRelays {
   const relaySettings = settings.relayOf('')
   const newBudget = (): RateBudget =>
     createRateBudget(relaySettings.maxPerSecond, relaySettings.topics, relaySettings.publisher)
@@ -85,7 +90,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
   let refreshing: Promise<void> = Promise.resolve()
   let stopping: Promise<void> | undefined
   // The last relay that stops closes its publisher. This link keeps it connected while all outboxes are idle.
-  const link = createPublisherLink({
+  const link = new PublisherLink({
     publisher: relaySettings.publisher,
     timeoutMs: relaySettings.publishTimeoutMs + relaySettings.publishGraceMs,
     emit: () => undefined,
@@ -117,6 +122,7 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       settings: settings.relayOf(name),
       budget: sharedBudget ?? newBudget(),
       log,
+      limits,
       onFault(fault) {
         report({ outbox: name, ok: fault === undefined, cause: fault?.cause })
       },
@@ -132,16 +138,9 @@ export function relayMany(options: RelayManyOptions): ManyRelays {
       typeof outboxes === 'function' ? await awaited('The function outboxes', outboxes()) : outboxes,
     )
     if (stopped.signal.aborted) return
-    for (const [
-      name,
-      {
-        listed: { pool, schema },
-        outbox,
-        database,
-      },
-    ] of served) {
+    for (const [name, { listed: before, outbox, database }] of served) {
       const next = listed.get(name)
-      if (next?.pool === pool && next.schema === schema) continue
+      if (next?.pool === before.pool && next.schema === before.schema) continue
       served.delete(name)
       database.remove(outbox)
     }

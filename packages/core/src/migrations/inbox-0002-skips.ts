@@ -1,5 +1,5 @@
 import { type Names, quoteBody, quoteLiteral } from '../storage/names.ts'
-import { secondIdSql } from '../storage/schema-state.ts'
+import { secondIdSql } from '../storage/schemas.ts'
 import type { Migration } from './migration.ts'
 
 /**

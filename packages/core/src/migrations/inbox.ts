@@ -1,5 +1,5 @@
 import { type Names, quoteBody, quoteLiteral } from '../storage/names.ts'
-import { inboxStep } from '../storage/schema-state.ts'
+import { inboxStep } from '../storage/schemas.ts'
 import type { Migration } from './migration.ts'
 
 /**

@@ -6,7 +6,7 @@ import { checkOptions, numberOption, objectOption, type OptionTable } from '../c
 import type { Row, SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
 import { type Names, quoteBody, quoteLiteral } from '../storage/names.ts'
-import { inboxStep } from '../storage/schema-state.ts'
+import { inboxStep } from '../storage/schemas.ts'
 import { explainDenied } from './explain-denied.ts'
 import { history } from './history.ts'
 import type { Migration } from './migration.ts'

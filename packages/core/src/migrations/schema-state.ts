@@ -1,7 +1,7 @@
 import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import type { Names } from '../storage/names.ts'
-import { readSchemaState, type SchemaState, schemaStateStatement } from '../storage/schema-state.ts'
+import { readSchemaState, type SchemaState, schemaStateStatement } from '../storage/schemas.ts'
 import { history } from './history.ts'
 import type { Migration } from './migration.ts'
 

@@ -1,17 +1,16 @@
 import type { SqlSession } from '../contract/sql-client.ts'
 import {
   countLaterPublishedStatement,
+  countReleasedStatement,
   type LaterPublished,
   laterRows,
+  oldestTriedStatement,
   readLaterPublished,
-} from '../storage/operate/count-later-published.ts'
-import {
-  countReleasedStatement,
+  readOldestTried,
   readReleased,
   type Released,
   releasingEvents,
-} from '../storage/operate/count-released.ts'
-import { oldestTriedStatement, readOldestTried } from '../storage/operate/oldest-tried.ts'
+} from '../storage/operate/consequences.ts'
 import type { Names } from '../storage/names.ts'
 
 // The effect of an operator action on other events and on consumers, which is reported before it runs. Ids are ascending.

@@ -6,11 +6,12 @@ import {
   type CountedEvents,
   type CountedState,
   countEventsStatement,
+  estimatePublishedStatement,
   maxCounted,
   readCounted,
+  readEstimated,
 } from '../storage/operate/count-events.ts'
-import { estimatePublishedStatement, readEstimated } from '../storage/operate/estimate-published.ts'
-import { type SkippedKind, skippedKindsStatement } from '../storage/operate/skipped-kinds.ts'
+import { type SkippedKind, skippedKindsStatement } from '../storage/operate/verdict-facts.ts'
 import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'

@@ -7,7 +7,7 @@ import {
   textOption,
 } from '../contract/option-table.ts'
 import type { EventFacts } from '../storage/operate/event-facts.ts'
-import { type ListedState, listInStateStatement, searchedInState } from '../storage/operate/list-in-state.ts'
+import { type ListedState, listInStateStatement, searchedInState } from '../storage/operate/list-events.ts'
 import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 

@@ -1,19 +1,21 @@
 import type { OutboxError } from '../contract/errors.ts'
 import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
 import { splitStack } from '../contract/stack.ts'
-import { clockStatement, readClock } from '../storage/operate/clock.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
 import {
-  type DiscardFacts,
   discardedStatement,
+  type DiscardFacts,
+  type EventContent,
+  eventContentStatement,
+  type EventFacts,
   eventFactsStatement,
   eventFailuresStatement,
-  type EventFacts,
   type EventReference,
   type FailureFacts,
   type LineFacts,
   lineFactsStatement,
+  readEventContent,
 } from '../storage/operate/event-facts.ts'
-import { type EventContent, eventContentStatement, readEventContent } from '../storage/operate/event-content.ts'
 import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
 import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
 import { queryFacts, type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'

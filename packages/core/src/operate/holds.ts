@@ -9,7 +9,7 @@ import {
   readHeld,
   releaseHoldStatement,
 } from '../storage/operate/hold-lane.ts'
-import type { AuditEntry } from '../storage/operate/record-audit.ts'
+import type { AuditEntry } from '../storage/operate/audit.ts'
 import { laneTable, problemsOf, withoutUndefined } from './filter.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { stampLanes } from './stamp.ts'

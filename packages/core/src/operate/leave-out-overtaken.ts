@@ -6,7 +6,7 @@ import {
   overtakenRows,
   readLanesOfEvents,
   readOvertakenLanes,
-} from '../storage/operate/overtaken-lanes.ts'
+} from '../storage/operate/collect-events.ts'
 
 /**
  * The events, in ascending order, without those of keys in which a later event is published already. Reads every event behind

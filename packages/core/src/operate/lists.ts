@@ -7,9 +7,8 @@ import {
   textOption,
 } from '../contract/option-table.ts'
 import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
-import { type AuditFacts, listAuditStatement } from '../storage/operate/list-audit.ts'
-import { findEventsStatement } from '../storage/operate/find-events.ts'
-import { listEventsStatement } from '../storage/operate/list-events.ts'
+import { type AuditFacts, listAuditStatement } from '../storage/operate/audit.ts'
+import { findEventsStatement, listEventsStatement } from '../storage/operate/list-events.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import { readBlockedKeys, type BlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
 import { type ListFilter, listRules, readFilter, rowIdRule } from './filter.ts'

@@ -7,11 +7,17 @@ import type { Names } from '../storage/names.ts'
 import type { CountedRow } from '../storage/operate/count-events.ts'
 import { type EventFacts, eventFactsStatement } from '../storage/operate/event-facts.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
-import { databaseNameStatement, type Milestones, milestonesStatement } from '../storage/operate/milestones.ts'
-import { type SightedTopic, sightTopicsStatement } from '../storage/operate/sight-topics.ts'
-import { newestKindsStatement } from '../storage/operate/skipped-kinds.ts'
+import {
+  databaseNameStatement,
+  type Milestones,
+  milestonesStatement,
+  newestKindsStatement,
+  type SightedTopic,
+  sightTopicsStatement,
+  type TableLock,
+  tableLockStatement,
+} from '../storage/operate/verdict-facts.ts'
 import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
-import { type TableLock, tableLockStatement } from '../storage/operate/table-lock.ts'
 import { type Counts, type CountsOptions, countsTable, defaultLimit, readCounts, summarize } from './counts.ts'
 import { queryFacts, withReading } from './reading.ts'
 import { listSchemas, readVocabulary } from './schemas.ts'

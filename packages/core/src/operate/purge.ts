@@ -21,7 +21,7 @@ import {
 import { listener } from '../contract/user-functions.ts'
 import { countPurgeableStatement, maxPurge, type Purged, purgeStatement, readPurge } from '../storage/purge.ts'
 import { knownRetentions } from './known-retentions.ts'
-import { recordStatement } from '../storage/operate/record-audit.ts'
+import { recordStatement } from '../storage/operate/audit.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { defaultBatch } from './verb-options.ts'
 

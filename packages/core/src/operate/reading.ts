@@ -6,7 +6,7 @@ import { numberOption, type OptionTable } from '../contract/option-table.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
 import { queryCanceled, sqlState } from '../contract/sql-state.ts'
 import { readFacts } from '../storage/operate/event-facts.ts'
-import { backToMaybe, beforeMaybe } from '../storage/operate/savepoint.ts'
+import { backToMaybe, beforeMaybe } from '../storage/operate/reading.ts'
 import { explainingSchema, type ReadingParts } from './session.ts'
 
 /** Options of all reading calls. */

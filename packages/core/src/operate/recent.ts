@@ -1,6 +1,11 @@
 import { numberOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
-import { countHistoryStatement, type History } from '../storage/operate/count-history.ts'
-import { countRecentStatement, readRecent, recentRows } from '../storage/operate/count-recent.ts'
+import {
+  countHistoryStatement,
+  countRecentStatement,
+  type History,
+  readRecent,
+  recentRows,
+} from '../storage/operate/count-history.ts'
 import type { Count } from './counts.ts'
 import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'

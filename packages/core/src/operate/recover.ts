@@ -13,8 +13,8 @@ import {
 import type { Row, Statement } from '../contract/sql-client.ts'
 import { compareIds } from '../contract/lane.ts'
 import { listener } from '../contract/user-functions.ts'
-import { clockStatement, readClock } from '../storage/operate/clock.ts'
-import type { LaterPublished } from '../storage/operate/count-later-published.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
+import type { LaterPublished } from '../storage/operate/consequences.ts'
 import { readFacts } from '../storage/operate/event-facts.ts'
 import {
   type GroupMembers,

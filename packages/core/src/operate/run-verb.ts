@@ -2,9 +2,13 @@ import { randomUUID } from 'node:crypto'
 import { sleep } from '../contract/waits.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
-import { absentEventsStatement, readAbsentEvents } from '../storage/operate/absent-events.ts'
-import { countUnreadableStatement, readUnreadable } from '../storage/operate/count-unreadable.ts'
-import { laterRows } from '../storage/operate/count-later-published.ts'
+import {
+  absentEventsStatement,
+  countUnreadableStatement,
+  readAbsentEvents,
+  readUnreadable,
+} from '../storage/operate/collect-events.ts'
+import { laterRows } from '../storage/operate/consequences.ts'
 import { readTaken, type Taken, type TakeParameters } from '../storage/operate/take-events.ts'
 import { collectIds } from './collect.ts'
 import { countReleased, resendingOf } from './consequence.ts'

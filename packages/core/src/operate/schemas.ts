@@ -1,6 +1,6 @@
 import type { SqlSession } from '../contract/sql-client.ts'
 import { type FoundSchema, type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
-import { findSchemaStatement, listSchemasStatement, readListedSchemas } from '../storage/list-schemas.ts'
+import { findSchemaStatement, listSchemasStatement, readListedSchemas } from '../storage/schemas.ts'
 import type { Names } from '../storage/names.ts'
 
 /** Whether a schema is an outbox or an inbox, and the words for it. */

@@ -1,7 +1,6 @@
 import { sleep } from '../contract/waits.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
-import { readMissed, stampLanesStatement } from '../storage/operate/stamp-lanes.ts'
-import type { OpenedLanes } from '../storage/operate/take-events.ts'
+import { type OpenedLanes, readMissed, stampLanesStatement } from '../storage/operate/take-events.ts'
 import type { OperatorParts } from './session.ts'
 
 /** How often to try a lane in which every event is locked, and the wait in between, in ms. */

@@ -9,8 +9,7 @@ import {
   optionProblems,
   textOption,
 } from '../contract/option-table.ts'
-import type { LaterPublished } from '../storage/operate/count-later-published.ts'
-import type { Released } from '../storage/operate/count-released.ts'
+import type { LaterPublished, Released } from '../storage/operate/consequences.ts'
 import type { DuplicateRisk } from './consequence.ts'
 
 /** Options of every operator action that changes events. */

@@ -1,8 +1,11 @@
-import { discardStatement } from '../storage/operate/discard-events.ts'
-import { eraseInInboxStatement, eraseStatement } from '../storage/operate/erase-events.ts'
-import { requeueStatement } from '../storage/operate/requeue-events.ts'
-import { rescheduleStatement } from '../storage/operate/reschedule-events.ts'
-import { clockStatement, readClock } from '../storage/operate/clock.ts'
+import {
+  discardStatement,
+  eraseInInboxStatement,
+  eraseStatement,
+  requeueStatement,
+  rescheduleStatement,
+} from '../storage/operate/verbs.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
 import { flagOption, type OptionRule } from '../contract/option-table.ts'
 import {
   dateRule,

@@ -1,8 +1,6 @@
 import type { Vocabulary } from '../contract/vocabulary.ts'
-import type { LaterPublished } from '../storage/operate/count-later-published.ts'
-import type { Released } from '../storage/operate/count-released.ts'
-import type { EventFacts, FailureFacts, OwnerFacts } from '../storage/operate/event-facts.ts'
-import { maxBefore } from '../storage/operate/event-facts.ts'
+import type { LaterPublished, Released } from '../storage/operate/consequences.ts'
+import { type EventFacts, type FailureFacts, maxBefore, type OwnerFacts } from '../storage/operate/event-facts.ts'
 
 /** The effect of a requeue on the order. */
 export function lateness(later: LaterPublished | undefined, { published, consumers }: Vocabulary): string {

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
-import { late, retryPauseMs, within } from '../connection/pace.ts'
-import { sleep } from '../contract/waits.ts'
+import { retryPauseMs } from '../connection/pace.ts'
+import { orAbort, sleep, within } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
@@ -104,19 +104,13 @@ export class Engine {
   }
 
   /** Resolves when nothing is due, when the signal aborts, or with `endDrains`. */
-  untilIdle(signal: AbortSignal | undefined): Promise<void> {
-    if (signal?.aborted === true) return Promise.resolve()
-    return new Promise((resolve) => {
-      const done = (): void => {
-        this.#drains.delete(done)
-        signal?.removeEventListener('abort', done)
-        resolve()
-      }
-      this.#drains.add(done)
-      signal?.addEventListener('abort', done)
-      this.#timer.expectMore()
-      this.#timer.wake()
-    })
+  async untilIdle(signal: AbortSignal): Promise<void> {
+    let done = (): void => undefined
+    const idle = new Promise<void>((resolve) => this.#drains.add((done = resolve)))
+    this.#timer.expectMore()
+    this.#timer.wake()
+    await orAbort(idle, signal).catch(() => undefined)
+    this.#drains.delete(done)
   }
 
   endDrains(): void {
@@ -127,31 +121,29 @@ export class Engine {
     const { settings, limits, emit } = this.#options
     const { slots, lease, sender, link, settler } = this.stages
     const graceEndsAt = performance.now() + graceMs
-    const inTime = async (work: Promise<unknown>): Promise<boolean> =>
-      (await within(work, leftToStop(graceEndsAt))) !== late
     this.#isStopping = true
     this.#passNeedsOn()
     // Most stops are quick, and release all slots with one statement.
-    if (graceMs > limits.slowMs && (await within(this.#quiet(), limits.slowMs)) === late) lease.leave()
+    if (graceMs > limits.slowMs && !(await within(this.#quiet(), limits.slowMs))) lease.leave()
     // A publish call ends by its own deadline. After the grace it is aborted, and ends within the publisher's grace.
-    if ((await within(this.#quiet(), graceEndsAt - performance.now())) === late) {
+    if (!(await within(this.#quiet(), graceEndsAt - performance.now()))) {
       // An aborted call may still write until the publisher is closed.
       slots.keepAll()
       sender.abortAll(new Error('the relay stops'))
       await within(this.#quiet(), settings.publishGraceMs + lastPollMs)
     }
-    if (!(await inTime(settler.idle()))) {
+    if (!(await within(settler.idle(), leftToStop(graceEndsAt)))) {
       const cause = new Error('The grace period ended before all outcomes were stored')
       emit({ kind: 'database', use: 'settle', ok: false, cause })
     }
     this.#halt.abort()
     this.#timer.wake()
-    const closingPublisher = inTime(link.close())
+    const closingPublisher = within(link.close(), leftToStop(graceEndsAt))
     await within(this.#loop, lastPollMs)
     if (!(await closingPublisher))
       emit({ kind: 'fault', what: 'close did not end', cause: new Error('The grace period ended first') })
     try {
-      if (!(await inTime(lease.end())))
+      if (!(await within(lease.end(), leftToStop(graceEndsAt))))
         throw new OutboxError('DATABASE_UNREACHABLE', 'The grace period ended before the slots were released.')
     } catch (cause) {
       // The lease expires instead.

@@ -11,6 +11,8 @@ export interface Limits {
   readonly keysPerRead: number
   /** Rows that one scan of a poll may pass. */
   readonly scan: number
+  /** With more dead index entries before the next due time, polls do not look that far back. */
+  readonly deadDue: number
   readonly inlineBytes: number
   /** How long polls wait for room in the queues. Then they read past the slow keys. */
   readonly patienceMs: number
@@ -18,7 +20,7 @@ export interface Limits {
   readonly slowMs: number
   /** No publish call begins with a row that was read longer ago. */
   readonly copyMs: number
-  readonly onReached?: (limit: 'keys' | 'queue' | 'keysPerRead' | 'scan') => void
+  readonly onReached?: (limit: 'keys' | 'queue' | 'keysPerRead' | 'scan' | 'deadDue') => void
 }
 
 export const usualLimits: Limits = {
@@ -26,6 +28,7 @@ export const usualLimits: Limits = {
   queue: 2000,
   keysPerRead: 500,
   scan: usualScanRows,
+  deadDue: 100,
   inlineBytes: inlinePayloadBytes,
   patienceMs: 500,
   slowMs: 250,

@@ -1,10 +1,10 @@
-import { late, within } from '../connection/pace.ts'
 import type { Lender } from '../connection/pool.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { notify } from '../contract/user-functions.ts'
 import { vocabularyOf } from '../contract/vocabulary.ts'
+import { within } from '../contract/waits.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { WakeUp } from '../storage/wake.ts'
@@ -156,7 +156,7 @@ export function createRelay(parts: RelayParts): Relay {
   async function stop(graceMs: number): Promise<void> {
     const graceEndsAt = performance.now() + graceMs
     const started = starting?.catch(() => undefined)
-    if (started !== undefined && (await within(started, leftToStop(graceEndsAt))) === late) await engine?.close()
+    if (started !== undefined && !(await within(started, leftToStop(graceEndsAt)))) await engine?.close()
     await started
     const current = running()
     if (current === undefined) return
@@ -178,7 +178,8 @@ export function createRelay(parts: RelayParts): Relay {
       })
       await stopping
     },
-    async drain({ signal } = {}) {
+    async drain(options = {}) {
+      const signal = options.signal ?? new AbortController().signal
       const own = state === 'new' || state === 'stopped'
       const before = counts.published
       if (own) await start(1)

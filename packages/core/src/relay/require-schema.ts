@@ -22,7 +22,7 @@ import {
   type RelayNeeds,
   replicaAccesses,
 } from '../storage/relay/schema-access.ts'
-import { neededVersion, type SchemaState } from '../storage/schema-state.ts'
+import { neededVersion, type SchemaState } from '../storage/schemas.ts'
 
 /**
  * Refuses a schema that is missing, older than this code, has another hash function or a sequence behind its events.

@@ -16,7 +16,7 @@ import { createSlotTable, type SlotTable } from './lease/slot-table.ts'
 import type { Limits } from './limits.ts'
 import { destinationOfRow } from './publish/next-call.ts'
 import { createPayloadLoader } from './publish/payload-loader.ts'
-import { createPublisherLink, type PublisherLink } from './publish/publisher-link.ts'
+import { PublisherLink } from './publish/publisher-link.ts'
 import { Sender, type SenderOptions } from './publish/sender.ts'
 import { Reader } from './read/reader.ts'
 import { relayState } from './relay-state.ts'
@@ -115,7 +115,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     destinationOf: (row) => destinationOfRow(row, outbox, publisher),
   })
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
-  const link = createPublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
+  const link = new PublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
   const purger = createPurger({ ...common, settings, session: sessions.load })
   const lease = new Lease({
     ...common,

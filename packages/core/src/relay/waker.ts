@@ -1,7 +1,6 @@
 import { createAllowance } from '../connection/allowance.ts'
 import { openConnection } from '../connection/connection.ts'
-import { within } from '../connection/pace.ts'
-import { sleep } from '../contract/waits.ts'
+import { sleep, within } from '../contract/waits.ts'
 import { Session } from '../connection/session.ts'
 import type { SqlConnector, Statement } from '../contract/sql-client.ts'
 import type { Names } from '../storage/names.ts'
@@ -85,7 +84,7 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
     async close() {
       closed.abort()
       resting?.abort()
-      await within(active ?? Promise.resolve(), timeoutMs)
+      await within(active, timeoutMs)
     },
   }
 }

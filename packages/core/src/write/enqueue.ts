@@ -11,7 +11,7 @@ import {
   readInserted,
   withdrawEventsStatement,
 } from '../storage/write/insert-events.ts'
-import { lockKeysStatement } from '../storage/write/lock-keys.ts'
+import { lockKeysStatement } from '../storage/write/serialize-writes.ts'
 import type { Names } from '../storage/names.ts'
 
 export interface Enqueued {

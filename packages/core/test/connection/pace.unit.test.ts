@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createDeadlines } from '../../src/relay/publish/deadlines.ts'
-import { createPace, late, retryPauseMs, within } from '../../src/connection/pace.ts'
-import { sleep } from '../../src/contract/waits.ts'
+import { createPace, retryPauseMs } from '../../src/connection/pace.ts'
+import { sleep, within } from '../../src/contract/waits.ts'
 
 const never = new Promise<never>(() => undefined)
 const hourMs = 3_600_000
@@ -16,7 +16,7 @@ describe('the wait between two polls', () => {
     await waiting
     // A wake-up is used up by the wait it ended.
     const next = pace.wait(Infinity)
-    expect(await within(next, 1)).toBe(late)
+    expect(await within(next, 1)).toBeUndefined()
     pace.wake()
     await next
   })
@@ -39,7 +39,7 @@ describe('a pause', () => {
   it('longer than the timer limit does not end immediately', async () => {
     const controller = new AbortController()
     const pausing = sleep(2 ** 40, controller.signal)
-    expect(await within(pausing, 5)).toBe(late)
+    expect(await within(pausing, 5)).toBeUndefined()
     controller.abort()
     await pausing
   })
@@ -51,9 +51,9 @@ describe('a pause', () => {
 
 describe('work with a time limit', () => {
   it('returns its value or its error, or reports that it is late', async () => {
-    expect(await within(Promise.resolve('value'), hourMs)).toBe('value')
+    expect(await within(Promise.resolve('value'), hourMs)).toEqual({ value: 'value' })
     await expect(within(Promise.reject(new Error('no')), hourMs)).rejects.toThrow('no')
-    expect(await within(never, 1)).toBe(late)
+    expect(await within(never, 1)).toBeUndefined()
   })
 })
 
@@ -64,11 +64,11 @@ describe('a publish call with a deadline', () => {
 
   it('is aborted at its deadline, and its answer after that counts', async () => {
     const answer = await createDeadlines({ ms: 1, graceMs: hourMs }).run(abortable)
-    expect(answer).toMatchObject({ reason: { message: 'no answer within 1 ms' } })
+    expect(answer?.value).toMatchObject({ reason: { message: 'no answer within 1 ms' } })
   })
 
   it('times out when it does not end within the grace', async () => {
-    expect(await createDeadlines({ ms: 1, graceMs: 1 }).run(() => never)).toBe(late)
+    expect(await createDeadlines({ ms: 1, graceMs: 1 }).run(() => never)).toBeUndefined()
   })
 
   it('can be aborted earlier, with every other one, when the relay stops', async () => {
@@ -76,14 +76,16 @@ describe('a publish call with a deadline', () => {
     const reason = new Error('the relay stops')
     const working = [deadlines.run(abortable), deadlines.run(abortable), deadlines.run(() => never)]
     deadlines.abortAll(reason)
-    expect(await Promise.all(working)).toEqual([{ reason }, { reason }, late])
+    expect(await Promise.all(working)).toEqual([{ value: { reason } }, { value: { reason } }, undefined])
     // What begins afterwards has its own time.
-    expect(await deadlines.run((signal) => Promise.resolve({ aborted: signal.aborted }))).toEqual({ aborted: false })
+    expect(await deadlines.run((signal) => Promise.resolve({ aborted: signal.aborted }))).toEqual({
+      value: { aborted: false },
+    })
   })
 
   it('returns its answer or its error when it ends in time', async () => {
     const deadlines = createDeadlines({ ms: hourMs, graceMs: hourMs })
-    expect(await deadlines.run(() => Promise.resolve({ acknowledged: 1 }))).toEqual({ acknowledged: 1 })
+    expect(await deadlines.run(() => Promise.resolve(1))).toEqual({ value: 1 })
     await expect(deadlines.run(() => Promise.reject(new Error('no')))).rejects.toThrow('no')
   })
 })

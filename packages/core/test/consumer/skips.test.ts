@@ -3,7 +3,7 @@ import { fromPg } from '../../src/clients/from-pg.ts'
 import { OtherReplicas } from '../../src/consumer/other-replicas.ts'
 import { canHandle, type EventKind, handlerIn, type HandlerSet } from '../../src/contract/handler-set.ts'
 import { namesOf } from '../../src/storage/names.ts'
-import { hasHandlerSql } from '../../src/storage/skipped.ts'
+import { hasHandlerSql } from '../../src/storage/event-sql.ts'
 import { history, overview, type Verdict } from '../../src/watch.ts'
 import { type ConsumerFixture, consumerFixture, effect, message, type Options } from '../support/consumer-fixture.ts'
 

@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { firstAbort, orAbort } from '../../src/contract/first-abort.ts'
+import { firstAbort, orAbort } from '../../src/contract/waits.ts'
 
 describe('firstAbort', () => {
   it('aborts with the first of its signals and its reason, even if that was aborted before', () => {

@@ -1,15 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import {
-  compareIds,
-  compareLanes,
-  firstLane,
-  idAfter,
-  lastLane,
-  slotCount,
-  slotOf,
-  smallerId,
-} from '../../src/contract/lane.ts'
+import { compareIds, firstLane, idAfter, lastLane, slotCount, slotOf } from '../../src/contract/lane.ts'
 
 const lane = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).map(String)
 const id = fc.bigInt({ min: 0n, max: 2n ** 63n - 1n }).map(String)
@@ -26,8 +17,8 @@ describe('the slots', () => {
     fc.assert(
       fc.property(lane, (each) => {
         const slot = slotOf(each)
-        expect(compareLanes(firstLane(slot), each)).toBeLessThanOrEqual(0)
-        expect(compareLanes(each, lastLane(slot))).toBeLessThanOrEqual(0)
+        expect(BigInt(firstLane(slot))).toBeLessThanOrEqual(BigInt(each))
+        expect(BigInt(each)).toBeLessThanOrEqual(BigInt(lastLane(slot)))
       }),
     )
     for (let slot = 0; slot < slotCount; slot++)
@@ -40,25 +31,14 @@ describe('64-bit numbers as text', () => {
 
   it('compare as numbers, where doubles would be equal', () => {
     expect(compareIds('9007199254740993', '9007199254740992')).toBeGreaterThan(0)
-    expect(compareLanes('-9007199254740993', '-9007199254740992')).toBeLessThan(0)
     fc.assert(
       fc.property(id, id, (a, b) => {
         expect(sign(compareIds(a, b))).toBe(sign(BigInt(a) - BigInt(b)))
       }),
     )
-    fc.assert(
-      fc.property(lane, lane, (a, b) => {
-        expect(sign(compareLanes(a, b))).toBe(sign(BigInt(a) - BigInt(b)))
-      }),
-    )
   })
 
-  it('have a predecessor and a successor', () => {
-    fc.assert(
-      fc.property(id, id, (a, b) => {
-        expect(smallerId(a, b)).toBe((BigInt(a) < BigInt(b) ? BigInt(a) : BigInt(b)).toString())
-      }),
-    )
+  it('have a successor', () => {
     expect(idAfter('9007199254740992')).toBe('9007199254740993')
     expect(idAfter('99')).toBe('100')
     // The column holds no larger one, and a statement that was asked for it would be refused.

@@ -7,7 +7,7 @@ import { judgePlans } from '../../src/diagnose/judge-plans.ts'
 import { judgeClock, judgePooler } from '../../src/diagnose/judge-server.ts'
 import { judgeVacuum } from '../../src/diagnose/judge-vacuum.ts'
 import { judgeSteps, judgeVersion } from '../../src/diagnose/judge-version.ts'
-import type { HorizonHolder } from '../../src/storage/diagnose/horizon-holders.ts'
+import type { HorizonHolder } from '../../src/storage/diagnose/vacuum.ts'
 import { namesOf } from '../../src/storage/names.ts'
 
 const terms = vocabularyOf({ schema: 'outbox' })

@@ -1,29 +1,35 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Statement } from '../../src/contract/sql-client.ts'
-import { absentEventsStatement } from '../../src/storage/operate/absent-events.ts'
-import { oldestTriedStatement } from '../../src/storage/operate/oldest-tried.ts'
-import { collectGivenStatement, type CollectPath, collectStatement } from '../../src/storage/operate/collect-events.ts'
-import { countEventsStatement } from '../../src/storage/operate/count-events.ts'
-import { countLaterPublishedStatement, laterRows } from '../../src/storage/operate/count-later-published.ts'
-import { countReleasedStatement } from '../../src/storage/operate/count-released.ts'
-import { discardStatement } from '../../src/storage/operate/discard-events.ts'
-import { estimatePublishedStatement } from '../../src/storage/operate/estimate-published.ts'
-import type { EventCriteria } from '../../src/storage/operate/event-filter.ts'
-import { namesOf } from '../../src/storage/names.ts'
-import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/storage/purge.ts'
-import { purgeInboxStatement } from '../../src/storage/consume/purge-inbox.ts'
-import { requeueStatement } from '../../src/storage/operate/requeue-events.ts'
-import { rescheduleStatement } from '../../src/storage/operate/reschedule-events.ts'
-import { eraseInInboxStatement, eraseStatement } from '../../src/storage/operate/erase-events.ts'
 import {
+  absentEventsStatement,
+  collectGivenStatement,
+  type CollectPath,
+  collectStatement,
   lanesOfEventsStatement,
   overtakenLanesStatement,
   overtakenRows,
-} from '../../src/storage/operate/overtaken-lanes.ts'
+} from '../../src/storage/operate/collect-events.ts'
+import {
+  countLaterPublishedStatement,
+  countReleasedStatement,
+  laterRows,
+  oldestTriedStatement,
+} from '../../src/storage/operate/consequences.ts'
+import { countEventsStatement, estimatePublishedStatement } from '../../src/storage/operate/count-events.ts'
+import {
+  discardStatement,
+  eraseInInboxStatement,
+  eraseStatement,
+  requeueStatement,
+  rescheduleStatement,
+} from '../../src/storage/operate/verbs.ts'
+import type { EventCriteria } from '../../src/storage/operate/event-filter.ts'
+import { namesOf } from '../../src/storage/names.ts'
+import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/storage/purge.ts'
+import { purgeInboxStatement } from '../../src/storage/consume/processed-events.ts'
 import { orderingStateStatement } from '../../src/storage/operate/set-ordering.ts'
-import { stampLanesStatement } from '../../src/storage/operate/stamp-lanes.ts'
-import type { TakeParameters } from '../../src/storage/operate/take-events.ts'
+import { stampLanesStatement, type TakeParameters } from '../../src/storage/operate/take-events.ts'
 import type { Plan, PlanSession } from '../plans/explain.ts'
 import { type Expectation, pages, problemsOf } from '../plans/gate.ts'
 import { readingCases } from './reading-cases.ts'

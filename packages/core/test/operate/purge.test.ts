@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PurgeOptions } from '../../src/operate/purge.ts'
-import { purgeInboxStatement, readPurgedInbox } from '../../src/storage/consume/purge-inbox.ts'
+import { purgeInboxStatement, readPurgedInbox } from '../../src/storage/consume/processed-events.ts'
 import { outboxDatabase } from '../support/outbox-database.ts'
 import { failed, insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
 

@@ -12,18 +12,22 @@ import {
   groupMembersStatement,
   progressStatement,
 } from '../../src/storage/operate/failure-groups.ts'
-import { countHistoryStatement } from '../../src/storage/operate/count-history.ts'
-import { countRecentStatement, recentRows } from '../../src/storage/operate/count-recent.ts'
-import { findEventsStatement, sampledRows, scannedRows } from '../../src/storage/operate/find-events.ts'
-import { listAuditStatement } from '../../src/storage/operate/list-audit.ts'
+import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/storage/operate/count-history.ts'
+import {
+  findEventsStatement,
+  type ListedState,
+  listEventsStatement,
+  listInStateStatement,
+  sampledRows,
+  scannedRows,
+  searchedInState,
+} from '../../src/storage/operate/list-events.ts'
+import { listAuditStatement } from '../../src/storage/operate/audit.ts'
 import { listArrivedStatement, listEndedStatement } from '../../src/storage/operate/list-changes.ts'
-import { listEventsStatement } from '../../src/storage/operate/list-events.ts'
-import { type ListedState, listInStateStatement, searchedInState } from '../../src/storage/operate/list-in-state.ts'
-import { countUnreadableStatement } from '../../src/storage/operate/count-unreadable.ts'
-import { milestonesStatement } from '../../src/storage/operate/milestones.ts'
+import { countUnreadableStatement } from '../../src/storage/operate/collect-events.ts'
+import { milestonesStatement, sightTopicsStatement } from '../../src/storage/operate/verdict-facts.ts'
 import { namesOf } from '../../src/storage/names.ts'
 import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/storage/operate/backlog.ts'
-import { sightTopicsStatement } from '../../src/storage/operate/sight-topics.ts'
 import { stoppedLanesStatement } from '../../src/storage/operate/stopped-lanes.ts'
 import { type Expectation, pages } from '../plans/gate.ts'
 

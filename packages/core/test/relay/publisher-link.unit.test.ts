@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Publisher } from '../../src/contract/publisher.ts'
-import { createPublisherLink, type PublisherLink } from '../../src/relay/publish/publisher-link.ts'
+import { PublisherLink } from '../../src/relay/publish/publisher-link.ts'
 import { gate } from '../support/gate.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 import { createWatch } from '../support/watch.ts'
@@ -20,7 +20,7 @@ function bench(changes: Partial<Pick<Publisher, 'connect' | 'close'>> = {}): Ben
   const { changed, until } = createWatch()
   let times = 0
   const broker = testPublisher(() => ({ acknowledged: 0 }), changes)
-  const link = createPublisherLink({
+  const link = new PublisherLink({
     publisher: testPublisher(() => ({ acknowledged: 0 }), {
       connect(signal) {
         calls.push('connect')
@@ -54,12 +54,12 @@ describe('the connection to a broker', () => {
     link.start()
     await ready(1)
     const before = link.generation
-    link.replace(new Error('the first that hung'), before)
+    void link.replace(new Error('the first that hung'), before)
     await ready(2)
-    link.replace(new Error('the second that hung'), before)
+    void link.replace(new Error('the second that hung'), before)
     expect([link.state, link.generation]).toEqual(['ready', before + 1])
     expect(calls).toEqual(['connect', 'close', 'connect'])
-    link.replace(new Error('one of the new connection'), link.generation)
+    void link.replace(new Error('one of the new connection'), link.generation)
     await ready(3)
     expect(calls).toEqual(['connect', 'close', 'connect', 'close', 'connect'])
   })
@@ -68,7 +68,7 @@ describe('the connection to a broker', () => {
     const { link, calls, ready } = bench()
     link.start()
     await ready(1)
-    for (const each of ['first', 'second']) link.replace(new Error(each), 1)
+    for (const each of ['first', 'second']) void link.replace(new Error(each), 1)
     await ready(2)
     expect(calls).toEqual(['connect', 'close', 'connect'])
   })

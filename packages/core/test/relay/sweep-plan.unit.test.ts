@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { usualLimits } from '../../src/relay/limits.ts'
 import { SweepPlan } from '../../src/relay/read/sweep-plan.ts'
 
 it.each([
@@ -10,7 +11,7 @@ it.each([
 ])(
   'after $keys dead keys, $due dead due times and $found new events, a sweep covers $slots slots in $waitMs ms',
   ({ keys, due, found, slots, waitMs }) => {
-    const plan = new SweepPlan(1000)
+    const plan = new SweepPlan(1000, usualLimits)
     plan.polled(found, null, 0)
     plan.swept({ passed: { keys, due }, nextDueMs: null }, 256, 0)
     expect([plan.slots, plan.isDue(waitMs - 1), plan.isDue(waitMs)]).toEqual([slots, false, true])
@@ -18,7 +19,7 @@ it.each([
 )
 
 it('polls look back to the oldest due event that is known, and without a limit once sweeps stay away', () => {
-  const plan = new SweepPlan(1000)
+  const plan = new SweepPlan(1000, usualLimits)
   plan.swept({ passed: { keys: 0, due: 1000 }, nextDueMs: -50_000 }, 256, 0)
   expect(plan.dueWithinMs(1000)).toBe(53_000)
   plan.polled(0, 10_000, 1000)

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { acknowledgeStatement } from '../../src/storage/relay/acknowledge.ts'
-import { readSettled, type SettleEntry, type Settled } from '../../src/storage/relay/settle.ts'
+import { acknowledgeStatement, readSettled, type Settled, type SettleEntry } from '../../src/storage/relay/settle.ts'
 import { everySlot, insert, type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 
 let database: OutboxDatabase

@@ -3,10 +3,14 @@ import { firstLane, lastLane, slotCount } from '../../src/contract/lane.ts'
 import type { Row, Statement } from '../../src/contract/sql-client.ts'
 import { backlogStatement, readBacklogFacts } from '../../src/storage/operate/backlog.ts'
 import { countEventsStatement, readCounted } from '../../src/storage/operate/count-events.ts'
-import { countReleasedStatement, readReleased } from '../../src/storage/operate/count-released.ts'
+import { countReleasedStatement, readReleased } from '../../src/storage/operate/consequences.ts'
 import { lineFactsStatement, type LineFacts, readFacts } from '../../src/storage/operate/event-facts.ts'
-import { firstEventsStatement, readFirstEvents } from '../../src/storage/relay/first-events.ts'
-import { readKeyPages, readKeysStatement } from '../../src/storage/relay/read-keys.ts'
+import {
+  firstEventsStatement,
+  readFirstEvents,
+  readKeyPages,
+  readKeysStatement,
+} from '../../src/storage/relay/read-keys.ts'
 import { readBlockedKeys, stoppedLanesStatement } from '../../src/storage/operate/stopped-lanes.ts'
 import { insert, type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 

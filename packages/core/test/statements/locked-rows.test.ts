@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { RowSet, Statement } from '../../src/contract/sql-client.ts'
-import { acknowledgeStatement } from '../../src/storage/relay/acknowledge.ts'
+import { acknowledgeStatement, readSettled, type SettleEntry, settleStatement } from '../../src/storage/relay/settle.ts'
 import { dueStatement } from '../../src/storage/relay/due.ts'
-import { type SettleEntry, readSettled, settleStatement } from '../../src/storage/relay/settle.ts'
 import { everySlot, insert, type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 
 let database: OutboxDatabase

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util'
 import { textOption } from '@inorder/core'
+import { within } from '@inorder/core/adapter'
 import { redactForeign } from '@inorder/core/redact'
 import type { Guard } from './access.ts'
 import type { DashboardOptions } from '../options.ts'
@@ -36,18 +37,13 @@ export function authorizeGuard(authorize: Authorize, deadlineMs: number = defaul
 }
 
 async function decide(authorize: Authorize, request: Request, deadlineMs: number): Promise<Decision> {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<Decision>((resolve) => {
-    timer = setTimeout(resolve, deadlineMs, { fault: `did not answer within ${deadlineMs / 1000} s` })
-  })
   try {
-    return await Promise.race([Promise.resolve(authorize(request)).then(decisionOf), late])
+    const answer = await within(authorize(request), deadlineMs)
+    return answer === undefined ? { fault: `did not answer within ${deadlineMs / 1000} s` } : decisionOf(answer.value)
   } catch (error) {
     // Quoted, because the text may come from the visitor and have line breaks.
     const text = error instanceof Error ? error.message : inspect(error, { depth: -1 })
     return { fault: `threw ${JSON.stringify(redactForeign(text).slice(0, 300))}` }
-  } finally {
-    clearTimeout(timer)
   }
 }
 

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { firstAbort } from '@inorder/core'
+import { firstAbort } from '@inorder/core/adapter'
 import { answerOf } from '../failure.ts'
 import { noop } from '../session.ts'
 import { type Assignment, assignmentsFor, protocolName, readAssignment, subscriptionBytes } from './assignment.ts'

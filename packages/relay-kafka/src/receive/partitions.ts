@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { firstAbort, type ReceivedMessage, type ReceiverContext } from '@inorder/core'
+import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
+import { firstAbort } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'

@@ -3,11 +3,8 @@ import { unreadableTopic, type Vocabulary } from '../../contract/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
-import type { Milestones } from '../../storage/operate/milestones.ts'
-import type { SightedTopic } from '../../storage/operate/sight-topics.ts'
-import type { SkippedKind } from '../../storage/operate/skipped-kinds.ts'
+import type { Milestones, SightedTopic, SkippedKind, TableLock } from '../../storage/operate/verdict-facts.ts'
 import type { BlockedKeys } from '../../storage/operate/stopped-lanes.ts'
-import type { TableLock } from '../../storage/operate/table-lock.ts'
 
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {

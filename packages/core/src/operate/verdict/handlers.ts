@@ -1,7 +1,7 @@
 import { canHandle, type HandlerSet, handlerIn, handlerNames, kindText } from '../../contract/handler-set.ts'
 import { capital } from '../../contract/vocabulary.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
-import type { SkippedKind } from '../../storage/operate/skipped-kinds.ts'
+import type { SkippedKind } from '../../storage/operate/verdict-facts.ts'
 import { longestDue, rowsIn, sum, type VerdictFacts } from './facts.ts'
 import { amount, named } from './phrases.ts'
 import { type Judged, severityOf } from './problem.ts'

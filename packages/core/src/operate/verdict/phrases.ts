@@ -1,6 +1,6 @@
 import type { CountedEvents, CountedRow } from '../../storage/operate/count-events.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
-import type { TableLock } from '../../storage/operate/table-lock.ts'
+import type { TableLock } from '../../storage/operate/verdict-facts.ts'
 import { sum } from './facts.ts'
 
 export function amount(count: number, precision: 'exactly' | 'at least', noun: string): string {

@@ -1,4 +1,4 @@
-import type { NotedProcess } from '../../storage/relay/noted-processes.ts'
+import type { NotedProcess } from '../../storage/relay/relays.ts'
 
 /**
  * How long the registered process of a relay must be missing until others end its lease, in ms. A live relay registers

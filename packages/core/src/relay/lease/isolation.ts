@@ -1,7 +1,7 @@
-import { late, within } from '../../connection/pace.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
+import { within } from '../../contract/waits.ts'
 import type { Names } from '../../storage/names.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import { readSuspected, type SuspectEntry, suspectStatement } from '../../storage/relay/slots.ts'
@@ -135,10 +135,10 @@ export class Suspects {
 
   /** A process that is killed while its broker hangs has not died of its event. */
   async #withdrawInOutage(entry: SuspectEntry, call: Promise<Outcome>, calls: SuspectCalls): Promise<void> {
-    const isPending = async (): Promise<boolean> => (await Promise.race([call, Promise.resolve(late)])) === late
-    if ((await within(call, quickMs)) !== late) return
+    const isPending = async (): Promise<boolean> => (await Promise.race([call, Promise.resolve()])) === undefined
+    if (await within(call, quickMs)) return
     const answers = calls.destinationAnswers()
-    if ((await within(answers, quickMs)) === true || !(await isPending())) return
+    if ((await within(answers, quickMs))?.value === true || !(await isPending())) return
     await this.#write({ slot: entry.slot, epoch: entry.epoch })
     if ((await answers) && (await isPending())) await this.#write(entry)
   }

@@ -5,7 +5,7 @@ import type { RelayState } from '../../contract/relay-state.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { RowSet } from '../../contract/sql-client.ts'
 import { sqlState } from '../../contract/sql-state.ts'
-import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from '../../storage/relay/noted-processes.ts'
+import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from '../../storage/relay/relays.ts'
 import {
   claimStatement,
   forgiveStatement,
@@ -47,7 +47,7 @@ export interface LeaseOptions extends Registration {
  * Stage 1: keeps the lease of this relay and its share of the slots.
  *
  * registered: it has an id, and has not read its slots. Nothing may be published.
- * holding: heartbeats renew the lease, and take or give up slots. While its `Demand` is sparse, it takes only slots with events.
+ * holding: heartbeats renew the lease, and take or give up slots. For a quiet outbox of `relayMany` it takes only slots with events.
  * doubtful: no heartbeat was answered in time. Nothing may be published. The next one renews the lease, or registers a new id.
  * leaving: the relay stops. It takes no slot, and releases each one when nothing of it is in flight.
  * ended, abandoned: it sends no more heartbeats.
@@ -62,7 +62,7 @@ export class Lease {
   #relay = ''
   /** The answer to the last heartbeat. */
   #known: Heartbeat | undefined
-  /** Only next to other relays does a heartbeat name its process. That saves a lone relay the looks. */
+  /** Only next to other relays does a heartbeat name its process. That saves a lone relay the search for dead ones. */
   #hasOthers = false
   #isLeaving = false
   #free = 0
@@ -158,7 +158,7 @@ export class Lease {
       if (stopped.aborted || this.#isAbandoned) return
       try {
         await this.#inTurn(() => (clock.next.is === 'heartbeat' ? this.#beat('renewal') : this.#replaceDead()))
-        if (failures > 0) emit({ kind: 'database', use: 'ownership', ok: true, cause: undefined })
+        emit({ kind: 'database', use: 'ownership', ok: true, cause: undefined })
         failures = 0
       } catch (cause) {
         emit({ kind: 'database', use: 'ownership', ok: false, cause })

@@ -8,7 +8,7 @@ import {
   readOverlap,
   registerStatements,
   registrationLock,
-} from '../../storage/relay/register-relay.ts'
+} from '../../storage/relay/relays.ts'
 import type { Purger } from '../settle/purger.ts'
 import type { Session } from '../../connection/session.ts'
 import { version } from './version.ts'

@@ -1,12 +1,11 @@
-import { late } from '../../connection/pace.ts'
 import { longestTimerMs } from '../../contract/waits.ts'
 
 export interface Deadlines {
   /**
-   * Runs `work` with a signal that aborts at the deadline, and returns `late` when it has not ended `graceMs` after
+   * Runs `work` with a signal that aborts at the deadline, and returns undefined when it has not ended `graceMs` after
    * that. The work itself continues.
    */
-  run<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | typeof late>
+  run<T>(work: (signal: AbortSignal) => Promise<T>): Promise<{ readonly value: T } | undefined>
   /** Aborts everything that runs. */
   abortAll(reason: Error): void
 }
@@ -62,18 +61,14 @@ export function createDeadlines({ ms, graceMs }: { readonly ms: number; readonly
   }
 
   return {
-    async run<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | typeof late> {
+    async run<T>(work: (signal: AbortSignal) => Promise<T>) {
       const { works } = join()
       const controller = new AbortController()
       let entry: Work | undefined
       try {
-        return await new Promise<T | typeof late>((resolve, reject) => {
-          const giveUp = (): void => {
-            resolve(late)
-          }
-          entry = { controller, giveUp }
-          works.add(entry)
-          work(controller.signal).then(resolve, reject)
+        return await new Promise<{ readonly value: T } | undefined>((resolve, reject) => {
+          works.add((entry = { controller, giveUp: () => resolve(undefined) }))
+          work(controller.signal).then((value) => resolve({ value }), reject)
         })
       } finally {
         if (entry !== undefined) works.delete(entry)

@@ -1,5 +1,5 @@
 import type { RelaySignal } from '../../contract/signals.ts'
-import { loadPayloadsStatement, readPayloads } from '../../storage/relay/load-payloads.ts'
+import { loadPayloadsStatement, readPayloads } from '../../storage/relay/event-row.ts'
 import type { Names } from '../../storage/names.ts'
 import type { Session } from '../../connection/session.ts'
 
@@ -11,16 +11,13 @@ export type LoadPayloads = (ids: readonly string[]) => Promise<ReadonlyMap<strin
 
 export function createPayloadLoader(session: Session, names: Names, emit: (signal: RelaySignal) => void): LoadPayloads {
   const statement = loadPayloadsStatement(names)
-  let failed = false
   return async (ids) => {
     try {
       const payloads = readPayloads((await session.run(statement(ids))).rows)
-      if (failed) emit({ kind: 'database', use: 'load', ok: true, cause: undefined })
-      failed = false
+      emit({ kind: 'database', use: 'load', ok: true, cause: undefined })
       return payloads
     } catch (cause) {
       emit({ kind: 'database', use: 'load', ok: false, cause })
-      failed = true
       return undefined
     }
   }

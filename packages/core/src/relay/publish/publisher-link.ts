@@ -1,37 +1,11 @@
 import type { Publisher } from '../../contract/publisher.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
-import { late, retryPauseMs, within } from '../../connection/pace.ts'
-import { sleep } from '../../contract/waits.ts'
-
-/**
- * The life of a publisher.
- *
- * connecting: `connect` is retried until it succeeds; nothing is published.
- * ready: publish calls run.
- * replacing: a publish call did not end by its deadline, so the publisher is closed and connected again.
- * stuck: `close` did not end either. The relay stops renewing its lease, because the hanging call may still write.
- * closed: permanently.
- */
-export interface PublisherLink {
-  readonly state: 'connecting' | 'ready' | 'replacing' | 'stuck' | 'closed'
-  /** Stays true after `close`. */
-  readonly isStuck: boolean
-  readonly cause: unknown
-  /** Since when it is not ready. The outage of a replaced publisher lasts until an event is acknowledged. */
-  readonly downSince: number | undefined
-  acknowledged(): void
-  start(): void
-  /** Replaces the connection, unless that has already happened since the publish call began. */
-  replace(cause: unknown, generation: number): void
-  /** Rises with every successful connect. */
-  readonly generation: number
-  close(): Promise<void>
-}
+import { retryPauseMs } from '../../connection/pace.ts'
+import { firstAbort, sleep, within } from '../../contract/waits.ts'
 
 interface Users {
-  /** The reconnect function of each of these relays. */
-  readonly reconnects: Set<() => void>
-  connecting?: Promise<unknown> | undefined
+  readonly links: Set<PublisherLink>
+  connecting?: Promise<unknown>
 }
 
 /**
@@ -48,136 +22,127 @@ export interface PublisherLinkOptions {
   readonly onReady: () => void
 }
 
-export function createPublisherLink({ publisher, timeoutMs, emit, onReady }: PublisherLinkOptions): PublisherLink {
-  let state: PublisherLink['state'] = 'connecting'
-  let isStuck = false
-  let cause: unknown
-  let generation = 0
-  let connectingSince = performance.now()
-  let hangsSince: number | undefined
-  const closing = new AbortController()
-  const users = usersOf.get(publisher) ?? { reconnects: new Set() }
-  usersOf.set(publisher, users)
+/**
+ * The life of a publisher.
+ *
+ * connecting: `connect` is retried until it succeeds; nothing is published.
+ * ready: publish calls run.
+ * replacing: a publish call did not end by its deadline, so the publisher is closed and connected again.
+ * stuck: `close` did not end either. The relay stops renewing its lease, because the hanging call may still write.
+ * closed: permanently.
+ */
+export class PublisherLink {
+  state: 'connecting' | 'ready' | 'replacing' | 'stuck' | 'closed' = 'connecting'
+  /** Stays true after `close`. */
+  isStuck = false
+  cause: unknown
+  /** Rises with every successful connect. */
+  generation = 0
+  readonly #options: PublisherLinkOptions
+  readonly #users: Users
+  readonly #closing = new AbortController()
+  #connectingSince = performance.now()
+  #hangsSince: number | undefined
 
-  function again(): void {
-    if (state !== 'ready') return
-    state = 'connecting'
-    connectingSince = performance.now()
-    void connect()
+  constructor(options: PublisherLinkOptions) {
+    this.#options = options
+    this.#users = usersOf.get(options.publisher) ?? { links: new Set() }
+    usersOf.set(options.publisher, this.#users)
+  }
+
+  /** Since when it is not ready. The outage of a replaced publisher lasts until an event is acknowledged. */
+  get downSince(): number | undefined {
+    return this.state === 'ready' ? undefined : (this.#hangsSince ?? this.#connectingSince)
+  }
+
+  acknowledged(): void {
+    if (this.state === 'ready') this.#hangsSince = undefined
+  }
+
+  start(): void {
+    this.#users.links.add(this)
+    void this.#connect()
+  }
+
+  /** Replaces the connection, unless that has already happened since the publish call began. */
+  async replace(cause: unknown, generation: number): Promise<void> {
+    if (this.state !== 'ready' || generation !== this.generation) return
+    const { emit } = this.#options
+    this.state = 'replacing'
+    this.cause = cause
+    this.#hangsSince ??= performance.now()
+    emit({ kind: 'fault', what: 'the publisher is replaced, because a publish did not end by its deadline', cause })
+    if (await this.#end()) return this.#connect()
+    this.state = 'stuck'
+    this.isStuck = true
+    emit({ kind: 'fault', what: 'close did not end either; the relay gives up its lease', cause })
+  }
+
+  async close(): Promise<void> {
+    if (this.state === 'closed') return
+    this.#closing.abort()
+    this.#users.links.delete(this)
+    const [other] = this.#users.links
+    // This relay may have closed the connection to replace it.
+    if (this.state !== 'ready' && other?.state === 'ready') {
+      other.#connectingSince = performance.now()
+      void other.#connect()
+    }
+    this.state = 'closed'
+    if (other === undefined && !(await this.#end()))
+      this.#options.emit({ kind: 'fault', what: 'close did not end', cause: this.cause })
+  }
+
+  async #connect(): Promise<void> {
+    const { publisher, emit, onReady } = this.#options
+    const isClosing = (): boolean => this.#closing.signal.aborted
+    for (let failures = 0; !isClosing(); failures++) {
+      this.state = 'connecting'
+      const failure = await this.#attempt()
+      // The stop may have aborted this attempt, which says nothing about the broker.
+      if (isClosing()) {
+        // Connected after the last relay stopped: no relay would close it.
+        if (failure === undefined && this.#users.links.size === 0) await this.#end()
+        return
+      }
+      this.cause = failure?.cause
+      const breaker = { kind: 'breaker', destination: publisher.name, cause: this.cause } as const
+      if (failure === undefined) {
+        this.generation += 1
+        this.state = 'ready'
+        if (failures > 0) emit({ ...breaker, open: false })
+        return onReady()
+      }
+      if (failures === 0) emit({ ...breaker, open: true })
+      await sleep(retryPauseMs(failures), this.#closing.signal)
+    }
   }
 
   /** One `connect` for all: with two at the same time an adapter would lose one connection. */
-  function connectOnce(signal: AbortSignal): Promise<unknown> {
-    users.connecting ??= within(publisher.connect(signal), timeoutMs).finally(() => {
-      users.connecting = undefined
-    })
-    return users.connecting
-  }
-
-  const isClosing = (): boolean => closing.signal.aborted
-
-  async function connect(): Promise<void> {
-    for (let failures = 0; !closing.signal.aborted; failures++) {
-      const attempt = new AbortController()
-      const abort = (): void => {
-        attempt.abort()
-      }
-      closing.signal.addEventListener('abort', abort, { once: true })
-      try {
-        const answer = await connectOnce(attempt.signal)
-        if (answer !== late) {
-          if (isClosing()) {
-            // Connected after the last relay stopped: no relay would close it.
-            if (users.reconnects.size === 0) await end()
-            return
-          }
-          generation += 1
-          state = 'ready'
-          cause = undefined
-          if (failures > 0) emit({ kind: 'breaker', destination: publisher.name, open: false, cause: undefined })
-          onReady()
-          return
-        }
-        throw new Error(`${publisher.name} did not connect within ${String(timeoutMs)} ms`)
-      } catch (error) {
-        abort()
-        // The stop has aborted this attempt, which says nothing about the broker.
-        if (isClosing()) return
-        cause = error
-        if (failures === 0) emit({ kind: 'breaker', destination: publisher.name, open: true, cause: error })
-        await sleep(retryPauseMs(failures), closing.signal)
-      } finally {
-        closing.signal.removeEventListener('abort', abort)
-      }
+  async #attempt(): Promise<{ readonly cause: unknown } | undefined> {
+    const { publisher, timeoutMs } = this.#options
+    const failed = new AbortController()
+    const limit = firstAbort([failed.signal, this.#closing.signal])
+    const users = this.#users
+    try {
+      users.connecting ??= within(publisher.connect(limit.signal), timeoutMs).finally(() => delete users.connecting)
+      if (await users.connecting) return undefined
+      throw new Error(`${publisher.name} did not connect within ${String(timeoutMs)} ms`)
+    } catch (cause) {
+      failed.abort()
+      return { cause }
+    } finally {
+      limit.release()
     }
   }
 
-  async function end(): Promise<boolean> {
+  async #end(): Promise<boolean> {
+    const { publisher, timeoutMs, emit } = this.#options
     try {
-      return (await within(publisher.close(), timeoutMs)) !== late
-    } catch (error) {
-      emit({ kind: 'fault', what: 'close failed', cause: error })
+      return (await within(publisher.close(), timeoutMs)) !== undefined
+    } catch (cause) {
+      emit({ kind: 'fault', what: 'close failed', cause })
       return true
     }
-  }
-
-  async function reconnect(reason: unknown): Promise<void> {
-    emit({
-      kind: 'fault',
-      what: 'the publisher is replaced, because a publish did not end by its deadline',
-      cause: reason,
-    })
-    if (await end()) {
-      if (closing.signal.aborted) return
-      state = 'connecting'
-      await connect()
-      return
-    }
-    state = 'stuck'
-    isStuck = true
-    emit({ kind: 'fault', what: 'close did not end either; the relay gives up its lease', cause: reason })
-  }
-
-  return {
-    get state() {
-      return state
-    },
-    get isStuck() {
-      return isStuck
-    },
-    get cause() {
-      return cause
-    },
-    get downSince() {
-      return state === 'ready' ? undefined : (hangsSince ?? connectingSince)
-    },
-    acknowledged() {
-      if (state === 'ready') hangsSince = undefined
-    },
-    start() {
-      users.reconnects.add(again)
-      void connect()
-    },
-    get generation() {
-      return generation
-    },
-    replace(reason, since) {
-      if (state !== 'ready' || since !== generation) return
-      state = 'replacing'
-      cause = reason
-      hangsSince ??= performance.now()
-      void reconnect(reason)
-    },
-    async close() {
-      if (state === 'closed') return
-      closing.abort()
-      users.reconnects.delete(again)
-      const [other] = users.reconnects
-      // This relay may have closed the connection to replace it.
-      if (state !== 'ready') other?.()
-      state = 'closed'
-      if (other !== undefined) return
-      if (!(await end())) emit({ kind: 'fault', what: 'close did not end', cause })
-    },
   }
 }

@@ -1,4 +1,3 @@
-import { late } from '../../connection/pace.ts'
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { Suspects } from '../lease/isolation.ts'
@@ -138,9 +137,9 @@ export class Sender {
         given = signal
         return publisher.publish(events, signal)
       })
-      if (result !== late) return withTimeout(readOutcome(result, length), given)
+      if (result !== undefined) return withTimeout(readOutcome(result.value, length), given)
       const cause = new Error(`no answer from ${publisher.name} within ${String(publishTimeoutMs + publishGraceMs)} ms`)
-      link.replace(cause, generation)
+      void link.replace(cause, generation)
       return withTimeout({ acknowledged: 0, failure: { kind: 'unknown', cause } }, given)
     } catch (error) {
       return withTimeout(outside('threw instead of reporting an outcome', error), given)

@@ -1,6 +1,5 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Answering, Publisher } from '../../contract/publisher.ts'
-import { late } from '../../connection/pace.ts'
 import { wholePublisher } from '../schedule/breaker.ts'
 import type { Deadlines } from './deadlines.ts'
 import type { Outcome } from './outcome.ts'
@@ -39,11 +38,11 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
     if (shared !== undefined) return shared
     const answered = deadlines
       .run((signal) => answering(event, signal))
-      .catch((): Answering => 'nothing')
-      .then((is) => {
+      .catch(() => ({ value: 'nothing' as const }))
+      .then((answer) => {
         open.delete(about)
-        if (is !== late) question.answer = { is, at: performance.now() }
-        return is !== late && is !== 'nothing'
+        if (answer !== undefined) question.answer = { is: answer.value, at: performance.now() }
+        return answer !== undefined && answer.value !== 'nothing'
       })
     const question: Question = { answered }
     open.set(about, question)

@@ -2,11 +2,19 @@ import { isDeepStrictEqual } from 'node:util'
 import { firstLane, lastLane, slotCount, slotOf } from '../../contract/lane.ts'
 import type { Row, SqlSession, Statement } from '../../contract/sql-client.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
-import { type FirstEvent, firstEventsStatement, readFirstEvents } from '../../storage/relay/first-events.ts'
+import {
+  type FirstEvent,
+  firstEventsStatement,
+  maxEventsOfAKey,
+  readFirstEvents,
+  readKeyPages,
+  readKeysStatement,
+  readSwept,
+  sweepStatement,
+  type Swept,
+} from '../../storage/relay/read-keys.ts'
 import type { Names } from '../../storage/names.ts'
-import { maxEventsOfAKey, readKeyPages, readKeysStatement } from '../../storage/relay/read-keys.ts'
 import { isOtherServer } from '../../storage/relay/server-name.ts'
-import { readSwept, sweepStatement, type Swept } from '../../storage/relay/sweep.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
 import type { Limits } from '../limits.ts'
 import type { Key } from '../schedule/key.ts'

@@ -82,7 +82,7 @@ export class Reader {
     const { names, limits, slots, pollLimit, sweepIntervalMs } = options
     this.#options = options
     this.#plan = new ReadPlan({ pollLimit, patienceMs: limits.patienceMs })
-    this.#sweeps = new SweepPlan(sweepIntervalMs)
+    this.#sweeps = new SweepPlan(sweepIntervalMs, limits)
     this.#groups = createSlotGroups((slot) => slots.epoch(slot))
     this.#byKey = new KeyReader(options)
     this.#pollSql = pollStatement(names, limits)
@@ -222,6 +222,7 @@ export class Reader {
     const page = Math.ceil(asked / Math.max(1, groups.length))
     // Behind stuck keys, a key with a new event is read separately. In a backlog that moves, pages are cheaper.
     const anyAhead = isBacklog && (keys.places.stuck >= limits.queue || keys.places.hasParkedLine)
+    const sentAt = performance.now()
     const polled = await this.#ask({
       groups,
       topics,
@@ -239,7 +240,7 @@ export class Reader {
     if (polled.pausedTopics !== null) keys.changed(polled.pausedTopics, now)
     this.#lastId = { isEstimate: polled.lastId === null, id: polled.lastId ?? this.#lastId.id }
     const { arrivals, truncated: isCut, skipped } = this.#groups.accept({ ...polled, lastId: this.#lastId.id }, page)
-    this.#sweeps.polled(arrivals.length, polled.nextDueMs, now)
+    this.#sweeps.polled(arrivals.length, polled.nextDueMs, sentAt)
     this.#plan.polled({ asked, isCut, nextDueMs: polled.nextDueMs, xmax: this.#server.xmax }, now)
     keys.slotsLost(skipped)
     this.#search(skipped)
@@ -285,12 +286,10 @@ export class Reader {
 
   async #sweep(): Promise<void> {
     const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
+    const sentAt = performance.now()
     const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
-    if (swept === undefined) {
-      this.#sweeps.skipped(performance.now())
-      return
-    }
-    this.#sweeps.swept(swept, swept.slots, performance.now())
+    if (swept === undefined) return this.#sweeps.skipped(sentAt)
+    this.#sweeps.swept(swept, swept.slots, sentAt)
     if (swept.lastId !== null) this.#lastId = { isEstimate: true, id: swept.lastId }
   }
 

@@ -1,5 +1,6 @@
 import { slotCount } from '../../contract/lane.ts'
-import type { Swept } from '../../storage/relay/sweep.ts'
+import type { Swept } from '../../storage/relay/read-keys.ts'
+import type { Limits } from '../limits.ts'
 
 /** Index entries that a sweep may pass in each interval, and more for each event that polls found: those leave dead ones. */
 const freeEntries = 2000
@@ -8,9 +9,7 @@ const entriesOfAnEvent = 3
 /** The longest wait after a costly sweep, in intervals. */
 const mostIntervals = 60
 
-/** With more dead entries before the next due time, polls do not look that far back. */
-const mostDeadDue = 100
-/** They still look back this long, in ms, because a transaction may commit after its event became due. */
+/** Next to many dead entries, polls still look back this long for due events, in ms, because a transaction may commit after its event became due. */
 const lateCommitMs = 2000
 /** Without a sweep for this long, in ms, polls look for such events themselves again. */
 const boundedMs = 120_000
@@ -23,12 +22,14 @@ const boundedMs = 120_000
  */
 export class SweepPlan {
   readonly #intervalMs: number
+  readonly #limits: Pick<Limits, 'deadDue' | 'onReached'>
   #at = 0
   #slots = slotCount
   #found = 0
   #due: { from: number; readonly until: number } | undefined
 
-  constructor(intervalMs: number) {
+  constructor(intervalMs: number, limits: Pick<Limits, 'deadDue' | 'onReached'>) {
+    this.#limits = limits
     this.#intervalMs = intervalMs
   }
 
@@ -46,9 +47,10 @@ export class SweepPlan {
     return this.#due === undefined || now > this.#due.until ? undefined : now - this.#due.from
   }
 
-  polled(events: number, nextDueMs: number | null, now: number): void {
+  /** Times count from the sending of a statement, because events may become due while its answer is on the way. */
+  polled(events: number, nextDueMs: number | null, sentAt: number): void {
     this.#found += events
-    if (this.#due !== undefined) this.#due.from = dueFrom(nextDueMs, now)
+    if (this.#due !== undefined) this.#due.from = dueFrom(nextDueMs, sentAt)
   }
 
   /** The relay had no slots, or another server has answered. */
@@ -56,12 +58,14 @@ export class SweepPlan {
     this.#at = now + this.#intervalMs
   }
 
-  swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, now: number): void {
+  swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, sentAt: number): void {
     const allowed = freeEntries + entriesOfAnEvent * this.#found
     this.#found = 0
-    this.#at = now + this.#intervalMs * Math.min(mostIntervals, Math.max(1, (passed.keys + passed.due) / allowed))
+    this.#at = sentAt + this.#intervalMs * Math.min(mostIntervals, Math.max(1, (passed.keys + passed.due) / allowed))
     this.#slots = Math.max(1, Math.min(slotCount, 2 * this.#slots, Math.floor((slots * allowed) / passed.keys)))
-    this.#due = passed.due > mostDeadDue ? { from: dueFrom(nextDueMs, now), until: now + boundedMs } : undefined
+    this.#due =
+      passed.due > this.#limits.deadDue ? { from: dueFrom(nextDueMs, sentAt), until: sentAt + boundedMs } : undefined
+    if (this.#due !== undefined) this.#limits.onReached?.('deadDue')
   }
 }
 

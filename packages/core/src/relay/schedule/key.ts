@@ -3,6 +3,7 @@ import type { UnknownTries } from '../settle/decide-outcome.ts'
 
 /** A key in memory. Only `keys.ts` changes one, and lists the transitions. */
 export interface Key {
+  /** The 64-bit hash that stands for the key, as decimal text. */
   readonly lane: string
   readonly slot: number
   readonly turn: Turn

@@ -1,10 +1,8 @@
 import { compareIds, slotOf } from '../../contract/lane.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
-import type { Waits } from '../../storage/relay/event-waits.ts'
-import type { FirstEvent } from '../../storage/relay/first-events.ts'
+import type { EventRow, Waits } from '../../storage/relay/event-row.ts'
+import type { FirstEvent, KeyPage } from '../../storage/relay/read-keys.ts'
 import { type PolledEvent, isAhead } from '../../storage/relay/poll.ts'
-import type { KeyPage } from '../../storage/relay/read-keys.ts'
-import { erasedError } from '../../storage/erased.ts'
+import { erasedError } from '../../storage/event-sql.ts'
 import type { Limits } from '../limits.ts'
 import type { UnknownTries } from '../settle/decide-outcome.ts'
 import { createEvicted, type Evicted } from './evicted.ts'
@@ -43,7 +41,7 @@ export type Stop = Blocked | Delayed | { readonly is: 'to-read' } | { readonly i
 export interface Keys {
   readonly places: Omit<Places, 'put' | 'remove' | 'due'>
   readonly evicted: Evicted
-  /** Events in the queues of each budget. */
+  /** Events in the queues of usual keys, and in those of slow keys. */
   readonly queued: Readonly<Record<Key['budget'], number>>
   has(lane: string): boolean
   values(): Iterable<Key>
@@ -102,7 +100,7 @@ const publishing: Turn = { is: 'publishing' }
 const polled: Source = { is: 'polled' }
 const toRead: Source = { is: 'to-read' }
 
-/** A due retry must be stamped first, which the next step does. */
+/** A retry whose time has come is read again after this long: the next round of reading must first make it ready. */
 const dueAgainMs = 10
 
 /** A page and the reads of its keys can come on top of queues that are nearly full. */

@@ -2,7 +2,7 @@ import type { Failure } from '../../contract/publisher.ts'
 import { stackOf } from '../../contract/stack.ts'
 import { withFallback } from '../../contract/user-functions.ts'
 import type { RelaySettings } from '../../options.ts'
-import { erasedError } from '../../storage/erased.ts'
+import { erasedError } from '../../storage/event-sql.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { SettleEntry } from '../../storage/relay/settle.ts'
 import { type Backoff, backoffMs } from './backoff.ts'
@@ -17,7 +17,7 @@ export interface FailurePolicy {
   readonly exhausted: 'failed' | 'held'
 }
 
-/** What a relay remembers of an event whose attempts are not counted, in memory only. */
+/** What a relay remembers of an event whose attempts do not count towards `maxAttempts`, in memory only. */
 export interface UnknownTries {
   readonly id: string
   readonly eventId: string

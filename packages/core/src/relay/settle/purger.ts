@@ -1,5 +1,5 @@
 import { retryPauseMs } from '../../connection/pace.ts'
-import { sleep } from '../../contract/waits.ts'
+import { orAbort, sleep } from '../../contract/waits.ts'
 import {
   decideRules,
   defaultRetainMs,
@@ -15,7 +15,7 @@ import type { Statement } from '../../contract/sql-client.ts'
 import type { RelaySettings } from '../../options.ts'
 import type { Names } from '../../storage/names.ts'
 import { purgeStatement, readPurge } from '../../storage/purge.ts'
-import { deregisterStatement } from '../../storage/relay/register-relay.ts'
+import { deregisterStatement } from '../../storage/relay/relays.ts'
 import type { Acknowledged } from '../../storage/relay/settle.ts'
 import {
   readRetentions,
@@ -42,7 +42,7 @@ export interface Purger {
   /** Purges in the background. */
   start(): void
   /** Purges a bounded amount, which grows with the events that were `published`. Signals errors, and never rejects. */
-  once(published: number, signal: AbortSignal | undefined): Promise<void>
+  once(published: number, signal: AbortSignal): Promise<void>
 }
 
 export interface PurgerOptions {
@@ -169,21 +169,13 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
     start() {
       void loop()
     },
-    once: (published, signal) =>
-      new Promise((resolve) => {
-        const end = (): void => {
-          signal?.removeEventListener('abort', end)
-          resolve()
-        }
-        if (signal?.aborted === true) {
-          resolve()
-          return
-        }
-        signal?.addEventListener('abort', end)
-        // It may delete more than the call published, or a busy outbox would grow without a limit.
-        const steps = stepsPerRound + Math.floor((2 * published) / batch)
-        void reportedRound(steps, () => Promise.resolve(signal?.aborted !== true)).then(end)
-      }),
+    async once(published, signal) {
+      if (signal.aborted) return
+      // It may delete more than the call published, or a busy outbox would grow without a limit.
+      const steps = stepsPerRound + Math.floor((2 * published) / batch)
+      const purged = reportedRound(steps, () => Promise.resolve(!signal.aborted))
+      await orAbort(purged, signal).catch(() => undefined)
+    },
   }
 }
 

@@ -23,7 +23,7 @@ export interface RetrySchedule {
 const listed = 1000
 
 /**
- * The waits of a relay with these options, with the range of their jitter. Pure: the relay calls the same function.
+ * The waits of a relay with these options, with the range of their jitter. Pure: the relay gets its waits from the same formula.
  * `suggested` is `capabilities.defaults` of its publisher.
  *
  * @throws OutboxError OPTIONS_INVALID

@@ -4,9 +4,14 @@ import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../../contract/sql-state.ts'
 import type { Names } from '../../storage/names.ts'
-import { acknowledgeStatement } from '../../storage/relay/acknowledge.ts'
+import {
+  type Acknowledged,
+  acknowledgeStatement,
+  readSettled,
+  type Settled,
+  settleStatement,
+} from '../../storage/relay/settle.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
-import { type Acknowledged, readSettled, type Settled, settleStatement } from '../../storage/relay/settle.ts'
 import { toSignalEvent } from '../publish/relay-event.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import { type Decision, type FailurePolicy, insteadOf } from './decide-outcome.ts'
@@ -75,7 +80,6 @@ export class Settler {
   readonly #idleWaiters = new Set<() => void>()
   #isActive = false
   #postponed = 0
-  #isFailing = false
   #cautiousUntil = 0
 
   constructor(options: SettlerOptions) {
@@ -238,9 +242,7 @@ export class Settler {
   }
 
   #report(fault: { readonly cause: unknown } | undefined): void {
-    const ok = fault === undefined
-    if (!ok || this.#isFailing) this.#options.emit({ kind: 'database', use: 'settle', ok, cause: fault?.cause })
-    this.#isFailing = !ok
+    this.#options.emit({ kind: 'database', use: 'settle', ok: fault === undefined, cause: fault?.cause })
   }
 
   #notifyIdle(): void {

@@ -3,7 +3,7 @@ import type { Statement } from '../../contract/sql-client.ts'
 import { refusedEnd } from '../guarded-statement.ts'
 import { type Names, statementName } from '../names.ts'
 import { publishedSql } from '../relay/settle.ts'
-import { hasHandlerSql } from '../skipped.ts'
+import { hasHandlerSql } from '../event-sql.ts'
 
 type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
 

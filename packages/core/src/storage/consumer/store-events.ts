@@ -3,7 +3,7 @@ import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { forgottenError } from '../../contract/vocabulary.ts'
 import { type Names, quoteLiteral } from '../names.ts'
-import { secondIdSql } from '../schema-state.ts'
+import { secondIdSql } from '../schemas.ts'
 
 /** An event as the inbox stores it. */
 export interface ReceivedEvent {

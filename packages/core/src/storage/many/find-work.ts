@@ -1,5 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import type { ServerSettings } from '../apply-settings.ts'
+import type { ServerSettings } from '../session.ts'
 import { type Names, statementName } from '../names.ts'
 
 export interface FoundWork {

@@ -1,8 +1,8 @@
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { blocksKeySql } from './blocked-keys.ts'
+import { isSkippedSql } from '../event-sql.ts'
 import type { Names } from '../names.ts'
-import { isSkippedSql } from '../skipped.ts'
+import { blocksKeySql } from './blocked-keys.ts'
 
 /** The last time that a Date of JavaScript holds; PostgreSQL knows 18,516 years more. */
 const lastDate = "timestamptz '275760-09-13 00:00:00Z'"
@@ -188,4 +188,43 @@ select jsonb_build_object('before', (select count(*) from earlier_events),
 /** Reads rows that have one column of JSON. */
 export function readFacts<T>(rows: readonly Row[]): T[] {
   return rows.map(([json]) => JSON.parse(json as string) as T)
+}
+
+/** What an event carries. */
+export interface EventContent {
+  readonly contentType: string
+  readonly headers: Readonly<Record<string, unknown>>
+  /** The beginning of the payload; null is a tombstone. */
+  readonly payload: Uint8Array | null
+  /** Bytes of the whole payload. */
+  readonly bytes: number | null
+}
+
+/**
+ * Reads the headers of an event and the beginning of its payload: $1 its id or event id, $2 bytes. Index: primary key, or the
+ * one on `event_id`. Locks: none.
+ */
+export function eventContentStatement(
+  names: Names,
+  reference: Exclude<EventReference, { readonly key: string }>,
+  maxBytes: number,
+): Statement {
+  const [column, type, value] =
+    'id' in reference ? ['id', 'bigint', reference.id] : ['event_id', 'uuid', reference.eventId]
+  return {
+    text: `select content_type, headers::text, substring(payload from 1 for $2::int), octet_length(payload)
+from ${names.table('events')} where ${column} = $1::${type}`,
+    values: [value, maxBytes],
+  }
+}
+
+export function readEventContent([row]: readonly Row[]): EventContent | undefined {
+  if (row === undefined) return undefined
+  const [contentType, headers, payload, bytes] = row
+  return {
+    contentType: contentType as string,
+    headers: JSON.parse(headers as string) as EventContent['headers'],
+    payload: payload instanceof Uint8Array ? payload : null,
+    bytes: bytes === null ? null : Number(bytes),
+  }
 }

@@ -1,6 +1,5 @@
-import { isErasedSql } from '../erased.ts'
+import { isErasedSql, isSkippedSql } from '../event-sql.ts'
 import type { Names } from '../names.ts'
-import { isSkippedSql } from '../skipped.ts'
 
 /** Which events an operator selects. An event must match all criteria that are not null. Times are ISO text. */
 export interface EventCriteria {

@@ -5,7 +5,7 @@ import type { Row, Statement } from '../../contract/sql-client.ts'
 import { millisSql, readFacts } from './event-facts.ts'
 import { uncountedSql } from './list-relays.ts'
 import type { Names } from '../names.ts'
-import { isSkippedSql } from '../skipped.ts'
+import { isSkippedSql } from '../event-sql.ts'
 
 /** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
 export const maxGrouped = 100_000

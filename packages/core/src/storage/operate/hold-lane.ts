@@ -1,7 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { countChangeSql } from '../changes.ts'
 import type { Names } from '../names.ts'
-import { type AuditEntry, auditValues } from './record-audit.ts'
+import { type AuditEntry, auditValues } from './audit.ts'
 
 /** What an operator can pause: a topic, a key, or a lane by its number. */
 export type PauseTarget =

@@ -1,11 +1,15 @@
 import type { Statement } from '../../contract/sql-client.ts'
-import { criteriaCount, criteriaValues, type EventCriteria, filterSql } from './event-filter.ts'
-import { eventFactsSql } from './event-facts.ts'
+import { isUuid } from '../../contract/uuid.ts'
+import { isSkippedSql } from '../event-sql.ts'
 import type { Names } from '../names.ts'
-import { isSkippedSql } from '../skipped.ts'
+import { isBlockedSql } from './blocked-keys.ts'
+import type { CountedState } from './count-events.ts'
+import { eventFactsSql } from './event-facts.ts'
+import { criteriaCount, criteriaValues, type EventCriteria, filterSql } from './event-filter.ts'
+import { holdsSql } from './hold-lane.ts'
 
 /** Rows that one page reads, however few of them match the filter. */
-const scannedRows = 10_000
+const rowsOfAPage = 10_000
 
 /** Whether a filter selects pending or held events of one key. */
 function isOpenKey({ statuses, topic, key }: EventCriteria): boolean {
@@ -34,17 +38,135 @@ export function listEventsStatement(
   const textOf = (where: string): string => `with scanned_events as materialized (
   select * from (
     select * from (
-      select * from ${names.table('events')} e where ${where} limit ${String(scannedRows)}) capped
+      select * from ${names.table('events')} e where ${where} limit ${String(rowsOfAPage)}) capped
     limit (select 2147483647)) e),
 listed_events as materialized (select * from scanned_events e where ${filterSql(names)} order by e.id desc limit ${limit}::int)
 (select ${eventFactsSql}::text, null from listed_events e order by e.id desc)
 union all
 select null, case when (select count(*) from listed_events) >= ${limit}::int then (select min(id) from listed_events)
-  when (select count(*) from scanned_events) >= ${String(scannedRows)} then (select min(id) from scanned_events) end`
+  when (select count(*) from scanned_events) >= ${String(rowsOfAPage)} then (select min(id) from scanned_events) end`
   return (criteria, from, count) => ({
     text: textOf(
       isOpenKey(criteria) ? ofKey : criteria.only.includes('skipped') ? `${isSkippedSql} and ${newest}` : newest,
     ),
     values: [...criteriaValues(criteria), from, count],
   })
+}
+
+/** Rows that are read of each index. */
+export const scannedRows = 2000
+
+/** Pending and held events whose topics are read. They are anywhere in the table, so each costs a page. */
+export const sampledRows = 500
+
+/** Topics in which the key is looked up. */
+const maxTopics = 100
+
+/**
+ * Finds events by what a person knows of them: the id, the event id, the key, the topic, the type, or words of the last error. The newest
+ * first.
+ *
+ * Parameters: $1 the text, $2 the text as an id or null, $3 as an event id or null, $4 events at most. Indexes: primary key,
+ * `failed` and `retried`, the latest 2,000 rows of each; `lane`, the first 500 rows and 100 events of the key in each of 100
+ * topics. Locks: none.
+ *
+ * - No index has keys. But pending and held events are found by their lane, which is a hash of topic and key.
+ * - `union` would sort by id. Without statistics the server then walked the primary key to find an event id, for more than 5 s.
+ * - Lanes are hashes, so the first rows in their order are a random sample of the topics.
+ */
+export function findEventsStatement(names: Names): (text: string, limit: number) => Statement {
+  const events = names.table('events')
+  const some = (name: string, where: string, order: string, rows = scannedRows): string =>
+    `select * from (select id, topic, key, type, last_error from ${events} ${name} where ${where} order by ${order} limit ${String(rows)}) capped limit (select 2147483647)`
+  const lane = `hashtextextended(topics.topic || chr(31) || $1::text, 0)`
+  const sql = `with scanned_events as materialized (
+  (${some('newest', 'true', 'id desc')})
+  union all (${some('ended', "status in ('failed', 'held')", 'failed_at desc')})
+  union all (${some('retried', "status = 'pending' and available_at is not null", 'available_at desc, id desc')})
+  union all (${some('unpublished', "status in ('pending', 'held')", 'lane, id', sampledRows)})),
+topics as materialized (select distinct topic from scanned_events limit ${String(maxTopics)}),
+found_events as materialized (
+  select id from scanned_events where key = $1::text or topic = $1::text or type = $1::text or strpos(last_error, $1::text) > 0
+  union all select $2::bigint
+  union all select id from ${events} named where event_id = $3::uuid
+  union all select of_key.id from topics cross join lateral (
+    select id, key, topic from ${events} waiting where status in ('pending', 'held') and (lane, id) >= (${lane}, 0) and lane <= ${lane}
+    order by lane, id limit 100) of_key where of_key.key = $1::text and of_key.topic = topics.topic)
+select ${eventFactsSql} from ${events} e where e.id = any(array(select distinct id from found_events where id is not null order by id desc limit $4::int)) order by e.id desc`
+  return (text, limit) => ({
+    text: sql,
+    values: [text, /^\d{1,18}$/.test(text) ? text : null, isUuid(text) ? text : null, limit],
+  })
+}
+
+/** Rows that are read. They are anywhere in the table, so each costs a page. */
+export const searchedInState = 2000
+
+/** A state as the counts name it. `pending` is ready, retrying and blocked together. */
+export type ListedState = CountedState | 'pending'
+
+export interface StateCriteria {
+  readonly state: ListedState
+  readonly topic: string | null
+  readonly key: string | null
+  readonly type: string | null
+  readonly cause: string | null
+}
+
+const unpublished = "status in ('pending', 'held') order by lane, id"
+
+/** For each state: the scan of an index that has its events, which of the rows are in it, and the order of its list. */
+const ways: Readonly<Record<ListedState, { readonly scan: string; readonly is: string; readonly order: string }>> = {
+  pending: { scan: unpublished, is: "status = 'pending'", order: 'id' },
+  ready: { scan: unpublished, is: 'not blocked', order: 'id' },
+  blocked: { scan: unpublished, is: "blocked and status = 'pending' and available_at is null", order: 'id' },
+  retrying: {
+    scan: "status = 'pending' and available_at is not null order by available_at, id",
+    is: 'true',
+    order: 'id',
+  },
+  scheduled: {
+    scan: 'available_at is not null order by available_at, id',
+    is: "status = 'scheduled'",
+    order: 'available_at, id',
+  },
+  held: { scan: "status = 'held' order by failed_at desc", is: 'true', order: 'failed_at desc, id desc' },
+  failed: {
+    scan: "status in ('failed', 'held') order by failed_at desc",
+    is: "status = 'failed'",
+    order: 'failed_at desc, id desc',
+  },
+}
+
+/**
+ * Lists unpublished events in one state, however old they are.
+ *
+ * Parameters: $1 topic, $2 key, $3 type, $4 text of the last error, each or null; $5 events to skip, $6 events at most.
+ * Index: `lane`, `retried`, `waiting`, `held` or `failed`, at most 2,000 entries in the order in which the counts read
+ * them. With topic and key, `lane` is read from that key on. Locks: none.
+ */
+export function listInStateStatement(names: Names, criteria: StateCriteria, skip: number, limit: number): Statement {
+  const { state, topic, key, type, cause } = criteria
+  const { scan, is, order } = ways[state]
+  const events = names.table('events')
+  const isOfLanes = scan === unpublished
+  const lane = 'hashtextextended($1::text || chr(31) || $2::text, 0)'
+  const ofKey =
+    isOfLanes && topic !== null && key !== null
+      ? `lane >= (select case when ordering = 'key' then ${lane} else '-9223372036854775808'::bigint end from ${names.table('settings')}) and `
+      : ''
+  const text = `with pauses as materialized (${holdsSql(names)}),
+scanned_events as materialized (
+  select e.*${isOfLanes ? `, ${isBlockedSql('e')} blocked` : ''} from (select * from (
+    select id, lane, status, topic, key, type, last_error, available_at, failed_at from ${events} scanned
+    where ${ofKey}${scan} limit ${String(searchedInState)}) capped limit (select 2147483647)) e),
+matching_events as materialized (
+  select id, row_number() over (order by ${order}) place from scanned_events
+  where ${is} and ($1::text is null or topic = $1) and ($2::text is null or key = $2) and ($3::text is null or type = $3)
+    and ($4::text is null or strpos(last_error, $4) > 0))
+select jsonb_build_object('matched', (select count(*) from matching_events),
+  'more', (select count(*) from scanned_events) >= ${String(searchedInState)},
+  'rows', coalesce((select jsonb_agg((select ${eventFactsSql} from ${events} e where e.id = listed.id) order by place)
+    from matching_events listed where place > $5::int and place <= $5::int + $6::int), '[]'))`
+  return { text, values: [topic, key, type, cause, skip, limit] }
 }

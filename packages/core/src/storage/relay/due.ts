@@ -1,6 +1,6 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import { type Names, statementName } from '../names.ts'
-import { updateEventsSql } from '../update-events.ts'
+import { updateEventsSql } from '../event-sql.ts'
 
 /** Most events that one call makes ready. */
 const maxDue = 1000

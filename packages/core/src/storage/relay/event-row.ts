@@ -1,5 +1,6 @@
-import type { Row } from '../../contract/sql-client.ts'
-import { isErasedSql } from '../erased.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { isErasedSql } from '../event-sql.ts'
+import { type Names, statementName } from '../names.ts'
 
 /** A pending or held event, as polls and key reads return it. */
 export interface EventRow {
@@ -72,4 +73,54 @@ const latestDateMs = 8.64e15
 /** Of seconds with six decimals. Multiplied as they are, a whole number of milliseconds can end just below itself. */
 function milliseconds(seconds: string | null): number {
   return Math.round(Number(seconds) * 1e6) / 1e3
+}
+
+/** What a pending or held event waits for. */
+export interface Waits {
+  /** Milliseconds until its retry, Infinity while it is held or paused, null when it can be published. */
+  readonly waitsMs: number | null
+  /** Its topic, if that is paused. */
+  readonly pausedTopic?: string | undefined
+}
+
+/**
+ * The column that `readWaits` reads, null unless the event waits.
+ *
+ * Pauses are looked up for each event, so their number costs nothing. With `exists` the planner may hash all of them.
+ */
+export function waitsSql(names: Names, event: string): string {
+  const holds = names.table('holds')
+  return `coalesce(case when (select exists (select from ${holds})) then coalesce(
+      (select 'topic' from ${holds} pause where pause.topic = ${event}.topic),
+      (select 'Infinity' from ${holds} pause where pause.lane = ${event}.lane)) end,
+    case when ${event}.status = 'held' then 'Infinity' when ${event}.available_at is not null
+      then ((extract(epoch from ${event}.available_at) - extract(epoch from clock_timestamp())) * 1000)::text end)`
+}
+
+const ready: Waits = { waitsMs: null }
+
+export function readWaits(value: Row[number] | undefined, { topic }: EventRow): Waits {
+  if (typeof value !== 'string') return ready
+  return value === 'topic' ? { waitsMs: Infinity, pausedTopic: topic } : { waitsMs: Number(value) }
+}
+
+/**
+ * Reads payloads that were too large to come with their rows.
+ *
+ * Parameters: $1 ids. Index: primary key. Locks: none.
+ *
+ * The ids go through a subquery, so that the planner cannot count them. With their number it preferred to read all of a small
+ * table.
+ */
+export function loadPayloadsStatement(names: Names): (ids: readonly string[]) => Statement {
+  const text = `select event_id, payload from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))`
+  const name = statementName('load', text)
+  return (ids) => ({ name, text, values: [ids] })
+}
+
+/** By event id, because a row id may belong to another event after a failover. */
+export function readPayloads(rows: readonly Row[]): Map<string, Uint8Array> {
+  const payloads = new Map<string, Uint8Array>()
+  for (const [id, payload] of rows) if (payload instanceof Uint8Array) payloads.set(id as string, payload)
+  return payloads
 }

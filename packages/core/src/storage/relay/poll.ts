@@ -1,8 +1,16 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { changesSql } from '../changes.ts'
 import { nextDueSql } from './due.ts'
-import { type EventRow, eventRowColumns, eventRowWidth, inlinePayloadBytes, readEventRow } from './event-row.ts'
-import { readWaits, type Waits, waitsSql } from './event-waits.ts'
+import {
+  type EventRow,
+  eventRowColumns,
+  eventRowWidth,
+  inlinePayloadBytes,
+  readEventRow,
+  readWaits,
+  type Waits,
+  waitsSql,
+} from './event-row.ts'
 import { type Names, quoteLiteral, statementName } from '../names.ts'
 import { nullsSql, serverSql } from './server-name.ts'
 
@@ -40,8 +48,9 @@ export interface PollParameters {
 
 /** An event that a poll returned. */
 export interface PolledEvent extends Waits {
+  /** The position of its slots in `groups`. */
   readonly group: number
-  /** `overflow` says that the group has more late events than a poll can sort. */
+  /** The scan of `pollStatement` that found it, usually `new`. `overflow`: the group has more late events than a poll can sort. */
   readonly scan: 'new' | 'late' | 'ahead' | 'newest' | 'overflow'
   readonly lane: string
   readonly row: EventRow

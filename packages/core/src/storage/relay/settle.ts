@@ -1,10 +1,8 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { stackSeparator } from '../../contract/stack.ts'
-import { isErasedSql } from '../erased.ts'
+import { hasHandlerSql, isErasedSql, updateEventsSql } from '../event-sql.ts'
 import { type Names, statementName } from '../names.ts'
 import { readArray } from '../read-array.ts'
-import { hasHandlerSql } from '../skipped.ts'
-import { updateEventsSql } from '../update-events.ts'
 
 /** The outcome of one event. */
 export interface SettleEntry {
@@ -140,7 +138,7 @@ function oneMoreSql(attempts: string): string {
  */
 export type Acknowledged = 'kept' | 'deleted' | 'skipped'
 
-/** The beginning of the statement that marks or deletes acknowledged events `e`. Both settles use it. */
+/** The beginning of the statement that marks or deletes acknowledged events `e`. */
 export function publishedSql(names: Names, acknowledged: Acknowledged): string {
   if (acknowledged === 'deleted') return `delete from ${names.table('events')} e`
   const mark = acknowledged === 'skipped' ? ', failed_at = clock_timestamp()' : ''
@@ -148,28 +146,28 @@ export function publishedSql(names: Names, acknowledged: Acknowledged): string {
 }
 
 /** The end of its condition. A replica with the handler may have started since the last heartbeat of the one that skips. */
-export function mayPublishSql(names: Names, acknowledged: Acknowledged): string {
+function mayPublishSql(names: Names, acknowledged: Acknowledged): string {
   return acknowledged === 'skipped' ? ` and not ${hasHandlerSql(names, 'any')}` : ''
 }
 
-/** Deletes the failures of deleted events. Both settles use it, after `published`. */
-export function forgetFailuresSql(names: Names, acknowledged: Acknowledged): string {
+/** Deletes the failures of deleted events. It follows `published`. */
+function forgetFailuresSql(names: Names, acknowledged: Acknowledged): string {
   if (acknowledged !== 'deleted') return ''
   return `,
 failures_of_published as (delete from ${names.table('failures')} f using published where f.event = published.id)`
 }
 
 /**
- * Slots of the batch that still have the same owner and epoch. Parameters: $1 to $4. Both settles use it.
+ * Slots of the batch that still have the same owner and epoch. Parameters: $1 to $4.
  *
  * `is true` makes the server hash the list. In a join it may expect one slot, and read the list again for each of 256.
  */
-export function ownedSlotsSql(names: Names): string {
+function ownedSlotsSql(names: Names): string {
   return `
   select s.slot from ${names.table('slots')} s where s.relay_group = $1 and s.owner = $2 and ((s.slot, s.epoch) in (select * from unnest($3::int[], $4::bigint[]))) is true`
 }
 
-export function ownedSlotsValues({ group, owner, slots }: Omit<SettleParameters, 'entries'>): readonly unknown[] {
+function ownedSlotsValues({ group, owner, slots }: Omit<SettleParameters, 'entries'>): readonly unknown[] {
   return [group, owner, slots.map(({ slot }) => slot), slots.map(({ epoch }) => epoch)]
 }
 
@@ -181,4 +179,47 @@ export function readSettled(rows: readonly Row[]): Settled {
     owned: new Set(readArray(owned).map(Number)),
     closed: new Set([...readArray(locked), ...readArray(deleted)]),
   }
+}
+
+/** How long this statement waits for a row that another session has locked, in ms. */
+const lockTimeoutMs = 20
+
+/**
+ * Settles a batch of which every event was acknowledged.
+ *
+ * Parameters: $1 relay group, $2 owner, $3 and $4 slots of this batch and their epochs, $5 ids, $6 event ids, $7 requeues,
+ * $8 attempts, each matched as in `settle`. Index: primary key, in id order. Locks: the rows. The answer has the columns of
+ * `settle`, and no id needs more work.
+ *
+ * - It does not lock the rows first: to lock and then update 1,000 rows took 18.1 ms, to update them 10.2.
+ * - If another session has locked a row, it fails with 55P03 and stores nothing. The relay then sends the batch to
+ *   `settle`, which skips locked rows.
+ * - The timeout applies to this statement only, on any session.
+ * - No partial index can serve this form of the status condition. Otherwise the planner intersects the primary key with
+ *   all of a partial index.
+ */
+export function acknowledgeStatement(
+  names: Names,
+  acknowledged: Acknowledged = 'kept',
+): (parameters: SettleParameters) => Statement {
+  const text = `with lock_timeout as materialized (select set_config('lock_timeout', '${String(lockTimeoutMs)}', true)),
+owned_slots as materialized (${ownedSlotsSql(names)}),
+published as (${publishedSql(names, acknowledged)}
+  where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
+    and ((e.id, e.event_id, e.requeues, greatest(e.attempts, 0)) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
+    and e.status in ('pending', '')${mayPublishSql(names, acknowledged)}
+  returning e.id)${forgetFailuresSql(names, acknowledged)}
+select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
+  const name = statementName('acknowledge', text)
+  return ({ entries, ...batch }) => ({
+    name,
+    text,
+    values: [
+      ...ownedSlotsValues(batch),
+      entries.map(({ id }) => id),
+      entries.map(({ eventId }) => eventId),
+      entries.map(({ requeues }) => requeues),
+      entries.map(({ attempts }) => attempts),
+    ],
+  })
 }

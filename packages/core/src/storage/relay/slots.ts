@@ -2,7 +2,7 @@ import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { type Names, statementName } from '../names.ts'
-import { noteSql } from './noted-processes.ts'
+import { noteSql } from './relays.ts'
 import { readArray } from '../read-array.ts'
 
 /** A slot that this relay owns. The epoch rises with each owner. */

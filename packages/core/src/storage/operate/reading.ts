@@ -9,3 +9,7 @@ export const clockStatement: Statement = {
 export function readClock(rows: readonly Row[]): Date {
   return new Date(Number(rows[0]?.[0]))
 }
+
+/** A savepoint, and the return to it after a statement that took too long. */
+export const beforeMaybe: Statement = { text: 'savepoint before_maybe', values: [] }
+export const backToMaybe: Statement = { text: 'rollback to savepoint before_maybe', values: [] }

@@ -1,6 +1,6 @@
 import type { Statement } from '../../contract/sql-client.ts'
-import type { NewEvent } from './insert-events.ts'
 import type { Names } from '../names.ts'
+import type { NewEvent } from './insert-events.ts'
 
 /**
  * Waits until no other transaction writes to the keys of these events, and locks the keys until this transaction ends.
@@ -15,4 +15,22 @@ export function lockKeysStatement(names: Names, events: readonly NewEvent[]): St
     text: `select ${names.quotedSchema}.lock_keys($1::text[], $2::text[], $3::text[])`,
     values: [events.map(({ topic }) => topic), events.map(({ key }) => key), events.map(({ ordering }) => ordering)],
   }
+}
+
+/**
+ * Stores whether writers of a key wait for each other, for the SQL function `enqueue`.
+ *
+ * Parameters: $1 whether they wait. Locks: the row of the settings, and only if the value changes, so that a usual start waits
+ * for no other session.
+ */
+export function storeSerializeWritesStatement(names: Names, serializeWrites: boolean): Statement {
+  return {
+    text: `update ${names.table('settings')} set serialize_writes = $1::boolean where serialize_writes is distinct from $1::boolean`,
+    values: [serializeWrites],
+  }
+}
+
+/** The same as text, for teams that run migrations themselves. */
+export function storeSerializeWritesSql(names: Names, serializeWrites: boolean): string {
+  return storeSerializeWritesStatement(names, serializeWrites).text.replaceAll('$1', String(serializeWrites))
 }

@@ -1,4 +1,39 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Names } from '../names.ts'
+
+/** The dead rows of a table, and whether vacuum removes them. */
+export interface VacuumState {
+  readonly table: string
+  readonly deadRows: number
+  /** Age of the last vacuum in ms. Null if there was none since the statistics began. */
+  readonly vacuumedMs: number | null
+  /** Options of the table, as `name=value`. */
+  readonly options: readonly string[]
+  /** Whether the server runs autovacuum. */
+  readonly autovacuum: boolean
+}
+
+/** Lists the tables of the outbox. Parameters: $1 schema. Reads catalog and statistics, which every role may. Locks: none. */
+export function vacuumStateStatement(names: Names): Statement {
+  return {
+    text: `select c.relname, coalesce(s.n_dead_tup, 0),
+  extract(epoch from clock_timestamp() - greatest(s.last_vacuum, s.last_autovacuum))::float8 * 1000, to_jsonb(coalesce(c.reloptions, '{}')),
+  current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on'
+from pg_class c left join pg_stat_all_tables s on s.relid = c.oid
+where c.relkind = 'r' and c.relnamespace = (select oid from pg_namespace where nspname = $1) order by c.relname`,
+    values: [names.schema],
+  }
+}
+
+export function readVacuumStates(rows: readonly Row[]): VacuumState[] {
+  return rows.map(([table, dead, vacuumed, options, autovacuum]) => ({
+    table: table as string,
+    deadRows: Number(dead),
+    vacuumedMs: vacuumed === null || vacuumed === undefined ? null : Number(vacuumed),
+    options: JSON.parse(options as string) as string[],
+    autovacuum: autovacuum === 't',
+  }))
+}
 
 /** A transaction, standby or slot that keeps vacuum from removing dead rows. */
 export interface HorizonHolder {
@@ -56,4 +91,28 @@ export function readHorizonHolders(rows: readonly Row[]): HorizonHolders {
     role: role as string,
     holders: JSON.parse(holders as string) as HorizonHolder[],
   }
+}
+
+/** A replication slot, and how much WAL the server keeps for it. */
+export interface ReplicationSlot {
+  readonly name: string
+  readonly kind: string
+  readonly active: boolean
+  readonly retainedBytes: number
+}
+
+/** Lists replication slots for which the server keeps WAL. No parameters. Every role may read them. Locks: none. */
+export const replicationSlotsStatement: Statement = {
+  text: `select slot_name, slot_type, active, greatest(0, pg_wal_lsn_diff(case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end, restart_lsn))
+from pg_replication_slots where restart_lsn is not null order by 4 desc nulls last, 1`,
+  values: [],
+}
+
+export function readReplicationSlots(rows: readonly Row[]): ReplicationSlot[] {
+  return rows.map(([name, kind, active, retained]) => ({
+    name: name as string,
+    kind: kind as string,
+    active: active === 't',
+    retainedBytes: Number(retained),
+  }))
 }
