@@ -1,6 +1,7 @@
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import type { OutboxEvent } from '../../src/contract/event.ts'
 import type { Failure, RunResult } from '../../src/contract/publisher.ts'
+import { sleep } from '../../src/contract/waits.ts'
 import { createWatch } from '../support/watch.ts'
 import { type Call, type Caller, checkCall } from './check-call.ts'
 import type { Model, ModelEvent } from './model.ts'
@@ -20,6 +21,8 @@ export type Refusal = (typeof refusals)[number]
 export interface Broker {
   /** Whether the whole broker is unavailable. */
   isDown: boolean
+  /** How long each call occupies the one link to the broker. */
+  callMs: number
   /** The answers for the next events; undefined acknowledges one. */
   answers: (Refusal | undefined)[]
   set(destination: Destination, condition: Condition): void
@@ -40,6 +43,7 @@ export function createBroker(model: Model, setup: Setup): Broker {
   const disconnected = new Set<Caller>()
   const { changed, until } = createWatch()
   const cause = new Error('the script says no')
+  let linkFreeAt = 0
   const hangs = ({ destination }: Call): boolean => conditions.get(destination) === 'hanging'
 
   function refuse(event: ModelEvent, refusal: Refusal): Failure {
@@ -51,7 +55,7 @@ export function createBroker(model: Model, setup: Setup): Broker {
     return { kind: refusal === 'lost' ? 'unknown' : refusal, cause }
   }
 
-  function answer(call: Call): RunResult {
+  function answer(call: Call, isLate: boolean): RunResult {
     const { caller, destination, events } = call
     if (broker.isDown || disconnected.has(caller)) return { acknowledged: 0, failure: { kind: 'unavailable', cause } }
     if (conditions.get(destination) === 'dead')
@@ -59,7 +63,7 @@ export function createBroker(model: Model, setup: Setup): Broker {
     for (const [acknowledged, { eventId, requeues }] of events.entries()) {
       const event = model.events.get(eventId)
       if (event === undefined) continue
-      const refusal = hangs(call) ? 'unknown' : broker.answers.shift()
+      const refusal = hangs(call) ? 'unknown' : isLate ? 'lost' : broker.answers.shift()
       if (refusal !== undefined) return { acknowledged, failure: refuse(event, refusal) }
       event.hasArrived = true
       event.acknowledged.add(requeues)
@@ -76,8 +80,20 @@ export function createBroker(model: Model, setup: Setup): Broker {
     if (signal.aborted && !disconnected.has(call.caller)) model.count('publishTimeoutMs')
   }
 
+  /** Resolves with whether the call timed out in the queue of the link. */
+  async function isLateOnLink(signal: AbortSignal): Promise<boolean> {
+    if (broker.callMs === 0) return false
+    linkFreeAt = Math.max(linkFreeAt, performance.now()) + broker.callMs
+    if (await sleep(linkFreeAt - performance.now(), signal)) return false
+    model.count('slow link')
+    // As a closed connection does.
+    linkFreeAt = 0
+    return true
+  }
+
   const broker: Broker = {
     isDown: false,
+    callMs: 0,
     answers: [],
     set(destination, condition) {
       conditions.set(destination, condition)
@@ -97,9 +113,10 @@ export function createBroker(model: Model, setup: Setup): Broker {
       model.count('calls')
       checkCall(model, setup, call, [...running])
       running.add(call)
+      const isLate = await isLateOnLink(signal)
       await delay(call, signal)
       running.delete(call)
-      const result = answer(call)
+      const result = answer(call, isLate)
       if (result.failure !== undefined)
         model.story.push(`  ${known[result.acknowledged]?.name ?? ''} is ${result.failure.kind}`)
       return result

@@ -1,12 +1,15 @@
-import { slotCount } from '../../src/contract/lane.ts'
+import { slotCount, slotOf } from '../../src/contract/lane.ts'
 import type { RelayGroup } from './relay-group.ts'
 import type { Surroundings } from './watched-relay.ts'
 
-/** Heads that nothing keeps from being published. $1: stuck destinations. $2: lanes with a call that hangs. */
+/**
+ * Heads that nothing keeps from being published. $1: stuck destinations. $2: lanes with a call that hangs.
+ * $3: slots with such a call of a relay that stops.
+ */
 const publishableSql = `select event_id from (
   select distinct on (lane) * from outbox.events where status in ('pending', 'held') order by lane, id) head
 where status = 'pending' and coalesce(available_at < now() + interval '10 minutes', true)
-  and type <> all($1) and lane <> all($2)
+  and type <> all($1) and lane <> all($2) and (lane >> 56) + 128 <> all($3::int[])
   and not exists (select from outbox.holds where holds.topic = head.topic or holds.lane = head.lane)
 order by id`
 
@@ -26,7 +29,8 @@ export async function catchUp({ model, database, network, broker }: Surroundings
     const polls = Math.min(...relays.members.map((member, index) => member.quietPolls() - (before[index] ?? 0)))
     const isLate = polls > allowed && performance.now() > began + longestPauseMs
     const hanging = broker.hanging().map(({ lane }) => lane)
-    const heads = await database.query<{ event_id: string }>(publishableSql, [broker.stuck(), hanging])
+    const kept = broker.hanging().flatMap(({ caller, lane = '0' }) => (caller.isStopping ? [slotOf(lane)] : []))
+    const heads = await database.query<{ event_id: string }>(publishableSql, [broker.stuck(), hanging, kept])
     model.throwIfFailed()
     if (heads.length === 0) return
     // After two crashes a slot publishes one event at a time, so there a hanging call does block other keys.

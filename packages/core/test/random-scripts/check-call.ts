@@ -8,6 +8,8 @@ export interface Caller {
   readonly name: string
   /** The tick at which it sent the last poll that it has processed. */
   polledAt: number
+  /** It keeps the slots of its calls until they end. */
+  isStopping?: true
 }
 
 /** A publish call. */

@@ -16,6 +16,8 @@ export interface Database extends AsyncDisposable {
   query<R extends pg.QueryResultRow>(text: string, values?: unknown[]): Promise<R[]>
   /** Starts again with an empty outbox. */
   reset(): Promise<void>
+  /** Until the next `reset`. */
+  keepSnapshot(): Promise<void>
   addStandby(): Promise<void>
   /** The standby has everything until now, and receives nothing more. */
   lag(): Promise<void>
@@ -77,6 +79,11 @@ export async function startDatabase(): Promise<Database> {
       await standby?.stop()
       standby = undefined
       await runOnce(server.url(), 'drop database if exists script with (force)', 'create database script')
+    },
+    async keepSnapshot() {
+      const client = await as('postgres').connect()
+      client.once('end', () => client.release(true))
+      await client.query('begin isolation level repeatable read; select from outbox.settings')
     },
     async addStandby() {
       standby = await startStandby(server, { settings })

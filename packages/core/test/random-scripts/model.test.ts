@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { startDatabase } from './database.ts'
-import { type Counted, createModel } from './model.ts'
+import { type Counted, createModel, situations } from './model.ts'
 import { operatorMethods } from './operator-actions.ts'
 import { play } from './play.ts'
 import { limitNames } from './setup.ts'
@@ -12,8 +12,8 @@ const givenSeed = process.env['INORDER_SCRIPTS_SEED']
 if (!(minutes >= 0) || !/^\d+$/.test(givenSeed ?? '0'))
   throw new Error('INORDER_SCRIPTS_MINUTES must be a number, and INORDER_SCRIPTS_SEED a whole number.')
 
-const usualSeeds = 24
-const required: readonly Counted[] = [...limitNames, ...operatorMethods, 'kill', 'fail over']
+const usualSeeds = 26
+const required: readonly Counted[] = [...limitNames, ...operatorMethods, ...situations]
 
 function* seeds(): Generator<number> {
   const end = performance.now() + minutes * 60_000

@@ -28,7 +28,9 @@ export interface ModelEvent {
   readonly acknowledged: Set<number>
 }
 
-export type Counted = LimitName | keyof Operator | 'kill' | 'fail over' | 'calls'
+export const situations = ['kill', 'fail over', 'slow link', 'slow stop', 'sparse relay', 'idle outbox'] as const
+
+export type Counted = LimitName | keyof Operator | (typeof situations)[number] | 'calls'
 
 /**
  * What is true in one script. A step allows what it may cause before it sends its statement, and forbids the rest after

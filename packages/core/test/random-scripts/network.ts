@@ -20,7 +20,7 @@ export type StallPoint = (typeof stallPoints)[number]
 
 /** What is between the relays and the database. */
 export interface Network {
-  /** How many requests have no answer yet, apart from polls. */
+  /** How many requests have no answer yet, apart from polls and the searches of `relayMany`. */
   readonly unanswered: number
   send<T>(purpose: string, request: () => Promise<T>): Promise<T>
   /** Stalls at these points, and at no other. */
@@ -42,12 +42,13 @@ export function createNetwork(): Network {
       return unanswered
     },
     async send(purpose, request) {
-      const counted = purpose === 'find' ? 0 : 1
+      const counted = purpose === 'find' || purpose === 'work' ? 0 : 1
       unanswered += counted
+      const atWork = purpose === 'work' ? 0 : 1
       try {
         await pass(`before ${purpose}`)
-        atServer += 1
-        const answer = await request().finally(() => (atServer -= 1))
+        atServer += atWork
+        const answer = await request().finally(() => (atServer -= atWork))
         await pass(`after ${purpose}`)
         return answer
       } finally {

@@ -68,8 +68,15 @@ async function perform(playback: Playback, step: Step): Promise<void> {
     case 'outage':
       broker.isDown = true
       return
+    case 'link':
+      broker.callMs = step.callMs
+      return
+    case 'keep a snapshot':
+      return database.keepSnapshot()
     case 'stop':
       return relays.replace(step.relay, 'stop')
+    case 'begin to stop':
+      return relays.replace(step.relay, 'beginToStop')
     case 'kill':
       model.count('kill')
       return relays.replace(step.relay, 'kill')
@@ -116,6 +123,7 @@ async function finish(playback: Playback): Promise<void> {
   broker.answers = []
   for (const destination of destinations) broker.set(destination, 'healthy')
   await catchUp(playback, relays)
+  await relays.allStopped()
 
   model.story.push('the operator unblocks every event')
   const operator = operatorOf(database)

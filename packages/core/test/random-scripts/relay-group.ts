@@ -6,7 +6,9 @@ import { startRelay, type Surroundings, type WatchedRelay } from './watched-rela
 export interface RelayGroup extends AsyncDisposable {
   readonly members: readonly WatchedRelay[]
   start(): Promise<void>
-  replace(relay: number, how: 'stop' | 'kill'): Promise<void>
+  replace(relay: number, how: 'stop' | 'beginToStop' | 'kill'): Promise<void>
+  /** Resolves when the relays that began to stop have done so. */
+  allStopped(): Promise<unknown>
   /** Ends the lease of a relay that continues to run. */
   expire(relay: number): Promise<void>
   /** The server ends one session of a relay. */
@@ -25,6 +27,7 @@ const expireSql = `update outbox.relays set expires_at = clock_timestamp() - int
 export function createRelayGroup(surroundings: Surroundings): RelayGroup {
   const { setup, model, database, network } = surroundings
   const members: WatchedRelay[] = []
+  const stopping: WatchedRelay[] = []
   let started = 0
   const startOne = (): Promise<WatchedRelay> => startRelay(`relay ${++started}`, surroundings)
 
@@ -57,11 +60,14 @@ export function createRelayGroup(surroundings: Surroundings): RelayGroup {
       await heartbeat()
     },
     async replace(relay, how) {
-      if (how === 'stop') network.stall([])
-      await members.splice(relay % members.length, 1)[0]?.[how]()
+      if (how !== 'kill') network.stall([])
+      const [member] = members.splice(relay % members.length, 1)
+      await member?.[how]()
+      if (how === 'beginToStop' && member !== undefined) stopping.push(member)
       await heartbeat()
       members.push(await startOne())
     },
+    allStopped: () => Promise.all(stopping.splice(0).map((member) => member.stop())),
     async expire(relay) {
       model.isDisturbed = true
       await database.query(`${expireSql} and id = $1`, [members[relay % members.length]?.health().relay])
@@ -76,6 +82,8 @@ export function createRelayGroup(surroundings: Surroundings): RelayGroup {
       )
     },
     async [Symbol.asyncDispose]() {
+      // A second stop does not shorten the first, which waits for a database that is no longer there.
+      for (const member of stopping) void member.kill()
       await Promise.all(members.map((member) => member.kill()))
     },
   }

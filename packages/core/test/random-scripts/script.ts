@@ -163,6 +163,45 @@ const timeouts: Episode = (random) => [
   wait(40),
 ]
 
+/** More calls queue up than pass within `publishTimeoutMs`. */
+const slowLink: Episode = (random) => [
+  ...destinations.map((destination) => make(destination, 'healthy')),
+  { do: 'link', callMs: 8 },
+  ...destinations.map((destination) => write({ ...bulk(random, destination), keys: 30, bytes: 20 })),
+  catchUp,
+  { do: 'link', callMs: 0 },
+]
+
+/** A relay starts next to the dead rows of retries, which a snapshot keeps. More retries follow. */
+const oldSnapshot: Episode = (random) => {
+  const retries = (): Step[] => [
+    { do: 'refuse', refusal: 'transient', after: 0, events: 8 },
+    write({ ...bulk(random, 'a'), events: 12, keys: 8 }),
+    catchUp,
+  ]
+  return [make('a', 'healthy'), { do: 'keep a snapshot' }, ...retries(), { do: 'stop', relay: 0 }, ...retries()]
+}
+
+/** A relay stops while calls hang. The other keys must continue, and the hanging ones must not. */
+const slowStop: Episode = (random) => {
+  const hanging = random.pick(destinations)
+  const events = (topic: Destination): Step => write({ ...bulk(random, topic), keys: 8, bytes: 20 })
+  return [
+    ...destinations.map((destination) => make(destination, 'healthy')),
+    catchUp,
+    make(hanging, 'hanging'),
+    events(hanging),
+    wait(8),
+    { do: 'begin to stop', relay: random.int(0, 1) },
+    ...others(hanging).map(events),
+    catchUp,
+    make(hanging, 'healthy'),
+  ]
+}
+
+/** Single events, between which the relays of `relayMany` stop. */
+const loneEvents: Episode = (random) => times(4, () => [write(few(random)), catchUp, wait(random.pick([1, 20]))])
+
 const brokenRelay: Episode = (random) => {
   const { int, pick } = random
   return [
@@ -228,5 +267,10 @@ export function scriptOf(seed: number, setup: Setup): Step[] {
   // Without other steps: the model does not undo an operator action that the standby missed.
   if (seed % 6 === 0) add(failover(random, setup))
   if (setup.options.publishTimeoutMs < neverMs) parts.push(timeouts(random, setup))
-  return [write(few(random)), ...parts.flat()]
+  const first = write(few(random))
+  if (setup.options.publishTimeoutMs < neverMs) parts.push(slowLink(random, setup))
+  if (seed % 6 === 4) parts.push(mixed(oldSnapshot))
+  if (seed % 4 === 1) parts.push(mixed(slowStop))
+  if (setup.isMany) parts.unshift(loneEvents(random, setup))
+  return [first, ...parts.flat()]
 }

@@ -6,6 +6,7 @@ export const limitNames = [
   'queue',
   'keysPerRead',
   'scan',
+  'deadDue',
   'inlineBytes',
   'pollLimit',
   'batchSize',
@@ -29,9 +30,11 @@ export type Setup = ReturnType<typeof setupOf>
 export function setupOf(seed: number) {
   const { int, pick, oneIn } = createRandom(seed, 'setup')
   const maxInFlight = pick([2, 4, 8, 40, 100])
+  const isMany = seed > 24 && seed % 5 < 2
   return {
-    relays: pick([1, 1, 2]),
-    connections: oneIn(6) ? 1 : 5,
+    relays: pick(isMany ? [2] : [1, 1, 2]),
+    isMany,
+    connections: oneIn(6) && !isMany ? 1 : 5,
     limits: {
       keys: pick([3, 6, 12, 200]),
       queue: pick([4, 12, 40, 400]),
@@ -40,6 +43,7 @@ export function setupOf(seed: number) {
       inlineBytes: pick([0, 30, 30, 1000]),
       patienceMs: pick([2, 10]),
       slowMs: pick([4, 20]),
+      deadDue: 1,
       copyMs: neverMs,
     },
     options: {

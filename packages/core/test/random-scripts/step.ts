@@ -17,7 +17,12 @@ export type Step =
   | { readonly do: 'refuse'; readonly refusal: Refusal; readonly after: number; readonly events: number }
   /** The whole broker is unavailable until the next `catch up`. */
   | { readonly do: 'outage' }
-  | { readonly do: 'stop' | 'kill' | 'expire'; readonly relay: number }
+  /** Calls pass one at a time, each in this time. With 0 the link is quick again. */
+  | { readonly do: 'link'; readonly callMs: number }
+  /** As a backup does, it keeps dead rows until the end of the script. */
+  | { readonly do: 'keep a snapshot' }
+  /** After `begin to stop` the relay waits for its calls, while the script continues with a new one. */
+  | { readonly do: 'stop' | 'begin to stop' | 'kill' | 'expire'; readonly relay: number }
   | { readonly do: 'cut'; readonly session: number }
   /** Lasts until another stall, or a step that it would block. The next step follows after `ms`, on which no check depends. */
   | { readonly do: 'stall'; readonly at: StallPoint; readonly ms: number }

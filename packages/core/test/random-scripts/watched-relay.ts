@@ -3,17 +3,19 @@ import { fromPg } from '../../src/clients/from-pg.ts'
 import type { RelaySignal } from '../../src/contract/signals.ts'
 import type { RowSet, SqlConnection, Statement } from '../../src/contract/sql-client.ts'
 import { sqlState } from '../../src/contract/sql-state.ts'
+import { readManyOptions } from '../../src/many/many-options.ts'
+import { serveMany } from '../../src/many/relay-many.ts'
 import { readRelayOptions } from '../../src/options.ts'
-import { usualLimits } from '../../src/relay/limits.ts'
+import { type Limits, usualLimits } from '../../src/relay/limits.ts'
 import type { RelayHealth } from '../../src/relay/relay-health.ts'
-import { createRelay } from '../../src/relay/relay.ts'
+import { createRelay, type Relay } from '../../src/relay/relay.ts'
 import { aroundStatements, purposeOf } from '../support/around-statements.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 import type { Broker } from './broker.ts'
 import type { Caller } from './check-call.ts'
 import { checkPolls } from './check-polls.ts'
 import { type Database, names } from './database.ts'
-import type { Model } from './model.ts'
+import type { Counted, Model } from './model.ts'
 import type { Network } from './network.ts'
 import { neverMs, type Setup } from './setup.ts'
 
@@ -27,12 +29,14 @@ export interface Surroundings {
 
 /** A whole relay, whose polls and connections the model sees. */
 export interface WatchedRelay {
-  /** Polls that it has processed. */
+  /** Polls that it has processed, and searches of `relayMany` while it has no relay. */
   polls(): number
   /** Those of them at whose end no relay waited for the database. A slow server does not add to them. */
   quietPolls(): number
   health(): RelayHealth
   stop(): Promise<void>
+  /** Stops without ending its calls, and does not wait for them. */
+  beginToStop(): void
   /** From now on nothing of it reaches the database or the broker, as after SIGKILL. */
   kill(): Promise<void>
 }
@@ -74,6 +78,7 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     try {
       const answer = await network.send(purpose, send)
       if (purpose === 'find') checks.answered(answer)
+      if (purpose === 'work' && relay.health().state === 'stopped') countPoll('idle outbox')
       return answer
     } catch (error) {
       if (wrongStatement.test(sqlState(error) ?? '')) model.fail(`${purpose} of ${name} failed: ${String(error)}`)
@@ -89,25 +94,36 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     if (signal.kind !== 'found') return
     caller.polledAt = pollSentAt
     checks.processed(relay.health())
+    if (setup.isMany && relay.health().slots < 16) model.count('sparse relay')
+    countPoll(signal.truncated ? 'pollLimit' : undefined)
+  }
+
+  function countPoll(reached: Counted | undefined): void {
     polls += 1
     if (network.unanswered === 0) quietPolls += 1
-    if (signal.truncated) model.count('pollLimit')
+    if (reached !== undefined) model.count(reached)
   }
 
   const publisher = testPublisher((events, signal) => broker.publish(caller, events, signal), {
     destination: ({ type }) => type ?? '',
   })
-  const relay = createRelay({
-    client: aroundStatements({ maxSessions: setup.connections, connect }, run),
-    names,
-    settings: readRelayOptions({ ...setup.options, publisher, onSignal }),
-    limits: { ...usualLimits, ...setup.limits, onReached: (limit) => model.count(limit) },
-  })
+  const client = aroundStatements({ maxSessions: setup.connections, connect }, run)
+  const options = { ...setup.options, publisher, onSignal }
+  const limits: Limits = { ...usualLimits, ...setup.limits, onReached: (limit) => model.count(limit) }
+  const single = createRelay({ client, names, settings: readRelayOptions(options), limits })
+  const relay = setup.isMany ? oneOfMany() : single
+
+  /** Its relay stops and starts many times in a script. */
+  function oneOfMany(): Pick<Relay, 'start' | 'stop' | 'health'> {
+    const outboxes = [{ client: { ...fromPg(database.as('relay')), pool: client, isEnding: () => false, ...client } }]
+    const many = serveMany(readManyOptions({ ...options, outboxes, idleMs: 20 }), limits)
+    return { ...many, health: () => many.health().relays[names.schema] ?? { ...single.health(), state: 'stopped' } }
+  }
 
   /** Only `drain` works with one connection, so that relay runs like a cron job. */
   async function keepDraining(): Promise<void> {
     while (!stopping.signal.aborted) {
-      await relay.drain().catch((error: unknown) => {
+      await single.drain().catch((error: unknown) => {
         if (!model.isDisturbed) model.fail(`drain of ${name} failed: ${String(error)}`)
       })
       await setTimeout(setup.options.pollMaxMs)
@@ -129,6 +145,12 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     quietPolls: () => quietPolls,
     health: () => relay.health(),
     stop: () => stop(neverMs),
+    beginToStop() {
+      if (broker.hanging().some((call) => call.caller === caller)) model.count('slow stop')
+      caller.isStopping = true
+      stopping.abort()
+      void relay.stop({ graceMs: neverMs })
+    },
     async kill() {
       isKilled = true
       model.isDisturbed = true
