@@ -13,14 +13,14 @@ it.each([
   ({ keys, due, found, slots, waitMs }) => {
     const plan = new SweepPlan(1000, usualLimits)
     plan.polled(found, null, 0)
-    plan.swept({ passed: { keys, due }, nextDueMs: null }, 256, 0)
+    plan.swept({ passed: { keys, due }, nextDueMs: null }, 256, 0, 0)
     expect([plan.slots, plan.isDue(waitMs - 1), plan.isDue(waitMs)]).toEqual([slots, false, true])
   },
 )
 
 it('polls look back to the oldest due event that is known, and without a limit once sweeps stay away', () => {
   const plan = new SweepPlan(1000, usualLimits)
-  plan.swept({ passed: { keys: 0, due: 1000 }, nextDueMs: -50_000 }, 256, 0)
+  plan.swept({ passed: { keys: 0, due: 1000 }, nextDueMs: -50_000 }, 256, 0, 0)
   expect(plan.dueWithinMs(1000)).toBe(53_000)
   plan.polled(0, 10_000, 1000)
   expect([1000, 121_000].map((now) => plan.dueWithinMs(now))).toEqual([2000, undefined])

@@ -288,8 +288,8 @@ export class Reader {
     const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
     const sentAt = performance.now()
     const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
-    if (swept === undefined) return this.#sweeps.skipped(sentAt)
-    this.#sweeps.swept(swept, swept.slots, sentAt)
+    if (swept === undefined) return this.#sweeps.skipped(performance.now())
+    this.#sweeps.swept(swept, swept.slots, sentAt, performance.now())
     if (swept.lastId !== null) this.#lastId = { isEstimate: true, id: swept.lastId }
   }
 

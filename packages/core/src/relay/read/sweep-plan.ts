@@ -9,7 +9,7 @@ const entriesOfAnEvent = 3
 /** The longest wait after a costly sweep, in intervals. */
 const mostIntervals = 60
 
-/** Next to many dead entries, polls still look back this long for due events, in ms, because a transaction may commit after its event became due. */
+/** Next to many dead entries, polls still look back this long, in ms: a transaction may commit after its event became due. */
 const lateCommitMs = 2000
 /** Without a sweep for this long, in ms, polls look for such events themselves again. */
 const boundedMs = 120_000
@@ -58,13 +58,13 @@ export class SweepPlan {
     this.#at = now + this.#intervalMs
   }
 
-  swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, sentAt: number): void {
+  swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, sentAt: number, now: number): void {
     const allowed = freeEntries + entriesOfAnEvent * this.#found
     this.#found = 0
-    this.#at = sentAt + this.#intervalMs * Math.min(mostIntervals, Math.max(1, (passed.keys + passed.due) / allowed))
+    this.#at = now + this.#intervalMs * Math.min(mostIntervals, Math.max(1, (passed.keys + passed.due) / allowed))
     this.#slots = Math.max(1, Math.min(slotCount, 2 * this.#slots, Math.floor((slots * allowed) / passed.keys)))
     this.#due =
-      passed.due > this.#limits.deadDue ? { from: dueFrom(nextDueMs, sentAt), until: sentAt + boundedMs } : undefined
+      passed.due > this.#limits.deadDue ? { from: dueFrom(nextDueMs, sentAt), until: now + boundedMs } : undefined
     if (this.#due !== undefined) this.#limits.onReached?.('deadDue')
   }
 }
