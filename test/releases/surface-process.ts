@@ -101,7 +101,9 @@ async function noteProbes(): Promise<void> {
   const metrics = async (): Promise<string> => (await ask('/metrics')).text()
   const working = async (): Promise<void> => {
     if (!(await ask('/readyz')).ok) throw new Error('The route /readyz of inorder relay run does not answer 200.')
-    if (!(await metrics()).includes('"acknowledged"')) throw new Error('/metrics counts no acknowledged event.')
+    const text = await metrics()
+    if (!text.includes('"acknowledged"')) throw new Error('/metrics counts no acknowledged event.')
+    if (!text.includes('outbox_events{')) throw new Error('/metrics has no sample of the backlog.')
   }
   await until(working, { timeoutMs: 30_000 })
   for (const route of ['/livez', '/readyz']) {
