@@ -123,8 +123,8 @@ export async function withFixture<T>(
 
 /** Resolves with the promise, or fails the case when it has not settled in time. */
 export async function within<T>(promise: Promise<T>, ms: number, what: string): Promise<T> {
-  return ((await valueWithin(promise, ms)) ?? assert.fail(`Expected ${what} within ${String(ms)} ms, saw nothing`))
-    .value
+  const answer = await valueWithin(promise, ms)
+  return answer === undefined ? assert.fail(`Expected ${what} within ${String(ms)} ms, saw nothing`) : answer.value
 }
 
 /** Fails with both values in the message. For two lists it shows the part after their common beginning. */

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { orAbort } from '../contract/waits.ts'
@@ -35,7 +34,9 @@ const givenUp: unique symbol = Symbol('given up')
 
 /** It gives up one turn after the signal, so that a handler that reacts to it can still decide the outcome. */
 const waitFor = (outcome: LateCall['outcome'], signal: AbortSignal): Promise<Failure | undefined | typeof givenUp> =>
-  orAbort(outcome, signal).catch(() => Promise.race([outcome, setImmediate(givenUp)]))
+  orAbort(outcome, signal).catch(() =>
+    Promise.race([outcome, new Promise<typeof givenUp>((resolve) => setImmediate(resolve, givenUp))]),
+  )
 
 export function createLateCalls(): LateCalls {
   const calls = new Map<string, LateCall>()

@@ -111,7 +111,8 @@ export class PublisherLink {
         this.generation += 1
         this.state = 'ready'
         if (failures > 0) emit({ ...breaker, open: false })
-        return onReady()
+        onReady()
+        return
       }
       if (failures === 0) emit({ ...breaker, open: true })
       await sleep(retryPauseMs(failures), this.#closing.signal)

@@ -288,9 +288,9 @@ export class Reader {
     const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
     const sentAt = performance.now()
     const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
-    if (swept === undefined) return this.#sweeps.skipped(performance.now())
-    this.#sweeps.swept(swept, swept.slots, sentAt, performance.now())
-    if (swept.lastId !== null) this.#lastId = { isEstimate: true, id: swept.lastId }
+    if (swept === undefined) this.#sweeps.skipped(performance.now())
+    else this.#sweeps.swept(swept, swept.slots, sentAt, performance.now())
+    if (typeof swept?.lastId === 'string') this.#lastId = { isEstimate: true, id: swept.lastId }
   }
 
   /** The last statement has room for woken keys. Keys that become due during these wait for the next poll. */
