@@ -15,7 +15,7 @@ export async function publishInOrder(
   const stop = (failure: Failure): RunResult => ({ acknowledged: receipts.length, failure, receipts })
   try {
     for (let next = events[0]; next !== undefined; next = events[receipts.length]) {
-      const sent = await send(next, events.slice(receipts.length))
+      const sent = await send(next, receipts.length === 0 ? events : events.slice(receipts.length))
       if ('kind' in sent) return stop(sent)
       const { receipts: more = [], failure } = 'acknowledged' in sent ? sent : { receipts: [sent], failure: undefined }
       receipts.push(...more)

@@ -257,7 +257,7 @@ export class Engine {
     } else if (rows.length > 0) {
       const { runsHandlers } = this.#options.settings.publisher.capabilities
       const entries = withStack(decision.entries, runsHandlers === true ? outcome.failure?.cause : undefined)
-      settler.store(batch, rows, { ...decision, entries })
+      settler.store(batch, rows, entries, decision.ended)
     }
     if (scheduler.publishing === 0) this.#onQuiet?.()
   }
@@ -269,7 +269,7 @@ export class Engine {
 
   #progress(batch: Batch, acknowledged: number): void {
     const rows = this.stages.scheduler.answered(batch, acknowledged, performance.now())
-    this.stages.settler.store(batch, rows, { entries: acknowledgedEntries(rows, 0, rows.length) })
+    this.stages.settler.store(batch, rows, acknowledgedEntries(rows, 0, rows.length))
   }
 
   #stored(settlement: Settlement): void {
@@ -307,7 +307,9 @@ export class Engine {
 
   #judgementOf({ key, destination }: Batch): Judgement {
     const acknowledgedNow = this.stages.scheduler.acknowledgedBy(destination)
-    return { ...this.stages.retryRules, nowMs: performance.now(), before: key.unknown, acknowledgedNow }
+    // Without a spread, which took 2 % of the relay's CPU time.
+    const { policy, random, longestPauseMs } = this.stages.retryRules
+    return { policy, random, longestPauseMs, nowMs: performance.now(), before: key.unknown, acknowledgedNow }
   }
 
   #quiet(): Promise<void> {

@@ -98,11 +98,12 @@ export class Settler {
     return this.#queue.length === 0 && this.#postponed === 0 && !this.#isActive
   }
 
-  store(batch: Batch, rows: readonly EventRow[], { entries, ended }: Pick<Decision, 'entries' | 'ended'>): void {
-    const progress = { stored: new Set<string>(), isOwned: true, isChanged: false, left: entries.length }
+  store(batch: Batch, rows: readonly EventRow[], entries: Decision['entries'], last?: Decision['ended']): void {
+    const [ended, stored] = [last ? [last] : [], new Set<string>()]
+    const of = { batch, rows, entries, ended, stored, isOwned: true, isChanged: false, left: entries.length }
     // The other events of its slot wait for this one.
     if (batch.isIsolated) this.hurry()
-    this.#add({ of: { batch, rows, entries, ended: ended ? [ended] : [], ...progress }, slot: batch.key.slot, entries })
+    this.#add({ of, slot: batch.key.slot, entries })
   }
 
   hurry(): void {
