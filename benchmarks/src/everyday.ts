@@ -56,6 +56,17 @@ function loadsOf(history: number): NamedLoad[] {
     ),
     ['100/s inorder with 6 relays', { library: 'inorder', perSecond: 100, consumers: 6 }],
     ['10/s inorder without wake-ups', { library: 'inorder without wake-ups', perSecond: 10, consumers: 2 }],
+    ...[false, true].map(
+      (wereDelayed): NamedLoad => [
+        wereDelayed ? '100/s inorder with an old snapshot and delays' : '100/s inorder with an old snapshot',
+        {
+          library: 'inorder',
+          perSecond: 100,
+          consumers: 2,
+          pinned: { events: Math.min(history, 360_000), wereDelayed },
+        },
+      ],
+    ),
     ['100/s inorder with history', { library: 'inorder', perSecond: 100, consumers: 2, history }],
   ]
 }

@@ -21,6 +21,8 @@ export interface Load {
   readonly consumers: number
   /** Published events that the outbox has at the start. */
   readonly history?: number
+  /** Events that were published since a snapshot that stays open, as that of a backup. */
+  readonly pinned?: { readonly events: number; readonly wereDelayed: boolean }
 }
 
 /** Costs are for one event, latencies in ms. */
@@ -50,6 +52,7 @@ const patienceMs = 10_000
 export async function measureLoad(server: BenchmarkServer, load: Load, context: BenchmarkContext): Promise<LoadResult> {
   const url = await server.postgres.createDatabase()
   await prepare(url, load, context)
+  const backup = load.pinned && (await pin(url, load.pinned))
   const pool = openPool(url)
   const writer = await libraries[load.library].openWriter(pool, url)
   const consumers = await Promise.all(
@@ -64,6 +67,7 @@ export async function measureLoad(server: BenchmarkServer, load: Load, context: 
     for (const consumer of consumers) await consumer[Symbol.asyncDispose]()
     await writer.close()
     await pool.end()
+    await backup?.end()
     await server.drop(url)
   }
 }
@@ -83,6 +87,19 @@ async function prepare(url: string, { library, history }: Load, { say }: Benchma
     columns: { status: "'published'", created_at: at, published_at: at },
   })
   await settleDown(client)
+}
+
+/** Leaves the dead rows that a relay would have left. Returns the session that keeps them. */
+async function pin(url: string, { events, wereDelayed }: NonNullable<Load['pinned']>): Promise<pg.Client> {
+  const backup = await openClient(url)
+  await backup.query('begin isolation level repeatable read; select 1')
+  await using client = await openClient(url)
+  const delayed = { status: "'scheduled'", available_at: "now() - random() * interval '1 hour'" }
+  await fill(client, { rows: events, key: "'pinned-' || n", payloadBytes: 300, columns: wereDelayed ? delayed : {} })
+  if (wereDelayed) await client.query(`update outbox.events set status = 'pending', available_at = null`)
+  await client.query(`update outbox.events set status = 'published', published_at = now()`)
+  await settleDown(client)
+  return backup
 }
 
 /** Every library gets the same keys at the same random times. Their number is exact, because idle costs are divided by it. */
