@@ -63,7 +63,13 @@ export function watchSessions<C extends SqlConnector>(client: C): C & { readonly
         refused += 1
         throw error
       })
-      const { rows } = await connection.run({ text: 'select pg_backend_pid()', values: [] })
+      const { rows } = await connection
+        .run({ text: 'select pg_backend_pid()', values: [] })
+        .catch(async (error: unknown) => {
+          // The server may end right now. Its pool could never end with this connection.
+          await connection.close()
+          throw error
+        })
       const session: { pid: number; use?: Use } = { pid: Number(rows[0]?.[0]) }
       live.set(connection, session)
       void connection.ended.then(() => live.delete(connection))
