@@ -6,8 +6,8 @@ const settled = (title: string): NamedTest => at('statements/due-and-settle.test
 const acknowledged = (title: string): NamedTest => at('statements/acknowledge.test.ts', title)
 
 const matched =
-  '((e.id, e.event_id, e.requeues, greatest(e.attempts, 0)) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true'
-const unnested = 'unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]) u(id, event_id, requeues, attempts)'
+  '((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true'
+const unnested = 'unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]) u(id, event_id, attempts, requeues)'
 
 /** Mutants of how outcomes are stored. */
 export const settling: readonly Mutant[] = [

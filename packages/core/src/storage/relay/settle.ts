@@ -109,15 +109,11 @@ select (select array_agg(id) from published), (select array_agg(id) from (select
   case when (select count(*) from locked_events) < cardinality($5) then (
     select array_agg(id) from given where not id = any(array(select e.id from ${events} e where e.id = any(array(select id from given))))) end`
   const name = statementName('settle', text)
-  return ({ entries, ...batch }) => ({
+  return ({ group, owner, slots, entries }) => ({
     name,
     text,
     values: [
-      ...ownedSlotsValues(batch),
-      entries.map(({ id }) => id),
-      entries.map(({ eventId }) => eventId),
-      entries.map(({ attempts }) => attempts),
-      entries.map(({ requeues }) => requeues),
+      ...batchValues({ group, owner, slots, entries }),
       entries.map(({ failure }) => failure?.error ?? null),
       entries.map(({ failure }) => failure?.retryInMs ?? null),
       entries.map(({ failure }) => failure?.end ?? null),
@@ -167,8 +163,18 @@ function ownedSlotsSql(names: Names): string {
   select s.slot from ${names.table('slots')} s where s.relay_group = $1 and s.owner = $2 and ((s.slot, s.epoch) in (select * from unnest($3::int[], $4::bigint[]))) is true`
 }
 
-function ownedSlotsValues({ group, owner, slots }: Omit<SettleParameters, 'entries'>): readonly unknown[] {
-  return [group, owner, slots.map(({ slot }) => slot), slots.map(({ epoch }) => epoch)]
+/** $1 to $8 of both statements. */
+function batchValues({ group, owner, slots, entries }: SettleParameters): readonly unknown[] {
+  return [
+    group,
+    owner,
+    slots.map(({ slot }) => slot),
+    slots.map(({ epoch }) => epoch),
+    entries.map(({ id }) => id),
+    entries.map(({ eventId }) => eventId),
+    entries.map(({ attempts }) => attempts),
+    entries.map(({ requeues }) => requeues),
+  ]
 }
 
 export function readSettled(rows: readonly Row[]): Settled {
@@ -187,8 +193,8 @@ const lockTimeoutMs = 20
 /**
  * Settles a batch of which every event was acknowledged.
  *
- * Parameters: $1 relay group, $2 owner, $3 and $4 slots of this batch and their epochs, $5 ids, $6 event ids, $7 requeues,
- * $8 attempts, each matched as in `settle`. Index: primary key, in id order. Locks: the rows. The answer has the columns of
+ * Parameters: $1 to $8 of `settle`, each matched as there.
+ * Index: primary key, in id order. Locks: the rows. The answer has the columns of
  * `settle`, and no id needs more work.
  *
  * - It does not lock the rows first: to lock and then update 1,000 rows took 18.1 ms, to update them 10.2.
@@ -206,20 +212,10 @@ export function acknowledgeStatement(
 owned_slots as materialized (${ownedSlotsSql(names)}),
 published as (${publishedSql(names, acknowledged)}
   where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
-    and ((e.id, e.event_id, e.requeues, greatest(e.attempts, 0)) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
+    and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
     and e.status in ('pending', '')${mayPublishSql(names, acknowledged)}
   returning e.id)${forgetFailuresSql(names, acknowledged)}
 select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
   const name = statementName('acknowledge', text)
-  return ({ entries, ...batch }) => ({
-    name,
-    text,
-    values: [
-      ...ownedSlotsValues(batch),
-      entries.map(({ id }) => id),
-      entries.map(({ eventId }) => eventId),
-      entries.map(({ requeues }) => requeues),
-      entries.map(({ attempts }) => attempts),
-    ],
-  })
+  return (parameters) => ({ name, text, values: batchValues(parameters) })
 }
