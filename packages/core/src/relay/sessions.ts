@@ -13,7 +13,7 @@ export interface Sessions {
   readonly read: Session
   readonly settle: Session
   readonly lease: Session
-  /** Large payloads, and the purge. */
+  /** Large payloads, the purge, and the look for old due times. */
   readonly load: Session
 }
 

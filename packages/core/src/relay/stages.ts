@@ -130,7 +130,14 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   })
   const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })
   const checkServer = (): Promise<void> => checkSchema(sessions.read)
-  const reader = new Reader({ ...common, session: sessions.read, slots, scheduler, checkServer })
+  const reader = new Reader({
+    ...common,
+    session: sessions.read,
+    slowSession: sessions.load,
+    slots,
+    scheduler,
+    checkServer,
+  })
   const sender = new Sender({
     ...common,
     link,

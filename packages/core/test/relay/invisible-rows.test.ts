@@ -6,13 +6,17 @@ import type { SqlConnection } from '../../src/contract/sql-client.ts'
 const rows = 30_000
 const entriesSql = `select sum(pg_stat_get_xact_tuples_returned(indexrelid)) from pg_index where indrelid = 'outbox.events'::regclass`
 
-/** Counts the index entries that each poll and each sweep reads. Inside a transaction the server does not reset that number. */
+/**
+ * Counts the index entries that each poll and each sweep reads, except the look back that runs beside them.
+ * Inside a transaction the server does not reset that number.
+ */
 async function countingFixture(): Promise<OutboxFixture & { readonly read: Record<'polls' | 'sweeps', number[]> }> {
   const read = { polls: [] as number[], sweeps: [] as number[] }
   const counting = (connection: SqlConnection): SqlConnection => ({
     ...connection,
     async run(statement) {
-      if (!/find|sweep|due/.test(statement.name ?? '')) return connection.run(statement)
+      const isLookBack = statement.values[0] === '1' && statement.values[1] === '0'
+      if (isLookBack || !/find|sweep|due/.test(statement.name ?? '')) return connection.run(statement)
       const run = async (text: string) => Number((await connection.run({ text, values: [] })).rows[0]?.[0])
       await run('begin')
       const before = await run(entriesSql)
@@ -75,8 +79,18 @@ describe('an idle relay does not keep reading', () => {
   })
 })
 
+it('no poll or sweep passes the old due times that a snapshot keeps, from the start of a relay on', async () => {
+  await using fixture = await countingFixture()
+  await using _dump = await openTransaction(fixture, snapshot)
+  await insertEvents(fixture.pool, rows, { key: 'n::text', ...delayed })
+  await fixture.pool.query(publishAll)
+  await fixture.polling({ sweepIntervalMs: 20, pollMaxMs: 20 })
+  await fixture.when(() => fixture.read.sweeps.length >= 3)
+  expect(Math.max(...fixture.read.polls, ...fixture.read.sweeps)).toBeLessThan(3000)
+})
+
 it.each([
-  ['a sweep', 20],
+  ['a look back', 20],
   ['a drain', 3_600_000],
 ])('under an old snapshot, %s finds an event that was due long before its commit', async (finder, sweepIntervalMs) => {
   await using fixture = await outboxFixture()

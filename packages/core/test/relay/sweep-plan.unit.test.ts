@@ -6,7 +6,7 @@ it.each([
   { keys: 1000, due: 0, found: 0, slots: 256, waitMs: 1000 },
   { keys: 20_000, due: 0, found: 6000, slots: 256, waitMs: 1000 },
   { keys: 20_000, due: 0, found: 0, slots: 25, waitMs: 10_000 },
-  { keys: 0, due: 20_000, found: 0, slots: 256, waitMs: 10_000 },
+  { keys: 0, due: 20_000, found: 0, slots: 256, waitMs: 1000 },
   { keys: 1_000_000, due: 0, found: 0, slots: 1, waitMs: 60_000 },
 ])(
   'after $keys dead keys, $due dead due times and $found new events, a sweep covers $slots slots in $waitMs ms',
@@ -18,10 +18,22 @@ it.each([
   },
 )
 
-it('polls look back to the oldest due event that is known, and without a limit once sweeps stay away', () => {
+it('polls look back to the oldest due event that is known, and leave older times to a look that comes when it is paid for', () => {
   const plan = new SweepPlan(1000, usualLimits)
-  plan.swept({ passed: { keys: 0, due: 1000 }, nextDueMs: -50_000 }, 256, 0, 0)
+  expect([plan.dueWithinMs(0), plan.looksBack(0)]).toEqual([2000, true])
+  plan.lookedBack({ passed: { keys: 0, due: 20_000 }, nextDueMs: -50_000 }, 0, 0)
   expect(plan.dueWithinMs(1000)).toBe(53_000)
   plan.polled(0, 10_000, 1000)
-  expect([1000, 121_000].map((now) => plan.dueWithinMs(now))).toEqual([2000, undefined])
+  expect([plan.dueWithinMs(1000), plan.looksBack(9999), plan.looksBack(10_000)]).toEqual([2000, false, true])
+})
+
+it.each([
+  ['passes few dead rows', { passed: { keys: 0, due: 100 }, nextDueMs: null }],
+  ['fails', undefined],
+])('polls look back without a limit after a look that %s, until a sweep passes many', (_, answer) => {
+  const plan = new SweepPlan(1000, usualLimits)
+  plan.lookedBack(answer, 0, 0)
+  expect([plan.dueWithinMs(0), plan.looksBack(1e9)]).toEqual([undefined, false])
+  plan.swept({ passed: { keys: 0, due: 101 }, nextDueMs: null }, 256, 0, 0)
+  expect(plan.dueWithinMs(0)).toBe(2000)
 })

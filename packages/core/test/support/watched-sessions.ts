@@ -6,7 +6,6 @@ export type Use = 'find' | 'settle' | 'ownership' | 'load'
 
 const useOf: Readonly<Record<string, Use>> = {
   find: 'find',
-  sweep: 'find',
   due: 'find',
   listen: 'find',
   acknowledge: 'settle',

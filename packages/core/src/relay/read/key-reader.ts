@@ -22,6 +22,8 @@ import type { Scheduler } from '../schedule/scheduler.ts'
 
 export interface KeyReaderOptions {
   readonly session: SqlSession
+  /** For what may take seconds, so that no poll waits behind it. */
+  readonly slowSession: SqlSession
   readonly names: Names
   readonly topics: readonly string[] | null
   readonly limits: Limits
@@ -99,6 +101,7 @@ export class KeyReader {
   async sweep(
     mostSlots: number,
     unreadFrom: string | undefined,
+    dueWithinMs: number | undefined,
     server: Server,
   ): Promise<(Swept & { slots: number }) | undefined> {
     const { limits, slots, scheduler } = this.#options
@@ -108,12 +111,20 @@ export class KeyReader {
     while (last + 1 < first + mostSlots && slots.epoch(last + 1) !== undefined) last += 1
     const from = slotOf(this.#sweptTo) === first ? this.#sweptTo : firstLane(first)
     const count = Math.ceil(limits.keysPerRead * (scheduler.keys.evicted.hasIn(first) ? partIfEvicted : 1))
-    const rows = await this.#run(this.#sweepSql(from, lastLane(last), count, server, unreadFrom))
+    const rows = await this.#run(this.#sweepSql(from, lastLane(last), count, server, unreadFrom, dueWithinMs))
     if (rows === undefined) return undefined
     const swept = readSwept(rows, unreadFrom)
     const next = this.#compare(swept.firsts, count, lastLane(last))
     this.#sweptTo = next ?? firstLane((last + 1) % slotCount)
     return { ...swept, slots: (next === undefined ? last : slotOf(next)) - first + 1 }
+  }
+
+  /** A sweep of no keys: it finds the oldest due time, however many dead rows come first. Undefined if it fails. */
+  lookBack(): Promise<Swept | undefined> {
+    return this.#options.slowSession.run(this.#sweepSql('1', '0', 1)).then(
+      ({ rows }) => readSwept(rows, undefined),
+      () => undefined,
+    )
   }
 
   async #run(statement: Statement): Promise<readonly Row[] | undefined> {

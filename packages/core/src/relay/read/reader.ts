@@ -1,10 +1,12 @@
 import { slotOf } from '../../contract/lane.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import { sqlFault } from '../../contract/sql-state.ts'
+import { within } from '../../contract/waits.ts'
 import { beginSlotsStatement, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
 import { dueStatement } from '../../storage/relay/due.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import { type Polled, type PollParameters, pollStatement, readPolled } from '../../storage/relay/poll.ts'
+import type { Swept } from '../../storage/relay/read-keys.ts'
 import { isOrdinary, type LastPoll, readShortPoll, shortPollStatement } from '../../storage/relay/short-poll.ts'
 import type { Key } from '../schedule/key.ts'
 import { KeyReader, type KeyReaderOptions } from './key-reader.ts'
@@ -74,6 +76,7 @@ export class Reader {
   #ordinary: LastPoll | undefined
   /** The last id that was given out. Polls read it from the sequence if their role may. Otherwise sweeps estimate it. */
   #lastId: { readonly isEstimate: boolean; readonly id: string | null } = { isEstimate: false, id: null }
+  #look: { readonly answer: Promise<Swept | undefined>; readonly sentAt: number } | undefined
   #ordersByKey = false
   #hasFound = false
   #hasWorked = false
@@ -115,6 +118,7 @@ export class Reader {
     slots.keepStuck(performance.now())
     const gained = this.#groups.unknown(slots.usable())
     if (gained.size > 0) yield* this.#begin(gained)
+    await this.#lookBack()
     if (this.#isOnCheckedServer())
       yield* this.#pollSlots(forDrain ? undefined : this.#sweeps.dueWithinMs(performance.now()))
     if (this.#isOnCheckedServer()) yield* this.#readKeys()
@@ -128,10 +132,11 @@ export class Reader {
     const reading = places.toRead.size + places.woken.size
     const wantsRoom = this.#wantsRoom()
     const hasMore = this.#hasWorked || !this.#knowsAllSlots() || reading > 0 || this.canContinue
+    const mayBeDue = dueAt <= now || this.#look !== undefined
     return {
       hasMore,
       nextAt: Math.min(dueAt, places.nextAt, wantsRoom ? pollAt : Infinity),
-      isIdle: !hasMore && !this.#hasFound && !wantsRoom && !places.hasDelayed && !scheduler.isBusy && dueAt > now,
+      isIdle: !hasMore && !this.#hasFound && !wantsRoom && !places.hasDelayed && !scheduler.isBusy && !mayBeDue,
     }
   }
 
@@ -148,7 +153,8 @@ export class Reader {
     if (isSame) return true
     this.#options.scheduler.keys.changed([], performance.now())
     this.#groups.clear()
-    this.#survey = this.#ordinary = undefined
+    this.#sweeps.lookedBack(undefined, 0, 0)
+    this.#survey = this.#ordinary = this.#look = undefined
     this.#lastId = { isEstimate: false, id: null }
     return false
   }
@@ -179,6 +185,18 @@ export class Reader {
       this.#options.limits.onReached?.('scan')
       this.#options.scheduler.keys.evicted.add(slot, 'unread', performance.now())
     }
+  }
+
+  /** The answer is taken between two polls, or one in flight would undo it. Only the first look is worth a short wait. */
+  async #lookBack(): Promise<void> {
+    const now = performance.now()
+    if (!this.#sweeps.looksBack(now)) return
+    const isFirst = this.#look === undefined && this.#changes === undefined
+    const { answer, sentAt } = (this.#look ??= { answer: this.#byKey.lookBack(), sentAt: now })
+    const ended = await within(answer, isFirst ? this.#options.limits.patienceMs : 0)
+    if (ended === undefined) return
+    this.#look = undefined
+    this.#sweeps.lookedBack(ended.value, sentAt, performance.now())
   }
 
   async *#pollSlots(dueWithinMs: number | undefined): AsyncGenerator<Read, void> {
@@ -287,7 +305,8 @@ export class Reader {
   async #sweep(): Promise<void> {
     const unreadFrom = this.#lastId.isEstimate ? this.#groups.polled()[0]?.unreadFrom : undefined
     const sentAt = performance.now()
-    const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, this.#server.name)
+    const dueWithinMs = this.#sweeps.dueWithinMs(sentAt)
+    const swept = await this.#byKey.sweep(this.#sweeps.slots, unreadFrom, dueWithinMs, this.#server.name)
     if (swept === undefined) this.#sweeps.skipped(performance.now())
     else this.#sweeps.swept(swept, swept.slots, sentAt, performance.now())
     if (typeof swept?.lastId === 'string') this.#lastId = { isEstimate: true, id: swept.lastId }

@@ -6,19 +6,17 @@ import type { Limits } from '../limits.ts'
 const freeEntries = 2000
 const entriesOfAnEvent = 3
 
-/** The longest wait after a costly sweep, in intervals. */
-const mostIntervals = 60
+/** The longest wait after a costly sweep, and after a costly look back, in intervals. */
+const mostIntervals = { sweep: 60, look: 300 }
 
 /** Next to many dead entries, polls still look back this long, in ms: a transaction may commit after its event became due. */
 const lateCommitMs = 2000
-/** Without a sweep for this long, in ms, polls look for such events themselves again. */
-const boundedMs = 120_000
 
 /**
  * Keeps the cost of dead rows bounded, such as those that a backup or a long report pins. No I/O and no clock.
  *
- * A sweep counts the dead index entries that it passes. After many, the next one comes later and covers fewer slots, and polls
- * leave old due times to the sweeps.
+ * A sweep counts the dead index entries that it passes. After many keys, the next one comes later and covers fewer slots.
+ * After many due times, and at the start, polls and sweeps leave old due times to a look back that runs beside them.
  */
 export class SweepPlan {
   readonly #intervalMs: number
@@ -26,7 +24,8 @@ export class SweepPlan {
   #at = 0
   #slots = slotCount
   #found = 0
-  #due: { from: number; readonly until: number } | undefined
+  #allowed = freeEntries
+  #due: { from: number; readonly lookAt: number } | undefined = { from: Infinity, lookAt: 0 }
 
   constructor(intervalMs: number, limits: Pick<Limits, 'deadDue' | 'onReached'>) {
     this.#limits = limits
@@ -42,9 +41,13 @@ export class SweepPlan {
     return now >= this.#at
   }
 
-  /** How far back a poll looks for due events. Undefined is without a limit. */
+  looksBack(now: number): boolean {
+    return now >= (this.#due?.lookAt ?? Infinity)
+  }
+
+  /** How far back a poll or a sweep looks for due events. Undefined is without a limit. */
   dueWithinMs(now: number): number | undefined {
-    return this.#due === undefined || now > this.#due.until ? undefined : now - this.#due.from
+    return this.#due && Math.max(lateCommitMs, now - this.#due.from)
   }
 
   /** Times count from the sending of a statement, because events may become due while its answer is on the way. */
@@ -58,14 +61,28 @@ export class SweepPlan {
     this.#at = now + this.#intervalMs
   }
 
-  swept({ passed, nextDueMs }: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, sentAt: number, now: number): void {
-    const allowed = freeEntries + entriesOfAnEvent * this.#found
+  swept(swept: Pick<Swept, 'passed' | 'nextDueMs'>, slots: number, sentAt: number, now: number): void {
+    this.#allowed = freeEntries + entriesOfAnEvent * this.#found
     this.#found = 0
-    this.#at = now + this.#intervalMs * Math.min(mostIntervals, Math.max(1, (passed.keys + passed.due) / allowed))
-    this.#slots = Math.max(1, Math.min(slotCount, 2 * this.#slots, Math.floor((slots * allowed) / passed.keys)))
-    this.#due =
-      passed.due > this.#limits.deadDue ? { from: dueFrom(nextDueMs, sentAt), until: now + boundedMs } : undefined
-    if (this.#due !== undefined) this.#limits.onReached?.('deadDue')
+    this.#at = now + this.#waitAfter(swept.passed.keys, mostIntervals.sweep)
+    this.#slots = Math.max(
+      1,
+      Math.min(slotCount, 2 * this.#slots, Math.floor((slots * this.#allowed) / swept.passed.keys)),
+    )
+    if (this.#due === undefined) this.lookedBack(swept, sentAt, now)
+  }
+
+  /** Without an answer, polls look back themselves: they must miss no event, and they report what fails. */
+  lookedBack(swept: Pick<Swept, 'passed' | 'nextDueMs'> | undefined, sentAt: number, now: number): void {
+    this.#due = undefined
+    if (swept === undefined || swept.passed.due <= this.#limits.deadDue) return
+    const lookAt = now + this.#waitAfter(swept.passed.due, mostIntervals.look)
+    this.#due = { from: dueFrom(swept.nextDueMs, sentAt), lookAt }
+    this.#limits.onReached?.('deadDue')
+  }
+
+  #waitAfter(entries: number, most: number): number {
+    return this.#intervalMs * Math.min(most, Math.max(1, entries / this.#allowed))
   }
 }
 

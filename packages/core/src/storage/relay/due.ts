@@ -10,7 +10,7 @@ const dueFromSql = (withinMs: string): string =>
   `(available_at, id) >= ((select coalesce(now() - ${withinMs}::float8 * interval '1 ms', '-infinity')), 0)`
 
 /** Ms until the next event is due, or null. Index: `waiting`. */
-export function nextDueSql(names: Names, withinMs = 'null'): string {
+export function nextDueSql(names: Names, withinMs: string): string {
   return `(select (date_part('epoch', available_at) - date_part('epoch', clock_timestamp())) * 1000 from ${names.table('events')} waiting
       where available_at is not null and ${dueFromSql(withinMs)} order by available_at, id limit 1)`
 }

@@ -133,10 +133,11 @@ export interface Swept {
 }
 
 /**
- * Reads what polls do not look at, and counts what that costs: the first events of keys, the next due time without a
- * lower bound, and the end of the table.
+ * Reads what polls do not look at, and counts what that costs: the first events of keys, the next due time, and
+ * the end of the table.
  *
- * Parameters: $1 to $4 as there, $5 the first unread id or null. Indexes: `lane`, `waiting`, the primary key. Locks: none.
+ * Parameters: $1 to $4 as there, $5 the first unread id or null, $6 how many ms to look back or null. Indexes: `lane`,
+ * `waiting`, the primary key. Locks: none.
  *
  * - No limit of a statement counts invisible rows. The server's statistics do, so they are read before and after. With
  *   `track_counts` off they stay 0.
@@ -144,7 +145,7 @@ export interface Swept {
  */
 export function sweepStatement(
   names: Names,
-): (from: string, to: string, keys: number, server?: string, unreadFrom?: string) => Statement {
+): (from: string, to: string, keys: number, server?: string, unreadFrom?: string, dueWithinMs?: number) => Statement {
   const fact = (values: readonly string[]): string =>
     `select 0, null::bigint, json_build_array(${values.join(', ')})::text, false`
   const entries = fact(
@@ -155,13 +156,13 @@ export function sweepStatement(
   )
   const lastRow = `(select id::text from ${names.table('events')} last_row
   where (last_row.id, 0) >= ((select $5::bigint), 0) order by last_row.id desc limit 1)`
-  const after = `\nunion all ${fact([nextDueSql(names), lastRow])}\nunion all ${entries}`
+  const after = `\nunion all ${fact([nextDueSql(names, '$6'), lastRow])}\nunion all ${entries}`
   const text = `${firstEventsSql(names, `${entries}\nunion all `, after)}\n${otherServerSql(names, '$4', 4)}`
   const name = statementName('sweep', text)
-  return (from, to, keys, server, unreadFrom) => ({
+  return (from, to, keys, server, unreadFrom, dueWithinMs) => ({
     name,
     text,
-    values: [from, to, keys, server ?? null, unreadFrom ?? null],
+    values: [from, to, keys, server ?? null, unreadFrom ?? null, dueWithinMs ?? null],
   })
 }
 
