@@ -7,8 +7,9 @@ import {
   type VerbReport,
 } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
+import { reasonOf } from '@inorder/core/adapter'
 import { address } from './links.ts'
-import { capital, consequence, type Effect, many, messageOf, nameOf } from './words.ts'
+import { capital, consequence, type Effect, many, nameOf } from './words.ts'
 
 /** What a form sends. */
 export type Fields = Readonly<Record<string, string>>
@@ -180,7 +181,7 @@ export function createRecoveries(): Recoveries {
           )
         })
         .catch((error: unknown) => {
-          states.set(group, `It stopped: ${messageOf(error)}`)
+          states.set(group, `It stopped: ${reasonOf(error)}`)
         })
         .finally(() => running.delete(group))
     },

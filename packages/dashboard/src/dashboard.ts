@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { gzipSync } from 'node:zlib'
+import { reasonOf } from '@inorder/core/adapter'
 import { formRefusal, isReading, signature } from './access/access.ts'
 import { authorizeGuard } from './access/authorize-guard.ts'
 import { toRequest, writeResponse } from './node-http.ts'
@@ -10,7 +11,6 @@ import { withProxySupport } from './access/proxy-support.ts'
 import { refusalPage } from './access/refusal-page.ts'
 import { secretGuard } from './access/secret-guard.ts'
 import { createSite } from './site.ts'
-import { messageOf } from './words.ts'
 
 export interface Dashboard extends AsyncDisposable {
   /** For frameworks with Fetch API handlers. */
@@ -55,7 +55,7 @@ export function createDashboard(options: DashboardOptions): Dashboard {
         'This page does not exist. If a proxy removes the prefix, leave out the option `basePath`.',
       )
     // The site has its own pages for errors. What arrives here is a request that broke off.
-    return guard(request, answerAdmitted).catch((error: unknown) => refusalPage(400, messageOf(error)))
+    return guard(request, answerAdmitted).catch((error: unknown) => refusalPage(400, reasonOf(error)))
   }
 
   return {
@@ -69,7 +69,7 @@ export function createDashboard(options: DashboardOptions): Dashboard {
       } catch (error) {
         // Never into the application around it.
         if (response.headersSent) response.end()
-        else await writeResponse(response, refusalPage(400, messageOf(error)))
+        else await writeResponse(response, refusalPage(400, reasonOf(error)))
       }
     },
     close: () => site.close(),

@@ -1,5 +1,5 @@
-import { setTimeout as delay } from 'node:timers/promises'
 import { history, type Overview, overview, type WatchedOutbox } from '@inorder/core/watch'
+import { within } from '@inorder/core/adapter'
 import { latestGap, type Reads, type Timeline, timelineOf, withRead } from './timeline.ts'
 
 /** How the outbox was at one moment. */
@@ -57,7 +57,7 @@ export function createLooks(outbox: WatchedOutbox): () => Promise<Latest> {
       running ??= look().finally(() => {
         running = undefined
       })
-    await (latest.error === undefined ? running : Promise.race([running, delay(outageMs)]))
+    await (latest.error === undefined ? running : within(running, outageMs))
     return latest
   }
 }

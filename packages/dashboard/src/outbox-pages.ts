@@ -7,6 +7,7 @@ import {
   syncResult,
 } from '@inorder/core'
 import { unreadableTopic, vocabulary, type Vocabulary } from '@inorder/core/watch'
+import { reasonOf } from '@inorder/core/adapter'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
@@ -18,7 +19,6 @@ import { keyPage } from './pages/key.ts'
 import { activityPage, blockedPage, failuresPage, resultsPage } from './pages/lists.ts'
 import { nowPage } from './pages/now.ts'
 import { search } from './search.ts'
-import { messageOf } from './words.ts'
 
 /** A page, or where to go instead. */
 export type Answer = (PageParts & { readonly status?: number }) | { readonly to: string }
@@ -152,7 +152,7 @@ function redacted(
     throw new Error('it must return { headers, payload, bytes }, with a payload of bytes or null')
   } catch (error) {
     console.warn(
-      `The Inorder dashboard does not show event #${event.id}, because \`redact\` failed: ${messageOf(error)}`,
+      `The Inorder dashboard does not show event #${event.id}, because \`redact\` failed: ${reasonOf(error)}`,
     )
     return 'withheld'
   }

@@ -1,6 +1,6 @@
-import { setTimeout as delay } from 'node:timers/promises'
 import type { SqlConnector } from '@inorder/core'
 import { findSchemas, overview, type Verdict } from '@inorder/core/watch'
+import { within } from '@inorder/core/adapter'
 
 /** One of many outboxes, with what was last seen of it. Before its first turn it has neither verdict nor error. */
 export interface JudgedOutbox {
@@ -60,7 +60,7 @@ export function createOutboxes(client: SqlConnector, schemas: readonly string[])
         round ??= judgeAll().finally(() => {
           round = undefined
         })
-      await Promise.race([round, delay(waitMs)])
+      await within(round, waitMs)
       // A verdict from an earlier visit is no evidence.
       const isRecent = ({ readAtMs = 0 }: JudgedOutbox): boolean => Date.now() - readAtMs < 120_000
       return names.map((schema) => [verdicts.get(schema) ?? { schema }].find(isRecent) ?? { schema })

@@ -1,5 +1,6 @@
 import { OutboxError } from '@inorder/core'
 import { databaseName, vocabularyOf } from '@inorder/core/watch'
+import { reasonOf } from '@inorder/core/adapter'
 import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
 import { layout, type Place } from './layout.ts'
@@ -12,7 +13,6 @@ import { heading } from './parts.ts'
 import { file, redirect, send } from './responses.ts'
 import { script } from './script.ts'
 import { icon, style } from './style.ts'
-import { messageOf } from './words.ts'
 
 /** The pages and actions, for a visitor who was admitted. */
 export interface Site {
@@ -90,7 +90,7 @@ function errorPage(error: unknown, schema = 'outbox'): Answer {
   // With a cause it is not the request that is wrong, but the connection.
   const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
   return isAsked
-    ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', messageOf(error))}` }
+    ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', reasonOf(error))}` }
     : {
         status: 503,
         title: 'Critical',

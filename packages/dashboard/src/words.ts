@@ -1,5 +1,4 @@
 import type { Count, EventFacts, VerbReport } from '@inorder/core'
-import { redact } from '@inorder/core/redact'
 import type { Vocabulary } from '@inorder/core/watch'
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
@@ -68,8 +67,4 @@ export function consequence(
         ? `Later events of its key are already ${published}: ${consumers} will see this one late.`
         : `${many(exactly(later.keys, later.atLeast), 'key')} already ${later.keys === 1 ? 'has' : 'have'} later events ${published}: their ${consumers} will see these late.`
   return `${capital(publish)} ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}`
-}
-
-export function messageOf(error: unknown): string {
-  return redact(error instanceof Error ? error.message : String(error))
 }

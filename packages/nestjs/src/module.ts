@@ -50,15 +50,8 @@ export class InorderModule {
       global: true,
       imports: [...(factory.imports ?? []), ...lifeCycleModules],
       providers: [
-        {
-          provide: id,
-          inject: [ModulesContainer, ModuleRef],
-          useFactory(modules: ModulesContainer, module: ModuleRef) {
-            refuseCycle(modules, id, token, outboxCycle)
-            // Only a warning: an outbox for each request can still write events.
-            return ifPerRequest(module, token, (problem) => new Logger('InorderModule').warn(problem))
-          },
-        },
+        // Only a warning: an outbox for each request can still write events.
+        checks(id, token, outboxCycle, (problem) => new Logger('InorderModule').warn(problem)),
         // Without this step Nest reports the shortest cycle first, and advises forwardRef, which does not help.
         { provide: inputs, inject: factory.inject ?? [], useFactory: (...injected: unknown[]) => injected },
         // The factory runs here, so a test that overrides this provider needs no database.
@@ -125,21 +118,13 @@ export class InorderModule {
     const { name } = factory
     const make = withDeadline(`InorderModule.forConsumer ${name}`, factory)
     const token = consumerToken(name)
-    const id = Symbol('consumer of InorderModule')
     const inputs = 'inject of forConsumer'
     return {
       module: InorderModule,
       global: true,
       imports: [...(factory.imports ?? []), ...lifeCycleModules],
       providers: [
-        {
-          provide: id,
-          inject: [ModulesContainer, ModuleRef],
-          useFactory(modules: ModulesContainer, module: ModuleRef) {
-            refuseCycle(modules, id, token, consumerCycle)
-            return ifPerRequest(module, token, refuse)
-          },
-        },
+        checks(Symbol('consumer of InorderModule'), token, consumerCycle, refuse),
         { provide: inputs, inject: factory.inject ?? [], useFactory: (...injected: unknown[]) => injected },
         {
           provide: token,
@@ -157,6 +142,19 @@ export class InorderModule {
       exports: [token],
     }
   }
+}
+
+function checks(
+  id: symbol,
+  token: InjectionToken,
+  cycle: (path: string) => string,
+  report: (problem: string) => void,
+): FactoryProvider {
+  function useFactory(modules: ModulesContainer, module: ModuleRef): object {
+    refuseCycle(modules, id, token, cycle)
+    return ifPerRequest(module, token, report)
+  }
+  return { provide: id, inject: [ModulesContainer, ModuleRef], useFactory }
 }
 
 function outboxCycle(path: string): string {

@@ -103,11 +103,14 @@ export function createReader(
   return { name, empties: false, read: (signal) => read(cluster, new Set(topics), signal) }
 }
 
+/** Timeout of one answer. Only a dead connection or a frozen broker reaches it. */
+const requestTimeoutMs = 30_000
+
 /** How a client library reaches the cluster. */
 export interface ReadableCluster {
   readonly access: Access
   /** Creates a client, which connects with its first request. */
-  readonly open: () => ReaderClient
+  readonly open: (requestTimeoutMs: number) => ReaderClient
 }
 
 async function* read(
@@ -183,7 +186,7 @@ function createConnection(cluster: ReadableCluster, signal: AbortSignal): Connec
     async ask(topic, work) {
       for (let failures = 1; ; failures++) {
         try {
-          current ??= cluster.open()
+          current ??= cluster.open(requestTimeoutMs)
           const result = await orAbort(work(current), signal)
           answered = true
           return result

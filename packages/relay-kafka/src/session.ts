@@ -1,5 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises'
-import { orAbort } from '@inorder/core/adapter'
+import { orAbort, sleep } from '@inorder/core/adapter'
 import type { KafkaMessage } from './record.ts'
 
 /** A producer and its connections, used until its first fault. */
@@ -84,7 +83,7 @@ export async function openSession(client: SessionClient, signals: readonly Abort
         if (error === signal.reason) throw error
         tries.push(error)
         if (!client.mayPass(error) || performance.now() > end) throw error
-        await delay(pauseMs, undefined, { signal }).catch(noop)
+        await sleep(pauseMs, signal)
         if (destroyed || signal.aborted) throw error
       }
     }
@@ -120,8 +119,6 @@ function offsetOf({ topic, partition }: Batch, written: readonly Written[]): big
   const places = written.map((each) => `partition ${each.partition} of ${each.topic}`).join(', ')
   throw new Error(`The client resolved without a write to partition ${partition} of ${topic}, but to: ${places || '-'}`)
 }
-
-export function noop(): void {}
 
 /** Both clients start with the first broker of their list, even if it never answers. */
 export function shuffled<T>(list: readonly T[]): T[] {

@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net'
-import { orAbort, reasonOf } from '@inorder/core/adapter'
+import { noop, orAbort, reasonOf } from '@inorder/core/adapter'
 import { type ChannelModel, connect, type Options } from 'amqplib'
 import { addressNow, passwordOf, socketOptions } from './client-options.ts'
 
@@ -102,5 +102,3 @@ export function discard(model: ChannelModel, reason: Error = new Error('The conn
   const { stream } = model.connection as { stream?: { destroy(error: Error): void } }
   stream?.destroy(reason)
 }
-
-export function noop(): void {}

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
-import { orAbort } from '@inorder/core/adapter'
+import { noop, orAbort } from '@inorder/core/adapter'
 import type { ChannelModel } from 'amqplib'
 import { heartbeatOf } from './client-options.ts'
-import { type ConnectionSettings, noop } from './connection.ts'
+import { type ConnectionSettings } from './connection.ts'
 
 const accessRefused = 403
 const resourceLocked = 405

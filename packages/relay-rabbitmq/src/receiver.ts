@@ -2,8 +2,8 @@ import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promi
 import { isDeepStrictEqual } from 'node:util'
 import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
 import type { Message } from 'amqplib'
-import { orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
-import { addressOf, discard, noop } from './connection.ts'
+import { noop, orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
+import { addressOf, discard } from './connection.ts'
 import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
 import { ask, openReading, type Reading } from './reading.ts'
@@ -139,7 +139,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()
     const until = <T>(work: Promise<T>): Promise<T> => ask(reading, orAbort(work, cancelled.signal))
-    let wake = noop
+    let wake: () => void = noop
     await inTime(reading, channel.prefetch(prefetch))
     for (const { name: queue } of queues) {
       const onMessage = (message: Message | null): void => {

@@ -1,6 +1,7 @@
 import type { Channel, ChannelModel } from 'amqplib'
+import { noop } from '@inorder/core/adapter'
 import { type Answer, type Confirms, type Denial, idOf, openConfirms, type Outgoing } from './confirms.ts'
-import { atFirstServer, type ConnectionSettings, discard, type Login, noop } from './connection.ts'
+import { atFirstServer, type ConnectionSettings, discard, type Login } from './connection.ts'
 import { preconditionFailed } from './failure.ts'
 import type { Lock } from './lock.ts'
 import { createRecent } from './recent.ts'

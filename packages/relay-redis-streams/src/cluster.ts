@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events'
-import { firstAbort, reconnectPauseMs, sleep } from '@inorder/core/adapter'
+import { firstAbort, noop, reconnectPauseMs, sleep } from '@inorder/core/adapter'
 import { type Address, nameOf, reachable } from './connection.ts'
 import { createNode, type Node } from './node.ts'
 import type { Settings } from './options.ts'
 import { createLifetime, type Servers } from './servers.ts'
-import { destroy, noop, openConnection } from './session.ts'
+import { destroy, openConnection } from './session.ts'
 import { slotCount, slotOf } from './slot.ts'
 
 type At = Required<Address>

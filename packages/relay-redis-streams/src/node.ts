@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { keepConnected } from '@inorder/core/adapter'
+import { keepConnected, noop } from '@inorder/core/adapter'
 import type { Address } from './connection.ts'
 import type { Settings } from './options.ts'
-import { canSend, destroy, noop, openSession, type Session } from './session.ts'
+import { canSend, destroy, openSession, type Session } from './session.ts'
 
 /** One Redis server and its sessions, one at a time. */
 export interface Node {

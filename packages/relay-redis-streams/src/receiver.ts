@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
-import { firstAbort, reasonOf } from '@inorder/core/adapter'
+import { firstAbort, reasonOf, sleep } from '@inorder/core/adapter'
 import { nameOf } from './connection.ts'
 import { follow } from './follow.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
@@ -112,8 +112,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       } catch (error) {
         // One address can hide a cluster, as with ElastiCache Serverless.
         if (replyOf(error).startsWith('CROSSSLOT')) together = 1
-        if (errors.push(explained(error, name, list)) < lists.length)
-          await delay(outliveMs, undefined, { signal }).catch(() => undefined)
+        if (errors.push(explained(error, name, list)) < lists.length) await sleep(outliveMs, signal)
         end(errors[0])
       }
     })

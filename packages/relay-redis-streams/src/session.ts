@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { orAbort, reasonOf } from '@inorder/core/adapter'
+import { noop, orAbort, reasonOf } from '@inorder/core/adapter'
 import { type Redis, ReplyError } from 'ioredis'
 import { type Address, clientOf, describe, type Where } from './connection.ts'
 import { replyCode, type ServerSettings } from './failure.ts'
@@ -263,6 +263,3 @@ export function destroy(redis: Redis): void {
   if (socket?.closed !== true || redis.options.sentinels != null) redis.disconnect()
   socket?.destroy()
 }
-
-/** The text of an error. */
-export function noop(): void {}

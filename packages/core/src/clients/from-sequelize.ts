@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { SqlClient } from '../contract/sql-client.ts'
+import { noop } from '../contract/waits.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
@@ -92,7 +93,7 @@ export function fromSequelize<S extends SequelizeDb>(
       const client = (await connectionManager.getConnection({ type: 'write' })) as PgConnection
       return ownedPgConnection(client, {
         // A pool that has seen the connection break has already discarded it.
-        destroy: () => connectionManager.destroyConnection(client).catch(ignore),
+        destroy: () => connectionManager.destroyConnection(client).catch(noop),
         release: () => connectionManager.releaseConnection(client),
       })
     },
@@ -119,7 +120,7 @@ function guard<Tx extends SequelizeTransaction>(transaction: Tx): Tx {
     if (isFinished(transaction)) throw notInTransaction(calls)
     // Sequelize gives savepoints of different levels one name, so the rollback of the outer one would stop at the inner one.
     const name = randomUUID()
-    Object.defineProperty(savepoint, 'name', { get: () => name, set: ignore })
+    Object.defineProperty(savepoint, 'name', { get: () => name, set: noop })
     return Array.prototype.push.call(savepoints, guard(savepoint))
   }
   return transaction
@@ -132,5 +133,3 @@ function endSavepoints(transaction: object): void {
     endSavepoints(each)
   }
 }
-
-function ignore(): void {}

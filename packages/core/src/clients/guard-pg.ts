@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream'
+import { noop } from '../contract/waits.ts'
 import { notInTransaction, refuseRelease } from './refusals.ts'
 import { type Call, type Guard, handleOf, type Scope, sendGuarded } from './scope.ts'
 
@@ -73,14 +74,14 @@ function refuse(request: PgRequest, callback: Callback | undefined, { calls }: S
   const error = notInTransaction(calls)
   if (request.submit === undefined) return failWith(error, callback)
   // Without a listener the error would end the process. A later reader still gets it.
-  request.on?.('error', ignore)
+  request.on?.('error', noop)
   process.nextTick(() => {
     if (callback === undefined || request.state !== undefined) request.handleError?.(error)
     else callback(error)
   })
   if (request.destroy === undefined) return request
   // A stream would wait for the server, which it never reached.
-  Object.assign(request, { handleError: ignore, _destroy: (cause: unknown, done: Callback) => done(cause) })
+  Object.assign(request, { handleError: noop, _destroy: (cause: unknown, done: Callback) => done(cause) })
   if (request.writableEnded === undefined) return request.destroy(error)
   // The `pipeline` of Node 24 replaces the error of a destination that is already destroyed.
   process.nextTick(() => request.destroy?.(error))
@@ -91,7 +92,7 @@ function refuse(request: PgRequest, callback: Callback | undefined, { calls }: S
 function abandon(request: PgRequest, error: Error): void {
   const { cursor = request, connection, destroyed, readableEnded, writableEnded } = request
   if ([destroyed, readableEnded, writableEnded].includes(true) || ['done', 'error'].includes(cursor.state ?? '')) return
-  request.on?.('error', ignore)
+  request.on?.('error', noop)
   if (cursor.close === undefined) {
     // COPY TO cannot be stopped, only read to its end.
     if (request.resume !== undefined) request.resume()
@@ -101,7 +102,7 @@ function abandon(request: PgRequest, error: Error): void {
   // If it is still queued, pg skips it.
   Object.assign(request, { submit: () => error })
   if (request.destroy !== undefined) return void request.destroy(error)
-  cursor.close(ignore)
+  cursor.close(noop)
   Object.assign(cursor, { read: (_: number, callback?: Callback) => failWith(error, callback) })
 }
 
@@ -110,5 +111,3 @@ function failWith(error: Error, callback: Callback | undefined): Promise<never> 
   process.nextTick(callback, error)
   return undefined
 }
-
-function ignore(): void {}

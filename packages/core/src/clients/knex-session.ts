@@ -1,5 +1,6 @@
 import type { RowSet, SqlConnection, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
+import { noop } from '../contract/waits.ts'
 import { asParameter } from './array-literal.ts'
 import { refuseSwallowed } from './guarded-session.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
@@ -76,8 +77,6 @@ export async function connectKnex({ client }: { readonly client: unknown }): Pro
   return ownedPgConnection(connection, {
     release,
     // Only once it has ended and the pool knows: the next caller would get a connection that is about to end.
-    destroy: () => void connection.end().catch(ignore).then(release).catch(ignore),
+    destroy: () => void connection.end().catch(noop).then(release).catch(noop),
   })
 }
-
-function ignore(): void {}

@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events'
 import type { SqlConnection } from '../contract/sql-client.ts'
+import { noop } from '../contract/waits.ts'
 import { ownedPgConnection, type PgConnection } from './pg-connection.ts'
 
 /** The part of a `pg` pool that is used. */
@@ -63,7 +64,7 @@ function watchEnd(client: EventEmitter): void {
 function reclaim(this: PgPoolClient): void {
   try {
     this.release(true)
-    this.release = ignore
+    this.release = noop
   } catch {
     // Its borrower has released it.
   }
@@ -95,7 +96,7 @@ type TakeClient = (error: Error | undefined, client: PgPoolClient | undefined) =
 export function takeClient(pool: PgPool): Promise<PgPoolClient> {
   return new Promise((resolve, reject) => {
     const taken = (client: PgPoolClient): void => {
-      client.on('error', ignore)
+      client.on('error', noop)
       resolve(client)
     }
     const given: unknown = (pool as { connect(callback: TakeClient): unknown }).connect((error, client) => {
@@ -109,11 +110,9 @@ export function takeClient(pool: PgPool): Promise<PgPoolClient> {
 
 /** Returns a client of `takeClient`. The pool closes a broken one. */
 export function giveBack(client: PgPoolClient, state: 'sound' | 'broken'): void {
-  client.removeListener('error', ignore)
+  client.removeListener('error', noop)
   client.release(state === 'broken')
 }
-
-function ignore(): void {}
 
 /** A client of a single connection has a transaction status, and its connect returns nothing. */
 export function isPgPool(value: unknown): value is PgPool {

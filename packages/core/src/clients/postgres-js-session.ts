@@ -1,4 +1,5 @@
 import type { Row, RowSet, SqlConnection, Statement } from '../contract/sql-client.ts'
+import { noop } from '../contract/waits.ts'
 import { asParameter } from './array-literal.ts'
 import { bytesOf } from './pg-statement.ts'
 
@@ -65,7 +66,7 @@ export async function connectPostgresJs(postgres: PostgresJsFactory, options: ob
     max_lifetime: null,
     fetch_types: false,
     transform: { undefined: undefined, column: {}, value: {}, row: {} },
-    onnotice: ignore,
+    onnotice: noop,
     onnotify(channel: string, payload: string) {
       for (const listener of listeners) listener(channel, payload)
     },
@@ -103,5 +104,3 @@ export async function connectPostgresJs(postgres: PostgresJsFactory, options: ob
     close,
   }
 }
-
-function ignore(): void {}

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { OutboxError } from '../contract/errors.ts'
 import { behindHandle, resultOf, type Watched, watchedHandle } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
+import { noop } from '../contract/waits.ts'
 
 /** A transaction or savepoint whose work is running. */
 interface Level {
@@ -92,7 +93,7 @@ export function keepOpenFor<T>(tx: unknown, enqueue: Promise<T>): Promise<T> {
     () => (call.hasFailed = true),
   )
   // The transaction reports a failure that was not awaited. It must not appear a second time as unhandled.
-  void Promise.prototype.then.call(call, undefined, ignore)
+  void Promise.prototype.then.call(call, undefined, noop)
   return call
 }
 
@@ -181,5 +182,3 @@ function levelOf(tx: unknown): Level | undefined {
     ? current
     : named
 }
-
-function ignore(): void {}

@@ -27,6 +27,7 @@ export {
   type FirstAbort,
   firstAbort,
   longestTimerMs,
+  noop,
   orAbort,
   sleep,
   withDeadline,

@@ -3,9 +3,13 @@ import { redact } from './redact.ts'
 /** Drizzle ends its message with the parameters of the statement, which may be a payload or personal data. */
 export const parametersStart = '\nparams: '
 
-/** The message of an error, without passwords and payloads. */
+/** The message of an error, without passwords and payloads. It never throws. */
 export function reasonOf(error: unknown): string {
-  return redact(messageOf(error))
+  try {
+    return redact(messageOf(error))
+  } catch {
+    return 'a value that has no text'
+  }
 }
 
 /** Node wraps the errors of a host's addresses in one that has no message itself. */
@@ -14,7 +18,7 @@ function messageOf(error: unknown): string {
   // Prisma prints the arguments of the call between its first line and its reason.
   if (error.name === 'PrismaClientValidationError') return error.message.trim().replace(/\n.*\n/s, ' ')
   if (error.message !== '' || !(error instanceof AggregateError)) return error.message.split(parametersStart, 1).join()
-  return error.errors.map((inner) => (inner instanceof Error ? inner.message : String(inner))).join('; ')
+  return error.errors.map(messageOf).join('; ')
 }
 
 /** A getter may create a new cause each time it is read. */

@@ -130,15 +130,7 @@ export function warnOnce(name: string): (cause: unknown) => void {
   return (cause) => {
     if (hasWarned) return
     hasWarned = true
-    process.emitWarning(`Inorder continues without the result of ${name}: ${textOf(cause)}`, 'InorderWarning')
-  }
-}
-
-function textOf(cause: unknown): string {
-  try {
-    return reasonOf(cause)
-  } catch {
-    return 'it threw a value that has no text'
+    process.emitWarning(`Inorder continues without the result of ${name}: ${reasonOf(cause)}`, 'InorderWarning')
   }
 }
 

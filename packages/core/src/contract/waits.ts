@@ -3,6 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises'
 /** Longest wait of one timer: a larger number of milliseconds overflows and fires immediately. */
 export const longestTimerMs: number = 2 ** 31 - 1
 
+/** For an answer or an error that nothing waits for. */
+export function noop(): undefined {}
+
 /** Resolves with true after `ms`, or with false as soon as the signal aborts. */
 export function sleep(ms: number, signal: AbortSignal): Promise<boolean> {
   return delay(Math.min(ms, longestTimerMs), true, { signal }).catch(() => false)

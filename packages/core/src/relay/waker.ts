@@ -1,6 +1,6 @@
 import { createAllowance } from '../connection/allowance.ts'
 import { openConnection } from '../connection/connection.ts'
-import { sleep, within } from '../contract/waits.ts'
+import { noop, sleep, within } from '../contract/waits.ts'
 import { Session } from '../connection/session.ts'
 import type { SqlConnector, Statement } from '../contract/sql-client.ts'
 import type { Names } from '../storage/names.ts'
@@ -45,10 +45,10 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
   }
 
   async function sendAlone(): Promise<void> {
-    const connection = await openConnection(client, { timeoutMs }).catch(ignore)
+    const connection = await openConnection(client, { timeoutMs }).catch(noop)
     const statement = takeWanted()
     if (connection === undefined) return
-    const answer = await connection.run(statement).catch(ignore)
+    const answer = await connection.run(statement).catch(noop)
     if (answer !== undefined && connection.release !== undefined) return connection.release()
     await connection.close()
     // The only connection of a pool is for the transactions.
@@ -56,7 +56,7 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
   }
 
   async function sendKept(session: Session): Promise<void> {
-    await session.run(takeWanted()).catch(ignore)
+    await session.run(takeWanted()).catch(noop)
     resting = new AbortController()
     if (!isWanted() && !closed.signal.aborted) await sleep(keptMs, resting.signal)
     if (isWanted()) return
@@ -88,5 +88,3 @@ export function createWaker(client: SqlConnector, names: Names, sender: string):
     },
   }
 }
-
-function ignore(): undefined {}

@@ -1,10 +1,11 @@
 import { type Verdict, vocabularyOf } from '@inorder/core/watch'
+import { reasonOf } from '@inorder/core/adapter'
 import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address } from '../links.ts'
 import type { JudgedOutbox } from '../outboxes.ts'
 import { ago, badge, cause, heading, table } from '../parts.ts'
-import { many, messageOf } from '../words.ts'
+import { many } from '../words.ts'
 import { levelBadge, levels, unreadHeadline } from './verdict.ts'
 
 const shown = 100
@@ -53,7 +54,7 @@ ${table(
         error === undefined
           ? verdict !== undefined &&
             html`${given(verdict.headline)} ${cause(verdict.problems[0]?.error)} ${eventOf(schema, verdict)}`
-          : html`${unreadHeadline(error, vocabularyOf({ schema }))} ${cause(messageOf(error))}`,
+          : html`${unreadHeadline(error, vocabularyOf({ schema }))} ${cause(reasonOf(error))}`,
     },
     { title: 'checked', of: ({ readAtMs }) => ago(readAtMs ?? null, nowMs), isNumber: true },
   ],

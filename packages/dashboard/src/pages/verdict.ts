@@ -1,9 +1,10 @@
 import { OutboxError } from '@inorder/core'
 import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
+import { reasonOf } from '@inorder/core/adapter'
 import { given, type Html, html } from '../html.ts'
 import { address } from '../links.ts'
 import { badge, errorChain, type Tone, withCode } from '../parts.ts'
-import { messageOf, span, time } from '../words.ts'
+import { span, time } from '../words.ts'
 
 export const levels: Readonly<Record<Verdict['level'], { readonly name: string; readonly tone: Tone }>> = {
   critical: { name: 'Critical', tone: 'bad' },
@@ -41,7 +42,7 @@ function nextStep({ cause, event }: VerdictProblem): Html | false {
 /** In place of the verdict, when the outbox cannot be read. */
 export function unreadPart(error: unknown, explanation: string, terms: Vocabulary): Html {
   return html`<section class="verdict bad"><div class="line">${levelBadge('critical')}<h1>${unreadHeadline(error, terms)}</h1></div>
-<p class="error">${given(messageOf(error), 1000)}</p><p>${given(explanation, 600)}</p></section>`
+<p class="error">${given(reasonOf(error), 1000)}</p><p>${given(explanation, 600)}</p></section>`
 }
 
 export function unreadHeadline(error: unknown, { outbox }: Vocabulary): string {

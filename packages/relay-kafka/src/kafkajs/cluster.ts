@@ -1,6 +1,6 @@
 import type { Cluster, KafkaConfig } from 'kafkajs'
+import { noop } from '@inorder/core/adapter'
 import type { Range } from '../reader.ts'
-import { noop } from '../session.ts'
 import { type Client, createClient } from './client.ts'
 
 /** The brokers behind a consumer of kafkajs, for requests that the reader and the receiver send themselves. */

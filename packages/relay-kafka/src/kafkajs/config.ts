@@ -11,6 +11,7 @@ import {
   withFallback,
 } from '@inorder/core'
 import type { KafkaConfig, logCreator, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
+import { noop } from '@inorder/core/adapter'
 import type { Access } from '../failure.ts'
 import {
   brokerProblems,
@@ -23,7 +24,6 @@ import {
   withPassword,
 } from '../login.ts'
 import { decidedHere } from '../options.ts'
-import { noop } from '../session.ts'
 
 const table: ClientOptionTable<keyof KafkaConfig> = {
   authenticationTimeout: 'passed',

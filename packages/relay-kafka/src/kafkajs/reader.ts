@@ -7,9 +7,6 @@ import { fetchRecords } from './fetch.ts'
 
 export type KafkaReaderOptions = ReaderOptions<KafkaConfig>
 
-/** Timeout of one answer. Only a dead connection or a frozen broker reaches it. */
-const requestTimeoutMs = 30_000
-
 /**
  * Reads topics back, each partition from its oldest record to the newest at the start of the reading. It joins no
  * consumer group and commits nothing, so it leaves no trace on the brokers; its user needs `Read` and `Describe` on the
@@ -21,10 +18,10 @@ export function kafkaReader(options: KafkaReaderOptions): DestinationReader {
   const { config } = options
   checkReaderOptions(options, configProblems(config))
   warnOfIgnored('kafkaReader', sortedConfig(config).ignored)
-  return createReader(options, { access: accessOf(config), open: () => createReaderClient(config) })
+  return createReader(options, { access: accessOf(config), open: (timeoutMs) => createReaderClient(config, timeoutMs) })
 }
 
-function createReaderClient(config: KafkaConfig): ReaderClient {
+function createReaderClient(config: KafkaConfig, requestTimeoutMs: number): ReaderClient {
   const { knowing, ranges, close } = openCluster(config, requestTimeoutMs)
   return {
     ranges,

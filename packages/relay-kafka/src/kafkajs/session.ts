@@ -1,6 +1,7 @@
 import kafkajs, { type CompressionTypes, type KafkaConfig, type RequestTimeoutEvent } from 'kafkajs'
+import { noop } from '@inorder/core/adapter'
 import { isAboutTopic } from '../failure.ts'
-import { noop, openSession, type Session, type SessionClient } from '../session.ts'
+import { openSession, type Session, type SessionClient } from '../session.ts'
 import { createClient, lookUpRetry } from './client.ts'
 
 const { ConfigResourceTypes } = kafkajs

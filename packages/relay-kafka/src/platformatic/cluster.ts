@@ -1,6 +1,6 @@
 import { Admin, type Broker, type Callback, type Connection } from '@platformatic/kafka'
+import { noop } from '@inorder/core/adapter'
 import type { Range } from '../reader.ts'
-import { noop } from '../session.ts'
 import { addressesOf, clientOptions, type KafkaConfig } from './config.ts'
 import { guardConnections } from './connections.ts'
 import { inKafkaTerms } from './errors.ts'

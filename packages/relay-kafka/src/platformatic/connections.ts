@@ -7,7 +7,7 @@ import {
   ProtocolError,
   TimeoutError,
 } from '@platformatic/kafka'
-import { noop } from '../session.ts'
+import { noop } from '@inorder/core/adapter'
 
 /** The connections of some clients. */
 export interface Connections {
@@ -33,7 +33,7 @@ export function guardConnections(
   /** Until when no connection is opened to a broker. */
   const avoided = new Map<string, number>()
   let refusal: Error | undefined
-  let finish = noop
+  let finish: () => void = noop
   const ended = new Promise<void>((resolve) => (finish = resolve))
   const over = (): void => {
     if (refusal !== undefined && sockets.size === 0) finish()

@@ -1,11 +1,10 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
-import { firstAbort } from '@inorder/core/adapter'
+import { firstAbort, sleep } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
-import { noop } from '../session.ts'
 import type { Assignment } from './assignment.ts'
 import { type GroupClient, inTime } from './group-client.ts'
 
@@ -47,7 +46,7 @@ export async function readPartitions(reading: Reading, generation: Generation): 
       failures = performance.now() - startedAt > workedMs ? 1 : failures + 1
       if (verdictOf(error) !== 'partition' || failures === leaderTries) throw error
     }
-    await delay(leaderPauseMs, undefined, { signal: ended }).catch(noop)
+    await sleep(leaderPauseMs, ended)
   }
 }
 
