@@ -7,7 +7,7 @@ const rows = 30_000
 const entriesSql = `select sum(pg_stat_get_xact_tuples_returned(indexrelid)) from pg_index where indrelid = 'outbox.events'::regclass`
 
 /**
- * Counts the index entries that each poll and each sweep reads, except the look back that runs beside them.
+ * Counts the index entries that each poll and each sweep reads, except the look back that runs on another session.
  * Inside a transaction the server does not reset that number.
  */
 async function countingFixture(): Promise<OutboxFixture & { readonly read: Record<'polls' | 'sweeps', number[]> }> {

@@ -60,3 +60,19 @@ describe('an event of a slot whose owners crashed', () => {
     expect(rows).toMatchObject([{ error: expect.stringMatching(/EVENT_CRASHED.* 3 crashes/) as string }])
   })
 })
+
+it('a relay that could not store a suspect reports the recovery with its next heartbeat', async () => {
+  await using fixture = await outboxFixture()
+  await fixture.relay().drain()
+  await fixture.pool.query('update outbox.slots set crashes = 2')
+  await fixture.pool.query('alter table outbox.slots add constraint refuses check (suspect is null)')
+  await fixture.enqueue({ payload: 'x' })
+  await using relay = fixture.relay({ leaseMs: 3000 })
+  await relay.start()
+  const told = (ok: boolean) =>
+    fixture.signal((each) => each.kind === 'database' && each.use === 'ownership' && each.ok === ok)
+  await told(false)
+  await fixture.pool.query('alter table outbox.slots drop constraint refuses')
+  await told(true)
+  expect(await fixture.deliveries(1)).toEqual(['x'])
+})

@@ -16,7 +16,7 @@ const lateCommitMs = 2000
  * Keeps the cost of dead rows bounded, such as those that a backup or a long report pins. No I/O and no clock.
  *
  * A sweep counts the dead index entries that it passes. After many keys, the next one comes later and covers fewer slots.
- * After many due times, and at the start, polls and sweeps leave old due times to a look back that runs beside them.
+ * After many due times, and at the start, polls and sweeps leave old due times to a look back that runs on another session.
  */
 export class SweepPlan {
   readonly #intervalMs: number
