@@ -167,7 +167,10 @@ export class Pool implements Lender {
     const connection: PooledConnection = new PooledConnection({
       client,
       settings: this.#options.settings,
-      onNotification: (channel, payload) => this.notify(channel, payload),
+      onNotification: (channel, payload) => {
+        // Two connections listen if their borrowers began at the same time. Only the first counts.
+        if ((this.#listening.get(channel) ?? connection) === connection) this.notify(channel, payload)
+      },
       onEnd: () => this.#remove(connection),
     })
     this.#all.add(connection)
@@ -193,7 +196,7 @@ export class Pool implements Lender {
       if (this.#listening.has(channel)) continue
       if (!(await connection.canListen())) return
       await connection.listen(channel)
-      if (this.#all.has(connection)) this.#listening.set(channel, connection)
+      if (this.#all.has(connection) && !this.#listening.has(channel)) this.#listening.set(channel, connection)
     }
   }
 }
