@@ -1,9 +1,8 @@
-import { reasonOf } from '@inorder/core/adapter'
+import { redact } from '@inorder/core/redact'
 
 /** The text of an error, in one line without the password of an address or the parameters that Drizzle appends. */
 export function messageOf(error: unknown): string {
-  const { code, name } = Object(error) as { code?: string; name?: string }
-  return (reasonOf(error) || (code ?? name ?? '')).replaceAll(/\s*\n\s*/g, ' ')
+  return redact(textOf(error).replace(/\nparams: .*/s, '')).replaceAll(/\s*\n\s*/g, ' ')
 }
 
 /** The same with the innermost cause, unless the message quotes it. */
@@ -14,4 +13,12 @@ export function messageWithCause(error: unknown): string {
     innermost = innermost.cause
   const [message, cause] = [messageOf(error), messageOf(innermost)]
   return message.includes(cause) ? message : `${message} (${cause})`
+}
+
+/** Node wraps the errors of several addresses in one that has no text itself. */
+function textOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error)
+  if (error.message !== '') return error.message
+  const inner = error instanceof AggregateError ? error.errors.map(textOf).join('; ') : ''
+  return inner === '' ? ((error as { code?: string }).code ?? error.name) : inner
 }

@@ -1,5 +1,5 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Command } from 'commander'
-import { sleep } from '@inorder/core/adapter'
 import type { Context, Own, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
@@ -73,6 +73,6 @@ async function watch(context: Context, interval: number, show: (view: View) => v
       seen = { ...seen, trouble: messageOf(error) }
     }
     show(seen)
-    await sleep(interval, signal)
+    await delay(interval, undefined, { signal }).catch(() => undefined)
   }
 }
