@@ -1,4 +1,5 @@
 import type { FailureKind, OutboxEvent, Publisher, RunResult } from '@inorder/core'
+import { publishMany } from '@inorder/core/adapter'
 import { chance } from './chance.ts'
 
 /** Header with the relay that published an event, to trace duplicates. */
@@ -61,21 +62,21 @@ export function faultyPublisher(inner: Publisher, { name, seed, die, isLost, ...
     return result.acknowledged < sent ? result : { ...refusal, acknowledged: sent }
   }
 
-  return {
-    ...inner,
-    async publish(run, signal) {
-      const result = await publish(run, signal)
-      const { acknowledged, failure } = result
-      const covered = failure?.kind === 'unknown' ? run.length : acknowledged + 1
-      const answer = {
-        acknowledged: idsOf(run.slice(0, acknowledged)),
-        failure: failure?.kind,
-        failed: failure === undefined ? [] : idsOf(run.slice(acknowledged, covered)),
-      }
-      if (!(await isLost(answer))) return result
-      return { acknowledged: 0, failure: { kind: 'unknown', cause: new Error('acknowledgement lost on purpose') } }
-    },
+  async function observed(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    const result = await publish(run, signal)
+    const { acknowledged, failure } = result
+    const covered = failure?.kind === 'unknown' ? run.length : acknowledged + 1
+    const answer = {
+      acknowledged: idsOf(run.slice(0, acknowledged)),
+      failure: failure?.kind,
+      failed: failure === undefined ? [] : idsOf(run.slice(acknowledged, covered)),
+    }
+    if (!(await isLost(answer))) return result
+    return { acknowledged: 0, failure: { kind: 'unknown', cause: new Error('acknowledgement lost on purpose') } }
   }
+
+  // The adapters make their `many` in the same way.
+  return { ...inner, publish: observed, ...(inner.many && { many: publishMany(observed) }) }
 }
 
 function idsOf(events: readonly OutboxEvent[]): string[] {

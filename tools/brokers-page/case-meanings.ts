@@ -54,4 +54,10 @@ export const caseMeanings: Readonly<Record<string, string>> = {
   'close resolves although the broker does not answer': 'a relay cannot replace a stuck publisher',
   'close can be called twice, even without a connection': 'shutdown fails half way',
   'a closed publisher can be connected again': 'only a new process can replace a stuck connection',
+  'many answers each batch once, and each key arrives in order': 'an answer is counted for another key',
+  'many answers the other batches when one is refused': 'one bad event costs other keys an attempt',
+  'many answers a batch while another hangs, and all soon after its signal aborts':
+    'one slow key delays all that began with it',
+  'the signal of an answered call of many does not affect later calls':
+    'the timeout of one key ends the calls of others',
 }

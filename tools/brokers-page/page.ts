@@ -54,7 +54,7 @@ the broker campaigns.
 
 Every publisher passes the suite of \`@inorder/conformance\` on its real broker: Redis, Kafka, RabbitMQ, for SQS the
 emulators ElasticMQ and fauxqs, and for webhooks an HTTP server. ✓ passed, ✗ failed, – not required, because the publisher's
-\`capabilities\` do not claim it, or because webhooks have no broker to connect to.
+\`capabilities\` do not claim it, because it has no \`many\`, or because webhooks have no broker to connect to.
 
 ${conformanceTable(conformance)}
 
@@ -143,7 +143,7 @@ export function conformanceResult(reports: Readonly<Record<string, readonly Repo
   const marksOf = new Map<string, Map<string, string>>()
   for (const [adapter, tests] of Object.entries(reports))
     for (const { ancestorTitles, title, status } of tests) {
-      if (notAsked.test(title)) continue
+      if (notAsked.test(title) || ancestorTitles.some((each) => each.includes('receive contract'))) continue
       const kept = ancestorTitles.map((each) => each.replace(/^.*keeps the publish contract ?/, ''))
       const publisher = [adapter, ...kept.filter((each) => each !== '')].join(', ')
       const marks = marksOf.get(publisher) ?? new Map<string, string>()

@@ -1,4 +1,4 @@
-import type { PublisherCapabilities } from '@inorder/core'
+import type { Publisher, PublisherCapabilities } from '@inorder/core'
 import { withFixture, type CaseFixture } from './case-fixture.ts'
 import { type ConformanceSubject, type Hook, hookMeanings } from './subject.ts'
 
@@ -9,6 +9,8 @@ export interface CaseDefinition {
   readonly needs: readonly Hook[]
   /** Returns why the promise does not apply to a publisher with these capabilities. */
   readonly exempts?: (capabilities: PublisherCapabilities) => string | undefined
+  /** False for a publisher without the optional member that the case is about. The case is then not listed. */
+  readonly appliesTo?: (publisher: Publisher) => boolean
   readonly play: (fixture: CaseFixture) => Promise<void>
 }
 

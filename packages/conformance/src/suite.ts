@@ -6,6 +6,7 @@ import { descriptionCases } from './cases/description.ts'
 import { destinationCases } from './cases/destinations.ts'
 import { doubtCases } from './cases/doubt.ts'
 import { endingCases } from './cases/ending.ts'
+import { manyCases } from './cases/many.ts'
 import { orderCases } from './cases/order.ts'
 import { prefixCases } from './cases/prefix.ts'
 import type { ConformanceSubject } from './subject.ts'
@@ -19,6 +20,7 @@ const definitions: readonly CaseDefinition[] = [
   ...doubtCases,
   ...connectingCases,
   ...endingCases,
+  ...manyCases,
 ]
 
 /**
@@ -31,6 +33,8 @@ const definitions: readonly CaseDefinition[] = [
  * }
  */
 export function conformanceCases(subject: ConformanceSubject): ConformanceCase[] {
-  const { capabilities } = subject.createPublisher()
-  return definitions.map((definition) => bindCase(definition, subject, capabilities))
+  const publisher = subject.createPublisher()
+  return definitions
+    .filter(({ appliesTo }) => appliesTo?.(publisher) !== false)
+    .map((definition) => bindCase(definition, subject, publisher.capabilities))
 }

@@ -91,6 +91,7 @@ export type {
   Publisher,
   PublisherCapabilities,
   PublisherDefaults,
+  PublishMany,
   Receipt,
   Rejection,
   RunResult,

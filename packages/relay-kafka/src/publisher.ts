@@ -9,7 +9,7 @@ import type {
   Rejection,
   RunResult,
 } from '@inorder/core'
-import { coalesce, firstAbort, orAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
+import { coalesce, firstAbort, orAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
 import type { Verdict } from './answers.ts'
 import { isTimeout, recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
 import { findingsOf, movedKeys, readTopic } from './findings.ts'
@@ -233,6 +233,7 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     destination: settings.topic,
     validate,
     publish,
+    many: publishMany(publish),
     check,
     answering,
     notices: () => topics.grown().map(movedKeys),

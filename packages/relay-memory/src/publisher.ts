@@ -10,7 +10,7 @@ import {
   syncFunctionOption,
   warnOnce,
 } from '@inorder/core'
-import { checkOptions, numberOption, orAbort, sleep, textOption } from '@inorder/core/adapter'
+import { checkOptions, numberOption, orAbort, publishMany, sleep, textOption } from '@inorder/core/adapter'
 import { inside, type MemoryBroker } from './broker.ts'
 
 export interface MemoryPublisherOptions {
@@ -152,6 +152,18 @@ export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOp
     }
   }
 
+  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+    if (connection === undefined)
+      return { acknowledged: 0, failure: { kind: 'unavailable', cause: new Error('Not connected') } }
+    if (signal.aborted) return { acknowledged: 0, failure: { kind: 'unavailable', cause: signal.reason } }
+    // A client refuses a large event before it asks the broker.
+    const isRefused = run[0] !== undefined && validate(run[0]) !== undefined
+    if (!broker[inside].calm && !isRefused) return publishInFlight(run, signal, connection)
+    const result = publishCalmly(run)
+    changed()
+    return result
+  }
+
   return {
     name,
     capabilities,
@@ -166,15 +178,8 @@ export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOp
       connection ??= new Set()
     },
 
-    async publish(run, signal) {
-      if (connection === undefined)
-        return { acknowledged: 0, failure: { kind: 'unavailable', cause: new Error('Not connected') } }
-      if (signal.aborted) return { acknowledged: 0, failure: { kind: 'unavailable', cause: signal.reason } }
-      if (!broker[inside].calm) return publishInFlight(run, signal, connection)
-      const result = publishCalmly(run)
-      changed()
-      return result
-    },
+    publish,
+    many: publishMany(publish),
 
     async answering(event, signal) {
       const outage = faults.unavailable(destination(event)) ?? faults.forTopic('hang', event)

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events'
 import type {
   Failure,
   Health,
@@ -8,7 +7,7 @@ import type {
   Rejection,
   RunResult,
 } from '@inorder/core'
-import { keepConnected, orAbort, publishInOrder } from '@inorder/core/adapter'
+import { keepConnected, orAbort, publishInOrder, publishMany } from '@inorder/core/adapter'
 import { inspect, notConnected } from './check.ts'
 import type { Outgoing } from './confirms.ts'
 import { exchangeFailure, failureOf, isCertain } from './failure.ts'
@@ -103,8 +102,6 @@ export function rabbitMqPublisher(options: RabbitMqPublisherOptions): Publisher 
   }
 
   function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
-    // Each call in flight adds a listener, and Node warns of more than ten.
-    setMaxListeners(0, signal)
     return publishInOrder(run, async (_, rest) => {
       const window = windowOf(rest.slice(0, settings.maxRunInFlight))
       const failures = await Promise.all(window.map((event) => publishOne(event, signal)))
@@ -148,6 +145,7 @@ export function rabbitMqPublisher(options: RabbitMqPublisherOptions): Publisher 
     destination,
     validate,
     publish,
+    many: publishMany(publish),
     check,
     // A retry waits for the first confirm, and RabbitMQ withholds that for a whole queue, never for one message. The
     // exchange still answers then, and a publisher cannot see the queues behind it.

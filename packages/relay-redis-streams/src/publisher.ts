@@ -12,7 +12,7 @@ import type {
 } from '@inorder/core'
 import { cloudEventHeaders } from '@inorder/core/cloudevents'
 import { ReplyError } from 'ioredis'
-import { coalesce, firstAbort, orAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
+import { coalesce, firstAbort, orAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
 import { clusterServers } from './cluster.ts'
 import { failureOf, findingsOf, replyCode } from './failure.ts'
 import type { Node } from './node.ts'
@@ -29,8 +29,8 @@ interface Piece {
 }
 
 /**
- * Arguments of one command: ElastiCache Serverless refuses more. That is some 300 events, and Redis serves no other
- * client while the script appends them. A large event counts as several, so that a command has 4 MB at most.
+ * Arguments of one command, if each field counts as one: ElastiCache Serverless refuses more. That is some 300 events, and Redis
+ * serves no other client while the script appends them. A large event counts as several, so that a command has 4 MB at most.
  */
 const mostArguments = 3999
 const bytesOfAnother = 1024
@@ -223,6 +223,7 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
     destination,
     validate,
     publish,
+    many: publishMany(publish),
     check,
     answering,
     connect: (signal) => servers.connect(signal),

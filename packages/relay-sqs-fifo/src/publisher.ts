@@ -15,7 +15,7 @@ import {
   SendMessageBatchCommand,
   type SQSClient,
 } from '@aws-sdk/client-sqs'
-import { coalesce, firstAbort, publishInOrder, type Submit } from '@inorder/core/adapter'
+import { coalesce, firstAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
 import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf, isDenied } from './failure.ts'
 import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'
@@ -205,6 +205,7 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     capabilities,
     destination: settings.queue,
     publish,
+    many: publishMany(publish),
     check,
     answering,
 

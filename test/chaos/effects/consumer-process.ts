@@ -74,6 +74,7 @@ const consumer = createConsumer({
   leaseMs: orders.leaseMs,
   handlerTimeoutMs: orders.handlerTimeoutMs,
   eventsPerTransaction: orders.eventsPerTransaction,
+  keysPerTransaction: orders.keysPerTransaction,
   backoffMinMs: 20,
   backoffMaxMs: 200,
   onSignal: report,

@@ -21,6 +21,7 @@ export interface ConsumerOrders extends Version {
   readonly leaseMs: number
   readonly handlerTimeoutMs: number
   readonly eventsPerTransaction: number
+  readonly keysPerTransaction: number
 }
 
 export type ToConsumer =
@@ -61,9 +62,10 @@ export interface Consumers extends AsyncDisposable {
 
 /** Replicas take turns, so that those with and without shared transactions take over from each other. */
 const eventsPerTransaction = (number: number): number => (number % 2 === 0 ? 10 : 1)
+const keysPerTransaction = (number: number): number => (number % 3 === 0 ? 5 : 1)
 
 export async function createConsumers(
-  orders: Omit<ConsumerOrders, 'name' | 'eventsPerTransaction' | keyof Version>,
+  orders: Omit<ConsumerOrders, 'name' | 'eventsPerTransaction' | 'keysPerTransaction' | keyof Version>,
   say: (line: string) => void,
 ): Promise<Consumers> {
   const program = await bundle(new URL('./consumer-process.ts', import.meta.url))
@@ -115,6 +117,7 @@ export async function createConsumers(
         ...version,
         name: `consumer-${++count}`,
         eventsPerTransaction: eventsPerTransaction(count),
+        keysPerTransaction: keysPerTransaction(count),
       }
       const replica: Replica = startChild(program, given, (news) => hear(replica, news as FromConsumer))
       running.add(replica)

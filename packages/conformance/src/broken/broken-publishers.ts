@@ -4,6 +4,7 @@ import { brokenContent } from './content.ts'
 import { brokenDestinations } from './destinations.ts'
 import { brokenDoubt } from './doubt.ts'
 import { brokenEnding } from './ending.ts'
+import { brokenMany } from './many.ts'
 import { brokenOrder } from './order.ts'
 
 export { type BrokenPublisher, breakSubject }
@@ -19,4 +20,5 @@ export const brokenPublishers: readonly BrokenPublisher[] = [
   ...brokenDoubt,
   ...brokenConnecting,
   ...brokenEnding,
+  ...brokenMany,
 ]

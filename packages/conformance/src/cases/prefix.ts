@@ -4,7 +4,7 @@ import { equal, expect, idsOf, type CaseFixture, why } from '../case-fixture.ts'
 import { mustBeWellFormed } from './description.ts'
 
 const runLength = 5
-const largestChecked = 64 * 1024 * 1024
+export const largestChecked: number = 64 * 1024 * 1024
 
 /** No event behind a failed one is delivered by the same call. */
 export const prefixCases: readonly CaseDefinition[] = [

@@ -37,12 +37,11 @@ function queryText(client: PgClient & { binary?: unknown }, query: PgQuery): Pro
 export function queryPg(client: PgClient, statement: Statement): Promise<PgResult> {
   const { text, values, directName } = statement
   const name = directName !== undefined && mayPrepare(client, directName) ? directName : statement.name
-  const answer = queryText(client, {
-    ...(name === undefined ? {} : { name }),
-    text,
-    values: values.map(asParameter),
-    ...asText,
-  })
+  // Without spreads, which are slow.
+  const [given, { rowMode, types }] = [values.map(asParameter), asText]
+  const query =
+    name === undefined ? { text, values: given, rowMode, types } : { name, text, values: given, rowMode, types }
+  const answer = queryText(client, query)
   if (directName === undefined || name !== undefined) return answer
   return answer.then((result) => {
     noteServerProcess(client, result.rows[0]?.at(-1))

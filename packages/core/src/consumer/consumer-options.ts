@@ -90,6 +90,12 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly eventsPerTransaction?: number
   /**
+   * Keys of one handler that share a transaction when more are ready than `concurrency`. Default 1, at most 100. More are quicker
+   * after a backlog. Row locks and `SET LOCAL` of a handler then reach other keys, and they wait for each other. If one fails or
+   * they take longer than `handlerTimeoutMs`, all roll back and run again, one at a time. That repeats their effects outside `tx`.
+   */
+  readonly keysPerTransaction?: number
+  /**
    * How long a handler may take with its transaction, in ms. Default 5,000, minimum 1, at most a day. Then the transaction
    * rolls back, and the attempt counts.
    */
@@ -145,7 +151,13 @@ export type ConsumerSettings = AnyConsumerOptions &
   Required<
     Pick<
       AnyConsumerOptions,
-      'concurrency' | 'eventsPerTransaction' | 'handlerTimeoutMs' | 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'
+      | 'concurrency'
+      | 'eventsPerTransaction'
+      | 'keysPerTransaction'
+      | 'handlerTimeoutMs'
+      | 'maxBacklog'
+      | 'retainPublishedMs'
+      | 'onExhausted'
     >
   >
 
@@ -193,6 +205,7 @@ const table: OptionTable = {
   events: objectOption('definitions', 'parse', 'decode'),
   concurrency: numberOption({ min: 1, max: 1000 }),
   eventsPerTransaction: numberOption({ min: 1, max: 100 }),
+  keysPerTransaction: numberOption({ min: 1, max: 100 }),
   handlerTimeoutMs: numberOption({ min: 1, max: dayMs, integer: false }),
   maxBacklog: numberOption({ min: 1, max: 100_000_000 }),
   retainPublishedMs: {
@@ -216,6 +229,7 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
     ...given,
     concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),
     eventsPerTransaction: given.eventsPerTransaction ?? 1,
+    keysPerTransaction: given.keysPerTransaction ?? 1,
     handlerTimeoutMs: given.handlerTimeoutMs ?? 5000,
     maxBacklog: given.maxBacklog ?? 100_000,
     retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,

@@ -149,6 +149,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     others,
     handled: (events) => void (own.handled += events),
     warn: notices.warn,
+    concurrency,
     isDatabaseAnswering: (): boolean => (relay.health().sinceLastFindMs ?? 0) < relaySettings.pollMaxMs + silentMs,
   })
   const relaySettings = readRelayOptions(
@@ -166,12 +167,16 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       state: () => ({ receiver: receiverState(), handlers, handled: own.handled }),
       see: (live) => others.see(live, performance.now(), relaySettings.leaseMs),
       skipped,
-      concurrency: () => running?.reservation.connections ?? Infinity,
+      concurrency: () => concurrency() * settings.keysPerTransaction,
     },
     onRunning() {
       endTolerance ??= client.tolerateBreaks?.()
     },
   })
+
+  function concurrency(): number {
+    return running?.reservation.connections ?? settings.concurrency
+  }
 
   function skipped(event: EventKind): void {
     own.skipped += 1
@@ -233,8 +238,10 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       notice: notices.warn,
       stopped: halt.signal,
     })
-    const { concurrency } = settings
-    const reservation = reserveHandlers(client, { concurrency, isDefault: options.concurrency === undefined })
+    const reservation = reserveHandlers(client, {
+      concurrency: settings.concurrency,
+      isDefault: options.concurrency === undefined,
+    })
     function close(): Promise<unknown> {
       reservation.release()
       return Promise.all([session.close(), waker.close()])
@@ -317,7 +324,7 @@ function relayOptionsOf(settings: ConsumerSettings): Omit<RelayOptions, 'publish
     ...Object.fromEntries([...relayOptionNames, 'onSignal' as const].map((name) => [name, settings[name]])),
     publishTimeoutMs: settings.handlerTimeoutMs,
     batchSize: settings.eventsPerTransaction,
-    maxInFlight: settings.concurrency,
-    maxInFlightPerDestination: settings.concurrency,
+    maxInFlight: settings.concurrency * settings.keysPerTransaction,
+    maxInFlightPerDestination: settings.concurrency * settings.keysPerTransaction,
   }
 }

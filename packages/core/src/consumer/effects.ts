@@ -5,6 +5,7 @@ import { type EventRegistry, readPayload } from '../contract/event-registry.ts'
 import { orAbort } from '../contract/waits.ts'
 import { handlerIn, type HandlerSet, kindText } from '../contract/handler-set.ts'
 import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../contract/publisher.ts'
+import { publishMany } from '../contract/publish-many.ts'
 import { reasonOf } from '../contract/reason-of.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import { undecoded } from '../handlers/named-handlers.ts'
@@ -14,6 +15,7 @@ import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
 import { runHandlers } from './handler-transaction.ts'
 import type { OtherReplicas } from './other-replicas.ts'
 import { unreadableTopic } from './received-event.ts'
+import { SharedTransactions } from './shared-transactions.ts'
 
 const capabilities: PublisherCapabilities = {
   maxEventBytes: Infinity,
@@ -40,6 +42,8 @@ export interface EffectsParts {
   readonly handled: (events: number) => void
   readonly warn: (what: string, fix: string) => void
   readonly isDatabaseAnswering: () => boolean
+  /** How many transactions may run now. */
+  readonly concurrency: () => number
 }
 
 /**
@@ -57,6 +61,9 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
   const traced = tracing(settings)
   /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
   const alone = new Set<string>()
+  const { keysPerTransaction } = settings
+  const shared =
+    keysPerTransaction > 1 ? new SharedTransactions(keysPerTransaction, replica.concurrency, apply) : undefined
   const nameOf = (event: OutboxEvent): string | undefined => handlerIn(own, event)
 
   function namedHandler(event: OutboxEvent): typeof otherwise {
@@ -76,7 +83,11 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     }
   }
 
-  async function apply(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
+  async function apply(
+    events: readonly OutboxEvent[],
+    signal: AbortSignal,
+    since?: number,
+  ): Promise<Failure | undefined> {
     const calls: ((tx: unknown) => unknown)[] = []
     for (const event of events) {
       const named = namedHandler(event)
@@ -97,6 +108,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
       claim: (events.every((event) => nameOf(event) === undefined) ? claimForOtherwise : claimOf)(events),
       handlers: calls,
       timeoutMs,
+      since,
       signal,
       isDatabaseAnswering,
       endStuck: (claimed) => void endStuck(claimed),
@@ -113,8 +125,12 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
       if (better !== undefined) return { acknowledged: 0, failure: waitsFor(better, first, others.destination(first)) }
       if (otherwise === undefined) return { acknowledged: run.length }
     }
-    const events = first.attempt > 1 || alone.has(first.eventId) ? [first] : run
-    const failure = await apply(events, signal)
+    const isAlone = first.attempt > 1 || alone.has(first.eventId)
+    const events = isAlone ? [first] : run
+    const { failure, events: all } =
+      shared === undefined
+        ? { failure: await apply(events, signal), events: events.length }
+        : await shared.run({ events, handler: nameOf(first), isAlone, signal })
     if (failure === undefined) {
       for (const { eventId } of events) alone.delete(eventId)
       replica.handled(events.length)
@@ -125,10 +141,10 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
         `${failure.cause.message} So the consumer ${consumer} handles nothing.`,
         'Give it a `db` that reaches the database of `client`.',
       )
-    if (events.length === 1) return { acknowledged: 0, failure }
+    if (all === 1) return { acknowledged: 0, failure }
     if (alone.size > mostAlone) alone.clear()
     for (const { eventId } of events) alone.add(eventId)
-    const what = `A transaction of ${String(events.length)} events failed, so they run one at a time`
+    const what = `A transaction of ${String(all)} events failed, so they run one at a time`
     return {
       acknowledged: 0,
       failure: { kind: 'transient', retryAfterMs: 0, cause: new Error(what, { cause: failure.cause }) },
@@ -140,6 +156,8 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     capabilities,
     destination: (event) => nameOf(event) ?? others.destination(event),
     publish,
+    // Otherwise a handler would get a signal that it shares with others.
+    ...(shared && { many: publishMany(publish) }),
     connect: () => Promise.resolve(),
     check: () => Promise.resolve({ ok: true, findings: [] }),
     close: () => Promise.resolve(),

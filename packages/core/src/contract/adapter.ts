@@ -19,6 +19,7 @@ export {
   textOption,
 } from './option-table.ts'
 export { publishInOrder } from './publish-in-order.ts'
+export { publishMany } from './publish-many.ts'
 export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from './reconnect.ts'
 export { reasonOf } from './reason-of.ts'
 export {

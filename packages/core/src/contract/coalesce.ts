@@ -1,3 +1,5 @@
+import { offAbort, onAbort } from './waits.ts'
+
 export interface CoalesceOptions<Item, Outcome> {
   /** Most items in one batch. */
   readonly maxItems: number
@@ -15,6 +17,8 @@ export type Submit<Item, Outcome> = (item: Item, signal: AbortSignal) => Promise
 
 interface Waiting<Item, Outcome> {
   readonly item: Item
+  readonly signal: AbortSignal
+  readonly leave: () => void
   readonly settle: (outcome: Outcome | undefined) => void
   readonly fail: (cause: Error) => void
 }
@@ -38,6 +42,7 @@ export function coalesce<Item, Outcome>(options: CoalesceOptions<Item, Outcome>)
       if (batch.length > 0 && (batch.length === maxItems || size > maxSize)) break
       batch.push(waiting)
       queue.delete(waiting)
+      offAbort(waiting.signal, waiting.leave)
     }
     return batch
   }
@@ -67,28 +72,14 @@ export function coalesce<Item, Outcome>(options: CoalesceOptions<Item, Outcome>)
   }
 
   return (item, signal) =>
-    new Promise((resolve, reject) => {
-      if (signal.aborted) {
-        resolve(undefined)
-        return
-      }
-      const done = (): void => signal.removeEventListener('abort', leave)
-      const waiting: Waiting<Item, Outcome> = {
-        item,
-        settle(outcome) {
-          done()
-          resolve(outcome)
-        },
-        fail(cause) {
-          done()
-          reject(cause)
-        },
-      }
+    new Promise((settle, fail) => {
       const leave = (): void => {
-        if (queue.delete(waiting)) waiting.settle(undefined)
+        queue.delete(waiting)
+        settle(undefined)
       }
-      signal.addEventListener('abort', leave, { once: true })
+      const waiting = { item, signal, leave, settle, fail }
       queue.add(waiting)
+      onAbort(signal, leave)
       wake()
     })
 }

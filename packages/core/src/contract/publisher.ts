@@ -24,6 +24,8 @@ export interface Publisher {
    * a call that timed out may not reach the broker after it resolved, within the limits of `capabilities.fence`.
    */
   publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult>
+  /** A cheaper way to publish the batches of many lanes. `publishMany` of `@inorder/core/adapter` makes one. */
+  readonly many?: PublishMany
   /** Returns why the broker would never accept this event. Pure: no connection is needed. */
   validate?(event: OutboxEvent): Rejection | undefined
   /**
@@ -47,6 +49,22 @@ export interface Publisher {
   formerName?(destination: string): string | undefined
   /** Destroys the sockets. Nothing is sent after it resolves. Safe to call twice. */
   close(): Promise<void>
+}
+
+/** Takes all batches that are ready in one call, with one deadline. */
+export interface PublishMany {
+  /** The publisher's own `publish`. A wrapper such as `{ ...inner, publish }` has another one, and then gets every batch itself. */
+  readonly replaces: Publisher['publish']
+  /**
+   * Does what a call of `replaces` for each batch would do, and never throws or rejects. Calls `answer` once for each, as soon as its result
+   * is known, so that a slow batch delays no other. The signal may abort after some have their answer. That must not affect them,
+   * or later calls for their lanes.
+   */
+  publish(
+    batches: readonly (readonly OutboxEvent[])[],
+    signal: AbortSignal,
+    answer: (index: number, result: RunResult) => void,
+  ): unknown
 }
 
 /**

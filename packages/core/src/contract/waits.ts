@@ -85,14 +85,37 @@ export async function orAbort<T>(work: Promise<T>, ...signals: readonly AbortSig
   }
 }
 
-/** Calls back with the reason of each signal that aborts, until the returned function is called. */
-function listen(signals: Iterable<AbortSignal>, abort: (reason: unknown) => void): () => void {
-  const listeners = [...signals].map((signal) => ({ signal, listener: () => abort(signal.reason) }))
-  for (const { signal, listener } of listeners) {
-    if (signal.aborted) listener()
-    else signal.addEventListener('abort', listener, { once: true })
-  }
+function listen(signals: Iterable<AbortSignal>, abort: Aborted): () => void {
+  for (const signal of signals) onAbort(signal, abort)
   return () => {
-    for (const { signal, listener } of listeners) signal.removeEventListener('abort', listener)
+    for (const signal of signals) offAbort(signal, abort)
   }
+}
+
+type Aborted = (reason: unknown) => void
+
+/** Thousands of calls may share a signal, and Node compares each new listener with all others. So they share one listener. */
+const waitersOf = new WeakMap<AbortSignal, Set<Aborted>>()
+
+function tellWaiters({ target }: Event): void {
+  const signal = target as AbortSignal
+  for (const abort of waitersOf.get(signal) ?? []) abort(signal.reason)
+}
+
+/** Calls back with the reason when the signal aborts, or immediately if it has. */
+export function onAbort(signal: AbortSignal, abort: Aborted): void {
+  const waiters = waitersOf.get(signal)
+  if (signal.aborted) abort(signal.reason)
+  else if (waiters !== undefined) waiters.add(abort)
+  else {
+    waitersOf.set(signal, new Set([abort]))
+    signal.addEventListener('abort', tellWaiters, { once: true })
+  }
+}
+
+export function offAbort(signal: AbortSignal, abort: Aborted): void {
+  const waiters = waitersOf.get(signal)
+  if (waiters?.delete(abort) !== true || waiters.size > 0) return
+  waitersOf.delete(signal)
+  signal.removeEventListener('abort', tellWaiters)
 }

@@ -20,18 +20,18 @@ export interface WireEvent {
  * a key or a type the header is omitted; an empty key is sent as an empty header.
  */
 export function wireHeaders(event: OutboxEvent): Record<string, string> {
-  return {
-    ...event.headers,
-    [wireNames.eventId]: event.eventId,
-    [wireNames.id]: event.id,
-    [wireNames.topic]: event.topic,
-    ...(event.key === null ? {} : { [wireNames.key]: event.key }),
-    ...(event.type === null ? {} : { [wireNames.type]: event.type }),
-    [wireNames.attempt]: String(event.attempt),
-    [wireNames.requeues]: String(event.requeues),
-    [wireNames.createdAt]: event.createdAt.toISOString(),
-    [wireNames.contentType]: event.contentType,
-  }
+  // Assignments, because spreads in one literal are several times slower.
+  const headers: Record<string, string> = { ...event.headers }
+  headers[wireNames.eventId] = event.eventId
+  headers[wireNames.id] = event.id
+  headers[wireNames.topic] = event.topic
+  if (event.key !== null) headers[wireNames.key] = event.key
+  if (event.type !== null) headers[wireNames.type] = event.type
+  headers[wireNames.attempt] = String(event.attempt)
+  headers[wireNames.requeues] = String(event.requeues)
+  headers[wireNames.createdAt] = event.createdAt.toISOString()
+  headers[wireNames.contentType] = event.contentType
+  return headers
 }
 
 /** The prefix of CloudEvents attributes in headers. */

@@ -5,6 +5,7 @@ import { OutboxError } from '../contract/errors.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
 import type { WakeUp } from '../storage/wake.ts'
+import type { Outcome } from './publish/outcome.ts'
 import { PollTimer } from './read/poll-timer.ts'
 import type { Batch } from './schedule/in-flight.ts'
 import { acknowledgedEntries, decideBatch, type Judgement, oneMoreTry, withStack } from './settle/decide-outcome.ts'
@@ -217,7 +218,7 @@ export class Engine {
   /** The one place that starts keys. Returns when more may start. */
   #startBatches(): number {
     const next = this.#mayPublish() ? this.stages.scheduler.next(performance.now()) : undefined
-    for (const batch of next?.batches ?? []) void this.#publish(batch)
+    this.stages.sender.publish(next?.batches ?? [], (batch, outcome) => this.#ended(batch, outcome))
     this.#passNeedsOn()
     return next?.nextAt ?? Infinity
   }
@@ -238,11 +239,11 @@ export class Engine {
     const needs = scheduler.takeNeeds()
     if (needs.read) this.#timer.wake()
     if (needs.store || slots.draining > 0 || this.#isStopping) settler.hurry()
+    else settler.check()
   }
 
-  async #publish(batch: Batch): Promise<void> {
-    const { scheduler, sender, settler } = this.stages
-    const outcome = await sender.publish(batch)
+  #ended(batch: Batch, outcome: Outcome): void {
+    const { scheduler, settler } = this.stages
     const judgement = this.#judgementOf(batch)
     const decision = decideBatch(batch.rows, outcome, judgement, batch.answered)
     const answered = scheduler.answered(batch, batch.rows.length, judgement.nowMs)

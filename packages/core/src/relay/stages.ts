@@ -38,7 +38,7 @@ export interface Replica {
   /** Gets the live replicas with other handlers, from each heartbeat. */
   readonly see: (others: readonly OtherReplica[]) => void
   readonly skipped: (event: EventKind) => void
-  /** How many handlers its share of the pool allows now. */
+  /** How many batches its share of the pool allows now. */
   readonly concurrency: () => number
 }
 
@@ -153,7 +153,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     ...common,
     session: sessions.settle,
     lease,
-    scheduler,
+    hasMore: () => scheduler.publishing + scheduler.keys.queued.usual > 0 || reader.isBacklog,
     exhausted: retryRules.policy.exhausted,
     // A key may wait for each, and with a small `maxInFlight` all keys soon do.
     enough: waitsUntilStored ? 1 : Math.min(enoughToStore, scheduler.inFlight.maxUnsaved / 2),

@@ -267,6 +267,43 @@ describe('events that share a transaction', () => {
   })
 })
 
+describe('keys that share a transaction', () => {
+  const firsts = ['a1', 'b1', 'c1', 'd1', 'e1', 'f1']
+
+  it.each([
+    ['are at most keysPerTransaction', { concurrency: 2, keysPerTransaction: 3 }, [3, 3]],
+    ['are spread over the idle connections', { concurrency: 3, keysPerTransaction: 100 }, [2, 2, 2]],
+    ['are none while each has a connection', { concurrency: 6, keysPerTransaction: 100 }, [1, 1, 1, 1, 1, 1]],
+  ])('%s', async (_, options, sizes) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started(options)
+    await consumer.store(firsts.map((label) => message(label)))
+    await consumer.drain()
+    const { rows } = await fixture.pool.query<{ n: number }>('select count(*)::int n from effects group by xmin::text')
+    expect(rows.map(({ n }) => n)).toEqual(sizes)
+  })
+
+  it.each<[string, () => unknown]>([
+    ['fails', () => permanent('a bug')],
+    ['hangs', () => never],
+  ])('take effect once next to one that %s, and only that one spends an attempt', async (_, fail) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: { orders: (event, context) => (labelOf(event) === 'c1' ? fail() : effect(event, context)) },
+      concurrency: 1,
+      keysPerTransaction: 10,
+      maxAttempts: 1,
+      backoffMinMs: 1,
+      handlerTimeoutMs: 1000,
+    })
+    await consumer.store([...firsts, 'c2'].map((label) => message(label)))
+    await fixture.when(() => consumer.counts().failed === 1 && consumer.counts().handled === 5)
+    expect((await fixture.effects()).toSorted()).toEqual(firsts.filter((label) => label !== 'c1'))
+    expect(await fixture.rows()).toMatchObject({ c1: { status: 'held' }, c2: { status: 'pending', attempts: 0 } })
+    expect(consumer.counts().failedAttempts).toBe(1)
+  })
+})
+
 describe('the claim of an event', () => {
   it('fails while another replica has locked it, and the next event of its key waits', async () => {
     await using fixture = await consumerFixture()

@@ -17,6 +17,7 @@ export const limitNames = [
   'maxAttempts',
   'publishTimeoutMs',
   'connections',
+  'manyBatches',
 ] as const
 
 export type LimitName = (typeof limitNames)[number]
@@ -34,6 +35,7 @@ export function setupOf(seed: number) {
   return {
     relays: pick(isMany ? [2] : [1, 1, 2]),
     isMany,
+    takesManyBatches: seed % 2 === 1,
     connections: oneIn(6) && !isMany ? 1 : 5,
     limits: {
       keys: pick([3, 6, 12, 200]),

@@ -1,5 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import { publishMany } from '../../src/contract/publish-many.ts'
+import type { Publisher, PublishMany } from '../../src/contract/publisher.ts'
 import type { RelaySignal } from '../../src/contract/signals.ts'
 import type { RowSet, SqlConnection, Statement } from '../../src/contract/sql-client.ts'
 import { sqlState } from '../../src/contract/sql-state.ts'
@@ -104,8 +106,18 @@ export async function startRelay(name: string, surroundings: Surroundings): Prom
     if (reached !== undefined) model.count(reached)
   }
 
-  const publisher = testPublisher((events, signal) => broker.publish(caller, events, signal), {
+  const publish: Publisher['publish'] = (events, signal) => broker.publish(caller, events, signal)
+  const many: PublishMany = {
+    replaces: publish,
+    publish(...given) {
+      model.count('manyBatches')
+      publishMany(publish).publish(...given)
+    },
+  }
+  const publisher = testPublisher(publish, {
+    publish,
     destination: ({ type }) => type ?? '',
+    ...(setup.takesManyBatches && { many }),
   })
   const client = aroundStatements({ maxSessions: setup.connections, connect }, run)
   const options = { ...setup.options, publisher, onSignal }

@@ -12,8 +12,8 @@ const rejected: Queued = {
 }
 
 /** It has stored three times in a row, most recently this many events. */
-function underLoad(last = 1): SettleQueue<Queued> {
-  const queue = new SettleQueue<Queued>(200)
+function underLoad(last = 1, hasMore = () => false): SettleQueue<Queued> {
+  const queue = new SettleQueue<Queued>(200, hasMore)
   for (const events of [1, 1, last]) {
     queue.add(acknowledged(events))
     queue.take(0)
@@ -31,17 +31,26 @@ describe('under a steady load, an acknowledgement', () => {
   ])('%s', (_, happen, ms) => {
     const queue = underLoad()
     happen(queue)
-    expect(queue.waitMs({ publishing: 0 }, 0)).toBe(ms)
+    expect(queue.waitMs(0)).toBe(ms)
   })
 
   it('does not wait at the end of a backlog', () => {
-    expect([1, 0].map((publishing) => underLoad(200).waitMs({ publishing }, 0))).toEqual([1000, 0])
+    expect([true, false].map((hasMore) => underLoad(200, () => hasMore).waitMs(0))).toEqual([1000, 0])
+  })
+
+  it('does not wait at the end of a backlog in which a few were stored early', () => {
+    let hasMore = true
+    const queue = underLoad(200, () => hasMore)
+    queue.take(0)
+    queue.add(acknowledged(1))
+    hasMore = false
+    expect(queue.waitMs(0)).toBe(0)
   })
 })
 
 describe('one statement', () => {
   function statementsOf(items: readonly Queued[]): Queued[][] {
-    const queue = new SettleQueue<Queued>(200)
+    const queue = new SettleQueue<Queued>(200, () => false)
     for (const item of items) queue.add(item)
     const statements = []
     while (queue.length > 0) statements.push(...queue.take(0))

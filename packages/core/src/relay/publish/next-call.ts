@@ -32,11 +32,35 @@ export interface PublishCall {
 
 /** The next events for one call: one destination, within count and bytes, ending before an invalid one. */
 export async function nextCall(rows: readonly EventRow[], from: number, context: CallContext): Promise<PublishCall> {
-  const { publisher } = context
   const wanted = takeRows(rows, from, context)
   const missing = wanted.filter(({ payload, size }) => payload === null && size !== null)
   const payloads = missing.length === 0 ? noPayloads : await context.load(missing.map(({ id }) => id))
   if (payloads === undefined) return { events: [], destination: '', rest: { pauseMs: loadRetryMs } }
+  const call = callOf(wanted, payloads, context)
+  const failure = call.rest?.failure
+  // The table has no trace of an attempt that is not counted.
+  if (failure?.kind === 'transient')
+    context.emit({
+      kind: 'fault',
+      what: `${context.publisher.name}: a function returned a promise`,
+      cause: failure.cause,
+    })
+  return call
+}
+
+/** The call for all of these rows, if they fit into one and need nothing else. */
+export function onlyCall(rows: readonly EventRow[], context: CallContext): PublishCall | undefined {
+  if (takeRows(rows, 0, context).length < rows.length) return undefined
+  const call = callOf(rows, noPayloads, context)
+  return call.events.length === rows.length ? call : undefined
+}
+
+function callOf(
+  wanted: readonly EventRow[],
+  payloads: ReadonlyMap<string, Uint8Array>,
+  context: CallContext,
+): PublishCall {
+  const { publisher } = context
   const events: OutboxEvent[] = []
   let destination = ''
   for (const row of wanted) {
@@ -46,9 +70,6 @@ export async function nextCall(rows: readonly EventRow[], from: number, context:
     const event = toEvent(row, context.outbox, payload)
     const where = destinationOf(event, publisher)
     const failure = typeof where === 'string' ? whyUnsent(event, context) : where
-    // The table has no trace of an attempt that is not counted.
-    if (failure?.kind === 'transient')
-      context.emit({ kind: 'fault', what: `${publisher.name}: a function returned a promise`, cause: failure.cause })
     if (failure !== undefined) return { events, destination, rest: { failure, isUnsent: true } }
     if (events.length > 0 && where !== destination) break
     destination = where as string

@@ -22,6 +22,14 @@ const kinds: ReadonlySet<string> = new Set(['rejected', 'permanent', 'transient'
 
 /** Reads a publisher's answer. An answer outside the contract is an unknown outcome of the whole batch. */
 export function readOutcome(result: unknown, length: number): Outcome {
+  try {
+    return readResult(result, length)
+  } catch (error) {
+    return outside('answered with a value that cannot be read', error)
+  }
+}
+
+function readResult(result: unknown, length: number): Outcome {
   if (typeof result !== 'object' || result === null)
     return outside(`resolved with ${result === null ? 'null' : typeof result} instead of a result`)
   const { acknowledged, failure, settled } = result as Partial<RunResult>

@@ -1,12 +1,14 @@
+import { setMaxListeners } from 'node:events'
 import type { OutboxEvent } from '../../contract/event.ts'
+import type { PublishMany } from '../../contract/publisher.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { Suspects } from '../lease/isolation.ts'
 import type { Reader } from '../read/reader.ts'
-import type { Congestion } from '../schedule/congestion.ts'
+import type { CallStart, Congestion } from '../schedule/congestion.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import type { Scheduler } from '../schedule/scheduler.ts'
 import { createDeadlines, DeadlineError, type Deadlines } from './deadlines.ts'
-import { type PublishCall, type CallContext, nextCall } from './next-call.ts'
+import { type PublishCall, type CallContext, nextCall, onlyCall } from './next-call.ts'
 import { type Outcome, outside, readOutcome } from './outcome.ts'
 import type { PublisherLink } from './publisher-link.ts'
 import { toEvent, toSignalEvent } from './relay-event.ts'
@@ -28,6 +30,13 @@ export interface SenderOptions extends CallContext {
   readonly onProgress: (batch: Batch, acknowledged: number) => void
 }
 
+type OnOutcome = (batch: Batch, outcome: Outcome) => void
+
+interface Together {
+  readonly batch: Batch
+  readonly call: PublishCall
+}
+
 /**
  * Stage 4: passes the events of a batch to the publisher, in as many calls as its limits need. Each call goes through:
  *
@@ -37,6 +46,8 @@ export interface SenderOptions extends CallContext {
  *
  * The batch ends at the first event that is not acknowledged. Its rows come from one snapshot, so no older event of the key can
  * appear between them.
+ *
+ * Batches that need one call and nothing else go together, if the publisher has `many`.
  */
 export class Sender {
   readonly #options: SenderOptions
@@ -49,8 +60,58 @@ export class Sender {
     this.#timeouts = createTimeouts(options.publisher, this.#deadlines)
   }
 
-  /** Never rejects: errors become the outcome. */
-  async publish(batch: Batch): Promise<Outcome> {
+  /** Each batch gets one outcome. Errors become outcomes too. */
+  publish(batches: readonly Batch[], onOutcome: OnOutcome): void {
+    const { publisher } = this.#options
+    const { many } = publisher
+    const together: Together[] = []
+    const takesMany = many?.replaces === publisher.publish && batches.length > 1
+    const now = performance.now()
+    for (const batch of batches) {
+      const call = takesMany ? this.#onlyCall(batch, now) : undefined
+      if (call !== undefined) together.push({ batch, call })
+      else void this.#publishAlone(batch).then((outcome) => onOutcome(batch, outcome))
+    }
+    if (many !== undefined && together.length > 0) this.#publishTogether(many, together, onOutcome)
+  }
+
+  abortAll(reason: Error): void {
+    this.#deadlines.abortAll(reason)
+  }
+
+  #onlyCall({ key, rows, destination, isIsolated }: Batch, now: number): PublishCall | undefined {
+    const { keys } = this.#options.scheduler
+    if (isIsolated || key.unknown !== undefined || !rows.every(({ readAt }) => keys.isCurrent(readAt, now)))
+      return undefined
+    const call = onlyCall(rows, this.#options)
+    return call?.destination === destination ? call : undefined
+  }
+
+  #publishTogether(many: PublishMany, together: readonly Together[], onOutcome: OnOutcome): void {
+    // The functions of the user, such as `destination`, may have taken long.
+    if (!this.#options.mayPublish()) {
+      for (const { batch } of together) onOutcome(batch, { acknowledged: 0 })
+      return
+    }
+    const start = this.#begin()
+    const lists = together.map(({ call }) => call.events)
+    void this.#callInTime(
+      lists,
+      (signal, answer) => {
+        // Each batch may add a listener, and Node warns of more than ten.
+        setMaxListeners(0, signal)
+        return many.publish(lists, signal, answer)
+      },
+      (index, given) => {
+        const { batch } = together[index] as Together
+        const { destination } = batch
+        const outcome = this.#ended(start, destination, batch.rows, given)
+        onOutcome(batch, outcome.failure === undefined ? outcome : { ...outcome, destination })
+      },
+    )
+  }
+
+  async #publishAlone(batch: Batch): Promise<Outcome> {
     const {
       key,
       epoch,
@@ -69,10 +130,6 @@ export class Sender {
       this.#options.emit({ kind: 'fault', what: 'a run could not be completed', cause })
       return { acknowledged: batch.answered }
     }
-  }
-
-  abortAll(reason: Error): void {
-    this.#deadlines.abortAll(reason)
   }
 
   async #publishInOrder(batch: Batch): Promise<Outcome> {
@@ -107,43 +164,80 @@ export class Sender {
     rows: readonly EventRow[],
     timedOut: string | undefined,
   ): Promise<Outcome> {
-    const { publisher, congestion, onAcknowledged, emit } = this.#options
-    const started = performance.now()
-    const start = congestion?.begin(started)
+    const { publisher } = this.#options
+    const start = this.#begin()
+    const call = (): Promise<Outcome> =>
+      new Promise((resolve) => {
+        void this.#callInTime(
+          [events],
+          async (signal, answer) => answer(0, await publisher.publish(events, signal)),
+          (_, outcome) => resolve(outcome),
+        )
+      })
     const [first] = events
-    const outcome =
-      first !== undefined && first.eventId === timedOut
-        ? await this.#timeouts.retry(first, destination, () => this.#callInTime(events))
-        : await this.#callInTime(events)
+    const isRetry = first !== undefined && first.eventId === timedOut
+    return this.#ended(
+      start,
+      destination,
+      rows,
+      await (isRetry ? this.#timeouts.retry(first, destination, call) : call()),
+    )
+  }
+
+  #begin(): CallStart {
+    const at = performance.now()
+    return this.#options.congestion?.begin(at) ?? { at, number: 0, acknowledged: 0 }
+  }
+
+  #ended(start: CallStart, destination: string, rows: readonly EventRow[], outcome: Outcome): Outcome {
+    const { publisher, congestion, onAcknowledged, emit } = this.#options
     const { acknowledged, failure, fault } = outcome
     this.#timeouts.ended(destination, outcome, rows[acknowledged]?.eventId)
     if (acknowledged > 0) onAcknowledged(destination, acknowledged)
     if (fault !== undefined) emit({ kind: 'fault', what: `${publisher.name}: ${fault}`, cause: failure?.cause })
     const ended = performance.now()
-    const isCongested = start !== undefined && congestion?.end(start, outcome, ended) === true
-    const durationMs = ended - started
+    const isCongested = congestion?.end(start, outcome, ended) === true
+    const durationMs = ended - start.at
     emit({ kind: 'published', destination, events: rows.map(toSignalEvent), acknowledged, failure, durationMs })
     return isCongested && failure !== undefined ? { ...outcome, failure: { ...failure, passing: true } } : outcome
   }
 
-  async #callInTime(events: readonly OutboxEvent[]): Promise<Outcome> {
+  /** One call with one deadline. Each list gets the first answer for it, or an unknown outcome. */
+  async #callInTime(
+    lists: readonly (readonly OutboxEvent[])[],
+    send: (signal: AbortSignal, answer: (index: number, result: unknown) => void) => unknown,
+    onOutcome: (index: number, outcome: Outcome) => void,
+  ): Promise<void> {
     const { publisher, link, publishTimeoutMs, publishGraceMs } = this.#options
     const { generation } = link
-    // Before the call, because an adapter may modify the list.
-    const { length } = events
-    let given: AbortSignal | undefined
-    try {
-      const result = await this.#deadlines.run(async (signal) => {
+    // Before the call, because an adapter may modify a list.
+    const open = lists.map(({ length }): number | undefined => length)
+    let [left, given]: [number, AbortSignal?] = [open.length]
+    function end(index: number, outcome: Outcome): void {
+      open[index] = undefined
+      left -= 1
+      onOutcome(index, withTimeout(outcome, given))
+    }
+    const work = (signal: AbortSignal): Promise<void> =>
+      new Promise((resolve, reject) => {
         given = signal
-        return publisher.publish(events, signal)
+        const sent = send(signal, (index, result) => {
+          const length = open[index]
+          if (length !== undefined) end(index, readOutcome(result, length))
+          if (left === 0) resolve()
+        })
+        Promise.resolve(sent).catch(reject)
       })
-      if (result !== undefined) return withTimeout(readOutcome(result.value, length), given)
+    let rest: Outcome
+    try {
+      if ((await this.#deadlines.run(work)) !== undefined) return
       const cause = new Error(`no answer from ${publisher.name} within ${String(publishTimeoutMs + publishGraceMs)} ms`)
       void link.replace(cause, generation)
-      return withTimeout({ acknowledged: 0, failure: { kind: 'unknown', cause } }, given)
+      rest = { acknowledged: 0, failure: { kind: 'unknown', cause } }
     } catch (error) {
-      return withTimeout(outside('threw instead of reporting an outcome', error), given)
+      rest = outside('threw instead of reporting an outcome', error)
     }
+    for (const [index, length] of open.entries()) if (length !== undefined) end(index, rest)
   }
 }
 

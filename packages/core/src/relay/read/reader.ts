@@ -98,6 +98,11 @@ export class Reader {
     return this.#ordersByKey
   }
 
+  /** The last poll has left events unread. */
+  get isBacklog(): boolean {
+    return this.#plan.isBacklog
+  }
+
   /** It has more to read, and memory has room for that. */
   get canContinue(): boolean {
     return this.#wantsRoom() && this.#hasRoom()

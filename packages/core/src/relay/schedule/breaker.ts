@@ -128,7 +128,7 @@ export function createBreakers(pause: BreakerPause): Breakers {
       return false
     },
     answered(destination) {
-      return [wholePublisher, destination].filter((name) => states.delete(name))
+      return states.size === 0 ? [] : [wholePublisher, destination].filter((name) => states.delete(name))
     },
     closeUnused(waitedFor, now) {
       const isUsed = (name: string): boolean => (name === wholePublisher ? waitedFor.size > 0 : waitedFor.has(name))

@@ -1,3 +1,4 @@
+import { slotCount } from '../../contract/lane.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import type { Key } from './key.ts'
 import type { RateLimits } from './rate-limits.ts'
@@ -105,7 +106,7 @@ export function createInFlight(
 ): InFlight {
   const { maxInFlight, maxInFlightBytes, maxInFlightPerDestination, countsCalls = false } = limits
   const perDestination = new Map<string, DestinationLoad>()
-  const perSlot = new Map<number, number>()
+  const perSlot = new Int32Array(slotCount)
   const perKey = new Map<Key, number>()
   const maxUnsaved = Math.max(maxInFlight, Math.min(maxInFlight * unsavedPerSent, mostExtraUnsaved))
   const mostOfAKey = Math.max(1, Math.floor(maxInFlightPerDestination / partOfAKey))
@@ -176,10 +177,11 @@ export function createInFlight(
     const call = begun.get(key) ?? { load: current, calledIn: period }
     const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
     unanswered += sign * rows.length
-    for (const load of [sent, own, call.load]) {
-      load.events += sign * (countsCalls ? 1 : rows.length)
-      if (rows[0] !== apart || load === call.load) load.bytes += sign * bytes
-    }
+    const change = sign * (countsCalls ? 1 : rows.length)
+    const limited = rows[0] === apart ? 0 : sign * bytes
+    addTo(sent, change, limited)
+    addTo(own, change, limited)
+    addTo(call.load, change, sign * bytes)
     if (sign < 0 && period <= call.calledIn + periodsToLag) {
       quickIn = period
       own.lagsAfter = period + periodsToLag
@@ -192,7 +194,7 @@ export function createInFlight(
   function count(key: Key, change: number): void {
     events += change
     bump(perKey, key, change)
-    bump(perSlot, key.slot, change)
+    perSlot[key.slot] = (perSlot[key.slot] ?? 0) + change
   }
 
   const bytesOf = (destination: string): number => (perDestination.get(destination) ?? nothing).bytes
@@ -256,13 +258,18 @@ export function createInFlight(
     free(batch, rows) {
       if (rows.length > 0) count(batch.key, -rows.length)
     },
-    hasIn: (slot) => perSlot.has(slot),
+    hasIn: (slot) => perSlot[slot] !== 0,
   }
 }
 
 /** How much more a destination may have, if it gets half of what the others leave of a limit. */
 function halfLeft(limit: number, all: number, own: number): number {
   return Math.ceil((limit - (all - own)) / 2) - own
+}
+
+function addTo(load: Load, events: number, bytes: number): void {
+  load.events += events
+  load.bytes += bytes
 }
 
 function bump<K>(counts: Map<K, number>, key: K, by: number): void {

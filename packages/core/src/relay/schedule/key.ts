@@ -23,6 +23,8 @@ export interface Key {
   readonly topic: string
   /** The uncounted attempts of its first event. */
   readonly unknown: UnknownTries | undefined
+  /** The set of `places.ts` that it is in. Only that file changes it. */
+  place: Set<Key> | undefined
 }
 
 /** How close a key is to the publisher. */
@@ -76,9 +78,13 @@ export function reasonOf({ turn, source }: Key): Reason | undefined {
   return source.pausedTopic === undefined ? 'blocked' : `paused ${source.pausedTopic}`
 }
 
-/** Unique for each line. */
+let lastRoute = { destination: '', topic: '', reason: 'destination 0 ' as Reason }
+
+/** Unique for each line. Most keys in a row have the same one, and a map finds a text that it has seen much faster than a new one. */
 export function reasonOfRoute({ destination, topic = '' }: Route): Reason {
-  return `destination ${String(topic.length)} ${topic}${destination}`
+  if (destination !== lastRoute.destination || topic !== lastRoute.topic)
+    lastRoute = { destination, topic, reason: `destination ${String(topic.length)} ${topic}${destination}` }
+  return lastRoute.reason
 }
 
 export function delayOf({ source }: Key): Delayed | undefined {

@@ -134,6 +134,7 @@ export function createKeys({ limits, epochOf, routeOf, onDue, onUnstored }: Keys
       route: undefined,
       topic: '',
       unknown: undefined,
+      place: undefined,
     }
     all.set(lane, key)
     return key
@@ -161,6 +162,7 @@ export function createKeys({ limits, epochOf, routeOf, onDue, onUnstored }: Keys
   }
 
   function dropQueue(key: Key): void {
+    if (key.queue.length === 0) return
     queued[key.budget] -= key.queue.length
     forgetRows(own(key).queue.splice(0))
   }

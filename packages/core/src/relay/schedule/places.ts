@@ -71,7 +71,6 @@ type OwnLine = Line & Record<'loaded' | 'prefetching' | 'parked', Place>
 
 /** `onDue` is called when a key is to be read now, or before all others. */
 export function createPlaces(onDue: () => void): Places {
-  const placed = new Map<Key, Place>()
   const lines = new Map<Reason, OwnLine>()
   const active = new Set<Line>()
   const parked = new Map<Reason, Place>()
@@ -146,7 +145,7 @@ export function createPlaces(onDue: () => void): Places {
   }
 
   function yieldKey(key: Key): void {
-    for (const place of [placed.get(key), toRead]) if (place?.delete(key) === true) place.add(key)
+    for (const place of [key.place, toRead]) if (place?.delete(key) === true) place.add(key)
   }
 
   return {
@@ -169,13 +168,13 @@ export function createPlaces(onDue: () => void): Places {
       return nextAt
     },
     put(key) {
-      const from = placed.get(key)
+      const from = key.place
       const to = placeOf(key)
       if (from === to) return
       // First, so that a line that the key stays in is never empty.
       to.add(key)
       leave(key, from)
-      placed.set(key, to)
+      key.place = to
       if (to.reason !== undefined) park(key, to, to.reason)
       else if (to !== busy && key.queue.length === 0) {
         if (to !== woken) toRead.add(key)
@@ -183,8 +182,8 @@ export function createPlaces(onDue: () => void): Places {
       }
     },
     remove(key) {
-      leave(key, placed.get(key))
-      placed.delete(key)
+      leave(key, key.place)
+      key.place = undefined
     },
     withEvents: () => [...busy, ...filled, ...[...lines.values()].flatMap(({ loaded }) => [...loaded])],
     due(now) {
@@ -201,7 +200,7 @@ export function createPlaces(onDue: () => void): Places {
     moveToFront(keys, move) {
       for (const key of keys) move(key)
       const moved = new Set(keys)
-      for (const place of new Set(keys.map((key) => placed.get(key))))
+      for (const place of new Set(keys.map((key): Place | undefined => key.place)))
         if (place?.line !== undefined) for (const key of [...place]) if (!moved.has(key)) yieldKey(key)
     },
     yieldLine(line) {

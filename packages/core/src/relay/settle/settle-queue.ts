@@ -25,15 +25,20 @@ const minToDivide = 400
 /** Decides when outcomes are stored, and which share a statement. No I/O and no clock. */
 export class SettleQueue<Item extends Queued> {
   readonly #enough: number
+  readonly #hasMore: () => boolean
   readonly #allowance = createAllowance(storeEveryMs)
   #items: Item[] = []
   #events = 0
   #isHurried = false
   #wasFull = false
 
-  /** @param enough this many acknowledgements do not wait for more */
-  constructor(enough: number) {
+  /**
+   * @param enough this many acknowledgements do not wait for more
+   * @param hasMore whether more outcomes are on their way. A pause between two pages of a backlog is not its end.
+   */
+  constructor(enough: number, hasMore: () => boolean) {
     this.#enough = enough
+    this.#hasMore = hasMore
   }
 
   get length(): number {
@@ -51,8 +56,8 @@ export class SettleQueue<Item extends Queued> {
     this.#isHurried = true
   }
 
-  waitMs({ publishing }: { readonly publishing: number }, now: number): number {
-    const isEndOfBacklog = this.#wasFull && publishing === 0
+  waitMs(now: number): number {
+    const isEndOfBacklog = this.#wasFull && !this.#hasMore()
     return this.#isHurried || this.#events >= this.#enough || isEndOfBacklog ? 0 : this.#allowance.waitMs(now)
   }
 
@@ -70,7 +75,7 @@ export class SettleQueue<Item extends Queued> {
         events += item.entries.length
       }
     }
-    this.#wasFull = this.#events >= this.#enough
+    this.#wasFull = this.#events >= this.#enough || (this.#wasFull && this.#hasMore())
     this.#allowance.take(now)
     this.#items = rest
     this.#events -= events

@@ -43,7 +43,7 @@ export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
   readonly names: Names
   readonly group: string
   readonly lease: { readonly relay: string }
-  readonly scheduler: { readonly publishing: number }
+  readonly hasMore: () => boolean
   /** This many acknowledgements do not wait for more. */
   readonly enough: number
   /** What happens to an acknowledged event. */
@@ -89,7 +89,7 @@ export class Settler {
       skipped: statement(options.names, 'skipped'),
     })
     this.#options = options
-    this.#queue = new SettleQueue(options.enough)
+    this.#queue = new SettleQueue(options.enough, options.hasMore)
     this.#sql = { any: formsOf(settleStatement), acknowledged: formsOf(acknowledgeStatement) }
     options.stopped.addEventListener('abort', this.#pace.wake)
   }
@@ -111,6 +111,11 @@ export class Settler {
     this.#pace.wake()
   }
 
+  /** The outcomes that wait may be the last ones of a backlog now. */
+  check(): void {
+    if (this.#isActive && this.#waitMs() === 0) this.#pace.wake()
+  }
+
   /** Resolves when every outcome is stored. The caller must limit the wait. */
   idle(): Promise<void> {
     return new Promise((resolve) => {
@@ -123,11 +128,11 @@ export class Settler {
   #add(part: SettlementPart): void {
     this.#queue.add(part)
     if (!this.#isActive) void this.#work()
-    else if (this.#waitMs() === 0) this.#pace.wake()
+    else this.check()
   }
 
   #waitMs(): number {
-    return this.#idleWaiters.size > 0 ? 0 : this.#queue.waitMs(this.#options.scheduler, performance.now())
+    return this.#idleWaiters.size > 0 ? 0 : this.#queue.waitMs(performance.now())
   }
 
   async #work(): Promise<void> {
@@ -147,17 +152,19 @@ export class Settler {
   async #write(parts: readonly SettlementPart[]): Promise<void> {
     const { session, group, lease, acknowledged, stopped } = this.#options
     const entries = parts.flatMap((part) => part.entries)
-    const slots = new Map(
-      parts.map(({ slot, of }) => [`${String(slot)}:${of.batch.epoch}`, { slot, epoch: of.batch.epoch }]),
-    )
+    // All events in flight of a slot have one epoch, unless it was lost and gained again.
+    const epochs = new Map<number, string>()
+    const slots: { slot: number; epoch: string }[] = []
+    for (const { slot, of } of parts) {
+      if (epochs.get(slot) !== of.batch.epoch) slots.push({ slot, epoch: of.batch.epoch })
+      epochs.set(slot, of.batch.epoch)
+    }
     for (let failures = 0; ; failures++) {
       const started = performance.now()
       const kind = started > this.#cautiousUntil && parts.every(isAcknowledged) ? 'acknowledged' : 'any'
       try {
         const toStatement = this.#sql[kind][acknowledged()]
-        const { rows } = await session.run(
-          toStatement({ group, owner: lease.relay, slots: [...slots.values()], entries }),
-        )
+        const { rows } = await session.run(toStatement({ group, owner: lease.relay, slots, entries }))
         this.#report(undefined)
         this.#apply(parts, readSettled(rows), performance.now() - started)
         return

@@ -1,0 +1,41 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { expect, it } from 'vitest'
+import { type Part, SharedTransactions } from '../../src/consumer/shared-transactions.ts'
+import type { OutboxEvent } from '../../src/contract/event.ts'
+
+/** One connection, and transactions that never end. */
+function hanging(): { run: (key: string, part?: Partial<Part>) => Promise<unknown>; began: string[] } {
+  const began: string[] = []
+  const shared = new SharedTransactions(
+    10,
+    () => 1,
+    (events) => {
+      began.push(events.map(({ key }) => key).join(''))
+      return new Promise(() => undefined)
+    },
+  )
+  const usual = { handler: 'orders', isAlone: false, signal: new AbortController().signal }
+  return { began, run: (key, part) => shared.run({ ...usual, events: [{ key } as OutboxEvent], ...part }) }
+}
+
+it.each<[string, Partial<Part>, string[]]>([
+  ['of the same handler shares the transaction', {}, ['abc']],
+  ['that must run alone waits for the connection', { isAlone: true }, ['ac']],
+  ['of another handler neither shares it nor waits', { handler: 'refunds' }, ['ac', 'b']],
+])('a key %s', async (_, part, transactions) => {
+  const { run, began } = hanging()
+  void Promise.all([run('a'), run('b', part), run('c')])
+  await nextTurn()
+  expect(began).toEqual(transactions)
+})
+
+it('a key that waits for a connection until its deadline spends no attempt', async () => {
+  const { run, began } = hanging()
+  void run('a')
+  await nextTurn()
+  const deadline = new AbortController()
+  const waiting = run('b', { signal: deadline.signal })
+  await nextTurn()
+  deadline.abort()
+  expect([await waiting, began]).toMatchObject([{ failure: { kind: 'transient' }, events: 1 }, ['a']])
+})
