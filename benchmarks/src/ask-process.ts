@@ -12,10 +12,11 @@ export async function openProcess<Question extends object, Answer>(
   name: string,
   nodeOptions: readonly string[],
   orders: object = {},
+  inherited: readonly string[] = process.execArgv,
 ): Promise<AskedProcess<Question, Answer>> {
   let hear: (answer: Answer) => void = () => undefined
   const child = startChild<Question>(program, { ...orders, name }, (answer) => hear(answer as Answer), [
-    ...process.execArgv,
+    ...inherited,
     ...nodeOptions,
   ])
   await child.started

@@ -11,7 +11,7 @@ import { many } from './many.ts'
 import { neighbours } from './neighbours.ts'
 import { operate } from './operate.ts'
 import { peers } from './peers.ts'
-import { regression } from './regression.ts'
+import { pipeline } from './pipeline.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { telemetry } from './telemetry.ts'
@@ -21,6 +21,7 @@ import { webhooks } from './webhooks.ts'
 // 0 every target was reached or nearly, 1 a target was missed or a promise broken, 2 invalid options.
 
 const benchmarks: readonly Benchmark[] = [
+  pipeline,
   operate,
   dashboard,
   telemetry,
@@ -31,7 +32,6 @@ const benchmarks: readonly Benchmark[] = [
   neighbours,
   webhooks,
   consumer,
-  regression,
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 
@@ -44,8 +44,14 @@ interface Given extends Omit<BenchmarkOptions, 'seconds'> {
 const command = new Command('npm run bench --')
   .argument('[name]', benchmarks.map(({ name }) => name).join(', '))
   .option('--rows <n>', 'size of the benchmark; each has its own default', whole)
+  .option('--keys <n>', 'keys of the events of pipeline', whole)
+  .option('--also <folder>', 'another built checkout, which plays in the same rounds of pipeline')
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
-  .option('--seconds <n>', 'length of each timed phase; 20, or 10 for everyday and 40 for webhooks', whole)
+  .option(
+    '--seconds <n>',
+    'length of each timed phase; 20, or 10 for everyday, 40 for webhooks and 60 for pipeline',
+    whole,
+  )
   .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)
   .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>

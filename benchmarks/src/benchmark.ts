@@ -19,6 +19,9 @@ export interface BenchmarkContext extends BenchmarkOptions {
 export interface BenchmarkOptions {
   /** Size of the benchmark; each has its own default. */
   readonly rows: number | undefined
+  readonly keys: number | undefined
+  /** The folder of another built checkout to compare with. */
+  readonly also: string | undefined
   readonly repetitions: number
   readonly seconds: number
   /** Time limit of the plain query to compare with, in seconds. */

@@ -3,15 +3,11 @@ import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
 import { type BrokerUnderTest, keys, makeEvents } from './brokers/broker-under-test.ts'
 import { kafkaUnderTest } from './brokers/kafka.ts'
 import { growth, restart } from './brokers/over-time.ts'
-import { deadlineMs, publishLikeARelay, withPublisher } from './brokers/publish-like-a-relay.ts'
+import { publishLikeARelay, withPublisher } from './brokers/publish-like-a-relay.ts'
 import { rabbitMqUnderTest } from './brokers/rabbitmq.ts'
 import { redisUnderTest } from './brokers/redis.ts'
 import { sqsUnderTest } from './brokers/sqs.ts'
-import { drainByRelay } from './drain-relay.ts'
 import { type Figure, rounded } from './figure.ts'
-import { fill } from './fill.ts'
-import { drainPlainly } from './plain-statements.ts'
-import { startBenchmarkServer } from './server.ts'
 import { median, medianRatio } from './statistics.ts'
 
 const brokers: readonly (readonly [string, () => Promise<BrokerUnderTest>])[] = [
@@ -21,29 +17,26 @@ const brokers: readonly (readonly [string, () => Promise<BrokerUnderTest>])[] = 
   ['sqs', sqsUnderTest],
 ]
 
-/** What an adapter costs: without a database, from PostgreSQL, over a long time, and after a restart. */
+/** What an adapter costs: without a database, over a long time, and after a restart. */
 export const brokersBenchmark: Benchmark = {
   name: 'brokers',
-  about:
-    'each adapter compared with the bare client of its broker: many keys, one key, from PostgreSQL, memory, restart',
+  about: 'each adapter compared with the bare client of its broker: many keys, one key, memory, restart',
   async run(context) {
     const figures: Figure[] = []
     const broken: string[] = []
     const rows: string[][] = []
-    let environment = {}
     for (const [name, start] of brokers.filter((each) => wanted(context.only, each[0]))) {
       context.say(`${name}: starting`)
       await using broker = await start()
       const measured = await measure(broker, context, broken)
       figures.push(...measured.figures)
       rows.push(...measured.rows)
-      environment = measured.environment
     }
     const title = `Events/s of 200 bytes, median of ${context.repetitions}`
     return {
       tables: [{ title, head: ['broker, load', 'bare client', 'adapter', 'ratio'], rows }],
       figures,
-      environment,
+      environment: { node: process.versions.node },
       broken,
     }
   },
@@ -52,7 +45,6 @@ export const brokersBenchmark: Benchmark = {
 interface Measured {
   readonly figures: readonly Figure[]
   readonly rows: readonly string[][]
-  readonly environment: Readonly<Record<string, string>>
 }
 
 async function measure(broker: BrokerUnderTest, context: BenchmarkContext, broken: string[]): Promise<Measured> {
@@ -77,9 +69,6 @@ async function measure(broker: BrokerUnderTest, context: BenchmarkContext, broke
       rounded(ratio),
     ])
   }
-  const { ratio, environment, relay, ceiling } = await endToEnd(broker, median(many.bare), context, broken)
-  figures.push({ name: `${name} from PostgreSQL`, value: ratio, unit: '', target: { atLeast: 0.6, tolerance: 0.1 } })
-  rows.push([`${name}, from PostgreSQL`, rounded(ceiling), rounded(relay), rounded(ratio)])
   figures.push({
     name: `${name} memory`,
     value: await growth(broker, context),
@@ -92,7 +81,7 @@ async function measure(broker: BrokerUnderTest, context: BenchmarkContext, broke
     unit: 's',
     target: { atMost: 2, tolerance: 0 },
   })
-  return { figures, rows, environment }
+  return { figures, rows }
 }
 
 interface Rates {
@@ -132,46 +121,4 @@ async function alternate(
     if (repetition === 0) for (const each of [rates.bare, rates.adapter]) each.length = 0
   }
   return rates
-}
-
-async function endToEnd(
-  broker: BrokerUnderTest,
-  bareRate: number,
-  context: BenchmarkContext,
-  broken: string[],
-): Promise<{ ratio: number; relay: number; ceiling: number; environment: Readonly<Record<string, string>> }> {
-  await using server = await startBenchmarkServer()
-  const events = broker.sizes.many
-  const { url: template } = await (async () => {
-    await using under = await server.outbox()
-    await fill(under.pool, { rows: events, key: `'key-' || (n % ${keys})`, payloadBytes: 200 })
-    await under.pool.query('vacuum (analyze) outbox.events')
-    return under
-  })()
-  const relayRates: number[] = []
-  const ceilings: number[] = []
-  for (let repetition = 1; repetition <= context.repetitions; repetition++) {
-    const plainUrl = await server.copy(template)
-    const plain = await drainPlainly(plainUrl)
-    await server.drop(plainUrl)
-    ceilings.push(Math.min(plain.events / plain.seconds, bareRate))
-    const url = await server.copy(template)
-    const destination = await broker.destination()
-    const before = await broker.count(destination)
-    const result = await drainByRelay(url, broker.publisher(destination), { publishTimeoutMs: deadlineMs })
-    const arrived = (await broker.count(destination)) - before
-    if (result.left > 0 || arrived !== events)
-      broken.push(`${broker.name}, from PostgreSQL: ${arrived} arrived of ${events}, ${result.left} left`)
-    relayRates.push(events / result.seconds)
-    await server.drop(url)
-    context.say(
-      `${broker.name} from PostgreSQL: ${rounded(events / result.seconds)} events/s, ceiling ${rounded(ceilings.at(-1) ?? 0)}, relay CPU ${rounded(result.cpuSeconds)} of ${rounded(result.seconds)} s`,
-    )
-  }
-  return {
-    ratio: medianRatio(relayRates, ceilings),
-    relay: median(relayRates),
-    ceiling: median(ceilings),
-    environment: server.environment,
-  }
 }

@@ -17,6 +17,18 @@ export function medianRatio(of: readonly number[], to: readonly number[]): numbe
   return median(of.map((value, repetition) => value / (to[repetition] ?? Number.NaN)))
 }
 
+export function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length
+}
+
+/** The geometric mean of the ratios per round, and twice its standard error. */
+export function meanRatio(of: readonly number[], to: readonly number[]): { ratio: number; error: number } {
+  const logs = of.map((value, round) => Math.log(value / (to[round] ?? Number.NaN)))
+  const middle = mean(logs)
+  const variance = mean(logs.map((log) => (log - middle) ** 2)) / (logs.length - 1)
+  return { ratio: Math.exp(middle), error: 2 * Math.sqrt(variance) * Math.exp(middle) }
+}
+
 export interface Spread {
   readonly median: number
   readonly least: number

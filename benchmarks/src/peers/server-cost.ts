@@ -24,7 +24,7 @@ export async function openServerCost(pid: number, client: pg.Client): Promise<()
 const ticksPerSecond = 100
 
 /** CPU seconds of a server and its processes, including those that ended. Linux only; NaN elsewhere. */
-async function serverCpuSeconds(pid: number): Promise<number> {
+export async function serverCpuSeconds(pid: number): Promise<number> {
   try {
     const children = (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).trim().split(' ')
     const running = await Promise.all([pid, ...children].map((each) => processCpuSeconds(Number(each)).catch(() => 0)))

@@ -1,0 +1,126 @@
+import { execFileSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { type Benchmark, type BenchmarkContext, type BenchmarkResult, wanted } from './benchmark.ts'
+import { type Figure, rounded } from './figure.ts'
+import { brokerNames } from './pipeline/brokers.ts'
+import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
+import type { Measured } from './pipeline/orders.ts'
+import { type Entry, type Part, playRounds } from './pipeline/shares.ts'
+import { startBenchmarkServer } from './server.ts'
+import { mean, meanRatio } from './statistics.ts'
+
+const repository = fileURLToPath(new URL('../..', import.meta.url))
+const kinds = ['redis', 'kafka', 'rabbitmq'] as const
+
+/** A way to run a part, with its least rate as a share of the hand-written code. */
+interface Variant {
+  readonly name: string
+  readonly atLeast: number
+  readonly options?: object
+}
+
+const parts: Readonly<Record<string, Part & { readonly variants: readonly Variant[] }>> = {
+  ...Object.fromEntries(
+    kinds.map((broker) => {
+      const variants = [{ name: `relay to ${brokerNames[broker]}`, atLeast: broker === 'redis' ? 0.75 : 0.65 }]
+      return [`relay ${broker}`, { task: 'relay', broker, events: 20_000, keys: 10_000, warmUps: 2, variants }]
+    }),
+  ),
+  consumer: {
+    task: 'consume',
+    broker: 'redis',
+    events: 4000,
+    keys: 1000,
+    warmUps: 2,
+    variants: [
+      { name: 'consumer', atLeast: 0.25 },
+      { name: 'consumer, 50 keys a transaction', atLeast: 0.5, options: { keysPerTransaction: 50 } },
+    ],
+  },
+  writer: { task: 'write', events: 1000, keys: 1000, warmUps: 6, variants: [{ name: 'writer', atLeast: 0.8 }] },
+}
+
+/** Disks and background work would hide the difference between two programs in noise. */
+const quietServer = {
+  fsync: 'off',
+  full_page_writes: 'off',
+  autovacuum: 'off',
+  max_wal_size: '8GB',
+  checkpoint_timeout: '1h',
+}
+
+export const pipeline: Benchmark = {
+  name: 'pipeline',
+  about: 'rate and latency from commit to effect, and relay, consumer and writer compared with hand-written code',
+  seconds: 60,
+  async run(context) {
+    const other = context.also === undefined ? undefined : resolve(process.env.INIT_CWD ?? '', context.also)
+    if (other !== undefined && !existsSync(join(other, 'packages/core/dist')))
+      throw new Error(`--also: ${other} has no built packages. Run npm run build there.`)
+    context.say('building the packages')
+    execFileSync('npx', ['turbo', 'run', 'build', '--output-logs=errors-only'], {
+      cwd: repository,
+      stdio: ['ignore', 2, 2],
+    })
+    const [whole, shares] = [await measurePaths(context), await measureShares(context, other)]
+    return {
+      tables: [...whole.tables, ...shares.tables].filter(({ rows }) => rows.length > 0),
+      figures: [...whole.figures, ...shares.figures],
+      environment: shares.environment,
+      broken: [...whole.broken, ...shares.broken],
+    }
+  },
+}
+
+async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
+  const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
+  for (const kind of kinds.filter((each) => wanted(context.only, `effect ${each}`))) {
+    context.say(`from commit to effect through ${brokerNames[kind]}`)
+    const { p50, p99, rate } = await measureWholePath(kind, repository, context, broken)
+    const name = `commit to effect through ${brokerNames[kind]}`
+    rows.push([brokerNames[kind], ...[p50, p99, rate].map(rounded)])
+    figures.push(
+      { name: `${name}, p50`, value: p50, unit: 'ms' },
+      { name: `${name}, p99`, value: p99, unit: 'ms' },
+      { name: `${name}, rate`, value: rate, unit: 'events/s' },
+    )
+  }
+  const title = `From commit to effect, with default options and fsync. Latency at ${steadyPerSecond} events a second`
+  return { tables: [{ title, head: ['', 'p50 ms', 'p99 ms', 'most events/s'], rows }], figures, broken }
+}
+
+async function measureShares(context: BenchmarkContext, other: string | undefined): Promise<BenchmarkResult> {
+  await using server = await startBenchmarkServer(quietServer)
+  const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
+  for (const [partName, { variants, ...usual }] of Object.entries(parts).filter(([name]) =>
+    wanted(context.only, name),
+  )) {
+    const part = { ...usual, events: context.rows ?? usual.events, keys: context.keys ?? usual.keys }
+    const entries: (Entry & { readonly atLeast?: number })[] = [
+      { name: `${variants[0]?.name ?? partName} by hand`, checkout: repository, isByHand: true },
+      ...variants.map((variant) => ({ ...variant, checkout: repository })),
+      ...(other === undefined ? [] : [{ name: `${variants[0]?.name ?? partName} of --also`, checkout: other }]),
+    ]
+    const played = await playRounds(server, part, entries, context, broken)
+    // The speed of a shared core changes within seconds. Scaling takes that out for relays, and adds noise for the others.
+    const rateOf = ({ rate, probe }: Measured): number => (part.task === 'relay' ? rate * probe : rate)
+    for (const [index, { name, atLeast }] of entries.entries()) {
+      const rounds = played[index] ?? []
+      const { ratio, error } = meanRatio(rounds.map(rateOf), played[0]?.map(rateOf) ?? [])
+      const means = (['rate', 'node', 'postgres'] as const).map((of) => rounded(mean(rounds.map((round) => round[of]))))
+      rows.push([name, String(rounds.length), ...means, index === 0 ? '' : `${ratio.toFixed(2)} ± ${error.toFixed(2)}`])
+      if (atLeast !== undefined)
+        figures.push({
+          name: `${name}, share of the hand-written rate`,
+          value: ratio,
+          unit: '',
+          target: { atLeast, tolerance: error / atLeast },
+        })
+    }
+  }
+  const head = ['', 'rounds', 'events/s', 'Node µs', 'server µs', 'share of the hand-written rate']
+  const title = 'Each stage compared with hand-written code, without fsync. The error is twice the standard error'
+  return { tables: [{ title, head, rows }], figures, environment: server.environment, broken }
+}

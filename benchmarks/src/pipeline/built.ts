@@ -1,0 +1,42 @@
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type * as Core from '@inorder/core'
+import type * as Consumer from '@inorder/core/consumer'
+import type * as Kafka from '@inorder/relay-kafka'
+import type * as RabbitMq from '@inorder/relay-rabbitmq'
+import type * as Redis from '@inorder/relay-redis-streams'
+import { readOrders } from '../../../test/chaos/parent-channel.ts'
+import type { BrokerAddress } from './orders.ts'
+
+// The built packages of the checkout that this process measures.
+
+const { checkout } = readOrders() as { readonly checkout: string }
+const load = <Module>(name: string, entry = 'index'): Promise<Module> =>
+  import(pathToFileURL(join(checkout, 'packages', name, 'dist', `${entry}.js`)).href) as Promise<Module>
+
+export const { createOutbox, fromPg } = await load<typeof Core>('core')
+export const { createConsumer } = await load<typeof Consumer>('core', 'consumer/index')
+
+export async function publisherTo({ kind, address }: BrokerAddress, destination: string): Promise<Core.Publisher> {
+  const to = (): string => destination
+  if (kind === 'kafka')
+    return (await load<typeof Kafka>('relay-kafka')).kafkaPublisher({ config: { brokers: [address] }, topic: to })
+  if (kind === 'rabbitmq')
+    return (await load<typeof RabbitMq>('relay-rabbitmq')).rabbitMqPublisher({
+      url: address,
+      exchange: '',
+      routingKey: to,
+    })
+  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsPublisher({ connection: address, stream: to })
+}
+
+export async function receiverOf({ kind, address }: BrokerAddress, destination: string): Promise<Core.Receiver> {
+  if (kind === 'kafka')
+    return (await load<typeof Kafka>('relay-kafka')).kafkaReceiver({
+      config: { brokers: [address] },
+      topic: destination,
+    })
+  if (kind === 'rabbitmq')
+    return (await load<typeof RabbitMq>('relay-rabbitmq')).rabbitMqReceiver({ url: address, queue: destination })
+  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsReceiver({ url: address, stream: destination })
+}

@@ -1,0 +1,157 @@
+import { connect } from 'amqplib'
+import { Redis } from 'ioredis'
+import kafkajs from 'kafkajs'
+import type pg from 'pg'
+import { type Measured, stepOf, type Turn } from './orders.ts'
+import { brokerOf, inTransaction, kept, keptPool, measured, warmPool } from './turn.ts'
+
+// The limit: the same tables, brokers and fields, without retries, slots, timeouts or late commits.
+
+type Row = [
+  id: string,
+  eventId: string,
+  topic: string,
+  key: string,
+  type: string,
+  headers: string,
+  attempts: number,
+  requeues: number,
+  at: number,
+  payload: Buffer,
+]
+type Send = (rows: readonly Row[], destination: string) => Promise<unknown>
+
+const identityOf = ([id, eventId, topic, key, type, , attempts, requeues, at]: Row): Record<string, string> => ({
+  'outbox-event-id': eventId,
+  'outbox-id': id,
+  'outbox-topic': topic,
+  'outbox-key': key,
+  'outbox-attempt': String(attempts + 1),
+  'outbox-requeues': String(requeues),
+  'outbox-created-at': new Date(at).toISOString(),
+  'content-type': type,
+})
+
+const senders: Record<NonNullable<Turn['broker']>['kind'], (address: string) => Promise<Send>> = {
+  async redis(address) {
+    const redis = new Redis(address)
+    await redis.ping()
+    return async (rows, stream) => {
+      const pipeline = redis.pipeline()
+      // A list and no object, which would make the limit slower than it need be.
+      for (const [id, eventId, topic, key, type, headers, attempts, requeues, at, payload] of rows)
+        // biome-ignore format: pairs of name and value
+        pipeline.xadd(stream, '*', 'outbox-event-id', eventId, 'outbox-id', id, 'outbox-topic', topic, 'outbox-key', key,
+          'outbox-attempt', attempts + 1, 'outbox-requeues', requeues, 'outbox-created-at', new Date(at).toISOString(),
+          'content-type', type, 'headers', headers, 'payload', payload)
+      for (const [error] of (await pipeline.exec()) ?? []) if (error !== null) throw error
+    }
+  },
+  async kafka(address) {
+    const kafka = new kafkajs.Kafka({ brokers: [address], logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 10 } })
+    const producer = kafka.producer({ idempotent: true, createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
+    await producer.connect()
+    return (rows, topic) =>
+      producer.send({
+        topic,
+        acks: -1,
+        messages: rows.map((row) => ({ key: row[3], value: row[9], headers: identityOf(row) })),
+      })
+  },
+  async rabbitmq(address) {
+    const channel = await (await connect(address, { noDelay: true })).createConfirmChannel()
+    return (rows, queue) => {
+      for (const row of rows)
+        channel.sendToQueue(queue, row[9], {
+          persistent: true,
+          mandatory: true,
+          messageId: row[1],
+          contentType: row[4],
+          headers: identityOf(row),
+        })
+      return channel.waitForConfirms()
+    }
+  },
+}
+
+const senderOf = kept((turn) => senders[brokerOf(turn).kind](brokerOf(turn).address))
+
+const readSql = `select id, event_id, topic, key, content_type, headers::text, attempts, requeues, date_part('epoch', created_at) * 1000, payload
+from outbox.events where id > $1 and status || '' = 'pending' order by id limit 1000`
+/** It sets `ordering` for the same reason as the relay does: see `updateEventsSql`. */
+const markSql = `update outbox.events set ordering = ordering, status = 'published', published_at = now()
+where id = any(array(select unnest($1::bigint[])))`
+
+/** While it sends 1,000 events, it reads the next ones and marks those before. */
+export async function relayByHand(turn: Turn): Promise<Measured> {
+  const [pool, send] = await Promise.all([warmPool(turn.url, 4), senderOf(turn)])
+  const read = async (after = '0'): Promise<Row[]> =>
+    (await pool.query<Row>({ name: 'read', text: readSql, values: [after], rowMode: 'array' })).rows
+  return measured(turn, async () => {
+    let marking: Promise<unknown> = Promise.resolve()
+    for (let rows = await read(); rows.length > 0; ) {
+      const reading = read(rows.at(-1)?.[0])
+      await send(rows, turn.destination)
+      await marking
+      marking = pool.query({ name: 'mark', text: markSql, values: [`{${rows.map(([id]) => id).join()}}`] })
+      rows = await reading
+    }
+    await marking
+  }).finally(() => pool.end())
+}
+
+export function applyEffect(
+  tx: Pick<pg.ClientBase, 'query'>,
+  payload: Uint8Array | null | undefined,
+): Promise<unknown> {
+  const { key, step } = stepOf(payload)
+  return tx.query('insert into effects (key, step) values ($1, $2)', [key, step])
+}
+
+const readerOf = kept(async (turn) => {
+  const redis = new Redis(brokerOf(turn).address)
+  await redis.xgroup('CREATE', turn.destination, turn.group, '0')
+  return redis
+})
+
+const claimSql = `insert into outbox.processed_events (consumer, event_id) select 'by hand', unnest($1::uuid[])
+on conflict do nothing returning event_id`
+
+/** It applies 500 entries in ten transactions, divided by key, and drops duplicates. One failure would stop it. */
+export async function consumeByHand(turn: Turn): Promise<Measured> {
+  const { destination, group } = turn
+  const [pool, redis] = await Promise.all([keptPool(turn), readerOf(turn)])
+  const apply = (entries: readonly Buffer[][]): Promise<void> =>
+    inTransaction(pool, async (tx) => {
+      const ids = entries.map((fields) => String(fields[1]))
+      const { rows } = await tx.query<{ event_id: string }>({
+        name: 'claim',
+        text: claimSql,
+        values: [`{${ids.join()}}`],
+      })
+      const fresh = new Set(rows.map(({ event_id }) => event_id))
+      for (const [index, id] of ids.entries()) if (fresh.has(id)) await applyEffect(tx, entries[index]?.at(-1))
+    })
+  return measured(turn, async () => {
+    for (let left = turn.events; left > 0; ) {
+      const entries = (
+        await redis.xreadgroupBuffer('GROUP', group, 'only', 'COUNT', 500, 'STREAMS', destination, '>')
+      )?.[0]?.[1]
+      if (entries === undefined) throw new Error(`The stream ${destination} lacks ${left} events.`)
+      const parts = Array.from({ length: 10 }, (): Buffer[][] => [])
+      // By the last digit of the key.
+      for (const [, fields] of entries) parts[(fields?.[7]?.at(-1) ?? 0) % 10]?.push(fields ?? [])
+      await Promise.all(parts.map(apply))
+      await redis.xack(destination, group, ...entries.map(([id]) => id))
+      left -= entries.length
+    }
+  })
+}
+
+export function enqueueByHand(
+  tx: pg.PoolClient,
+  { topic, key, payload }: { topic: string; key: string; payload: object },
+): Promise<unknown> {
+  const text = 'insert into outbox.events (event_id, topic, key, payload) values (uuidv7(), $1, $2, $3)'
+  return tx.query({ name: 'event', text, values: [topic, key, Buffer.from(JSON.stringify(payload))] })
+}

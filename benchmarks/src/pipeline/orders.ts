@@ -1,0 +1,59 @@
+// What the benchmark and its processes say to each other.
+
+export interface BrokerAddress {
+  readonly kind: 'redis' | 'kafka' | 'rabbitmq'
+  /** A URL, or host and port for Kafka. */
+  readonly address: string
+}
+
+/** One turn of a contender. Its events have the numbers from `first` on. */
+export interface Turn {
+  readonly url: string
+  readonly postgresPid: number
+  readonly broker: BrokerAddress | undefined
+  /** A stream, topic or queue. */
+  readonly destination: string
+  /** The name of its consumer group. */
+  readonly group: string
+  readonly first: number
+  readonly events: number
+  readonly keys: number
+  /** More options of the relay or consumer. */
+  readonly options: object
+  /** Writers follow the clock, and not each other. */
+  readonly perSecond?: number
+}
+
+export type Task = 'migrate' | `${'relay' | 'consume' | 'write'}${'' | ' by hand'}` | 'start relay' | 'start consumer'
+
+export interface Order extends Turn {
+  readonly task: Task
+}
+
+/** CPU is in µs for each event. */
+export interface Measured {
+  readonly rate: number
+  readonly node: number
+  readonly postgres: number
+  /** How long a fixed piece of work took during the turn, in µs. */
+  readonly probe: number
+}
+
+/** The events of a key have the steps 0, 1, 2 and so on. */
+export interface Step {
+  readonly key: number
+  readonly step: number
+}
+
+export const payloadBytes = 200
+
+export function payloadOf(number: number, keys: number): Step & { readonly pad: string } {
+  return { key: number % keys, step: Math.floor(number / keys), pad: 'x'.repeat(payloadBytes - 30) }
+}
+
+export function stepOf(payload: Uint8Array | null | undefined): Step {
+  return JSON.parse(Buffer.from(payload ?? []).toString()) as Step
+}
+
+export const tablesSql = `create table orders (id bigint generated always as identity primary key, key int, step int);
+create table effects (id bigint generated always as identity primary key, key int, step int)`

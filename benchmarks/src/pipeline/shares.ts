@@ -1,0 +1,137 @@
+import { randomUUID } from 'node:crypto'
+import { Redis } from 'ioredis'
+import type { BenchmarkContext } from '../benchmark.ts'
+import { rounded } from '../figure.ts'
+import { fill } from '../fill.ts'
+import { type BenchmarkServer, openClient } from '../server.ts'
+import { type Broker, startBroker } from './brokers.ts'
+import { type Contender, faultsOf, openContender } from './contender.ts'
+import { type BrokerAddress, type Measured, payloadBytes, payloadOf, type Step } from './orders.ts'
+
+/** One stage of the path, which Inorder and hand-written code run in turns. */
+export interface Part {
+  readonly task: 'relay' | 'consume' | 'write'
+  readonly broker?: BrokerAddress['kind']
+  readonly events: number
+  readonly keys: number
+  /** Rounds that do not count, while the code is being compiled. */
+  readonly warmUps: number
+}
+
+export interface Entry {
+  readonly name: string
+  readonly checkout: string
+  readonly isByHand?: true
+  readonly options?: object
+}
+
+interface Player extends Entry {
+  readonly contender: Contender
+  readonly rounds: Measured[]
+}
+
+const leastRounds = 3
+
+/** The rounds of each entry. The order of the turns is reversed in every round. */
+export async function playRounds(
+  server: BenchmarkServer,
+  part: Part,
+  entries: readonly Entry[],
+  { seconds, say }: BenchmarkContext,
+  broken: string[],
+): Promise<Measured[][]> {
+  const { task, events, keys, warmUps } = part
+  await using broker = part.broker && (await startBroker[part.broker]())
+  const players: Player[] = []
+  try {
+    for (const [index, entry] of entries.entries()) {
+      const turn = { broker: broker?.address, events, keys, group: `group${index}`, options: entry.options ?? {} }
+      const contender = await openContender(server, entry.checkout, turn)
+      players.push({ ...entry, contender, rounds: [] })
+      if (task === 'relay') await fillOutbox(contender, part)
+    }
+    const endsAt = performance.now() + seconds * 1000
+    let round = 0
+    for (; round < warmUps + leastRounds || performance.now() < endsAt; round++) {
+      const first = round * events
+      if (task === 'consume' && broker) await fillStream(broker, first, part)
+      for (const player of round % 2 === 0 ? players : players.toReversed()) {
+        const own = player.isByHand ? (`${task} by hand` as const) : task
+        const play = (turn: object): Promise<Measured> => player.contender.ask(own, turn)
+        const result = await (task === 'relay' && broker
+          ? drain(server, broker, player, play, events, broken)
+          : play({ first }))
+        player.rounds.push(result)
+      }
+      say(players.map(({ name, rounds }) => `${name} ${rounded(rounds.at(-1)?.rate ?? 0)}/s`).join(', '))
+    }
+    for (const { name, contender } of task === 'relay' ? [] : players)
+      broken.push(...faultsOf(name, await contender.query<Step>(stepsSql[task]), round * events, 'once'))
+    return players.map(({ rounds }) => rounds.slice(warmUps))
+  } finally {
+    for (const { contender } of players) await contender[Symbol.asyncDispose]()
+  }
+}
+
+const stepsSql = {
+  relay: '',
+  consume: 'select key, step from effects order by id',
+  write: `select (body ->> 'key')::int key, (body ->> 'step')::int step
+from outbox.events, lateral (select convert_from(payload, 'UTF8')::json) parsed(body) order by id`,
+}
+
+/** Each drain gets a copy of the backlog, and a new destination. */
+async function drain(
+  server: BenchmarkServer,
+  broker: Broker,
+  { name, contender }: Player,
+  play: (turn: object) => Promise<Measured>,
+  events: number,
+  broken: string[],
+): Promise<Measured> {
+  const [url, destination] = [await server.copy(contender.url), `orders-${randomUUID()}`]
+  await broker.create(destination)
+  const result = await play({ url, destination })
+  {
+    await using client = await openClient(url)
+    const { rowCount } = await client.query(`select from outbox.events where status <> 'published'`)
+    if (rowCount !== 0) broken.push(`${name}: ${String(rowCount)} events are not marked as published`)
+  }
+  await server.drop(url)
+  broken.push(...faultsOf(name, await broker.take(destination), events, 'may repeat'))
+  return result
+}
+
+async function fillOutbox({ url }: Contender, { events, keys }: Part): Promise<void> {
+  await using client = await openClient(url)
+  const start = `format('{"key":%s,"step":%s,"pad":"', mod(n - 1, ${keys}), (n - 1) / ${keys})`
+  await fill(client, {
+    rows: events,
+    key: `'key-' || mod(n - 1, ${keys})`,
+    payload: `rpad(${start}, ${payloadBytes - 2}, 'x') || '"}'`,
+  })
+  await client.query('vacuum analyze')
+}
+
+/** With the fields that a relay writes. */
+async function fillStream({ address }: Broker, first: number, { events, keys }: Part): Promise<void> {
+  const redis = new Redis(address.address)
+  const pipeline = redis.pipeline()
+  for (let number = first; number < first + events; number++) {
+    const fields = {
+      'outbox-event-id': `01900000-0000-7000-8000-${number.toString(16).padStart(12, '0')}`,
+      'outbox-id': number + 1,
+      'outbox-topic': 'orders',
+      'outbox-key': `key-${number % keys}`,
+      'outbox-attempt': 1,
+      'outbox-requeues': 0,
+      'outbox-created-at': new Date().toISOString(),
+      'content-type': 'application/json',
+      headers: '{}',
+      payload: JSON.stringify(payloadOf(number, keys)),
+    }
+    pipeline.xadd('orders', '*', ...Object.entries(fields).flat())
+  }
+  await pipeline.exec()
+  redis.disconnect()
+}

@@ -1,0 +1,71 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import pg from 'pg'
+import { serverCpuSeconds } from '../peers/server-cost.ts'
+import type { Measured, Turn } from './orders.ts'
+
+const sample = JSON.stringify(
+  Array.from({ length: 60 }, (_, id) => ({ id, key: `key-${id}`, share: id / 7, tags: ['a', 'b'] })),
+)
+
+/** The first pass warms the caches. */
+function probeMicros(): number {
+  JSON.stringify(JSON.parse(sample))
+  const began = performance.now()
+  JSON.stringify(JSON.parse(sample))
+  return (performance.now() - began) * 1000
+}
+
+export async function measured({ events, postgresPid }: Turn, work: () => Promise<unknown>): Promise<Measured> {
+  const serverBefore = await serverCpuSeconds(postgresPid)
+  const probes = [probeMicros()]
+  const probing = setInterval(() => probes.push(probeMicros()), 20)
+  const [cpu, began] = [process.cpuUsage(), performance.now()]
+  await work().finally(() => clearInterval(probing))
+  const [ms, { user, system }] = [performance.now() - began, process.cpuUsage(cpu)]
+  // The longest ones lost their core to another process.
+  const kept = probes.toSorted((one, other) => one - other).slice(0, Math.ceil(probes.length * 0.9))
+  return {
+    rate: (events * 1000) / ms,
+    node: (user + system) / events,
+    postgres: (((await serverCpuSeconds(postgresPid)) - serverBefore) * 1e6) / events,
+    probe: kept.reduce((sum, each) => sum + each) / kept.length,
+  }
+}
+
+const patienceMs = 90_000
+
+export async function until(what: string, isDone: () => boolean | Promise<boolean>, everyMs = 5): Promise<void> {
+  const deadline = performance.now() + patienceMs
+  while (!(await isDone())) {
+    if (performance.now() > deadline) throw new Error(`Waited ${patienceMs} ms for ${what}.`)
+    await pause(everyMs)
+  }
+}
+
+/** No turn pays for a login. */
+export async function warmPool(url: string, connections: number): Promise<pg.Pool> {
+  const pool = new pg.Pool({ connectionString: url, max: 16, idleTimeoutMillis: 0 }).on('error', () => undefined)
+  for (const client of await Promise.all(Array.from({ length: connections }, () => pool.connect()))) client.release()
+  return pool
+}
+
+export async function inTransaction(pool: pg.Pool, work: (tx: pg.PoolClient) => Promise<unknown>): Promise<void> {
+  const tx = await pool.connect()
+  await tx.query('begin')
+  await work(tx)
+  await tx.query('commit')
+  tx.release()
+}
+
+/** Makes its value at the first turn, and keeps it for the later ones. */
+export function kept<Value>(make: (turn: Turn) => Value): (turn: Turn) => Value {
+  let made: { readonly value: Value } | undefined
+  return (turn) => (made ??= { value: make(turn) }).value
+}
+
+export const keptPool = kept(({ url }) => warmPool(url, 16))
+
+export function brokerOf({ broker }: Turn): NonNullable<Turn['broker']> {
+  if (broker === undefined) throw new TypeError('This task needs a broker.')
+  return broker
+}
