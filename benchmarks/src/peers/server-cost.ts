@@ -26,9 +26,14 @@ const ticksPerSecond = 100
 /** CPU seconds of a server and its processes, including those that ended. Linux only; NaN elsewhere. */
 export async function serverCpuSeconds(pid: number): Promise<number> {
   try {
-    const children = (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).trim().split(' ')
+    const readChildren = async (): Promise<string> =>
+      (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).trim()
+    const listed = await readChildren()
+    const children = listed.split(' ')
     const running = await Promise.all([pid, ...children].map((each) => processCpuSeconds(Number(each)).catch(() => 0)))
-    return running.reduce((sum, each) => sum + each, (await ticksOf(pid)).endedChildren / ticksPerSecond)
+    const all = running.reduce((sum, each) => sum + each, (await ticksOf(pid)).endedChildren / ticksPerSecond)
+    // A process that ended during the reading was counted twice, or not at all.
+    return (await readChildren()) === listed ? all : await serverCpuSeconds(pid)
   } catch {
     return Number.NaN
   }
