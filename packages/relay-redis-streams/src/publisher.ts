@@ -29,8 +29,8 @@ interface Piece {
 }
 
 /**
- * Arguments of one command, if each field counts as one: ElastiCache Serverless refuses more. That is some 300 events, and Redis
- * serves no other client while the script appends them. A large event counts as several, so that a command has 4 MB at most.
+ * Arguments of one command: ElastiCache Serverless refuses more. That is some 300 events, and Redis serves no other
+ * client while the script appends them. A large event counts as several, so that a command has 4 MB at most.
  */
 const mostArguments = 3999
 const bytesOfAnother = 1024

@@ -47,9 +47,8 @@ export interface StreamEntry extends WireEvent {
  *
  * KEYS[1] is the stream. ARGV[1] is the trim strategy ('', MAXLEN or MINID), ARGV[2] its operator, ARGV[3] its
  * threshold: entries, or an age in milliseconds. Then follow, for each batch, the number of its entries, and for each
- * entry its values as a JSON list and, if it has one, its payload. In the list, false is an absent field and true the payload. One
- * argument for each value cost the client a fifth of a relay's CPU time.
- * Returns for each batch the ids appended and, if one was refused, the error text.
+ * entry a mask and the values that are present. The mask has one digit per field (0 means absent), and may end before
+ * the last one. Returns for each batch the ids appended and, if one was refused, the error text.
  */
 export const appendScript: string = `
 local names = {${[...entryFields, ...cloudEventHeaders].map((name) => `'${name}'`).join(', ')}}
@@ -63,7 +62,7 @@ if ARGV[1] ~= '' then
   head[3], head[4], head[5] = ARGV[1], ARGV[2], threshold
 end
 head[#head + 1] = '*'
-local call, runs = {unpack(head)}, {}
+local runs = {}
 local at = 4
 while at <= #ARGV do
   local ids = {}
@@ -71,22 +70,18 @@ while at <= #ARGV do
   local entries = tonumber(ARGV[at])
   at = at + 1
   for _ = 1, entries do
-    local values = cjson.decode(ARGV[at])
+    local mask = ARGV[at]
     at = at + 1
-    local size = #head
-    for i = 1, #values do
-      local value = values[i]
-      if value == true then
-        value = ARGV[at]
+    local call = {unpack(head)}
+    for i = 1, #mask do
+      if string.byte(mask, i) == 49 then
+        call[#call + 1] = names[i]
+        call[#call + 1] = ARGV[at]
         at = at + 1
-      end
-      if value then
-        call[size + 1], call[size + 2] = names[i], value
-        size = size + 2
       end
     end
     if not refusal then
-      local reply = redis.pcall(unpack(call, 1, size))
+      local reply = redis.pcall(unpack(call))
       if type(reply) == 'table' then refusal = reply.err else ids[#ids + 1] = reply end
     end
   end
@@ -109,11 +104,8 @@ export function appendArguments(
     args.push(String(events.length))
     for (const event of events) {
       const values = entryValues(event, envelope)
-      // Redis cannot decode half of a surrogate pair.
-      args.push(
-        JSON.stringify(values.map((value) => (typeof value === 'string' ? value.toWellFormed() : value !== null))),
-      )
-      if (event.payload !== null) args.push(asBuffer(event.payload))
+      args.push(values.map((value) => (value === null ? '0' : '1')).join(''))
+      for (const value of values) if (value !== null) args.push(value)
     }
   }
   return args

@@ -3,7 +3,7 @@ import type { Failure } from '../contract/publisher.ts'
 import { firstAbort, offAbort, onAbort } from '../contract/waits.ts'
 
 /** Events of one key that wait for a transaction. */
-export interface Part {
+export interface KeyPart {
   readonly events: readonly OutboxEvent[]
   /** Only keys of one handler share, so that a slow handler delays no other. */
   readonly handler: string | undefined
@@ -20,8 +20,8 @@ export interface Applied {
 /** `since` is when its events began to wait. It never rejects. */
 export type Apply = (events: readonly OutboxEvent[], signal: AbortSignal, since: number) => Promise<Failure | undefined>
 
-interface Waiting {
-  readonly part: Part
+interface WaitingPart {
+  readonly part: KeyPart
   readonly since: number
   readonly leave: (cause: unknown) => void
   readonly resolve: (applied: Applied) => void
@@ -32,9 +32,9 @@ export class SharedTransactions {
   readonly #mostKeys: number
   readonly #concurrency: () => number
   readonly #apply: Apply
-  readonly #waiting = new Set<Waiting>()
+  readonly #waiting = new Set<WaitingPart>()
   /** The first part of each running transaction. */
-  readonly #running = new Set<Part>()
+  readonly #running = new Set<KeyPart>()
   #isPlanned = false
 
   constructor(mostKeys: number, concurrency: () => number, apply: Apply) {
@@ -43,7 +43,7 @@ export class SharedTransactions {
     this.#apply = apply
   }
 
-  run(part: Part): Promise<Applied> {
+  run(part: KeyPart): Promise<Applied> {
     return new Promise((resolve) => {
       const leave = (reason: unknown): void => {
         this.#waiting.delete(waiting)
@@ -74,7 +74,7 @@ export class SharedTransactions {
     })
   }
 
-  async #start(first: Waiting, keys: number): Promise<void> {
+  async #start(first: WaitingPart, keys: number): Promise<void> {
     const taken = [first]
     for (const other of first.part.isAlone ? [] : this.#waiting) {
       if (taken.length === keys) break

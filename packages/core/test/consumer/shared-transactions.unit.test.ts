@@ -1,10 +1,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { type Part, SharedTransactions } from '../../src/consumer/shared-transactions.ts'
+import { type KeyPart, SharedTransactions } from '../../src/consumer/shared-transactions.ts'
 import type { OutboxEvent } from '../../src/contract/event.ts'
 
 /** One connection, and transactions that never end. */
-function hanging(): { run: (key: string, part?: Partial<Part>) => Promise<unknown>; began: string[] } {
+function hanging(): { run: (key: string, part?: Partial<KeyPart>) => Promise<unknown>; began: string[] } {
   const began: string[] = []
   const shared = new SharedTransactions(
     10,
@@ -18,7 +18,7 @@ function hanging(): { run: (key: string, part?: Partial<Part>) => Promise<unknow
   return { began, run: (key, part) => shared.run({ ...usual, events: [{ key } as OutboxEvent], ...part }) }
 }
 
-it.each<[string, Partial<Part>, string[]]>([
+it.each<[string, Partial<KeyPart>, string[]]>([
   ['of the same handler shares the transaction', {}, ['abc']],
   ['that must run alone waits for the connection', { isAlone: true }, ['ac']],
   ['of another handler neither shares it nor waits', { handler: 'refunds' }, ['ac', 'b']],

@@ -12,10 +12,10 @@ describe('firstAbort', () => {
     expect(firstAbort([new AbortController().signal, first.signal]).signal.reason).toEqual(new Error('first'))
   })
 
-  it('leaves no listener on its signals', () => {
+  it('shares one listener with other waits, and leaves none on its signals', () => {
     const { signal } = new AbortController()
     const several = [1, 2, 3].map(() => firstAbort([signal]))
-    expect(getEventListeners(signal, 'abort')).toHaveLength(3)
+    expect(getEventListeners(signal, 'abort')).toHaveLength(1)
     for (const each of several) each.release()
     expect(getEventListeners(signal, 'abort')).toEqual([])
   })
