@@ -14,7 +14,7 @@ import type { Verdict } from './answers.ts'
 import { isTimeout, recordProblem, saysNoTopic, topicFailure, verdictOfTries } from './failure.ts'
 import { findingsOf, movedKeys, readTopic } from './findings.ts'
 import type { Settings } from './options.ts'
-import { partitionOf, recordBytes, recordOf } from './record.ts'
+import { type KafkaMessage, messageBytes, partitionOf, recordBytes, recordOf } from './record.ts'
 import { type Cluster, createSessions } from './sessions.ts'
 import { createTopics } from './topics.ts'
 
@@ -28,7 +28,7 @@ const retryAfterMs = 1000
 
 /** Events of one call for one partition. */
 interface Piece {
-  readonly events: readonly OutboxEvent[]
+  readonly messages: readonly KafkaMessage[]
   readonly bytes: number
   readonly signal: AbortSignal
 }
@@ -56,9 +56,10 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
 
   function validate(event: OutboxEvent): Rejection | undefined {
     // Before the size, because a refused event may not have one.
-    const refusal = envelope.refusalOf(event)
-    if (refusal !== undefined) return refusal
-    const bytes = recordBytes(event, envelope)
+    return envelope.refusalOf(event) ?? tooLarge(recordBytes(event, envelope))
+  }
+
+  function tooLarge(bytes: number): Rejection | undefined {
     if (bytes <= settings.maxEventBytes) return undefined
     return { reason: `The record has ${bytes} bytes, maxEventBytes is ${settings.maxEventBytes}` }
   }
@@ -93,11 +94,11 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     return [...first, ...(await sendPieces(topic, partition, pieces.slice(middle)))]
   }
 
-  async function sendHalves(topic: string, partition: number, { events, ...rest }: Piece): Promise<RunResult> {
-    const middle = Math.ceil(events.length / 2)
+  async function sendHalves(topic: string, partition: number, { messages, ...rest }: Piece): Promise<RunResult> {
+    const middle = Math.ceil(messages.length / 2)
     const receipts: Receipt[] = []
-    for (const half of [events.slice(0, middle), events.slice(middle)]) {
-      const [result] = await sendPieces(topic, partition, [{ ...rest, events: half }])
+    for (const half of [messages.slice(0, middle), messages.slice(middle)]) {
+      const [result] = await sendPieces(topic, partition, [{ ...rest, messages: half }])
       receipts.push(...(result?.receipts ?? []))
       if (result?.failure !== undefined) return stopped(receipts, result.failure)
     }
@@ -113,7 +114,7 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     pieces: readonly Piece[],
   ): Promise<RunResult[] | 'refused'> {
     const failAll = (failure: Failure): RunResult[] => pieces.map(() => stopped([], failure))
-    const events = pieces.flatMap((piece) => piece.events)
+    const messages = pieces.flatMap((piece) => piece.messages)
     const deadline = firstAbort(pieces.map((piece) => piece.signal))
     const session = await sessions.usable(deadline.signal)
     if (session === undefined) return failAll({ kind: 'unavailable', cause: sessions.problem })
@@ -122,12 +123,11 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     const tries: unknown[] = []
     session.inFlight += 1
     try {
-      const messages = events.map((event) => recordOf(event, partition, envelope))
       const offset = await session.send({ topic, partition, messages }, tries, deadline.signal)
       return acknowledged(topic, partition, pieces, offset)
     } catch (error) {
       const verdict = verdictOfTries(tries)
-      if (verdict === 'record' && events.length > 1) return 'refused'
+      if (verdict === 'record' && messages.length > 1) return 'refused'
       // A batch in flight must not be written later. Between two attempts none is in flight.
       if (error === deadline.signal.reason) sessions.retire(session, error, 'immediately')
       // Both clients give their next batch the sequence number of this one. If an earlier attempt of this one was written
@@ -136,7 +136,7 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
       const timedOut = verdict === 'unknown' && tries.some(isTimeout)
       if (timedOut) unanswered.add(topic)
       else unanswered.delete(topic)
-      const failure = await failureOf(tries.at(-1) ?? error, verdict, topic, events, deadline.signal)
+      const failure = await failureOf(tries.at(-1) ?? error, verdict, topic, messages, deadline.signal)
       return failAll(timedOut ? { ...failure, timedOut } : failure)
     } finally {
       deadline.release()
@@ -148,11 +148,11 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
     error: unknown,
     verdict: Verdict,
     topic: string,
-    [event]: readonly OutboxEvent[],
+    [message]: readonly KafkaMessage[],
     signal: AbortSignal,
   ): Promise<Failure> {
     if (verdict === 'record') {
-      const { reason } = recordProblem(error, topic, event === undefined ? 0 : recordBytes(event, envelope))
+      const { reason } = recordProblem(error, topic, message === undefined ? 0 : messageBytes(message))
       return { kind: 'permanent', destination: topic, cause: new Error(reason, { cause: error }) }
     }
     topics.doubt(topic)
@@ -168,32 +168,34 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
   function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
     return publishInOrder(run, async (next, rest) => {
       const topic = settings.topic(next)
-      const rejection = validate(next)
-      if (rejection !== undefined) return { kind: 'permanent', destination: topic, cause: new Error(rejection.reason) }
+      const refused = ({ reason }: Rejection): Failure => ({
+        kind: 'permanent',
+        destination: topic,
+        cause: new Error(reason),
+      })
+      const refusal = envelope.refusalOf(next)
+      if (refusal !== undefined) return refused(refusal)
+      const first = recordOf(next, 0, envelope)
+      const bytes = messageBytes(first)
+      const excess = tooLarge(bytes)
+      if (excess !== undefined) return refused(excess)
       const partitions = await topics.partitionsOf(topic, signal)
       if (typeof partitions !== 'number') return partitions
       const partition = partitionOf(next, partitions)
-      const result = await laneOf(topic, partition)(pieceOf(rest, { topic, partition, partitions, signal }), signal)
+      const piece = { messages: [{ ...first, partition }], bytes, signal }
+      // The next events join it while they go to the same partition, are valid and fit one batch.
+      for (const event of rest.slice(1)) {
+        const isHere = settings.topic(event) === topic && partitionOf(event, partitions) === partition
+        if (!isHere || envelope.refusalOf(event) !== undefined) break
+        const message = recordOf(event, partition, envelope)
+        const size = messageBytes(message)
+        if (size > settings.maxEventBytes || piece.bytes + size > settings.maxBatchBytes) break
+        piece.bytes += size
+        piece.messages.push(message)
+      }
+      const result = await laneOf(topic, partition)(piece, signal)
       return result ?? { kind: 'unavailable', destination: topic, cause: signal.reason }
     })
-  }
-
-  /** The first events that go to the same partition, are valid and fit one batch. */
-  function pieceOf(
-    events: readonly OutboxEvent[],
-    target: { topic: string; partition: number; partitions: number; signal: AbortSignal },
-  ): Piece {
-    let bytes = 0
-    let count = 0
-    for (const event of events) {
-      const here = settings.topic(event) === target.topic && partitionOf(event, target.partitions) === target.partition
-      if (!here || envelope.refusalOf(event) !== undefined) break
-      const size = recordBytes(event, envelope)
-      if (size > settings.maxEventBytes || (count > 0 && bytes + size > settings.maxBatchBytes)) break
-      bytes += size
-      count += 1
-    }
-    return { events: events.slice(0, count), bytes, signal: target.signal }
   }
 
   async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
@@ -244,8 +246,8 @@ export function createPublisher(settings: Settings, cluster: Cluster): Publisher
 
 function acknowledged(topic: string, partition: number, pieces: readonly Piece[], offset: bigint): RunResult[] {
   let next = offset
-  return pieces.map(({ events }) => {
-    const receipts = events.map(() => ({ destination: topic, position: `${partition}:${next++}` }))
+  return pieces.map(({ messages }) => {
+    const receipts = messages.map(() => ({ destination: topic, position: `${partition}:${next++}` }))
     return { acknowledged: receipts.length, receipts }
   })
 }

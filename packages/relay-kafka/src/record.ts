@@ -32,12 +32,18 @@ export function recordOf(event: OutboxEvent, partition: number, { headersOf }: E
 }
 
 /** Estimated bytes of an event in a record batch, before compression. Never too low. */
-export function recordBytes(event: OutboxEvent, { headersOf }: Envelope = envelopeFor()): number {
-  let bytes = recordOverhead + (event.payload?.byteLength ?? 0)
-  if (event.key !== null) bytes += Buffer.byteLength(event.key)
-  for (const [name, value] of Object.entries(headersOf(event)))
-    bytes += headerOverhead + Buffer.byteLength(name) + Buffer.byteLength(value)
-  return bytes
+export function recordBytes(event: OutboxEvent, envelope: Envelope = envelopeFor()): number {
+  return messageBytes(recordOf(event, 0, envelope))
+}
+
+export function messageBytes({ key, value, headers }: KafkaMessage): number {
+  // One text, because each call of byteLength costs more than its characters.
+  let [texts, bytes] = [key ?? '', recordOverhead + (value?.length ?? 0)]
+  for (const name of Object.keys(headers)) {
+    texts += name + (headers[name] ?? '')
+    bytes += headerOverhead
+  }
+  return bytes + Buffer.byteLength(texts)
 }
 
 /**

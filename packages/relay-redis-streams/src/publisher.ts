@@ -177,7 +177,9 @@ export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
       const rejection = validate(next)
       if (rejection !== undefined) return { kind: 'permanent', destination: stream, cause: new Error(rejection.reason) }
       const first = rest.slice(0, mostEvents)
-      const end = first.findIndex((event) => destination(event) !== stream || validate(event) !== undefined)
+      const end = first.findIndex(
+        (event, index) => index > 0 && (destination(event) !== stream || validate(event) !== undefined),
+      )
       const events = end === -1 ? first : first.slice(0, end)
       const result = signal.aborted ? undefined : await laneOf(stream)({ events, signal }, signal)
       return result ?? { kind: 'unavailable', destination: stream, cause: signal.reason }

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { crc32 } from 'node:zlib'
 import { type OutboxEvent, type WireEvent, wireNames } from '@inorder/core'
 import { cloudEventHeaders, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
@@ -62,7 +63,7 @@ if ARGV[1] ~= '' then
   head[3], head[4], head[5] = ARGV[1], ARGV[2], threshold
 end
 head[#head + 1] = '*'
-local runs = {}
+local call, runs = {unpack(head)}, {}
 local at = 4
 while at <= #ARGV do
   local ids = {}
@@ -72,16 +73,16 @@ while at <= #ARGV do
   for _ = 1, entries do
     local mask = ARGV[at]
     at = at + 1
-    local call = {unpack(head)}
+    local size = #head
     for i = 1, #mask do
       if string.byte(mask, i) == 49 then
-        call[#call + 1] = names[i]
-        call[#call + 1] = ARGV[at]
+        call[size + 1], call[size + 2] = names[i], ARGV[at]
+        size = size + 2
         at = at + 1
       end
     end
     if not refusal then
-      local reply = redis.pcall(unpack(call))
+      local reply = redis.pcall(unpack(call, 1, size))
       if type(reply) == 'table' then refusal = reply.err else ids[#ids + 1] = reply end
     end
   end
@@ -104,11 +105,19 @@ export function appendArguments(
     args.push(String(events.length))
     for (const event of events) {
       const values = entryValues(event, envelope)
-      args.push(values.map((value) => (value === null ? '0' : '1')).join(''))
-      for (const value of values) if (value !== null) args.push(value)
+      args.push(values.reduce<string>((mask, value) => mask + (value === null ? '0' : '1'), ''))
+      for (const value of values) if (value !== null) args.push(typeof value === 'string' ? value : asArgument(value))
     }
   }
   return args
+}
+
+/** Above this size, decoding and encoding a payload costs more than it saves. */
+const mostTextBytes = 4096
+
+/** ioredis writes a command much faster if it has no Buffer. Valid UTF-8 is encoded to the same bytes again. */
+function asArgument(payload: Buffer): string | Buffer {
+  return payload.length <= mostTextBytes && isUtf8(payload) ? payload.toString() : payload
 }
 
 /**

@@ -15,6 +15,18 @@ test('a payload is not copied', () => {
   expect(payload).toEqual(Buffer.of(7, 0, 0, 0, 0, 0, 0, 0))
 })
 
+test.each([
+  ['text with a byte order mark and a zero', 'efbbbf7b00c3a4f09f9880', 'string'],
+  ['no bytes', '', 'string'],
+  ['half of a surrogate pair', 'eda080', 'object'],
+  ['a zero in two bytes', 'c080', 'object'],
+  ['a character that is cut off', '61e282', 'object'],
+  ['a long text', '61'.repeat(4097), 'object'],
+])('the script gets the bytes of a payload: %s', (_, hex, type) => {
+  const given = appendArguments([[event({ payload: Buffer.from(hex, 'hex') })]], undefined).at(-1) ?? 'absent'
+  expect([Buffer.from(given).toString('hex'), typeof given]).toEqual([hex, type])
+})
+
 test('an entry read back is the event', () => {
   const events = [
     event({ headers: { __proto__: 'x', traceparent: '00-1-2-01', Ä: 'ö' }, attempt: 3, requeues: 1 }),

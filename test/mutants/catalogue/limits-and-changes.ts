@@ -25,7 +25,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     breaks: 'After a failover an event gets the payload of the event that has its row id now.',
     file: core('relay/publish/next-call.ts'),
     text: 'payloads.get(row.eventId)',
-    becomes: 'payloads.get(row.eventId) ?? (await context.load([row.id]))?.values().next().value',
+    becomes: 'payloads.get(row.eventId) ?? payloads.values().next().value',
     test,
   },
   {

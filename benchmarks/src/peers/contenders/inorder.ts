@@ -1,4 +1,5 @@
 import { createOutbox, fromPg, type OutboxEvent, type Publisher } from '@inorder/core'
+import { publishMany } from '@inorder/core/adapter'
 import pg from 'pg'
 import { fill, fillBlocked } from '../../fill.ts'
 import { openOutbox } from '../../server.ts'
@@ -12,7 +13,7 @@ export const topic = 'orders'
 /** Uses its defaults, except for the number of events in flight. */
 export const inorder: Contender = {
   name: 'inorder',
-  settings: 'its defaults',
+  settings: 'its defaults; the publisher has `many`, like the adapters of all brokers',
   differs: 'keeps published events',
   blocks: true,
   async prepare(url) {
@@ -57,6 +58,11 @@ export const inorder: Contender = {
 }
 
 export function sinkPublisher(sink: Sink): Publisher {
+  const publish: Publisher['publish'] = async (run) => {
+    const acknowledged = await sink.deliver(run.map(workIn))
+    if (acknowledged === run.length) return { acknowledged }
+    return { acknowledged, failure: { kind: 'rejected', cause: new Error('refused') } }
+  }
   return {
     name: 'sink',
     capabilities: {
@@ -71,11 +77,8 @@ export function sinkPublisher(sink: Sink): Publisher {
     },
     connect: () => Promise.resolve(),
     destination: (event: OutboxEvent) => event.topic,
-    async publish(run) {
-      const acknowledged = await sink.deliver(run.map(workIn))
-      if (acknowledged === run.length) return { acknowledged }
-      return { acknowledged, failure: { kind: 'rejected', cause: new Error('refused') } }
-    },
+    publish,
+    many: publishMany(publish),
     check: () => Promise.resolve({ ok: true, findings: [] }),
     close: () => Promise.resolve(),
   }

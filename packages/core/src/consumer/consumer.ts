@@ -38,6 +38,7 @@ import { createInboxWriter, type Written } from './inbox-writer.ts'
 import { createNotices, observerOf } from './observer.ts'
 import { OtherReplicas } from './other-replicas.ts'
 import { createReceiving, type ReceiverHealth, type Receiving } from './receiving.ts'
+import { batchTimeoutMs } from './shared-transactions.ts'
 import { consumerChannel, type ReceiverSignal } from './signals.ts'
 
 /** One replica of a consumer. */
@@ -322,7 +323,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
 function relayOptionsOf(settings: ConsumerSettings): Omit<RelayOptions, 'publisher'> {
   return {
     ...Object.fromEntries([...relayOptionNames, 'onSignal' as const].map((name) => [name, settings[name]])),
-    publishTimeoutMs: settings.handlerTimeoutMs,
+    publishTimeoutMs: batchTimeoutMs(settings),
     batchSize: settings.eventsPerTransaction,
     maxInFlight: settings.concurrency * settings.keysPerTransaction,
     maxInFlightPerDestination: settings.concurrency * settings.keysPerTransaction,

@@ -54,16 +54,15 @@ export interface EffectsParts {
  */
 export function effectsPublisher(settings: ConsumerSettings, names: Names, replica: EffectsParts): Publisher {
   const { name: consumer, client, db, events: registry, otherwise, handlerTimeoutMs: timeoutMs } = settings
-  const { own, others, isDatabaseAnswering } = replica
+  const { own, others, isDatabaseAnswering, concurrency } = replica
   const handlers = new Map(Object.entries(settings.handlers))
   const claimOf = claimStatement(names, timeoutMs + serverLaterMs)
   const claimForOtherwise = claimStatement(names, timeoutMs + serverLaterMs, 'otherwise')
   const traced = tracing(settings)
   /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
   const alone = new Set<string>()
-  const { keysPerTransaction } = settings
-  const shared =
-    keysPerTransaction > 1 ? new SharedTransactions(keysPerTransaction, replica.concurrency, apply) : undefined
+  const { keysPerTransaction: mostKeys } = settings
+  const shared = mostKeys > 1 ? new SharedTransactions({ mostKeys, timeoutMs, concurrency, apply }) : undefined
   const nameOf = (event: OutboxEvent): string | undefined => handlerIn(own, event)
 
   function namedHandler(event: OutboxEvent): typeof otherwise {
@@ -83,11 +82,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     }
   }
 
-  async function apply(
-    events: readonly OutboxEvent[],
-    signal: AbortSignal,
-    since?: number,
-  ): Promise<Failure | undefined> {
+  async function apply(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
     const calls: ((tx: unknown) => unknown)[] = []
     for (const event of events) {
       const named = namedHandler(event)
@@ -108,7 +103,6 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
       claim: (events.every((event) => nameOf(event) === undefined) ? claimForOtherwise : claimOf)(events),
       handlers: calls,
       timeoutMs,
-      since,
       signal,
       isDatabaseAnswering,
       endStuck: (claimed) => void endStuck(claimed),

@@ -18,8 +18,6 @@ export interface HandlerTransaction {
   /** One for each event of the claim. */
   readonly handlers: readonly ((tx: unknown) => unknown)[]
   readonly timeoutMs: number
-  /** When its events began to wait for a connection, if that was earlier. */
-  readonly since: number | undefined
   readonly signal: AbortSignal
   readonly isDatabaseAnswering: () => boolean
   /** Ends the transaction from another session. It gets the first row of the claim. */
@@ -54,7 +52,7 @@ const idleTooLong = '25P03'
  */
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
   const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
-  const began = transaction.since ?? performance.now()
+  const began = performance.now()
   let waitedMs = 0
   let step: HandlerStep = 'claiming'
   let guard: HandlerGuard | undefined

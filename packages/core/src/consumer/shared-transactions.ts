@@ -1,6 +1,7 @@
 import type { OutboxEvent } from '../contract/event.ts'
 import type { Failure } from '../contract/publisher.ts'
 import { firstAbort, offAbort, onAbort } from '../contract/waits.ts'
+import { DeadlineError } from '../relay/index.ts'
 
 /** Events of one key that wait for a transaction. */
 export interface KeyPart {
@@ -17,40 +18,56 @@ export interface Applied {
   readonly events: number
 }
 
-/** `since` is when its events began to wait. It never rejects. */
-export type Apply = (events: readonly OutboxEvent[], signal: AbortSignal, since: number) => Promise<Failure | undefined>
+/** It never rejects. */
+export type Apply = (events: readonly OutboxEvent[], signal: AbortSignal) => Promise<Failure | undefined>
+
+export interface SharingOptions {
+  readonly mostKeys: number
+  readonly timeoutMs: number
+  readonly concurrency: () => number
+  readonly apply: Apply
+}
+
+/** How long the relay gives a batch, in ms: with shared transactions it may wait one timeout, and then run for another. */
+export function batchTimeoutMs(given: {
+  readonly keysPerTransaction: number
+  readonly handlerTimeoutMs: number
+}): number {
+  return given.handlerTimeoutMs * (given.keysPerTransaction > 1 ? 2 : 1)
+}
 
 interface WaitingPart {
   readonly part: KeyPart
   readonly since: number
-  readonly leave: (cause: unknown) => void
+  readonly leave: (cause?: unknown) => void
   readonly resolve: (applied: Applied) => void
 }
 
-/** Spreads the keys that are ready over the idle connections. So keys share a transaction only when there are too few of those. */
+/**
+ * Spreads the keys that are ready over the idle connections. So keys share a transaction only when there are too few of those.
+ *
+ * Each transaction gets the whole timeout, however long its keys have waited. With only the rest of it, slow handlers would never
+ * finish. A key that has waited longer than the timeout goes back to the relay.
+ */
 export class SharedTransactions {
-  readonly #mostKeys: number
-  readonly #concurrency: () => number
-  readonly #apply: Apply
+  readonly #options: SharingOptions
   readonly #waiting = new Set<WaitingPart>()
   /** The first part of each running transaction. */
   readonly #running = new Set<KeyPart>()
   #isPlanned = false
 
-  constructor(mostKeys: number, concurrency: () => number, apply: Apply) {
-    this.#mostKeys = mostKeys
-    this.#concurrency = concurrency
-    this.#apply = apply
+  constructor(options: SharingOptions) {
+    this.#options = options
   }
 
   run(part: KeyPart): Promise<Applied> {
     return new Promise((resolve) => {
-      const leave = (reason: unknown): void => {
-        this.#waiting.delete(waiting)
+      const leave = (reason?: unknown): void => {
+        this.#remove(waiting)
         const cause = new Error('No connection was free for the handler in time. Lower keysPerTransaction', {
           cause: reason,
         })
-        resolve({ failure: { kind: 'transient', cause }, events: 1 })
+        resolve({ failure: { kind: 'transient', retryAfterMs: 0, cause }, events: 1 })
       }
       const waiting = { part, since: performance.now(), leave, resolve }
       this.#waiting.add(waiting)
@@ -64,12 +81,15 @@ export class SharedTransactions {
     if (this.#isPlanned) return
     this.#isPlanned = true
     setImmediate(() => {
+      const { mostKeys, timeoutMs, concurrency } = this.#options
       this.#isPlanned = false
+      const tooEarly = performance.now() - timeoutMs
+      for (const { since, leave } of this.#waiting) if (since < tooEarly) leave()
       for (const first of this.#waiting) {
-        const idle = this.#concurrency() - this.#running.size
+        const idle = concurrency() - this.#running.size
         // While slow handlers have all connections, each other one may still run once.
         if (idle > 0 || ![...this.#running].some(({ handler }) => handler === first.part.handler))
-          void this.#start(first, Math.min(this.#mostKeys, Math.ceil(this.#waiting.size / Math.max(1, idle))))
+          void this.#start(first, Math.min(mostKeys, Math.ceil(this.#waiting.size / Math.max(1, idle))))
       }
     })
   }
@@ -80,17 +100,23 @@ export class SharedTransactions {
       if (taken.length === keys) break
       if (other !== first && !other.part.isAlone && other.part.handler === first.part.handler) taken.push(other)
     }
-    for (const each of taken) {
-      this.#waiting.delete(each)
-      offAbort(each.part.signal, each.leave)
-    }
+    for (const each of taken) this.#remove(each)
+    const { timeoutMs, apply } = this.#options
     const events = taken.flatMap(({ part }) => part.events)
-    const deadline = firstAbort(taken.map(({ part }) => part.signal))
+    const late = new AbortController()
+    const timer = setTimeout(() => late.abort(new DeadlineError(`no answer within ${String(timeoutMs)} ms`)), timeoutMs)
+    const deadline = firstAbort([late.signal, ...taken.map(({ part }) => part.signal)])
     this.#running.add(first.part)
-    const failure = await this.#apply(events, deadline.signal, first.since)
+    const failure = await apply(events, deadline.signal)
     this.#running.delete(first.part)
+    clearTimeout(timer)
     deadline.release()
     for (const { resolve } of taken) resolve({ failure, events: events.length })
     this.#startSoon()
+  }
+
+  #remove(waiting: WaitingPart): void {
+    this.#waiting.delete(waiting)
+    offAbort(waiting.part.signal, waiting.leave)
   }
 }

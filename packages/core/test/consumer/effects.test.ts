@@ -302,6 +302,27 @@ describe('keys that share a transaction', () => {
     expect(await fixture.rows()).toMatchObject({ c1: { status: 'held' }, c2: { status: 'pending', attempts: 0 } })
     expect(consumer.counts().failedAttempts).toBe(1)
   })
+
+  it('get the whole timeout alone after they were too slow together', async () => {
+    await using fixture = await consumerFixture()
+    let calls = 0
+    const consumer = await fixture.started({
+      handlers: {
+        async orders(event, context) {
+          calls += 1
+          // Two of these do not fit into the timeout.
+          await context.tx.query('select pg_sleep(1.05)')
+          return effect(event, context)
+        },
+      },
+      concurrency: 1,
+      keysPerTransaction: 10,
+      handlerTimeoutMs: 2000,
+    })
+    await consumer.store(['a1', 'b1', 'c1'].map((label) => message(label)))
+    await fixture.when(() => consumer.counts().handled === 3)
+    expect([calls, consumer.counts().failedAttempts]).toEqual([2 + 3, 0])
+  })
 })
 
 describe('the claim of an event', () => {

@@ -6,14 +6,15 @@ import type { OutboxEvent } from '../../src/contract/event.ts'
 /** One connection, and transactions that never end. */
 function hanging(): { run: (key: string, part?: Partial<KeyPart>) => Promise<unknown>; began: string[] } {
   const began: string[] = []
-  const shared = new SharedTransactions(
-    10,
-    () => 1,
-    (events) => {
+  const shared = new SharedTransactions({
+    mostKeys: 10,
+    timeoutMs: 1000,
+    concurrency: () => 1,
+    apply(events) {
       began.push(events.map(({ key }) => key).join(''))
       return new Promise(() => undefined)
     },
-  )
+  })
   const usual = { handler: 'orders', isAlone: false, signal: new AbortController().signal }
   return { began, run: (key, part) => shared.run({ ...usual, events: [{ key } as OutboxEvent], ...part }) }
 }

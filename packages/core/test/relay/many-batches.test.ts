@@ -54,6 +54,20 @@ it.each<[string, (inner: Publisher, publish: Publisher['publish']) => Publisher]
   expect(wrapped.sort()).toEqual(keys)
 })
 
+it.each<[string, unknown]>([
+  ['is a function', () => undefined],
+  ['lacks replaces', { publish: () => undefined }],
+  ['is null', null],
+])('a many that %s is reported, and publish gets every batch', async (_, many) => {
+  await using fixture = await outboxFixture()
+  await fixture.enqueue(...events)
+  const publisher = { ...withMany(() => undefined), many: many as PublishMany }
+  await fixture.relay({ publisher }).drain()
+  expect(publisher.alone.sort()).toEqual(keys)
+  const notices = fixture.signals.flatMap((signal) => (signal.kind === 'notice' ? [signal.what] : []))
+  expect(notices).toContainEqual(expect.stringContaining('{ replaces, publish }'))
+})
+
 it.each<[string, (answerSecond: (result: never) => void) => unknown]>([
   ['throws', () => String(throwingObject())],
   ['rejects', () => Promise.reject(new Error('a bug'))],

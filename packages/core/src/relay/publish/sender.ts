@@ -53,17 +53,19 @@ export class Sender {
   readonly #options: SenderOptions
   readonly #deadlines: Deadlines
   readonly #timeouts: Timeouts
+  readonly #many: PublishMany | undefined
 
   constructor(options: SenderOptions) {
     this.#options = options
     this.#deadlines = createDeadlines({ ms: options.publishTimeoutMs, graceMs: options.publishGraceMs })
     this.#timeouts = createTimeouts(options.publisher, this.#deadlines)
+    this.#many = usableMany(options)
   }
 
   /** Each batch gets one outcome. Errors become outcomes too. */
   publish(batches: readonly Batch[], onOutcome: OnOutcome): void {
     const { publisher } = this.#options
-    const { many } = publisher
+    const many = this.#many
     const together: Together[] = []
     const takesMany = many?.replaces === publisher.publish && batches.length > 1
     const now = performance.now()
@@ -231,7 +233,10 @@ export class Sender {
     let rest: Outcome
     try {
       if ((await this.#deadlines.run(work)) !== undefined) return
-      const cause = new Error(`no answer from ${publisher.name} within ${String(publishTimeoutMs + publishGraceMs)} ms`)
+      const which =
+        open.length > 1 ? ` for ${String(left)} of the ${String(open.length)} batches of a call of many` : ''
+      const ms = String(publishTimeoutMs + publishGraceMs)
+      const cause = new Error(`no answer from ${publisher.name} within ${ms} ms${which}`)
       void link.replace(cause, generation)
       rest = { acknowledged: 0, failure: { kind: 'unknown', cause } }
     } catch (error) {
@@ -239,6 +244,15 @@ export class Sender {
     }
     for (const [index, length] of open.entries()) if (length !== undefined) end(index, rest)
   }
+}
+
+/** Another form is not refused, because a publisher may have had a member of this name for its own use. */
+function usableMany({ publisher: { name, many }, emit }: SenderOptions): PublishMany | undefined {
+  const { replaces, publish } = Object(many) as Partial<PublishMany>
+  if (many === undefined || (typeof replaces === 'function' && typeof publish === 'function')) return many
+  const what = `The member many of ${name} is not used, because it is not { replaces, publish }.`
+  emit({ kind: 'notice', what, fix: 'Make it with publishMany of @inorder/core/adapter.' })
+  return undefined
 }
 
 function withTimeout(outcome: Outcome, signal: AbortSignal | undefined): Outcome {

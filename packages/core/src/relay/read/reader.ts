@@ -158,7 +158,7 @@ export class Reader {
     if (isSame) return true
     this.#options.scheduler.keys.changed([], performance.now())
     this.#groups.clear()
-    this.#sweeps.lookedBack(undefined, 0, 0)
+    this.#sweeps.forgetDueTimes()
     this.#survey = this.#ordinary = this.#look = undefined
     this.#lastId = { isEstimate: false, id: null }
     return false

@@ -72,9 +72,14 @@ export class SweepPlan {
     if (this.#due === undefined) this.lookedBack(swept, sentAt, now)
   }
 
+  /** Polls look back without a limit again. */
+  forgetDueTimes(): void {
+    this.#due = undefined
+  }
+
   /** Without an answer, polls look back themselves: they must miss no event, and they report what fails. */
   lookedBack(swept: Pick<Swept, 'passed' | 'nextDueMs'> | undefined, sentAt: number, now: number): void {
-    this.#due = undefined
+    this.forgetDueTimes()
     if (swept === undefined || swept.passed.due <= this.#limits.deadDue) return
     const lookAt = now + this.#waitAfter(swept.passed.due, mostIntervals.look)
     this.#due = { from: dueFrom(swept.nextDueMs, sentAt), lookAt }

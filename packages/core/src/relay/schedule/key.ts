@@ -78,13 +78,9 @@ export function reasonOf({ turn, source }: Key): Reason | undefined {
   return source.pausedTopic === undefined ? 'blocked' : `paused ${source.pausedTopic}`
 }
 
-let lastRoute = { destination: '', topic: '', reason: 'destination 0 ' as Reason }
-
-/** Unique for each line. Most keys in a row have the same one, and a map finds a text that it has seen much faster than a new one. */
+/** Unique for each line. */
 export function reasonOfRoute({ destination, topic = '' }: Route): Reason {
-  if (destination !== lastRoute.destination || topic !== lastRoute.topic)
-    lastRoute = { destination, topic, reason: `destination ${String(topic.length)} ${topic}${destination}` }
-  return lastRoute.reason
+  return `destination ${String(topic.length)} ${topic}${destination}`
 }
 
 export function delayOf({ source }: Key): Delayed | undefined {
