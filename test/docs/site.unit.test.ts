@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { chartFolder, drawCharts } from '../../docs/.vitepress/charts.ts'
 import { anchorFaults } from '../../docs/.vitepress/check-anchors.ts'
 import { headingAnchor } from '../../docs/.vitepress/heading-anchor.ts'
@@ -10,6 +10,11 @@ import { writeLlmsText } from '../../docs/.vitepress/llms-text.ts'
 import { titleOf } from '../../docs/.vitepress/page-text.ts'
 import { repositoryLinks } from '../../docs/.vitepress/repository-links.ts'
 import { sidebar } from '../../docs/.vitepress/sidebar.ts'
+
+// Loading vega-lite gives every Set a toJSON, and later test files run in this process.
+afterAll(() => {
+  Reflect.deleteProperty(Set.prototype, 'toJSON')
+})
 
 const docs = fileURLToPath(new URL('../../docs/', import.meta.url))
 
