@@ -1,6 +1,6 @@
 import type { OutboxEvent } from '../contract/event.ts'
 import type { Failure } from '../contract/publisher.ts'
-import { firstAbort, offAbort, onAbort } from '../contract/waits.ts'
+import { firstAbort, offAbort, onAbort, within } from '../contract/waits.ts'
 import { DeadlineError } from '../relay/index.ts'
 
 /** Events of one key that wait for a transaction. */
@@ -104,12 +104,12 @@ export class SharedTransactions {
     const { timeoutMs, apply } = this.#options
     const events = taken.flatMap(({ part }) => part.events)
     const late = new AbortController()
-    const timer = setTimeout(() => late.abort(new DeadlineError(`no answer within ${String(timeoutMs)} ms`)), timeoutMs)
     const deadline = firstAbort([late.signal, ...taken.map(({ part }) => part.signal)])
     this.#running.add(first.part)
-    const failure = await apply(events, deadline.signal)
+    const applied = apply(events, deadline.signal)
+    if (!(await within(applied, timeoutMs))) late.abort(new DeadlineError(`no answer within ${String(timeoutMs)} ms`))
+    const failure = await applied
     this.#running.delete(first.part)
-    clearTimeout(timer)
     deadline.release()
     for (const { resolve } of taken) resolve({ failure, events: events.length })
     this.#startSoon()
