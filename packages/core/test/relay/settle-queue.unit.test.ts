@@ -2,12 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { type Queued, SettleQueue } from '../../src/relay/settle/settle-queue.ts'
 
 const entry = { id: '1', eventId: 'e', attempts: 0, requeues: 0 }
-const acknowledged = (events: number, slot = 0): Queued => ({
-  slot,
+const acknowledged = (events: number): Queued => ({
   entries: Array.from({ length: events }, () => entry),
 })
 const rejected: Queued = {
-  slot: 0,
   entries: [{ ...entry, failure: { outcome: 'rejected', error: 'no', retryInMs: 1 } }],
 }
 
@@ -53,7 +51,7 @@ describe('one statement', () => {
     const queue = new SettleQueue<Queued>(200, () => false)
     for (const item of items) queue.add(item)
     const statements = []
-    while (queue.length > 0) statements.push(...queue.take(0))
+    while (queue.length > 0) statements.push(queue.take(0))
     return statements
   }
 
@@ -62,8 +60,8 @@ describe('one statement', () => {
     expect(statementsOf([first, rejected, second])).toEqual([[first, second], [rejected]])
   })
 
-  it('has all events of a slot when many are divided', () => {
-    const statements = statementsOf([0, 1, 0, 8].map((slot) => acknowledged(100, slot)))
-    expect(statements.map((items) => items.map(({ slot }) => slot))).toEqual([[0, 0, 8], [1]])
+  it('takes no acknowledgement from behind one that does not fit, because both may be of one key', () => {
+    const statements = statementsOf([400, 200, 1].map(acknowledged))
+    expect(statements.map((items) => items.map(({ entries }) => entries.length))).toEqual([[400], [200, 1]])
   })
 })

@@ -3,24 +3,18 @@ import type { SettleEntry } from '../../storage/relay/settle.ts'
 
 /** Outcomes of one key that wait to be stored. */
 export interface Queued {
-  readonly slot: number
   readonly entries: readonly SettleEntry[]
 }
 
 /** Under a steady load, acknowledgements wait this long for others, in ms. A kill publishes those that wait again. */
 const storeEveryMs = 1000
 
-/** Events in one statement. Larger ones gain nothing more and hold their row locks longer. */
-const mostTogether = 2000
-
 /**
- * Acknowledged events are saved in this many statements if there are enough of them. The copy of a changed row costs
- * less WAL if its page has room, which comes from rows of the page that an earlier statement changed: 409 bytes an
- * event, and 471 in a single statement. Divided by slot, because the events of a key must be saved in order: an event
- * published again after a crash is then followed by all later ones of its key.
+ * Events in one statement. Keys of a backlog start in the order of their hashes, so this is a part of the rows of each page. The copy
+ * of a changed row costs less WAL if its page has room, which comes from rows that an earlier statement changed. With 1,000 an event
+ * cost 5 % more WAL, and with 2,000 a sixth more.
  */
-const parts = 8
-const minToDivide = 400
+const mostTogether = 500
 
 /** Decides when outcomes are stored, and which share a statement. No I/O and no clock. */
 export class SettleQueue<Item extends Queued> {
@@ -61,15 +55,16 @@ export class SettleQueue<Item extends Queued> {
     return this.#isHurried || this.#events >= this.#enough || isEndOfBacklog ? 0 : this.#allowance.waitMs(now)
   }
 
-  /** The items of the next statements. All have a failure or none has: acknowledgements use a cheaper statement. */
-  take(now: number): Item[][] {
+  /** The items of the next statement. All have a failure or none has: acknowledgements use a cheaper statement. */
+  take(now: number): Item[] {
     const taken: Item[] = []
     const rest: Item[] = []
     const isPlain = this.#items[0] !== undefined && isAcknowledged(this.#items[0])
-    let events = 0
+    let [events, isFull] = [0, false]
     for (const item of this.#items) {
-      const fits = taken.length === 0 || events + item.entries.length <= mostTogether
-      if (!fits || isAcknowledged(item) !== isPlain) rest.push(item)
+      // A smaller item may be of the same key. An event that is published again after a crash must be followed by all later ones.
+      isFull ||= taken.length > 0 && events + item.entries.length > mostTogether
+      if (isFull || isAcknowledged(item) !== isPlain) rest.push(item)
       else {
         taken.push(item)
         events += item.entries.length
@@ -80,9 +75,7 @@ export class SettleQueue<Item extends Queued> {
     this.#items = rest
     this.#events -= events
     this.#isHurried &&= rest.length > 0
-    if (events < minToDivide || !isPlain) return [taken]
-    const divided = Array.from({ length: parts }, (_, part) => taken.filter(({ slot }) => slot % parts === part))
-    return divided.filter((items) => items.length > 0)
+    return taken
   }
 }
 

@@ -36,6 +36,7 @@ export interface Settlement extends Pick<Decision, 'entries'> {
 
 interface SettlementPart extends Queued {
   readonly of: Settlement
+  readonly slot: number
 }
 
 export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
@@ -143,7 +144,7 @@ export class Settler {
       // One turn of the event loop collects more outcomes.
       await new Promise((resolve) => setImmediate(resolve))
       if (this.#waitMs() > 0) continue
-      for (const parts of this.#queue.take(performance.now())) await this.#write(parts)
+      await this.#write(this.#queue.take(performance.now()))
     }
     this.#isActive = false
     this.#notifyIdle()
