@@ -16,6 +16,8 @@ export interface InorderConfig {
   readonly relay?: Omit<RelayOptions, 'publisher'> & { readonly publisher: Made<Publisher> }
   /** Where `inorder relay run` answers `/livez`, `/readyz` and `/metrics`. Default: nowhere. */
   readonly http?: HttpAddress
+  /** The consumers into which `inorder why` follows a key: `billing=URL`, or `billing` for one in the same database. */
+  readonly consumers?: readonly string[]
   /** The destinations that `inorder verify` reads: one reader, or one for each broker. */
   readonly reader?: Made<DestinationReader | readonly DestinationReader[]>
 }
@@ -89,10 +91,11 @@ async function exportOf(file: string): Promise<unknown> {
 
 /** The problems of a configuration. The relay checks its own options. */
 async function problemsOf(config: object): Promise<string[]> {
-  const { numberOption, objectOption, optionProblems, required, textOption } = await import('@inorder/core')
+  const { listOption, numberOption, objectOption, optionProblems, required, textOption } = await import('@inorder/core')
   const problems = optionProblems(config, {
     url: textOption({ maxBytes: 8192 }),
     schema: textOption({ maxBytes: 63 }),
+    consumers: listOption(textOption({ maxBytes: 8192 })),
     relay: objectOption(),
     http: objectOption(),
     reader: { check: (value) => (isMade(value) ? undefined : 'must be a reader, a list of readers or a function') },

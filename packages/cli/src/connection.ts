@@ -9,6 +9,8 @@ import { CliError, exitCodes, type Io } from './io.ts'
 
 export interface ConnectionOptions {
   readonly url?: string
+  /** Where `url` comes from, for errors. Default: `--url`. */
+  readonly urlSource?: string
   readonly schema?: string
   /** The file that variables were read from. */
   readonly dotenv?: string
@@ -45,7 +47,7 @@ export async function connect(
   // The configuration file is only run when it is needed.
   const config = isGiven(options.url) && isGiven(options.schema) ? {} : await readConfig()
   const addresses = {
-    '--url': options.url,
+    [options.urlSource ?? '--url']: options.url,
     INORDER_DATABASE_URL: environmentValue(env, 'INORDER_DATABASE_URL'),
     DATABASE_URL: environmentValue(env, 'DATABASE_URL'),
     'url of the configuration': config.url,

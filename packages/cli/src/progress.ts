@@ -1,4 +1,5 @@
 import type { Io } from './io.ts'
+import { printable } from './output.ts'
 
 /** Shows the progress of long work: a bar that is redrawn on a terminal, a line every two seconds in a pipe. */
 export interface Progress {
@@ -31,6 +32,11 @@ export function createProgress({ stderr }: Io, json: boolean): Progress {
       shown = ''
     },
   }
+}
+
+/** Shows how much of a table has been searched for a key. */
+export function searched(progress: Progress, key: string): (share: number) => void {
+  return (share) => progress.show(`searching for ${printable(key)}: ${Math.floor(share * 100)} %`, { searched: share })
 }
 
 function bar(share: number): string {

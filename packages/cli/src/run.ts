@@ -22,6 +22,7 @@ import { addStatusCommands } from './commands/status.ts'
 import { addTailCommand } from './commands/tail.ts'
 import { addTopCommand } from './commands/top.ts'
 import { addVerifyCommand } from './commands/verify.ts'
+import { addWhyCommand } from './commands/why.ts'
 import { loadDotenv } from './dotenv.ts'
 import { cleaned } from './environment.ts'
 import { explainError } from './explain-error.ts'
@@ -73,6 +74,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
   addStatusCommands(program, runner)
   addDoctorCommand(program, runner)
   addHealthCommand(program, runner)
+  addWhyCommand(program, runner)
   addEventCommands(program, runner)
   addBlockedCommand(program, runner)
   addFailedCommands(program, runner)

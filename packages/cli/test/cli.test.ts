@@ -79,6 +79,37 @@ describe('the output', () => {
     expect((await cli('why', '#1', '--topic', 'orders')).stdout).toContain('#1  ')
   })
 
+  test('of why and events has the events of a key, however old they are and whatever gaps the ids have', async () => {
+    const published = { status: `'published'`, published_at: 'now()' }
+    await insert(1, { ...failed, key: `'7'` })
+    for (const next of [50_001, 9_000_000_000]) {
+      await fixture.pool.query(`alter sequence outbox.events_id_seq restart ${next - 2}`)
+      await insert(3, { ...published, key: `'7'` })
+    }
+    await insert(10_001, published)
+    const ids = ['9000000000', '8999999999', '8999999998', '50001', '50000', '49999', '1']
+    expect(objects(await cli('events', '--key', '7', '--json')).map(({ id }) => id)).toEqual(ids)
+    expect(await cli('events', '--key', '7', '--limit', '4')).toMatchObject({
+      stderr: 'There are more: --before 50001\n',
+    })
+    const { code, stdout } = await cli('why', '7')
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringMatching(/^key 7: 7 events\n.*: failed\. .*no such order 1 Next: Fix/s),
+    ])
+    expect(objects(await cli('why', '7', '--json'))).toMatchObject([{ state: 'failed', event: { id: '1' } }])
+    expect((await cli('why', 'k1')).stdout).toMatch(/\nAll its events were published\./)
+  })
+
+  test.each([
+    ['1', /\nThat was the row #1, of the key 20\. 1 is also a key\.\n\nkey 1: 1 event\n.* #2 {2}pending/s],
+    ['2', /\nThat was the row #2, of the key 1\. No event with the key 2 was found\.\n$/],
+    ['#1', /written \S+\n$/],
+  ])('of why %s tells a row from a key', async (given, expected) => {
+    await insert(2, { key: `(39 - 19 * n)::text` })
+    expect((await cli('why', given)).stdout).toMatch(expected)
+  })
+
   test('of why shows how a requeue or a discard would affect the order', async () => {
     await insert(1, { ...failed, key: `'k'` })
     await insert(2, { key: `'k'`, status: `'published'`, published_at: 'now()' })
@@ -177,6 +208,10 @@ describe('a failing command', () => {
   test.each<[string[], number, string]>([
     [['nothing'], 2, "unknown command 'nothing'"],
     [['why'], 2, "missing required argument 'event'"],
+    [['why', 'x', '--consumer', 'postgres://u:secret@db/x'], 2, 'must begin with the name of a consumer'],
+    [['why', 'x', '--consumer', 'billing='], 2, 'has no address after billing='],
+    [['why', 'x', '--consumer', 'billing=mysql://db'], 2, 'address in the consumer billing'],
+    [['why', 'x', '--consumer', 'a', '--consumer', 'a'], 2, 'names a twice'],
     [['why', 'x'], 1, 'is not an event id, and no event with this key is pending'],
     [['failed', 'requeue', '--yes'], 2, 'Name the events'],
     [['failed', 'requeue', '--failed-after', 'yesterday'], 2, 'It must be a time like'],

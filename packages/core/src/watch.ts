@@ -13,8 +13,11 @@ import { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf } from
 import { type Backlog, type BacklogState, readBacklogOnce } from './operate/backlog.ts'
 import type { CountsOptions } from './operate/counts.ts'
 import { type EventsInState, eventsInState as listInState, type InStateOptions } from './operate/events-in-state.ts'
+import type { ListFilter } from './operate/filter.ts'
 import { type Change, type FollowFilter, type FollowOptions, follow as followChanges } from './operate/follow.ts'
+import type { Page } from './operate/lists.ts'
 import { databaseName as readDatabaseName, type Overview, overview as readOverview } from './operate/overview.ts'
+import { type KeyPath, type KeyPathOptions, keyPath as readKeyPath } from './operate/path/key-path.ts'
 import { type ReadingOptions, readingTable, withReading } from './operate/reading.ts'
 import {
   history as countHistory,
@@ -23,14 +26,20 @@ import {
   type Recent,
   type RecentOptions,
 } from './operate/recent.ts'
+import { scan, type ScanOptions } from './operate/scan.ts'
 import { listSchemas, readVocabulary } from './operate/schemas.ts'
 import type { ReadingParts } from './operate/session.ts'
 import { namesOf } from './storage/names.ts'
 import type { History } from './storage/operate/count-history.ts'
+import type { EventFacts } from './storage/operate/event-facts.ts'
 
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
 export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
+export type { KeyPath, KeyPathOptions, ScanOptions }
+export type { PathStop } from './operate/path/find-stop.ts'
+export type { PathPlace } from './operate/path/key-path.ts'
+export type { PathEvent, Sighting } from './operate/path/line-up.ts'
 export type { VerdictCause, VerdictProblem } from './operate/verdict/problem.ts'
 export type { Verdict } from './operate/verdict/verdict.ts'
 export { type LogEntry, logEntryOf } from './relay/log-entry.ts'
@@ -112,6 +121,34 @@ export async function overview(outbox: WatchedOutbox, options: CountsOptions = {
 export async function eventsInState(outbox: WatchedOutbox, options: InStateOptions): Promise<EventsInState> {
   checkOptions('eventsInState', outbox, watchedTable)
   return listInState(partsOf(outbox), options)
+}
+
+/**
+ * A page of events as from `operator.events`, but it reads on until the page is full or the table ends. No index has keys, so that
+ * writers do not pay for one. @throws OutboxError as `readBacklog`.
+ */
+export async function scanEvents(
+  outbox: WatchedOutbox,
+  filter: ListFilter,
+  options: ScanOptions = {},
+): Promise<Page<EventFacts>> {
+  checkOptions('scanEvents', outbox, watchedTable)
+  return scan(partsOf(outbox), filter, options)
+}
+
+/**
+ * Follows a key through an outbox and the inboxes of its consumers, which come after it in the list, and finds where its events are
+ * stuck. It searches whole tables, and changes nothing. A place that cannot be read has an `error`.
+ *
+ * @throws OutboxError OPTIONS_INVALID.
+ */
+export async function keyPath(
+  places: readonly WatchedOutbox[],
+  key: string,
+  options: KeyPathOptions = {},
+): Promise<KeyPath> {
+  for (const place of places) checkOptions('keyPath', place, watchedTable)
+  return readKeyPath(places.map(partsOf), key, options)
 }
 
 /** Counts the published events of a period, for charts. Its cost is bounded. @throws OutboxError as `readBacklog`. */

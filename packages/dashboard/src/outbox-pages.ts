@@ -9,6 +9,7 @@ import {
 import { unreadableTopic, vocabulary, type Vocabulary } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
+import { findKey } from './find-key.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
 import { createLooks } from './look.ts'
@@ -81,9 +82,9 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
       return { title: `Event ${id}`, body: eventPage({ why, readOnly, content, terms: await readTerms() }) }
     },
     async key(operator, { topic = '', key = '' }) {
-      // The first finds open events however old they are, the second others among the latest of the outbox.
+      // The first finds open events even if the time of the second runs out.
       const open = await operator.events({ topic, key, status: ['pending', 'held'] }, { limit: 100 })
-      const newest = await operator.events({ topic, key }, { limit: 100 })
+      const newest = await findKey({ client, schema }, { topic, key }, { limit: 100 })
       const { pauses } = await operator.blockedKeys({ limit: 1 })
       const paused = pauses.some((pause) => pause.topic === topic)
         ? 'topic'
@@ -99,7 +100,7 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
     async search(operator, { q = '' }) {
       const query = q.trim()
       if (query === '') return { to: 'now' }
-      const found = await search(operator, query)
+      const found = await search({ client, schema }, operator, query)
       return 'page' in found
         ? { to: found.page }
         : { title: query, query, body: resultsPage(query, found, await readTerms()) }

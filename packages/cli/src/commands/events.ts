@@ -1,27 +1,18 @@
-import type { Why } from '@inorder/core'
-import type { Vocabulary } from '@inorder/core/watch'
+import type { EventFacts, ListFilter, Page, PageOptions } from '@inorder/core'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { commandLine } from '../command-line.ts'
 import { addFilterOptions, filterOf } from '../filter-options.ts'
 import { parseRowId, referenceOf } from '../ids.ts'
-import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { age, plural, short, stateName, statusName, time } from '../output.ts'
-import { loadShortError, type ShortError } from '../short-error.ts'
+import { age, short, statusName, time } from '../output.ts'
+import { createProgress, searched } from '../progress.ts'
+import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
 export const eventArgument = 'its id, or its event id'
 
 export function addEventCommands(program: Command, runner: Runner): void {
-  runner(
-    program
-      .command('why')
-      .description('explain why an event is not published, or when it was, and what to do')
-      .argument('<event>', `${eventArgument}, or a key`)
-      .option('--topic <topic>', 'topic of the key or event'),
-    why,
-  )
   runner(
     addFilterOptions(
       program
@@ -66,86 +57,6 @@ export function addEventCommands(program: Command, runner: Runner): void {
   )
 }
 
-/** Of an unreadable message. */
-const shownBytes = 1000
-
-export async function why(context: Context, [given = '']: readonly string[], own: Own): Promise<number> {
-  const { output, operator, reading } = context
-  const answer = await answerFor(context, given, (own as { topic?: string }).topic)
-  output.object(answer)
-  if (!output.json) {
-    const { unreadableTopic } = await import('@inorder/core/watch')
-    const terms = await context.terms()
-    const { event } = answer
-    explain(answer, terms, (text) => output.line(text), await loadShortError())
-    if (event?.topic === unreadableTopic && event.bytes !== null) {
-      const found = await operator.content({ id: event.id }, { ...reading, maxBytes: shownBytes })
-      output.line(`content: ${new TextDecoder().decode(found?.payload ?? undefined)}`)
-      if (event.bytes > shownBytes) output.line(`all of it: ${terms.command(`inorder event ${event.id} --payload`)}`)
-    }
-  }
-  if (answer.state === 'unknown' && !context.isSchemaNamed) await noteInboxes(context)
-  return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
-}
-
-/** Keys are often numbers or UUIDs, so an argument may be both. The id goes first, unless a topic is given. */
-async function answerFor(context: Context, given: string, topic: string | undefined): Promise<Why> {
-  const { operator, output, reading } = context
-  const reference = referenceOf(given)
-  const byId = reference === undefined ? undefined : await operator.why(reference, reading)
-  const found = topic === undefined ? await operator.find(given, reading) : []
-  const ofKey = found.find(({ key }) => key === given)
-  if (topic === undefined && byId !== undefined && (byId.state !== 'unknown' || ofKey === undefined)) {
-    if (ofKey !== undefined && ofKey.id !== byId.event?.id)
-      output.note(
-        `${given} is also a key: ${(await context.terms()).command(commandLine(['why', given, '--topic', ofKey.topic]))}`,
-      )
-    return byId
-  }
-  const byKey = await whyKey(context, given, topic === undefined ? found.map((event) => event.topic) : [topic])
-  if (byKey !== undefined) return byKey
-  if (byId?.event !== undefined && byId.event.topic === topic) return byId
-  throw new CliError(
-    `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or held. List the others: ${(await context.terms()).command(commandLine(['events', '--key', given]))}`,
-    exitCodes.finding,
-  )
-}
-
-/** Explains the first pending or held event of a key, in the first topic that has one. */
-async function whyKey(
-  { operator, reading }: Context,
-  key: string,
-  topics: readonly string[],
-): Promise<Why | undefined> {
-  for (const topic of new Set(topics)) {
-    const answer = await operator.why({ topic, key }, reading)
-    if (answer.event !== undefined) return answer
-  }
-  return undefined
-}
-
-function explain(
-  { state, sentence, action, event, failures }: Why,
-  terms: Vocabulary,
-  line: (text: string) => void,
-  shortError: ShortError,
-): void {
-  line(`${stateName(state, terms)}: ${sentence}`)
-  line(`next: ${action}`)
-  if (event !== undefined) {
-    line('')
-    const type = event.type === null ? '' : `  ${event.type}`
-    line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
-    line(
-      `${statusName(event, terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
-    )
-  }
-  for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))
-    line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${shortError(error, 120)}`)
-  const stack = failures[0]?.stack
-  if (stack !== undefined) for (const text of ['stack of the last attempt:', ...stack.split('\n')]) line(text)
-}
-
 async function events(context: Context, _: readonly string[], own: Record<string, unknown>): Promise<number> {
   await listEvents(context, own, 'No events match.')
   return exitCodes.fine
@@ -153,13 +64,14 @@ async function events(context: Context, _: readonly string[], own: Record<string
 
 /** Shows a page of events. Resolves with their number. */
 export async function listEvents(
-  { operator, output, reading, terms }: Context,
+  context: Context,
   own: Readonly<Record<string, unknown>>,
   empty: string,
 ): Promise<number> {
+  const { output, reading, terms, io } = context
   const { status, limit, before } = own as { status?: ['pending']; limit: number; before?: string }
   const filter = { ...filterOf(own), ...(status === undefined ? {} : { status }) }
-  const page = await operator.events(filter, { ...reading, limit, ...(before === undefined ? {} : { before }) })
+  const page = await readPage(context, filter, { ...reading, limit, ...(before === undefined ? {} : { before }) })
   const named = await terms()
   const now = Date.now()
   const shortError = await loadShortError()
@@ -178,7 +90,20 @@ export async function listEvents(
     page.nextBefore === null ? empty : 'None on this page.',
   )
   if (page.nextBefore !== null) output.note(`There are more: --before ${page.nextBefore}`)
+  io.signal.throwIfAborted()
   return page.rows.length
+}
+
+/** A key is searched in the whole table, because its events are few and far apart. */
+async function readPage(context: Context, filter: ListFilter, options: PageOptions): Promise<Page<EventFacts>> {
+  const { operator, client, schema, io, output } = context
+  if (filter.key === undefined) return operator.events(filter, options)
+  const { scanEvents } = await import('@inorder/core/watch')
+  const progress = createProgress(io, output.json)
+  const onProgress = searched(progress, filter.key)
+  return scanEvents({ client, schema }, filter, { ...options, onProgress, signal: io.signal }).finally(() =>
+    progress.end(),
+  )
 }
 
 /** Most of a payload that is read: what any broker takes. */

@@ -8,7 +8,8 @@ import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 import { uncountedText } from './blocked.ts'
 import { addDiscardOptions, addRequeueOptions, discard, recover, requeue } from './change-events.ts'
-import { eventArgument, listEvents, why } from './events.ts'
+import { eventArgument, listEvents } from './events.ts'
+import { showEvent } from './why.ts'
 
 export function addFailedCommands(program: Command, runner: Runner): void {
   const failed = program.command('failed').description('list, retry and delete failed events')
@@ -46,7 +47,7 @@ export function addFailedCommands(program: Command, runner: Runner): void {
       .command('show')
       .description('show its attempts, what to do, and how that affects order')
       .argument('<event>', eventArgument),
-    why,
+    showEvent,
   )
   runner(addRequeueOptions(failed.command('requeue').alias('retry').description('publish them again')), requeue)
   runner(addDiscardOptions(failed.command('discard').description('delete them permanently')), discard)

@@ -20,14 +20,14 @@ import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
 import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
 import { queryFacts, type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
 import { readVocabulary } from './schemas.ts'
-import type { OperatorParts } from './session.ts'
+import type { OperatorParts, ReadingParts } from './session.ts'
 import { decideWhy, type Why } from './why.ts'
 
 /** Names one event. */
 export type ContentReference = Exclude<EventReference, { readonly key: string }>
 
 /** Collects all facts about one event in one snapshot, and explains its state. */
-export async function why(parts: OperatorParts, reference: EventReference, options: ReadingOptions): Promise<Why> {
+export async function why(parts: ReadingParts, reference: EventReference, options: ReadingOptions): Promise<Why> {
   refuseProblems('why', [...referenceProblems(reference), ...optionProblems(options, readingTable)])
   const { names } = parts
   const named = withoutUndefined(reference)

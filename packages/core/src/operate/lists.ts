@@ -13,7 +13,7 @@ import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-re
 import { readBlockedKeys, type BlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
 import { type ListFilter, listRules, readFilter, rowIdRule } from './filter.ts'
 import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
-import type { OperatorParts } from './session.ts'
+import type { OperatorParts, ReadingParts } from './session.ts'
 
 export interface PageOptions extends ReadingOptions {
   /** Rows of one page. Default 50, minimum 1, at most 1,000. */
@@ -36,17 +36,13 @@ export interface BlockedKeysOptions extends ReadingOptions {
   readonly limit?: number
 }
 
-const defaultPage = 50
+export const defaultPage = 50
 const topicRule = textOption({ maxBytes: 255 })
 const textRule = textOption({ maxBytes: 1024 })
 const pageRule = numberOption({ min: 1, max: 1000 })
-const pageTable: OptionTable = { ...readingTable, limit: pageRule, before: rowIdRule }
+export const pageTable: OptionTable = { ...readingTable, limit: pageRule, before: rowIdRule }
 
-export async function events(
-  parts: OperatorParts,
-  filter: ListFilter,
-  options: PageOptions,
-): Promise<Page<EventFacts>> {
+export async function events(parts: ReadingParts, filter: ListFilter, options: PageOptions): Promise<Page<EventFacts>> {
   const { criteria } = readFilter('events', filter, listRules, optionProblems(options, pageTable))
   const { limit = defaultPage, before = null } = options
   return withReading(parts, options, async (session) => {

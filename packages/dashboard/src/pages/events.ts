@@ -1,6 +1,7 @@
 import type { EventFacts, ListFilter, Operator } from '@inorder/core'
 import { eventsInState, type ListedState, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
 import type { Fields } from '../actions.ts'
+import { findKey } from '../find-key.ts'
 import { given, type Html, html } from '../html.ts'
 import { address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, cause, heading, table, type Tone } from '../parts.ts'
@@ -56,7 +57,7 @@ export async function eventsPage(
   )
   const { rows, next, note } =
     state === 'all' || state === 'published' || state === 'skipped'
-      ? await newest(operator, { ...filter, ...newestIn[state] }, fields['before'])
+      ? await newest(outbox, operator, { ...filter, ...newestIn[state] }, fields['before'])
       : await unpublished(outbox, state, filter, Number(fields['skip'] ?? 0))
   const isFiltered = Object.keys(filter).length > 0
   return html`${heading(`${states[state].name} events`, `${states[state].meaning}.`)}
@@ -67,13 +68,23 @@ ${eventTable(rows, isFiltered ? 'No event matches, letter by letter.' : 'No even
 <p>${note} ${next !== undefined && html`<a href="${address('events', { ...filter, state, ...next })}">Next page</a>`}</p></section>`
 }
 
-async function newest(operator: Operator, filter: ListFilter, before: string | undefined): Promise<Listed> {
-  const { rows, nextBefore } = await operator.events(filter, {
-    limit: pageSize,
-    ...(before === undefined ? {} : { before }),
-  })
+async function newest(
+  outbox: WatchedOutbox,
+  operator: Operator,
+  filter: ListFilter,
+  before: string | undefined,
+): Promise<Listed> {
+  const page = { limit: pageSize, ...(before === undefined ? {} : { before }) }
+  const isOfKey = filter.key !== undefined
+  const { rows, nextBefore } = await (isOfKey ? findKey(outbox, filter, page) : operator.events(filter, page))
   if (nextBefore === null) return { rows, next: undefined, note: 'There are no older ones.' }
-  return { rows, next: { before: nextBefore }, note: rows.length < pageSize ? 'Each page searches 10,000 events.' : '' }
+  const searched = isOfKey ? `The search has come as far as #${nextBefore}.` : 'Each page searches 10,000 events.'
+  return { rows, next: { before: nextBefore }, note: rows.length < pageSize ? searched : '' }
+}
+
+/** Continues the search for a key. */
+export function olderLink(filter: Fields, before: string): Html {
+  return html`<p>The search has come as far as #${before}. <a href="${address('events', { ...filter, before })}">Search older events</a></p>`
 }
 
 async function unpublished(outbox: WatchedOutbox, state: ListedState, filter: Fields, skip: number): Promise<Listed> {

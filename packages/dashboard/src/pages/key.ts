@@ -4,14 +4,14 @@ import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink } from '../links.ts'
 import { badge, cause, heading, table } from '../parts.ts'
 import { many, span, time } from '../words.ts'
-import { stateBadge } from './events.ts'
+import { olderLink, stateBadge } from './events.ts'
 
 export interface KeyPageParts {
   readonly topic: string
   readonly key: string
   /** Its pending and held events. */
   readonly open: Page<EventFacts>
-  /** All of its events among the latest of the outbox. */
+  /** Its latest events in any state. */
   readonly latest: Page<EventFacts>
   /** Whether an operator paused the key, or its whole topic. */
   readonly paused: 'key' | 'topic' | undefined
@@ -54,11 +54,11 @@ export function keyPage({
   const broken = first === undefined ? failed.at(-1) : first.lastError === null ? undefined : first
   const state =
     events.length === 0
-      ? `No event of this key waits. It may have ${published} ones that are older than the latest 10,000 events of all keys, or deleted after their retention.`
+      ? `No event of this key ${latest.nextBefore === null ? 'exists. Their retention may have expired' : 'waits'}.`
       : paused !== undefined
         ? `An operator paused ${paused === 'key' ? 'this key' : `the topic ${topic}`}.`
         : first === undefined
-          ? `${exceptions.length === 0 ? 'All of its events' : `Of its events ${exceptions.join(' and ')}. The others`} were ${published}.`
+          ? `${exceptions.length === 0 ? (latest.nextBefore === null ? 'All of its events' : 'Its latest events') : `Of its events ${exceptions.join(' and ')}. The others`} were ${published}.`
           : first.lastError === null
             ? `${many({ count: open.length, more }, 'event')} ${open.length === 1 ? 'waits' : 'wait'} to be ${published}.`
             : html`Blocked by ${eventLink(first)}${open.length > 1 && `, with ${many({ count: open.length - 1, more }, 'event')} behind it`}: ${cause(first.lastError, 300)}`
@@ -88,8 +88,8 @@ ${
       },
     ],
     '',
-  )}${(more || latest.nextBefore !== null) && html`<p>Older ${published} events are not listed.</p>`}</section>`
-}`
+  )}</section>`
+}${latest.nextBefore !== null && olderLink({ topic, key }, latest.nextBefore)}`
 }
 
 /** Each event once. */

@@ -6,7 +6,7 @@ import { actionLink, address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, card, cause, heading, table } from '../parts.ts'
 import type { Listed } from '../search.ts'
 import { capital, span, time } from '../words.ts'
-import { eventTable } from './events.ts'
+import { eventTable, olderLink } from './events.ts'
 
 /** Keys with the event that blocks each. */
 export function blockedTable(keys: readonly BlockedKey[], nowMs: number): Html {
@@ -142,8 +142,16 @@ function askedFor(filter: unknown): string {
     .join('; ')
 }
 
-export function resultsPage(query: string, { events, similar }: Listed, terms: Vocabulary): Html {
-  const none = `No event has this id, key, topic, type or error, letter by letter. ${capital(terms.published)} and failed events are found by their text while they are among the latest 2,000.`
+export function resultsPage(query: string, { events, similar, nextBefore }: Listed, terms: Vocabulary): Html {
+  const row = events.find(({ id, key }) => id === query && key !== query)
+  const none =
+    row === undefined
+      ? `No event has this id, key, topic, type or error, letter by letter. ${capital(terms.published)} and failed events are found by topic, type or error while they are among the latest 2,000.`
+      : 'No event has this key.'
+  const others = events.filter((event) => event !== row)
+  const title = others.length > 0 && others.every(({ key }) => key === query) ? 'Events with this key' : 'Events'
   return html`<h1>Search: ${given(query, 100)}</h1>${similar.length > 0 && card('Blocked keys like this', blockedTable(similar, Date.now()))}
-${(events.length > 0 || similar.length === 0) && card('Events', eventTable(events, none, terms))}`
+${(others.length > 0 || similar.length === 0) && card(title, eventTable(others, nextBefore === null ? none : 'None so far.', terms))}
+${nextBefore !== null && olderLink({ key: query }, nextBefore)}
+${row !== undefined && card(`The row #${row.id}, of another key`, eventTable([row], none, terms))}`
 }

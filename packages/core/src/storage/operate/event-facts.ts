@@ -2,6 +2,7 @@ import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { isSkippedSql } from '../event-sql.ts'
 import type { Names } from '../names.ts'
+import { secondIdSql } from '../schemas.ts'
 import { blocksKeySql } from './blocked-keys.ts'
 
 /** The last time that a Date of JavaScript holds; PostgreSQL knows 18,516 years more. */
@@ -68,6 +69,14 @@ export function eventFactsStatement(names: Names, reference: EventReference): St
   return {
     text: `select ${eventFactsSql} from ${names.table('events')} e where e.${column} = $1::${type}`,
     values: [value],
+  }
+}
+
+/** Lists the second id and the id of each event. Parameters: $1 to $4 one list for each property. It reads no table. */
+export function secondIdsStatement(events: readonly EventFacts[]): Statement {
+  return {
+    text: `select ${secondIdSql}::text, event_id::text from unnest($1::uuid[], $2::text[], $3::text[], $4::text[]) listed(event_id, topic, key, type)`,
+    values: (['eventId', 'topic', 'key', 'type'] as const).map((property) => events.map((event) => event[property])),
   }
 }
 

@@ -12,7 +12,7 @@ import { holdsSql } from './hold-lane.ts'
 const rowsOfAPage = 10_000
 
 /** Whether a filter selects pending or held events of one key. */
-function isOpenKey({ statuses, topic, key }: EventCriteria): boolean {
+export function isOpenKey({ statuses, topic, key }: EventCriteria): boolean {
   return topic !== null && key !== null && statuses.every((status) => status === 'pending' || status === 'held')
 }
 
@@ -51,6 +51,37 @@ select null, case when (select count(*) from listed_events) >= ${limit}::int the
     ),
     values: [...criteriaValues(criteria), from, count],
   })
+}
+
+/** Ids that one statement of a scan covers. With large payloads on a cold disk, more could reach the statement timeout. */
+const idsOfARange = 50_000
+
+/**
+ * Reads the matching events of one range of ids, the newest first. The range begins at a row, so gaps in the ids cost nothing.
+ *
+ * Parameters as for a page. Index: primary key, backwards, at most 50,000 entries. Locks: none.
+ *
+ * The last row of the answer has null, the id before which the scan continues or null at the end, the highest id of the range, and
+ * the lowest of the table.
+ */
+export function scanEventsStatement(
+  names: Names,
+): (criteria: EventCriteria, before: string | null, limit: number) => Statement {
+  const [before, limit] = [`$${String(criteriaCount + 1)}`, `$${String(criteriaCount + 2)}`]
+  const events = names.table('events')
+  const text = `with bounds as materialized (
+  select top, top - ${String(idsOfARange - 1)} bottom, (select min(id) from ${events}) oldest
+  from (select max(id) top from ${events} where id < coalesce(${before}::bigint, 9223372036854775807)) newest),
+listed_events as materialized (
+  select e.id, ${eventFactsSql}::text facts from ${events} e
+  where e.id between (select bottom from bounds) and (select top from bounds) and ${filterSql(names)}
+  order by e.id desc limit ${limit}::int)
+(select facts, null, null::text, null::text from listed_events order by id desc)
+union all
+select null, case when next > oldest then next::text end, top::text, oldest::text from bounds,
+  lateral (select case when count(*) >= ${limit}::int then min(id) end last from listed_events) listed,
+  lateral (select coalesce(last, bottom) next) continued`
+  return (criteria, from, count) => ({ text, values: [...criteriaValues(criteria), from, count] })
 }
 
 /** Rows that are read of each index. */

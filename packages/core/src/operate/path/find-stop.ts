@@ -1,0 +1,74 @@
+import type { Vocabulary } from '../../contract/vocabulary.ts'
+import type { EventFacts } from '../../storage/operate/event-facts.ts'
+import type { Overview } from '../overview.ts'
+import { span } from '../span.ts'
+import type { WhyState } from '../why.ts'
+import type { PathEvent } from './line-up.ts'
+
+/** An event that has not passed a place, and why. */
+export interface PathStop {
+  readonly eventId: string
+  /** `not-received`: the outbox has published it, and this inbox has no row of it. */
+  readonly state: WhyState | 'not-received'
+  readonly sentence: string
+  readonly action: string
+}
+
+/** Whether an event has left the outbox, and the inbox at `place` does not have it. Without its row there, another inbox is the proof. */
+export function hasNotArrived({ rows }: PathEvent, place: number): boolean {
+  const [sent] = rows
+  return place > 0 && rows[place] === 'absent' && (typeof sent !== 'object' || sent.status === 'published')
+}
+
+/**
+ * The event to explain at a place: the oldest of those that most need a person. Undefined if all have passed, or have not left
+ * the outbox. `topics` are those that an inbox is known to read. Pure.
+ */
+export function firstStopped(
+  events: readonly PathEvent[],
+  place: number,
+  topics: readonly string[],
+): PathEvent | undefined {
+  const has = (test: (row: EventFacts) => boolean) => (event: PathEvent) => {
+    const row = event.rows[place]
+    return typeof row === 'object' && test(row)
+  }
+  const byUrgency: readonly ((event: PathEvent) => boolean)[] = [
+    has(({ status }) => status === 'held' || status === 'pending'),
+    has(({ status }) => status === 'failed'),
+    (event) => hasNotArrived(event, place) && topics.includes(event.topic),
+    has(({ skipped }) => skipped === true),
+    (event) => hasNotArrived(event, place),
+    has(({ status }) => status === 'scheduled'),
+  ]
+  return byUrgency.map((test) => events.find(test)).find((event) => event !== undefined)
+}
+
+/** Explains a published event that an inbox does not have. Only a fault of the consumer can be known from there. Pure. */
+export function notReceived(event: PathEvent, { atMs, verdict, counts }: Overview, terms: Vocabulary): PathStop {
+  const {
+    eventId,
+    rows: [sent],
+  } = event
+  const stop = { eventId, state: 'not-received' } as const
+  const sentAtMs = typeof sent === 'object' ? sent.publishedAtMs : null
+  const fact = `${sentAtMs === null ? 'Another consumer has received it' : `It was published ${span(atMs - sentAtMs)} ago`}, and this inbox does not have it.`
+  const fault = verdict.problems.find(({ cause }) => ['no-relay', 'not-receiving', 'full'].includes(cause))
+  if (fault !== undefined)
+    return {
+      ...stop,
+      sentence: `${fact} ${fault.sentence}${fault.error === null ? '' : ` Last error: ${fault.error}`}`,
+      action: fault.action,
+    }
+  if (!counts.topics.some(({ topic }) => topic === event.topic))
+    return {
+      ...stop,
+      sentence: `${fact} The consumer has no recent event of the topic ${event.topic}.`,
+      action: `If it needs that topic, check that a replica runs and that its receiver reads it: \`${terms.command('inorder status')}\`.`,
+    }
+  return {
+    ...stop,
+    sentence: `${fact} It waits at the broker, the broker has lost it, or the inbox has purged it after its retention.`,
+    action: `Check how far the consumer is behind at the broker.${sentAtMs === null ? '' : ` If the event was lost and never took effect, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
+  }
+}

@@ -1,0 +1,44 @@
+import { functionOption, objectOption, optionProblems, type OptionTable } from '../contract/option-table.ts'
+import { listener } from '../contract/user-functions.ts'
+import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
+import { isOpenKey, scanEventsStatement } from '../storage/operate/list-events.ts'
+import { type ListFilter, listRules, readFilter } from './filter.ts'
+import { defaultPage, events, type Page, type PageOptions, pageTable } from './lists.ts'
+import { withReading } from './reading.ts'
+import type { ReadingParts } from './session.ts'
+
+export interface ScanOptions extends PageOptions {
+  /** Called between two statements, with the part of the table that has been searched: from 0 to 1. */
+  readonly onProgress?: (share: number) => void
+  /** Aborting ends the search after its current statement. The page then has what was found, and a `nextBefore`. */
+  readonly signal?: AbortSignal
+}
+
+export const scanRules: OptionTable = {
+  onProgress: functionOption(),
+  signal: objectOption('aborted', 'addEventListener'),
+}
+
+/** Reads until the page is full or the table ends. Each statement has its own transaction, so a long search delays no vacuum. */
+export async function scan(parts: ReadingParts, filter: ListFilter, options: ScanOptions): Promise<Page<EventFacts>> {
+  const problems = optionProblems(options, { ...pageTable, ...scanRules })
+  const { criteria } = readFilter('scanEvents', filter, listRules, problems)
+  const { onProgress, signal, ...page } = options
+  if (isOpenKey(criteria)) return events(parts, filter, page)
+  const report = listener('onProgress', onProgress)
+  const statement = scanEventsStatement(parts.names)
+  const { limit = defaultPage } = page
+  const found: EventFacts[] = []
+  let before = page.before ?? null
+  for (let newest: number | undefined; ; ) {
+    const range = statement(criteria, before, limit - found.length)
+    const { rows } = await withReading(parts, page, (session) => session.run(range))
+    const [, next, top, oldest] = rows.at(-1) ?? []
+    found.push(...readFacts<EventFacts>(rows.slice(0, -1)))
+    before = next as string | null
+    if (before === null || found.length === limit || signal?.aborted === true)
+      return { rows: found, nextBefore: before }
+    newest ??= Number(top)
+    report?.((newest - Number(before)) / (newest - Number(oldest)))
+  }
+}
