@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import type { Operator } from '@inorder/core'
+import { fromPg, type Operator, type SqlConnector } from '@inorder/core'
+import { keyPath } from '@inorder/core/watch'
 import type pg from 'pg'
 import type { Benchmark, BenchmarkContext } from './benchmark.ts'
 import { type Figure, rounded } from './figure.ts'
@@ -12,6 +13,8 @@ import { median } from './statistics.ts'
 
 /** Target for one answer. An operator waits for it. */
 const answerMs = 300
+/** Target for a search that reads every row. */
+const searchMs = 20_000
 
 const cli = fileURLToPath(new URL('../../packages/cli/src/main.ts', import.meta.url))
 
@@ -19,7 +22,7 @@ interface Question {
   readonly name: string
   /** Arguments of the command line after `--url`. */
   readonly args: readonly string[]
-  ask(operator: Operator): Promise<unknown>
+  ask(operator: Operator, client: SqlConnector): Promise<unknown>
   readonly target?: number
 }
 
@@ -37,7 +40,7 @@ export const operate: Benchmark = {
     await using under = await openOutbox(url)
     const operator = under.outbox.operator({ actor: 'benchmark' })
     for (const question of questions) {
-      const { first, again, command } = await measure(question, operator, url, context)
+      const { first, again, command } = await measure(question, [operator, fromPg(under.pool)], url, context)
       cells.push([question.name, ...[first, again, command].map(rounded)])
       figures.push(
         { name: `${question.name}, first`, value: first, unit: 'ms' },
@@ -91,6 +94,12 @@ async function questionsAbout(client: pg.Client): Promise<Question[]> {
     await why('a failed event', idOf("status = 'failed'")),
     await why('a published event', idOf("status = 'published'")),
     await why('an unknown event', Promise.resolve('9000000000000000')),
+    {
+      name: 'a key in the whole table',
+      args: ['why', 'no-such-key'],
+      ask: (_, client) => keyPath([{ client }], 'no-such-key'),
+      target: searchMs,
+    },
     { name: 'failures by cause', args: ['failed', 'groups'], ask: (operator) => operator.failures() },
     { name: 'the newest events', args: ['events'], ask: (operator) => operator.events() },
   ]
@@ -98,11 +107,11 @@ async function questionsAbout(client: pg.Client): Promise<Question[]> {
 
 async function measure(
   question: Question,
-  operator: Operator,
+  through: Parameters<Question['ask']>,
   url: string,
   { say, repetitions }: BenchmarkContext,
 ): Promise<{ first: number; again: number; command: number }> {
-  const [first = Number.NaN, ...again] = await times(2 * repetitions + 1, () => question.ask(operator))
+  const [first = Number.NaN, ...again] = await times(2 * repetitions + 1, () => question.ask(...through))
   const command = await times(repetitions, () => askProcess(question, url))
   const measured = { first, again: median(again), command: median(command) }
   say(`${question.name}: ${rounded(measured.again)} ms, with its process ${rounded(measured.command)} ms`)

@@ -6,18 +6,18 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 const page = readFileSync(`${root}docs/reference/why.md`, 'utf8')
 const source = readFileSync(`${root}packages/core/src/operate/why.ts`, 'utf8')
 
-const inbox = 'In the inbox of a consumer'
+const otherHeadings = ['Follow a key', 'In the inbox of a consumer', 'See also']
 
 test('every state of why has a heading, with its meaning, what to do and the effect on the order', () => {
   const [, union = ''] = /^export type WhyState =\n([^]*?)\n\n/m.exec(source) ?? []
   const states = [...union.matchAll(/'([\w-]+)'/g)].map(([, state]) => state)
   const headings = [...page.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading)
   expect(states.length).toBeGreaterThan(10)
-  expect(headings.toSorted()).toEqual([...states, inbox, 'See also'].toSorted())
+  expect(headings.toSorted()).toEqual([...states, ...otherHeadings].toSorted())
   const sections = page
     .split(/^## /m)
-    .slice(1, -1)
-    .filter((section) => !section.startsWith(inbox))
+    .slice(1)
+    .filter((section) => !otherHeadings.some((heading) => section.startsWith(heading)))
   for (const section of sections)
     for (const part of ['**Meaning.**', '**What to do.**', '**Order.**']) expect(section).toContain(part)
 })

@@ -1,42 +1,77 @@
 import type { KeyPath, PathEvent, PathPlace, Sighting } from '@inorder/core/watch'
+import { commandLine } from './command-line.ts'
 import { type Column, type Output, plural, short, time } from './output.ts'
 
 /** The table has the latest events, and those that are stuck. */
 const shownEvents = 20
 
-/** Shows a key for people: a table of its events, and then where they are stuck. `explained` is an event that is shown already. */
-export function showPath(output: Output, { key, places, events }: KeyPath, explained: string | undefined): void {
-  const shown = events.filter(
-    ({ eventId }, index) =>
-      index >= events.length - shownEvents || places.some(({ stop }) => stop?.eventId === eventId),
-  )
-  const isCut = places.some(({ more }) => more)
+export interface PathNotes {
+  /** The id of an event that has been explained already. */
+  readonly explained: string | undefined
+  /** Consumers with their own database. */
+  readonly elsewhere: readonly string[]
+}
+
+/** Shows a key for people: a table of its events, what could not be checked, and then where it is stuck. */
+export function showPath(output: Output, path: KeyPath, notes: PathNotes): void {
+  const { key, places, events } = path
+  const isStuck = (eventId: string): boolean => places.some(({ stop }) => stop?.eventId === eventId)
+  const shown = events.filter(({ eventId }, index) => index >= events.length - shownEvents || isStuck(eventId))
   if (events.length > 0) {
     const part = shown.length < events.length ? `, of which ${shown.length} are shown` : ''
-    output.line(`key ${key}: ${isCut ? 'the latest ' : ''}${plural(events.length, 'event')}${part}`)
+    output.line(`key ${key}: ${plural(events.length, 'event')}${part}`)
     output.rows(shown, [...commonColumns, ...places.map(columnOf)], '')
     output.line('')
   }
-  for (const place of places)
-    if (place.error !== undefined) output.line(`${nameOf(place)} could not be read: ${place.error.message}`)
-  for (const place of places) {
-    const { stop } = place
-    if (stop === undefined) continue
-    const event = events.find(({ eventId }) => eventId === stop.eventId)
-    const where = `${nameOf(place)}: ${event?.type ?? 'event'} ${stop.eventId}`
-    if (places.length === 1 && stop.eventId === explained) output.line(`${where}: ${stop.state}, as explained above.`)
-    else output.line(`${where}: ${stop.state}. ${stop.sentence} Next: ${stop.action}`)
-  }
-  if (events.length > 0 && places.every(({ stop, error }) => stop === undefined && error === undefined))
-    output.line(passed(places, isCut))
+  const limits = places.flatMap((place) => limitsOf(place, key))
+  const stops = places.flatMap((place) => stopOf(place, path, notes) ?? [])
+  for (const line of [...limits, ...stops]) output.line(line)
+  if (stops.length === 0 && places.every(({ error }) => error === undefined))
+    output.line(passed(path, limits.length === 0 ? 'All its events' : 'The events that were found'))
 }
 
-function passed(places: readonly PathPlace[], isCut: boolean): string {
+function limitsOf(place: PathPlace, key: string): string[] {
+  const { schema, isInbox, error, more, unnamedDiscards } = place
+  const name = nameOf(place)
+  const flags = schema === 'outbox' ? [] : ['--schema', schema]
+  if (error?.code === 'SCHEMA_MISSING' && isInbox)
+    return [
+      `${name} could not be read: its database has no inbox "${schema}". Check the name of the consumer, and its address.`,
+    ]
+  if (error !== undefined) return [`${name} could not be read: ${error.message}`]
+  const failures = commandLine(['events', '--key', key, '--status', 'failed', ...flags])
+  return [
+    ...(more ? [`${name}: only the latest 1,000 events were checked. List older failures: ${failures}`] : []),
+    ...(unnamedDiscards > 0
+      ? [
+          `${name}: operators have discarded ${plural(unnamedDiscards, 'event')} without naming a key, perhaps of this one. See: ${commandLine(['audit', ...flags])}`,
+        ]
+      : []),
+  ]
+}
+
+function stopOf(
+  place: PathPlace,
+  { places, events }: KeyPath,
+  { explained, elsewhere }: PathNotes,
+): string | undefined {
+  const { stop, schema } = place
+  if (stop === undefined) return undefined
+  const name = nameOf(place)
+  const type = events.find(({ eventId }) => eventId === stop.eventId)?.type ?? 'event'
+  const state = `${name}: ${type} ${stop.eventId}: ${stop.state}`
+  if (places.length === 1 && stop.eventId === explained) return `${state}, as explained above.`
+  const needsUrl = elsewhere.includes(name) && stop.action.includes(`--schema ${schema}`)
+  return `${state}. ${stop.sentence} Next: ${stop.action}${needsUrl ? ` Add --url with the database of ${name}.` : ''}`
+}
+
+function passed({ places, events }: KeyPath, subject: string): string {
   const inboxes = places.filter(({ isInbox }) => isInbox).map(nameOf)
-  const events = isCut ? 'The events that were read' : 'All its events'
+  const erased = events.filter(({ isErased }) => isErased).length
+  const content = erased === 0 ? '' : ` An operator erased the content of ${erased}, perhaps before that.`
   return inboxes.length > 0
-    ? `${events} were handled by ${inboxes.join(' and ')}.`
-    : `${events} were published. To follow them into a consumer, add --consumer NAME=URL.`
+    ? `${subject} were handled by ${inboxes.join(' and ')}.${content}`
+    : `${subject} were published.${content} To follow them into a consumer, add --consumer NAME=URL.`
 }
 
 const nameOf = ({ schema, isInbox }: PathPlace): string => (isInbox ? schema.replace(/^inbox_/, '') : schema)
@@ -54,7 +89,7 @@ function columnOf(place: PathPlace, index: number): Column<PathEvent> {
 /** Times on the day of the writing have no date. */
 function cellOf(row: Sighting, { isInbox }: PathPlace, writtenMs: number): string {
   if (row === 'unknown') return 'unknown'
-  if (row === 'absent') return isInbox ? 'not received' : 'no row'
+  if (row === 'absent') return 'no row'
   const at = (ms: number): string => time(ms).replace(time(writtenMs).slice(0, 11), '')
   const state = row.skipped === true ? 'skipped' : row.status === 'published' && isInbox ? 'handled' : row.status
   const sinceMs = row.publishedAtMs ?? row.failedAtMs

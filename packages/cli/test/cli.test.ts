@@ -99,6 +99,14 @@ describe('the output', () => {
     ])
     expect(objects(await cli('why', '7', '--json'))).toMatchObject([{ state: 'failed', event: { id: '1' } }])
     expect((await cli('why', 'k1')).stdout).toMatch(/\nAll its events were published\./)
+    expect(await cli('failed', 'list')).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('no such order 1') as string,
+    })
+    await cli('discard', '1', '--yes')
+    expect((await cli('why', '7')).stdout).toMatch(
+      /discarded 1 event without naming a key.*\nThe events that were found were/,
+    )
   })
 
   test.each([

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { freePort } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type ConsumerFixture, consumerFixture, message, poisoned } from '../../core/test/support/consumer-fixture.ts'
-import { type DatabaseFixture, databaseFixture } from './database.ts'
+import { type DatabaseFixture, databaseFixture, failed } from './database.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
 
 let shop: DatabaseFixture
@@ -35,6 +35,11 @@ beforeAll(async () => {
   await published('lost')
   await published('unread', randomUUID(), 'mails')
   await shop.insert(1, { key: `'waits'` })
+  await shop.insert(1, { ...failed, key: `'discarded'` })
+  await shop.cli('discard', '--key', 'discarded', '--yes')
+  await published('old', randomUUID(), 'bills')
+  await billing.pool.query(`insert into inbox_billing.purged_topics values ('bills', now(), now())`)
+  await published('3')
 })
 afterAll(() => Promise.all([shop.pool.end(), billing[Symbol.asyncDispose](), stopped[Symbol.asyncDispose]()]))
 
@@ -51,10 +56,22 @@ describe('why with a consumer', () => {
     ['p', /^billing: .*: held\. .*no such customer.* Next: Fix the cause and requeue it/],
     ['lost', /^billing: .*: not-received\. It was published .* waits at the broker.*inorder replay /],
     ['unread', /^billing: .*: not-received\. .*no recent event of the topic mails/],
+    ['discarded', /^outbox: .*: discarded\. /],
+    ['old', /^billing: .*may have been handled.*twice\.$/],
+    ['3', /^billing: .*: not-received\. /],
     ['waits', /^outbox: .*: no-relay\. /],
   ])('ends with the place where %s is', async (key, expected) => {
     const ended = await why(key)
     expect([ended.code, lastLine(ended)]).toEqual([0, expect.stringMatching(expected)])
+  })
+
+  it('does not answer for another key when a number is only a row id', async () => {
+    expect(await why('1')).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: "No event with the key 1 was found. 1 is also the row #1, of the key a: inorder why '#1'\n",
+    })
+    expect(objects(await why('3', billing.url, '--json'))).toMatchObject([{ event: { key: '3' } }])
   })
 
   it('has one line for an event that the inbox keeps under its second id', async () => {
@@ -73,7 +90,10 @@ describe('why with a consumer', () => {
 
   it('fails for a mistyped consumer', async () => {
     const ended = await shop.cli('why', 'a', '--consumer', `biling=${billing.url}`)
-    expect([ended.code, lastLine(ended)]).toEqual([1, expect.stringMatching(/^biling could not be read: /)])
+    expect([ended.code, lastLine(ended)]).toEqual([
+      1,
+      expect.stringMatching(/^biling could not be read: .* no inbox "inbox_biling"/),
+    ])
   })
 
   it.each(['outbox', 'billing'])('shows the rest, and exits with 3, while the database of %s is down', async (down) => {

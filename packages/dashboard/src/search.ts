@@ -32,7 +32,7 @@ export async function search(outbox: WatchedOutbox, operator: Operator, query: s
   if (first === undefined) return { events, similar, nextBefore }
   if (events.every(({ topic, key }) => topic === first.topic && key === query))
     return { page: address('key', { topic: first.topic, key: query }) }
-  return events.length === 1 && similar.length === 0 && first.id !== query
+  return events.length === 1 && similar.length === 0 && first.id !== query.replace(/^0+/, '')
     ? { page: address('event', { id: first.id }) }
     : { events, similar, nextBefore }
 }

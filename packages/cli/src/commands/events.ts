@@ -94,13 +94,15 @@ export async function listEvents(
   return page.rows.length
 }
 
-/** A key is searched in the whole table, because its events are few and far apart. */
+/** A key and failures are searched in the whole table. They are far apart, so an empty page would hide them. */
 async function readPage(context: Context, filter: ListFilter, options: PageOptions): Promise<Page<EventFacts>> {
   const { operator, client, schema, io, output } = context
-  if (filter.key === undefined) return operator.events(filter, options)
+  const isOfFailures =
+    filter.status !== undefined && [filter.status].flat().every((each) => each === 'failed' || each === 'held')
+  if (filter.key === undefined && !isOfFailures) return operator.events(filter, options)
   const { scanEvents } = await import('@inorder/core/watch')
   const progress = createProgress(io, output.json)
-  const onProgress = searched(progress, filter.key)
+  const onProgress = searched(progress, filter.key ?? 'failed events')
   return scanEvents({ client, schema }, filter, { ...options, onProgress, signal: io.signal }).finally(() =>
     progress.end(),
   )

@@ -23,7 +23,7 @@ export function addWhyCommand(program: Command, runner: Runner): void {
       .option(
         '--consumer <name=url>',
         'follow it into this consumer; without =URL in the same database; can be repeated',
-        (one: string, earlier: readonly string[] = []) => [...earlier, one],
+        (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
       ),
     why,
   )
@@ -38,60 +38,77 @@ export async function showEvent(context: Context, [given = '']: readonly string[
 }
 
 async function why(context: Context, [given = '']: readonly string[], own: Own): Promise<number> {
-  const { output, operator, reading } = context
+  const { output } = context
   const { topic, consumer = [] } = own as { topic?: string; consumer?: string[] }
   const consumers = await namedConsumers(context, consumer)
-  const isFollowed = consumers.length > 0
+  const search: Search = { context, consumers, topic }
   // The path reports the same failure, next to the answers of the consumers.
   const answer = await lookUp(context, given, topic).catch((error: unknown) => {
-    if (!isFollowed) throw error
+    if (consumers.length === 0) throw error
     return undefined
   })
   const row = answer?.event
-  const isOnlyId = /^#\d+$/.test(given) || row?.eventId === given.toLowerCase()
-  if (row !== undefined && answer !== undefined) await explainEvent(context, answer)
+  if (answer === undefined || row === undefined) return aboutKey(search, given, answer)
+  const isKey = row.key === given
+  const isOnlyId = /^#\d+$/.test(given) || row.eventId === given.toLowerCase()
+  // With a topic or a consumer, a number is a key first.
+  if (!isKey && !isOnlyId && (topic !== undefined || consumers.length > 0)) return aboutKey(search, given, answer)
+  await explainEvent(context, answer)
+  if (consumers.length > 0 && row.key === null)
+    output.note(`#${row.id} has no key. Ask a consumer by its event id: inorder why ${row.eventId} --schema inbox_NAME`)
   // A script that asks about an event does not wait for a search of the whole table.
-  const isAnswered = isOnlyId || (output.json && row !== undefined && !isFollowed)
-  let path = isAnswered ? undefined : await searchKey(context, consumers, given, topic)
-  if (row !== undefined && path !== undefined && row.key !== given) sayItWasARow(context, row, path)
-  if (isFollowed && (path?.events.length ?? 0) === 0 && row !== undefined) {
-    if (row.key === null) output.note(`#${row.id} has no key. Ask a consumer by its event id: ${forInbox(row.eventId)}`)
-    else path = await searchKey(context, consumers, row.key, row.topic)
+  if (consumers.length > 0 ? row.key === null : isOnlyId || output.json) return end(context, given, topic, answer)
+  const path = await (isOnlyId ? searchKey({ ...search, topic: row.topic }, row.key ?? '') : searchKey(search, given))
+  // Where keys have numbers, someone who asks for order 45 must not take the row #45 for it.
+  if (!isKey && !isOnlyId && (isFound(path) || /\d/.test(row.key ?? '')))
+    output.line(`That was ${rowName(row)}. ${isFound(path) ? `${given} is also a key.` : noSuchKey(given)}`)
+  if (!isFound(path)) return end(context, given, topic, answer)
+  output.line('')
+  return tell(search, path, answer)
+}
+
+interface Search {
+  readonly context: Context
+  readonly consumers: readonly NamedConsumer[]
+  readonly topic: string | undefined
+}
+
+const rowName = ({ id, key }: EventFacts): string => `the row #${id}, of ${key === null ? 'no key' : `the key ${key}`}`
+const noSuchKey = (key: string): string => `No event with the key ${key} was found.`
+const isFound = ({ events, places }: KeyPath): boolean =>
+  events.length > 0 || places.some(({ stop, error }) => stop !== undefined || error !== undefined)
+
+/** Answers for a key. `byId` is the answer for the same text as an id. */
+async function aboutKey(search: Search, key: string, byId: Why | undefined): Promise<number> {
+  const { context, consumers, topic } = search
+  const { output, operator, reading, terms } = context
+  const path = await searchKey(search, key)
+  const row = byId?.event
+  const other = row && `${key} is also ${rowName(row)}: ${(await terms()).command(`inorder why '#${row.id}'`)}`
+  if (!isFound(path)) {
+    if (other !== undefined && consumers.length > 0) throw new CliError(`${noSuchKey(key)} ${other}`, exitCodes.finding)
+    if (byId !== undefined) await explainEvent(context, byId)
+    if (row !== undefined) output.line(`That was ${rowName(row)}. ${noSuchKey(key)}`)
+    return end(context, key, topic, byId)
   }
-  const failures = path?.places.flatMap(({ error }) => error ?? []) ?? []
-  if (path === undefined || path.events.length + failures.length === 0) {
-    if (row === undefined && answer !== undefined) await explainEvent(context, answer)
-    return end(context, given, topic, answer)
-  }
-  if (output.json) {
-    const rows = path.events.map(({ eventId, rows: [first] }) => ({ eventId, first }))
-    const { first } = rows.find(({ eventId }) => eventId === path.places[0]?.stop?.eventId) ?? rows.at(-1) ?? {}
-    const ofKey =
-      row === undefined && typeof first === 'object' ? await operator.why({ id: first.id }, reading) : answer
-    output.object({ ...ofKey, path })
-  } else {
-    if (row !== undefined) output.line('')
-    showPath(output, path, row?.eventId)
-  }
+  if (other !== undefined) output.line(other)
+  const { events, places } = path
+  const [first] = (events.find(({ eventId }) => eventId === places[0]?.stop?.eventId) ?? events.at(-1))?.rows ?? []
+  const isAsked = output.json && typeof first === 'object'
+  return tell(search, path, isAsked ? await operator.why({ id: first.id }, reading) : undefined)
+}
+
+/** Shows a path, after the answer about one of its events. */
+function tell({ context: { output }, consumers }: Search, path: KeyPath, answer: Why | undefined): number {
+  const elsewhere = consumers.filter(({ url }) => url !== undefined).map(({ name }) => name)
+  if (output.json) output.object({ ...answer, path })
+  else showPath(output, path, { explained: answer?.event?.eventId, elsewhere })
+  const failures = path.places.flatMap(({ error }) => error ?? [])
   if (failures.some(({ code }) => code === 'DATABASE_UNREACHABLE')) return exitCodes.unreachable
   return failures.length > 0 ? exitCodes.finding : exitCodes.fine
 }
 
-/** Someone who asks for order 45 must not take the row #45 for it. */
-function sayItWasARow({ output }: Context, row: EventFacts, { key, events }: KeyPath): void {
-  if (events.length === 0 && !/\d/.test(row.key ?? '')) return
-  const ofKey = events.length > 0 ? `${key} is also a key.` : `No event with the key ${key} was found.`
-  output.line(`That was the row #${row.id}, of ${row.key === null ? 'no key' : `the key ${row.key}`}. ${ofKey}`)
-}
-
-const forInbox = (eventId: string): string => `inorder why ${eventId} --schema inbox_NAME`
-
-async function searchKey(
-  context: Context,
-  consumers: readonly NamedConsumer[],
-  key: string,
-  topic: string | undefined,
-): Promise<KeyPath> {
+async function searchKey({ context, consumers, topic }: Search, key: string): Promise<KeyPath> {
   const { client, schema, reading, io, output } = context
   const { keyPath } = await import('@inorder/core/watch')
   const progress = createProgress(io, output.json)
@@ -135,7 +152,7 @@ async function end(
 ): Promise<number> {
   if (answer === undefined)
     throw new CliError(
-      `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or kept. Check its spelling. Its transaction may have been rolled back, or its retention may have expired.`,
+      `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or kept. Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention.`,
       exitCodes.finding,
     )
   context.output.object(answer)

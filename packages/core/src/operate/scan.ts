@@ -39,6 +39,6 @@ export async function scan(parts: ReadingParts, filter: ListFilter, options: Sca
     if (before === null || found.length === limit || signal?.aborted === true)
       return { rows: found, nextBefore: before }
     newest ??= Number(top)
-    report?.((newest - Number(before)) / (newest - Number(oldest)))
+    report((newest - Number(before)) / (newest - Number(oldest)))
   }
 }

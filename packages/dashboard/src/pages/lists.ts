@@ -143,7 +143,7 @@ function askedFor(filter: unknown): string {
 }
 
 export function resultsPage(query: string, { events, similar, nextBefore }: Listed, terms: Vocabulary): Html {
-  const row = events.find(({ id, key }) => id === query && key !== query)
+  const row = events.find(({ id, key }) => id === query.replace(/^0+/, '') && key !== query)
   const none =
     row === undefined
       ? `No event has this id, key, topic, type or error, letter by letter. ${capital(terms.published)} and failed events are found by topic, type or error while they are among the latest 2,000.`

@@ -45,7 +45,11 @@ export function firstStopped(
 }
 
 /** Explains a published event that an inbox does not have. Only a fault of the consumer can be known from there. Pure. */
-export function notReceived(event: PathEvent, { atMs, verdict, counts }: Overview, terms: Vocabulary): PathStop {
+export function notReceived(
+  event: PathEvent,
+  { atMs, verdict, counts, purgedUntilMs }: Overview & { readonly purgedUntilMs: number },
+  terms: Vocabulary,
+): PathStop {
   const {
     eventId,
     rows: [sent],
@@ -53,6 +57,12 @@ export function notReceived(event: PathEvent, { atMs, verdict, counts }: Overvie
   const stop = { eventId, state: 'not-received' } as const
   const sentAtMs = typeof sent === 'object' ? sent.publishedAtMs : null
   const fact = `${sentAtMs === null ? 'Another consumer has received it' : `It was published ${span(atMs - sentAtMs)} ago`}, and this inbox does not have it.`
+  if (event.createdAtMs <= purgedUntilMs)
+    return {
+      ...stop,
+      sentence: `${fact} It has purged events of that age, so this one may have been handled.`,
+      action: 'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
+    }
   const fault = verdict.problems.find(({ cause }) => ['no-relay', 'not-receiving', 'full'].includes(cause))
   if (fault !== undefined)
     return {
@@ -68,7 +78,7 @@ export function notReceived(event: PathEvent, { atMs, verdict, counts }: Overvie
     }
   return {
     ...stop,
-    sentence: `${fact} It waits at the broker, the broker has lost it, or the inbox has purged it after its retention.`,
-    action: `Check how far the consumer is behind at the broker.${sentAtMs === null ? '' : ` If the event was lost and never took effect, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
+    sentence: `${fact} It waits at the broker, or the broker has lost it.`,
+    action: `Check how far the consumer is behind at the broker.${sentAtMs === null || event.isErased ? '' : ` If the event was lost, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
   }
 }

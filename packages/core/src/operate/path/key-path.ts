@@ -4,10 +4,11 @@ import { reasonOf } from '../../contract/reason-of.ts'
 import { listener } from '../../contract/user-functions.ts'
 import { type Vocabulary, vocabularyOf } from '../../contract/vocabulary.ts'
 import { type EventFacts, secondIdsStatement } from '../../storage/operate/event-facts.ts'
+import { type KeyDiscards, keyDiscardsStatement, purgedUntilStatement } from '../../storage/operate/removed-events.ts'
 import { why } from '../explain-event.ts'
 import type { Page } from '../lists.ts'
 import { overview } from '../overview.ts'
-import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { queryFacts, type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import { scan, type ScanOptions, scanRules } from '../scan.ts'
 import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
@@ -29,6 +30,8 @@ export interface PathPlace extends Pick<Vocabulary, 'schema' | 'isInbox'> {
   readonly error?: { readonly message: string; readonly code: string | null }
   /** Whether it has more events of the key than the latest 1,000, which were read. */
   readonly more: boolean
+  /** Events that operators have discarded without naming a key. They may have been of this one. */
+  readonly unnamedDiscards: number
 }
 
 /** The events of a key, from their commit to their effect. */
@@ -46,6 +49,7 @@ interface ReadPlace {
   readonly terms: Vocabulary
   readonly page?: Page<EventFacts>
   readonly firstIds?: readonly (readonly [string, string])[]
+  readonly discards?: KeyDiscards | undefined
   readonly failure?: unknown
 }
 
@@ -70,7 +74,9 @@ export async function keyPath(places: readonly ReadingParts[], key: string, opti
       })
       return await withReading(parts, reading, async (session) => {
         const { rows } = await session.run(secondIdsStatement(page.rows))
-        return { parts, page, firstIds: rows as [string, string][], terms: await readVocabulary(session, parts.names) }
+        const [discards] = await queryFacts<KeyDiscards>(session, keyDiscardsStatement(parts.names, key, topic ?? null))
+        const terms = await readVocabulary(session, parts.names)
+        return { parts, terms, page, discards, firstIds: rows as [string, string][] }
       })
     } catch (failure) {
       if (failure instanceof OutboxError && failure.code === 'OPTIONS_INVALID') throw failure
@@ -87,8 +93,13 @@ export async function keyPath(places: readonly ReadingParts[], key: string, opti
     new Map(read.flatMap(({ firstIds = [] }) => firstIds)),
   )
   const judged = read.map(async (each, place): Promise<PathPlace> => {
-    const { terms, page, failure } = each
-    const known = { schema: terms.schema, isInbox: terms.isInbox, more: (page?.nextBefore ?? null) !== null }
+    const { terms, page, discards, failure } = each
+    const known = {
+      schema: terms.schema,
+      isInbox: terms.isInbox,
+      more: (page?.nextBefore ?? null) !== null,
+      unnamedDiscards: discards?.unnamed ?? 0,
+    }
     if (page === undefined) return { ...known, error: errorOf(failure) }
     return stopAt(each, place, events, reading).then(
       (stop) => (stop === undefined ? known : { ...known, stop }),
@@ -99,21 +110,24 @@ export async function keyPath(places: readonly ReadingParts[], key: string, opti
 }
 
 async function stopAt(
-  { parts, terms }: ReadPlace,
+  { parts, terms, discards }: ReadPlace,
   place: number,
   events: readonly PathEvent[],
   reading: ReadingOptions,
 ): Promise<PathStop | undefined> {
   const inbox = events.some((event) => hasNotArrived(event, place)) ? await overview(parts, reading) : undefined
   const event = firstStopped(events, place, inbox?.counts.topics.map(({ topic }) => topic) ?? [])
-  if (event === undefined) return undefined
-  const { eventId, rows } = event
-  const row = rows[place]
+  const eventId = event?.eventId ?? discards?.eventId ?? undefined
+  if (eventId === undefined) return undefined
+  const row = event?.rows[place]
   const { state, sentence, action } = await why(parts, typeof row === 'object' ? { id: row.id } : { eventId }, reading)
   // A discarded event has no row either.
-  return row !== 'absent' || inbox === undefined || state === 'discarded'
-    ? { eventId, state, sentence, action }
-    : notReceived(event, inbox, terms)
+  if (event === undefined || row !== 'absent' || inbox === undefined || state === 'discarded')
+    return { eventId, state, sentence, action }
+  const [purgedUntilMs = -Infinity] = await withReading(parts, reading, (session) =>
+    queryFacts<number>(session, purgedUntilStatement(parts.names, event.topic)),
+  )
+  return notReceived(event, { ...inbox, purgedUntilMs }, terms)
 }
 
 function errorOf(failure: unknown): NonNullable<PathPlace['error']> {

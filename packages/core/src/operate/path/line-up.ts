@@ -1,3 +1,4 @@
+import { erasedError } from '../../storage/event-sql.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { Page } from '../lists.ts'
 
@@ -6,6 +7,8 @@ export type Sighting = EventFacts | 'absent' | 'unknown'
 
 /** One event, with its row in the outbox and in each inbox. */
 export interface PathEvent extends Pick<EventFacts, 'eventId' | 'topic' | 'type' | 'createdAtMs'> {
+  /** Whether an operator has erased its content in one of the places. */
+  readonly isErased: boolean
   /** In the order of the places. */
   readonly rows: readonly Sighting[]
 }
@@ -31,6 +34,7 @@ export function lineUp(
     topic,
     type,
     createdAtMs,
+    isErased: rows.some((row) => row?.lastError === erasedError),
     rows: pages.map((page, place) => rows[place] ?? missingFrom(page, createdAtMs)),
   }))
   // Row ids are the order of a key, and times are not. Events that the outbox has purged come before those that it has.
