@@ -104,6 +104,15 @@ groups:
           summary: "Replicas of the consumer with {{ $labels.outbox }} that have not received for a minute: {{ $value }}."
           description: The broker is down or refuses them, a setting of the queue is unsafe, or the database accepts no messages. Messages wait at the broker. inorder status with the schema of the inbox shows the cause.
           runbook_url: /how-to/alerts#outboxconsumernotreceiving
+      - alert: OutboxConsumerStalled
+        expr: min by (outbox) (outbox_broker_stalled_seconds) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The consumer with {{ $labels.outbox }} is connected, but does not get the messages that wait at the broker.
+          description: Another program has taken them, or a producer has left a transaction open. inorder status with the schema of the inbox names the queue or partition.
+          runbook_url: /how-to/alerts#outboxconsumerstalled
       - alert: OutboxMetricsMissing
         expr: group by (outbox) (outbox_slots_owned or outbox_listed or present_over_time(outbox_events[1d]) unless on (outbox) present_over_time(outbox_listed[1d])) unless on (outbox) outbox_events or group by (job) (present_over_time(outbox_listed[1d])) unless on (job) outbox_listed or on () absent(outbox_events)
         for: 5m

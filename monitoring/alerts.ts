@@ -148,6 +148,17 @@ export const alerts: readonly Alert[] = [
       'The broker is down or refuses them, a setting of the queue is unsafe, or the database accepts no messages. Messages wait at the broker. inorder status with the schema of the inbox shows the cause.',
   },
   {
+    name: 'OutboxConsumerStalled',
+    severity: 'critical',
+    // The minimum, because only the active replica of a queue sees its progress.
+    expr: 'min by (outbox) (outbox_broker_stalled_seconds) > 0',
+    for: '1m',
+    summary:
+      'The consumer with {{ $labels.outbox }} is connected, but does not get the messages that wait at the broker.',
+    description:
+      'Another program has taken them, or a producer has left a transaction open. inorder status with the schema of the inbox names the queue or partition.',
+  },
+  {
     name: 'OutboxMetricsMissing',
     severity: 'critical',
     // A job that lists no outbox any more has lost its processes. `absent` covers a Prometheus that has never seen one.

@@ -213,6 +213,20 @@ export const panelRows: readonly PanelRow[] = [
         ],
       },
       {
+        title: 'Messages at the broker',
+        meaning: 'Messages that wait for each consumer. It has no line while no replica can count them.',
+        kind: 'lines',
+        unit: 'short',
+        queries: [{ expr: `max by (outbox) (outbox_broker_messages{${chosen}}) >= 0`, legend: '{{outbox}}' }],
+      },
+      {
+        title: 'Stalled at the broker',
+        meaning: 'How long messages have waited there while no replica saw progress.',
+        kind: 'lines',
+        unit: 's',
+        queries: [{ expr: `min by (outbox) (outbox_broker_stalled_seconds{${chosen}})`, legend: '{{outbox}}' }],
+      },
+      {
         title: 'Receivers by status',
         meaning: 'Replicas of each consumer. All should be receiving. Full means that the handlers are behind.',
         kind: 'lines',

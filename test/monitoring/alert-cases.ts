@@ -201,6 +201,16 @@ export const alertCases: readonly AlertCase[] = [
     'outbox_receiver_status{status="connecting"}': '0x59 1',
   }),
   silent('OutboxConsumerNotReceiving', 'the inbox is full', { 'outbox_receiver_status{status="full"}': '1x60' }),
+  fires(
+    'OutboxConsumerStalled',
+    'no replica gets what waits',
+    { outbox_broker_stalled_seconds: '90x60' },
+    { summary: 'The consumer with shop is connected, but does not get the messages that wait at the broker.' },
+  ),
+  silent('OutboxConsumerStalled', 'the active replica gets it', {
+    'outbox_broker_stalled_seconds{replica="a"}': '90x60',
+    'outbox_broker_stalled_seconds{replica="b"}': '0x60',
+  }),
   fires('OutboxMetricsMissing', 'relays run, but none samples any more', {
     'outbox_events{state="ready"}': '3x20 stale',
     'outbox_events{state="failed"}': '0x20 stale',

@@ -1,4 +1,5 @@
-import { createOutbox, fromPg } from '@inorder/core'
+import { once } from 'node:events'
+import { createOutbox, fromPg, type Receiver } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { until } from '@inorder/harness'
 import { aroundStatements, purposeOf } from '../../packages/core/test/support/around-statements.ts'
@@ -78,26 +79,50 @@ export async function withoutFault(fixture: TelemetryFixture): Promise<Seen> {
   return { scrapes: [first, await later(fixture, first)] }
 }
 
+/** Runs a consumer until a series is above 0. */
+async function consumeUntil(
+  fixture: TelemetryFixture,
+  receiver: Receiver,
+  series: string,
+  labels: Readonly<Record<string, string>> = {},
+): Promise<Seen> {
+  await using consumer = createConsumer({
+    name: 'billing',
+    client: fromPg(fixture.pool),
+    db: fixture.pool,
+    receiver,
+    handlers: { orders: () => undefined },
+    onSignal: () => undefined,
+  })
+  await consumer.migrate()
+  await consumer.start()
+  await scrape(fixture, 'outbox_relays_alive', (value) => value === 1)
+  const first = await scrape(fixture, series, (value) => value > 0, labels)
+  return { scrapes: [first, await later(fixture, first)] }
+}
+
 export const relayFaults: readonly RelayFault[] = [
   {
     alertname: 'OutboxConsumerNotReceiving',
     when: 'the receiver of a consumer cannot connect',
     schema: 'inbox_billing',
-    async bringAbout(fixture) {
+    bringAbout(fixture) {
       const refused = (): Promise<void> => Promise.reject(new Error('connect ECONNREFUSED'))
-      await using consumer = createConsumer({
-        name: 'billing',
-        client: fromPg(fixture.pool),
-        db: fixture.pool,
-        receiver: { check: refused, receive: refused },
-        handlers: { orders: () => undefined },
-        onSignal: () => undefined,
+      return consumeUntil(fixture, { check: refused, receive: refused }, 'outbox_receiver_status', {
+        status: 'connecting',
       })
-      await consumer.migrate()
-      await consumer.start()
-      await scrape(fixture, 'outbox_relays_alive', (value) => value === 1)
-      const first = await scrape(fixture, 'outbox_receiver_status', (value) => value === 1, { status: 'connecting' })
-      return { scrapes: [first, await later(fixture, first)] }
+    },
+  },
+  {
+    alertname: 'OutboxConsumerStalled',
+    when: 'a receiver counts messages, and brings none',
+    schema: 'inbox_billing',
+    bringAbout(fixture) {
+      const receive: Receiver['receive'] = async ({ countWith, signal }) => {
+        countWith?.(async () => [{ where: 'the queue billing', messages: 499 }])
+        await once(signal, 'abort')
+      }
+      return consumeUntil(fixture, { receive }, 'outbox_broker_stalled_seconds')
     },
   },
   {

@@ -11,12 +11,13 @@ export function verdictLines(
 ): string[] {
   if (problems.length === 0) return [labelled(level, headline)]
   return problems.flatMap((problem, index) => {
-    const { severity, sentence, sinceMs, error, action } = problem
+    const { severity, sentence, sinceMs, error, report, action } = problem
     if (index >= explained) return labelled(severity, sentence)
     return [
       labelled(severity, sentence),
       ...(sinceMs === null ? [] : [labelled('  since', `${time(sinceMs)}, ${age(atMs - sinceMs)} ago`)]),
       ...(error === null ? [] : [labelled('  error', short(error, 300))]),
+      ...(report === undefined ? [] : [labelled('  adapter', short(report, 500))]),
       labelled('  to do', action),
       labelled('  see', command(`inorder ${commandFor(problem)}`)),
     ]

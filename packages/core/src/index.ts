@@ -136,6 +136,7 @@ export type { ReadingOptions } from './operate/reading.ts'
 export type { RecoverEnd, RecoverOptions, RecoverProgress, RecoverReport, RecoverTarget } from './operate/recover.ts'
 export type { Why, WhyFacts, WhyState, WhyVerdict } from './operate/why.ts'
 export type {
+  BrokerBacklog,
   ReceiverState,
   ReceiverStatus,
   RelayState,
@@ -176,7 +177,7 @@ export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce
 export { type FirstAbort, firstAbort, orAbort } from './contract/waits.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
-export type { ReceivedMessage, Receiver, ReceiverContext } from './contract/receiver.ts'
+export type { CountWaiting, ReceivedMessage, Receiver, ReceiverContext, WaitingMessages } from './contract/receiver.ts'
 export { urlProblem } from './contract/url-problem.ts'
 export {
   awaited,

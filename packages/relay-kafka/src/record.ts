@@ -97,7 +97,11 @@ function headerText(value: unknown): string {
  * without a key is unordered and is spread by its event id.
  */
 export function partitionOf(event: OutboxEvent, partitions: number): number {
-  return (murmur2(Buffer.from(event.key ?? event.eventId)) & 0x7fffffff) % partitions
+  return partitionOfKey(Buffer.from(event.key ?? event.eventId), partitions)
+}
+
+export function partitionOfKey(key: Uint8Array, partitions: number): number {
+  return (murmur2(key) & 0x7fffffff) % partitions
 }
 
 /** MurmurHash2 with the seed of Kafka's Java client, as a signed 32-bit number. */

@@ -7,6 +7,7 @@ import { available, freshDatabase, startKafka, startProxy, until } from '@inorde
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import pg from 'pg'
 import { afterAll, describe, expect, test, type TestContext } from 'vitest'
+import { expectCount } from '../../core/test/support/broker-count.ts'
 import type { KafkaReceiverOptions } from '../src/index.ts'
 import { clientName, clients } from './clients.ts'
 import { all, observe } from './fixture.ts'
@@ -17,6 +18,7 @@ const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePattern
 const soon = (): AbortSignal => AbortSignal.timeout(30_000)
 const idsOf = (events: readonly OutboxEvent[]): string[] => events.map(({ eventId }) => eventId)
 const sessionTimeoutMs = 4000
+const manyKeys = Array.from({ length: 20 }, (_, index) => `order-${index}`)
 const clientNames = ['kafkajs', 'platformatic'] as const
 type ClientName = (typeof clientNames)[number]
 
@@ -57,7 +59,8 @@ function connect(
   }
   const notices: string[] = []
   const notice = (what: string): void => void notices.push(what)
-  const ended = receiver.receive({ name, store, signal, notice }).catch((error: unknown) => error)
+  const damage = async (what: string): Promise<void> => notice(`damage: ${what}`)
+  const ended = receiver.receive({ name, store, signal, notice, damage }).catch((error: unknown) => error)
   const stop = (): Promise<unknown> => {
     stopping.abort(new Error('stopped'))
     return ended
@@ -213,7 +216,7 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
 
     test('it reads a list of topics, and partitions that are added', async (context) => {
       const [topic, other] = [await newTopic(), await newTopic(1, { 'compression.type': 'gzip' })]
-      const { ids } = connect(context, receiverOf(client, [topic, other]), topic)
+      const { ids, notices } = connect(context, receiverOf(client, [topic, other]), topic)
       await Promise.all([sendForeign(topic, 'a'), sendForeign(other, 'b')])
       await context.expect.poll(() => ids().sort()).toEqual(['a', 'b'])
       await direct.admin.createPartitions({ topicPartitions: [{ topic, count: 2 }] })
@@ -221,6 +224,27 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       const later = await publish(topic, 1, ['a', 'b', 'c', 'd', 'e', 'f'])
       await context.expect.poll(() => ids().slice(2).sort()).toEqual(later.sort())
       await context.expect.poll(() => offsetsOf(topic)).not.toContain('0')
+      expect(notices).toEqual([])
+    })
+
+    test('it counts what waits in all partitions', async (context) => {
+      const topic = await newTopic(2)
+      await publish(topic, 2, manyKeys)
+      await expectCount(context, receiverOf(client, topic), topic, 2 * manyKeys.length)
+    })
+
+    test.for([
+      ['reports added partitions that relays use while older events are unread', manyKeys, 1],
+      ['does not report added partitions that no relay uses', [], 0],
+    ] as const)('it %s', async ([, laterKeys, reports], context) => {
+      const topic = await newTopic(2)
+      const sent = await publish(topic, 1, manyKeys)
+      await direct.admin.createPartitions({ topicPartitions: [{ topic, count: 3 }] })
+      await context.expect.poll(() => direct.admin.fetchTopicOffsets(topic)).toHaveLength(3)
+      sent.push(...(await publish(topic, 1, [...laterKeys])))
+      const { ids, notices } = connect(context, receiverOf(client, topic), topic)
+      await context.expect.poll(() => ids().sort()).toEqual(sent.sort())
+      expect(notices).toEqual(Array(reports).fill(expect.stringMatching(/^damage: .* grew to 3 partitions/)))
     })
 
     test('it reports records that were deleted unread, and continues with the oldest', async (context) => {
@@ -234,7 +258,7 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       await direct.admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '4' }] })
       opened.abort()
       await context.expect.poll(ids).toEqual([...first, ...later.slice(3)])
-      expect(notices).toEqual([expect.stringContaining('deleted the offsets 1 to 3 before they were read')])
+      expect(notices).toEqual([expect.stringMatching(/^damage: .*deleted the offsets 1 to 3 before they were read/)])
     })
 
     test('it says when a record was sent or appended, and nothing if its time is none', async (context) => {

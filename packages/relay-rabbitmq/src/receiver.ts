@@ -1,6 +1,12 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
+import {
+  OutboxError,
+  type ReceivedMessage,
+  type Receiver,
+  type ReceiverContext,
+  type WaitingMessages,
+} from '@inorder/core'
 import type { Message } from 'amqplib'
 import { noop, orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
 import { addressOf, discard } from './connection.ts'
@@ -11,6 +17,7 @@ import { type Binding, type RabbitMqReceiverOptions, receiverSettingsOf } from '
 import { decodeMessage } from './record.ts'
 
 type Notice = ReceiverContext['notice']
+type Reports = Pick<ReceiverContext, 'notice' | 'damage'>
 
 /**
  * Not an option, and never to be changed: a quorum queue reorders returned messages when a replica takes fewer than the
@@ -87,20 +94,20 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     }
   }
 
-  async function bind(reading: Reading, queue: string, binding: Binding, notice: Notice): Promise<void> {
+  async function bind(reading: Reading, queue: string, binding: Binding, reports: Reports): Promise<void> {
     const { exchange } = binding
     const existed = await bindQueue(requestsOf(reading), queue, binding)
     if (!existed && exchanges.has(exchange)) {
       const fix = 'Replay the events of that time from the outbox, and check that its type should be topic.'
-      notice?.(`The exchange ${exchange} was deleted, so the receiver created and bound it again.`, fix)
+      reportDamage(reports, `The exchange ${exchange} was deleted, so the receiver created and bound it again.`, fix)
     } else if (!existed) {
       const fix = 'That is normal before its first publisher. Otherwise correct the option bindings.'
-      notice?.(`The exchange ${exchange} did not exist, so the receiver created it.`, fix)
+      reports.notice?.(`The exchange ${exchange} did not exist, so the receiver created it.`, fix)
     }
     exchanges.add(exchange)
   }
 
-  async function check(reading: Reading, notice: Notice): Promise<void> {
+  async function check(reading: Reading, reports: Reports): Promise<void> {
     const request = requestsOf(reading)
     const { version } = reading.model.connection.serverProperties
     const hasDefaultLimit = Number.parseInt(version, 10) >= 4 && !settings.hasDeliveryLimitPolicy
@@ -109,10 +116,10 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
       const isLost = before !== undefined && !(await hasQueue(request, queue))
       const found = await declareQueue(request, queue, before ?? withDefaults(queueArguments), { hasDefaultLimit })
       known.set(queue, found)
-      if (before === undefined) reportDifferences(queue, queueArguments, found, notice)
+      if (before === undefined) reportDifferences(queue, queueArguments, found, reports.notice)
       const fix = 'Replay its unread events from the outbox.'
-      if (isLost) notice?.(`The queue ${queue} was deleted, so the receiver created it again.`, fix)
-      for (const binding of bindings) await bind(reading, queue, binding, notice)
+      if (isLost) reportDamage(reports, `The queue ${queue} was deleted, so the receiver created it again.`, fix)
+      for (const binding of bindings) await bind(reading, queue, binding, reports)
     }
   }
 
@@ -120,21 +127,33 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
    * RabbitMQ deletes a binding with its exchange, and does not notify the consumers of the queue. A failure leaves the
    * connection open, because the queue and its other bindings still work. Rejects when the connection ends.
    */
-  async function keepBinding(reading: Reading, notice: Notice): Promise<never> {
+  async function keepBinding(reading: Reading, reports: Reports): Promise<never> {
     for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestBindPauseMs)) {
       await delay(pauseMs, undefined, { signal: reading.ended })
       for (const { name: queue, bindings } of queues)
         for (const binding of bindings)
-          await bind(reading, queue, binding, notice).catch((error: unknown) => {
+          await bind(reading, queue, binding, reports).catch((error: unknown) => {
             if (reading.signal.aborted || reading.ended.aborted) throw error
             const what = `The receiver cannot bind the queue ${options.queue} to the exchange ${binding.exchange}`
             const fix = 'If the exchange was deleted, create it, and replay the events of that time from the outbox.'
-            notice?.(`${what}: ${reasonOf(error)}.`, fix)
+            reports.notice?.(`${what}: ${reasonOf(error)}.`, fix)
           })
     }
   }
 
-  async function receive(reading: Reading, { store, notice }: ReceiverContext): Promise<void> {
+  /** AMQP counts only the messages that no consumer has taken. */
+  async function count(reading: Reading): Promise<WaitingMessages[]> {
+    const counts: WaitingMessages[] = []
+    await requestsOf(reading)(async (channel) => {
+      for (const { name } of queues)
+        counts.push({ where: `the queue ${name}`, messages: (await channel.checkQueue(name)).messageCount })
+    })
+    return counts
+  }
+
+  async function receive(reading: Reading, context: ReceiverContext): Promise<void> {
+    const { store, countWith } = context
+    countWith?.(() => count(reading))
     const { channel } = reading
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()
@@ -150,7 +169,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
       const isQuorum = known.get(queue)?.['x-queue-type'] === 'quorum'
       await inTime(reading, channel.consume(queue, onMessage, isQuorum ? quorumConsumer : {}))
     }
-    keepBinding(reading, notice).catch(noop)
+    keepBinding(reading, context).catch(noop)
     for (;;) {
       if (waiting.length === 0) await until(new Promise<void>((resolve) => (wake = resolve)))
       // The other messages of the same packet join the batch.
@@ -165,7 +184,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
 
   return {
     name: settings.name,
-    check: ({ signal, notice }) => connected(signal, (reading) => check(reading, notice)),
+    check: (context) => connected(context.signal, (reading) => check(reading, context)),
     receive: (context) =>
       connected(context.signal, (reading) => receive(reading, context)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error
@@ -183,6 +202,12 @@ function receivedMessage(queue: string, message: Message): ReceivedMessage {
     raw: { queue, exchange, routingKey, properties: { ...properties, headers: Object.fromEntries(headers) }, content },
     decode: () => decodeMessage(message),
   }
+}
+
+/** It does not wait for the inbox: while the database is down, a queue without its bindings would miss more events. */
+function reportDamage({ notice, damage }: Reports, what: string, fix: string): void {
+  if (damage === undefined) notice?.(what, fix)
+  else damage(what, fix).catch(noop)
 }
 
 function cancellation(queue: string): Error {

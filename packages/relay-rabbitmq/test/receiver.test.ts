@@ -3,6 +3,7 @@ import type { ReceivedMessage } from '@inorder/core'
 import { available, startProxy } from '@inorder/harness'
 import type { Options } from 'amqplib'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { expectCount } from '../../core/test/support/broker-count.ts'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
 import { rabbitMqPublisher, rabbitMqReceiver, type RabbitMqReceiverOptions } from '../src/index.ts'
 import { eventually, idsOf, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
@@ -39,7 +40,11 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     const receiver = rabbitMqReceiver({ url: server.url, queue, ...options })
     const offered: string[] = []
     const notices: string[] = []
-    const context = { name: 'billing', notice: (what: string) => notices.push(what) }
+    const context = {
+      name: 'billing',
+      notice: (what: string) => notices.push(what),
+      damage: async (what: string) => void notices.push(`damage: ${what}`),
+    }
     const check = async (): Promise<void> => receiver.check?.({ ...context, signal: AbortSignal.timeout(20_000) })
     function connect(wait?: (stop: AbortController) => unknown): Promise<unknown> {
       const stop = new AbortController()
@@ -169,6 +174,13 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     await observer.channel.checkQueue(queue)
   })
 
+  test('counts what waits behind the 200 messages that it has taken', async (context) => {
+    const queue = newName()
+    await replica(queue).check()
+    await send(queue, 230)
+    await expectCount(context, rabbitMqReceiver({ url: server.url, queue }), 'billing', 30)
+  })
+
   test('reports a queue that was deleted between two connections', async () => {
     const queue = newName()
     const { check, notices } = replica(queue)
@@ -176,7 +188,7 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
     await observer.channel.deleteQueue(queue)
     await check()
     await check()
-    expect(notices).toEqual([saying(`The queue ${queue} was deleted`)])
+    expect(notices).toEqual([saying(`damage: The queue ${queue} was deleted`)])
   })
 
   test('says that it created an exchange, whose name may be mistyped', async () => {
@@ -189,7 +201,11 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
 
   test.each<[string, (queue: string, exchange: string) => Promise<unknown>, unknown[]]>([
     ['binding', (queue, exchange) => observer.channel.unbindQueue(queue, exchange, 'orders'), []],
-    ['exchange', (_, exchange) => observer.channel.deleteExchange(exchange), [saying('was deleted')]],
+    [
+      'exchange',
+      (_, exchange) => observer.channel.deleteExchange(exchange),
+      [expect.stringMatching(/^damage: .*was deleted/)],
+    ],
   ])('restores a deleted %s while store waits', async (_, remove, expected) => {
     const [queue, exchange] = [newName(), newName()]
     await observer.channel.assertExchange(exchange, 'topic')

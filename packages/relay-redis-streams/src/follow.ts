@@ -88,10 +88,10 @@ function timeOf(id: string): Pick<ReceivedMessage, 'storedAt'> {
   return timeMs < latestTimeMs ? { storedAt: new Date(timeMs) } : {}
 }
 
-/** The inbox keeps it as an unreadable message, where an operator sees it. */
 function loss(raw: object, what: string): ReceivedMessage {
   return {
     raw,
+    isDamage: true,
     decode() {
       throw new Error(`${what}. Replay that time from the outbox, and let trim keep more`)
     },

@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
+import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
 import { firstAbort, reasonOf, sleep } from '@inorder/core/adapter'
 import { nameOf } from './connection.ts'
 import { follow } from './follow.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
-import { createGroup, isUnused, mustBeSafe, otherShardsOf } from './stream-check.ts'
+import { createGroup, isUnused, mustBeSafe, otherShardsOf, waitingIn } from './stream-check.ts'
 
 /** Redis serves no other client while the script looks at the streams of a connection. */
 const streamsOfConnection = 64
@@ -45,27 +45,44 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     }
   }
 
+  async function nodesOf(
+    all: readonly string[],
+    signal: AbortSignal,
+  ): Promise<{ place: Place; isHere: (stream: string) => boolean }[]> {
+    const placeOf = await locate(signal)
+    const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
+    const nodes = new Map(all.map((stream) => [nodeOf(stream), placeOf(stream)]))
+    return [...nodes].map(([node, place]) => ({ place, isHere: (stream) => nodeOf(stream) === node }))
+  }
+
+  /** On its own connections, because those that read are blocked. */
+  async function count(group: string, signal: AbortSignal): Promise<WaitingMessages[] | undefined> {
+    const counts: (WaitingMessages | undefined)[] = []
+    for (const { place, isHere } of await nodesOf(streams, signal))
+      await withLink(place, signal, async (link) => {
+        for (const stream of streams.filter(isHere)) counts.push(await waitingIn(link, group, stream))
+      })
+    return counts.every((each) => each !== undefined) ? counts : undefined
+  }
+
   /**
    * Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects.
    * Resolves with the streams that have never had an entry.
    */
   async function check(context: Omit<ReceiverContext, 'store'>, created: ReadonlySet<string>): Promise<Set<string>> {
-    const { name: group, signal, notice } = context
+    const { name: group, signal, notice, damage } = context
     const unused = new Set<string>()
-    const placeOf = await locate(signal)
-    const nodeOf = (stream: string): string => nameOf(placeOf(stream) ?? { host: '', port: 0 })
-    const nodes = new Map([...streams, ...others].map((stream) => [nodeOf(stream), placeOf(stream)]))
     const outcomes = await Promise.allSettled(
-      [...nodes].map(([node, place]) =>
+      (await nodesOf([...streams, ...others], signal)).map(({ place, isHere }) =>
         withLink(place, signal, async (link) => {
-          const isHere = (stream: string): boolean => nodeOf(stream) === node
           const own = streams.filter(isHere)
           await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
           for (const stream of own.filter((each) => created.has(each))) {
             const existed = await createGroup(link, group, stream).catch((error: unknown) => {
               throw explained(error, group, [stream])
             })
-            if (!existed && known.has(`${group} ${stream}`)) notice?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
+            if (!existed && known.has(`${group} ${stream}`))
+              await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
             known.add(`${group} ${stream}`)
             if (await isUnused(link, stream)) unused.add(stream)
           }
@@ -106,6 +123,10 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       streams.slice(index * together, (index + 1) * together),
     )
     const errors: unknown[] = []
+    context.countWith?.(async (limit) => {
+      if (errors.length > 0) throw errors[0]
+      return count(name, limit)
+    })
     const following = lists.map(async (list) => {
       try {
         await withLink(placeOf(list[0] ?? ''), signal, (link) => follow(link, list, context))

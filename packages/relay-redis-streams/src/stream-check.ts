@@ -1,4 +1,4 @@
-import { OutboxError } from '@inorder/core'
+import { OutboxError, type WaitingMessages } from '@inorder/core'
 import { type Link, replyOf } from './link.ts'
 import type { ReceiverSettings } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
@@ -47,10 +47,7 @@ export async function mustBeSafe(
     if (!(Number(await ask('EXISTS', stream)) > 0)) continue
     const [newest] = ((await ask('XREVRANGE', stream, '+', '-', 'COUNT', '1')) ?? []) as [Buffer][]
     if (newest === undefined) continue
-    const groups = (((await ask('XINFO', 'GROUPS', stream)) ?? []) as unknown[][]).map((flat) =>
-      fieldsOf(flat.map(String)),
-    )
-    const own = groups.find((each) => each.get('name') === group)
+    const own = groupIn((await ask('XINFO', 'GROUPS', stream)) ?? [], group)
     if (own?.get('pending') === '0' && own.get('last-delivered-id') === String(newest[0])) continue
     refuse(
       `The stream ${stream} has unread entries, and a receiver with shards: ${shards} does not read it`,
@@ -80,6 +77,20 @@ export async function createGroup(link: Link, group: string, stream: string): Pr
 export async function isUnused(link: Link, stream: string): Promise<boolean> {
   const about = (await link.call('XINFO', ['STREAM', stream]).catch(() => [])) as unknown[]
   return fieldsOf(about.map((each) => (Array.isArray(each) ? '' : String(each)))).get('last-generated-id') === '0-0'
+}
+
+/** Undefined before Redis 7, and while Redis does not know the lag of the group, as after XDEL. */
+export async function waitingIn(link: Link, group: string, stream: string): Promise<WaitingMessages | undefined> {
+  const own = groupIn(await link.call('XINFO', ['GROUPS', stream]), group)
+  const pending = Number(own?.get('pending'))
+  const messages = Number(own?.get('lag')) + pending
+  const position = `${String(own?.get('last-delivered-id'))} ${pending}`
+  return Number.isNaN(messages) ? undefined : { where: `the stream ${stream}`, messages, position }
+}
+
+/** In a reply to XINFO GROUPS. */
+function groupIn(reply: unknown, group: string): Map<unknown, unknown> | undefined {
+  return (reply as unknown[][]).map((flat) => fieldsOf(flat.map(String))).find((each) => each.get('name') === group)
 }
 
 function refuse(what: string, fix: string): never {

@@ -1,6 +1,7 @@
 import type { OutboxEvent } from '@inorder/core'
 import { startClusterNode, startProxy, startRedis, startSentinel } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { expectCount } from '../../core/test/support/broker-count.ts'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
 import { redisStreamsReceiver, type RedisStreamsOptions, type RedisStreamsReceiverOptions } from '../src/index.ts'
 import { eventually, idsOf, observe, publishUntilAcknowledged, run } from './fixture.ts'
@@ -23,6 +24,11 @@ const entryIds = async (): Promise<string[]> => (await redis.xrange(stream, '-',
 const readAs = (consumer: string, count: number): Promise<unknown> =>
   redis.xreadgroup('GROUP', 'billing', consumer, 'COUNT', count, 'STREAMS', stream, '>')
 const saying = (text: string): unknown => expect.stringContaining(text)
+
+test('the receiver counts pending and unread entries', async (context) => {
+  await send(600)
+  await expectCount(context, redisStreamsReceiver({ url, stream }), 'billing', 600)
+})
 
 test('a stream that never had an entry gets a notice at each start, and one with entries none', async () => {
   await send(1)

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { GetQueueAttributesCommand, type Message, type SQSClient } from '@aws-sdk/client-sqs'
+import { GetQueueAttributesCommand, type Message, type QueueAttributeName, type SQSClient } from '@aws-sdk/client-sqs'
 import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
 import { withDeadline } from '@inorder/core/adapter'
 import { failureOf, isDenied } from './failure.ts'
@@ -47,37 +47,40 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
     }
   }
 
-  /** Empty without a policy, and undefined if the role may not read it. */
-  async function redrivePolicyOf({ client, url, signal }: Page): Promise<string | undefined> {
-    const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['All'] })
-    try {
-      const { Attributes } = await inTime(signal, (abortSignal) => client.send(command, { abortSignal }))
-      return Attributes?.RedrivePolicy ?? ''
-    } catch (error) {
-      if (!isDenied(error, queue)) throw error
-      return undefined
-    }
-  }
-
   return {
     name: settings.name,
     async check({ name, signal, notice }) {
       const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)
       if (!isFifo(queue))
         throw unsafe('keeps no order. Create a queue with FifoQueue set to true, whose name ends with .fifo.')
-      const policy = await connected(signal, redrivePolicyOf)
+      const attributes = await connected(signal, (page) => attributesOf(page, queue))
+      const policy = attributes?.RedrivePolicy ?? ''
       const unchecked = `The consumer ${name} cannot check that the queue ${queue} has no redrive policy.`
-      if (policy === undefined) notice?.(unchecked, 'Allow sqs:GetQueueAttributes.')
-      if (policy === undefined || policy === '') return
+      if (attributes === undefined) notice?.(unchecked, 'Allow sqs:GetQueueAttributes.')
+      if (policy === '') return
       throw unsafe(
         `has the RedrivePolicy ${policy}. While the database is down, SQS would move messages away and deliver later ones of their keys. Remove RedrivePolicy: the inbox keeps failing events.`,
       )
     },
     async receive(context) {
-      await connected(context.signal, (page) => receiveAll(page, settings, context.store)).catch((error: unknown) => {
+      await connected(context.signal, (page) => receiveAll(page, settings, context)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error
       })
     },
+  }
+}
+
+/** Undefined if the role may not read them. */
+async function attributesOf(
+  { client, url, signal }: Page,
+  queue: string,
+): Promise<Partial<Record<QueueAttributeName, string>> | undefined> {
+  const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['All'] })
+  try {
+    return (await inTime(signal, (abortSignal) => client.send(command, { abortSignal }))).Attributes ?? {}
+  } catch (error) {
+    if (!isDenied(error, queue)) throw error
+    return undefined
   }
 }
 
@@ -87,7 +90,11 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
  *
  * After a failure the other loops finish their pages, so that none returns to the queue while `store` waits.
  */
-async function receiveAll(page: Page, settings: ReceiverSettings, store: ReceiverContext['store']): Promise<void> {
+async function receiveAll(
+  page: Page,
+  settings: ReceiverSettings,
+  { store, countWith }: ReceiverContext,
+): Promise<void> {
   const { signal: stopped } = page
   const loops = new Set<Promise<unknown>>()
   const failures: unknown[] = []
@@ -119,6 +126,13 @@ async function receiveAll(page: Page, settings: ReceiverSettings, store: Receive
     }
   }
 
+  countWith?.(async (signal) => {
+    const found = await attributesOf({ ...page, signal }, settings.queue)
+    if (failures.length > 0) throw failures[0]
+    // Hidden messages count, because they block their groups.
+    const messages = Number(found?.ApproximateNumberOfMessages) + Number(found?.ApproximateNumberOfMessagesNotVisible)
+    return Number.isNaN(messages) ? undefined : [{ where: `the queue ${settings.queue}`, messages }]
+  })
   addLoop()
   while (loops.size > 0) await Promise.all(loops)
   last.release()

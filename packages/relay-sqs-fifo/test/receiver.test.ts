@@ -6,6 +6,7 @@ import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startElasticMq, startFauxqs, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import { expectCount } from '../../core/test/support/broker-count.ts'
 import {
   sqsFifoPublisher,
   type SqsFifoPublisherOptions,
@@ -167,6 +168,11 @@ describe('sqsFifoReceiver', async () => {
     const error = await check(receiverOf('missing')).catch((thrown: unknown) => thrown)
     expect(String(error)).toMatch(/queue missing\.fifo at http.*QueueDoesNotExist/)
     expect(error).not.toHaveProperty('code')
+  })
+
+  test('counts visible and hidden messages', async (context) => {
+    await filled('counted', 25)
+    await expectCount(context, receiverOf('counted'), 'billing', 25)
   })
 
   test('gives a notice and continues when it may not read the settings', async () => {

@@ -29,6 +29,8 @@ type Metric =
   | 'inboxReceived'
   | 'inboxUnreadable'
   | 'receiverStatus'
+  | 'brokerMessages'
+  | 'brokerStalled'
   | 'operationDuration'
   | 'sentMessages'
 
@@ -98,6 +100,18 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     '{receiver}',
     ['status'],
     'Is 1 for the status of the receiver in this process, and 0 for the others.',
+  ),
+  brokerMessages: gauge(
+    'outbox.broker.messages',
+    '{message}',
+    [],
+    'Messages that wait at the broker for a consumer; -1 if unknown.',
+  ),
+  brokerStalled: gauge(
+    'outbox.broker.stalled.seconds',
+    's',
+    [],
+    'How long messages have waited at the broker while this connected replica saw no progress.',
   ),
   operationDuration: {
     name: 'messaging.client.operation.duration',

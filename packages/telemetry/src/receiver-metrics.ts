@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { ReceiverStatus } from '@inorder/core'
+import type { BrokerBacklog, ReceiverStatus } from '@inorder/core'
 import { consumerChannel, type ConsumerMessage } from '@inorder/core/consumer'
 import type { Meter } from '@opentelemetry/api'
 import { guarded } from './guarded.ts'
@@ -20,13 +20,17 @@ export function observeReceiver(meter: Meter, schema: string, outbox: string): R
   const duplicates = counterOf(meter, metricNames.inboxDuplicates)
   const unreadable = counterOf(meter, metricNames.inboxUnreadable)
   const gauge = gaugeOf(meter, metricNames.receiverStatus)
+  const messages = gaugeOf(meter, metricNames.brokerMessages)
+  const stalled = gaugeOf(meter, metricNames.brokerStalled)
   const labels = { outbox }
+  let backlog: BrokerBacklog | undefined
   let current: ReceiverStatus | undefined
 
   function observe(message: unknown): void {
     const { schema: inbox, signal } = message as ConsumerMessage
     if (inbox !== schema) return
     if (signal.kind === 'receiver') current = signal.status
+    else if (signal.kind === 'backlog') backlog = signal.backlog
     else
       guarded(() => {
         received.add(signal.messages, labels)
@@ -37,9 +41,11 @@ export function observeReceiver(meter: Meter, schema: string, outbox: string): R
 
   subscribe(consumerChannel.name, observe)
   // With zeros, because a cumulative reader repeats the last value of a series that is left out.
-  const hide = observed(meter, [gauge], (result) => {
+  const hide = observed(meter, [gauge, messages, stalled], (result) => {
     if (current === undefined) return
     for (const status of statuses) result.observe(gauge, status === current ? 1 : 0, { outbox, status })
+    result.observe(messages, backlog?.messages ?? -1, labels)
+    result.observe(stalled, current === 'receiving' ? (backlog?.stalled?.forMs ?? 0) / 1000 : 0, labels)
   })
   return {
     stopped: () => void (current = undefined),

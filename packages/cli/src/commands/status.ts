@@ -40,16 +40,25 @@ const columnsOf = (terms: Vocabulary): readonly Column<Row>[] => [
 async function status(context: Context): Promise<number> {
   const { client, schema, output, reading } = context
   const { overview, vocabularyOf } = await import('@inorder/core/watch')
-  const { atMs, isInbox, verdict, counts, relays: alive, blocked } = await overview({ client, schema }, reading)
+  const {
+    atMs,
+    isInbox,
+    verdict,
+    counts,
+    relays: alive,
+    blocked,
+    atBroker,
+  } = await overview({ client, schema }, reading)
   const terms = vocabularyOf({ schema, isInbox })
   const { pauses } = blocked
   const unavailable = alive.flatMap(({ state }) => state.unavailable ?? [])
-  output.object({ ...counts, relays: alive.length, holds: pauses.length, unavailable, verdict })
+  output.object({ ...counts, relays: alive.length, holds: pauses.length, unavailable, atBroker, verdict })
   if (output.json) return exitCodes.fine
   output.rows(withTotal(counts), columnsOf(terms), 'There are no events.')
   output.line('')
   output.line(`oldest pending  ${age(counts.oldestPendingAgeMs)}`)
   output.line(`${`${terms.relay}s alive`.padEnd(16)}${alive.length}`)
+  if (isInbox) output.line(`at the broker   ${atBroker ?? 'unknown'}`)
   for (const each of pauses.slice(0, 10)) output.line(`paused          ${pauseText(each)}`)
   if (pauses.length > 10)
     output.line(`paused          and ${pauses.length - 10} more: ${terms.command('inorder blocked')}`)

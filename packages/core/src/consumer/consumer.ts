@@ -200,9 +200,15 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   }
 
   function receiverState(): ReceiverState {
-    const { status, forMs, cause } = receiverHealth()
+    const { status, forMs, cause, backlog } = receiverHealth()
     const text = cause === undefined ? null : errorText(cause, 500)
-    return { name: receiver.name ?? 'receiver', status, forMs: Math.round(forMs), cause: text }
+    return {
+      name: receiver.name ?? 'receiver',
+      status,
+      forMs: Math.round(forMs),
+      cause: text,
+      ...(backlog && { backlog }),
+    }
   }
 
   function wake(): void {
@@ -237,6 +243,8 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       onStored,
       emit,
       notice: notices.warn,
+      // Not in the heartbeat, where it would outlast its discard.
+      onDamage: (what, fix) => tell({ kind: 'notice', what, fix }),
       stopped: halt.signal,
     })
     const reservation = reserveHandlers(client, {

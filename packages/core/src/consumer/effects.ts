@@ -8,6 +8,7 @@ import type { Failure, Publisher, PublisherCapabilities, RunResult } from '../co
 import { publishMany } from '../contract/publish-many.ts'
 import { reasonOf } from '../contract/reason-of.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
+import { damageType } from '../contract/vocabulary.ts'
 import { undecoded } from '../handlers/named-handlers.ts'
 import { claimStatement, endClaimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
@@ -177,7 +178,8 @@ async function decoded(
   }
 }
 
-function unreadable({ headers: { problem = 'the reason was erased' } }: OutboxEvent): Failure {
+function unreadable({ type, headers: { problem = 'the reason was erased' } }: OutboxEvent): Failure {
+  if (type === damageType) return { kind: 'permanent', cause: new Error(problem) }
   const advice = 'Its payload has the message. Find its sender, then discard it'
   return { kind: 'permanent', cause: new Error(`A message could not be read: ${problem}. ${advice}`) }
 }

@@ -15,7 +15,8 @@ export function observerOf(
   const warn = warnOnce('onSignal')
   const origin = { name, terms: vocabularyOf({ schema, isInbox: true }) }
   return (signal) => {
-    if (signal.kind !== 'receiver' && signal.kind !== 'received') log.signal(signal, origin)
+    if (signal.kind !== 'receiver' && signal.kind !== 'received' && signal.kind !== 'backlog')
+      log.signal(signal, origin)
     else if (signal.kind === 'receiver' && signal.cause !== undefined) {
       const { status } = signal
       const cause = errorText(signal.cause)

@@ -4,7 +4,7 @@ import { inspect } from 'node:util'
 import { reasonOf } from '../contract/reason-of.ts'
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import { isUuid } from '../contract/uuid.ts'
-import { unreadableTopic } from '../contract/vocabulary.ts'
+import { damageType, unreadableTopic } from '../contract/vocabulary.ts'
 import type { ReceivedEvent } from '../storage/consumer/store-events.ts'
 
 export { unreadableTopic }
@@ -26,7 +26,7 @@ export function receivedEvent(message: ReceivedMessage): ReceivedEvent {
 }
 
 /** It has no key, so it blocks none. Its id is a hash of the message, so that a second delivery is a duplicate. */
-export function unreadableEvent({ raw }: ReceivedMessage, cause: unknown): ReceivedEvent {
+export function unreadableEvent({ raw, isDamage }: ReceivedMessage, cause: unknown): ReceivedEvent {
   const whole = Buffer.from(asJson(raw))
   const isCut = whole.length > mostBytes
   // ASCII fits every encoding of a database.
@@ -37,11 +37,21 @@ export function unreadableEvent({ raw }: ReceivedMessage, cause: unknown): Recei
     eventId: createHash('sha256').update(whole).digest('hex').slice(0, 32),
     topic: unreadableTopic,
     key: null,
-    type: null,
+    type: isDamage === true ? damageType : null,
     payload: whole.subarray(0, mostBytes),
     contentType: isCut ? 'application/octet-stream' : 'application/json',
     headers: JSON.stringify({ problem: isCut ? `${reason} (only its first 64 MiB are kept)` : reason }),
     createdAt: new Date().toISOString(),
+  }
+}
+
+export function damageReport(what: string, fix: string, id: string): ReceivedMessage {
+  return {
+    raw: { damage: id },
+    isDamage: true,
+    decode() {
+      throw new Error(`${what} ${fix}`)
+    },
   }
 }
 

@@ -1,11 +1,15 @@
+import { randomUUID } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
+import { isDeepStrictEqual } from 'node:util'
 import { retryPauseMs } from '../connection/pace.ts'
-import { firstAbort, orAbort, sleep, within } from '../contract/waits.ts'
+import { firstAbort, orAbort, sleep, withDeadline, within } from '../contract/waits.ts'
 import { OutboxError } from '../contract/errors.ts'
-import type { ReceivedMessage, Receiver } from '../contract/receiver.ts'
+import type { CountWaiting, ReceivedMessage, Receiver } from '../contract/receiver.ts'
 import { reconnectPauseMs } from '../contract/reconnect.ts'
-import type { ReceiverStatus } from '../contract/relay-state.ts'
+import type { BrokerBacklog, ReceiverStatus } from '../contract/relay-state.ts'
+import { BacklogCounts } from './backlog-counts.ts'
 import type { InboxWriter, Written } from './inbox-writer.ts'
+import { damageReport } from './received-event.ts'
 import type { ReceiverSignal } from './signals.ts'
 
 export interface ReceiverHealth {
@@ -14,6 +18,8 @@ export interface ReceiverHealth {
   readonly forMs: number
   /** The latest error that causes the status. */
   readonly cause: unknown
+  /** What waited at the broker at the last count, about every 10 s. Absent while it is unknown. */
+  readonly backlog?: BrokerBacklog
 }
 
 /** Moves messages from the broker to the inbox, from one start to its stop. */
@@ -38,17 +44,29 @@ export interface ReceivingOptions {
   readonly onStored: (written: Written) => void
   readonly emit: (signal: ReceiverSignal) => void
   readonly notice: (what: string, fix: string) => void
+  readonly onDamage: (what: string, fix: string) => void
   readonly stopped: AbortSignal
 }
 
 const checkMs = 30_000
 /** A start does not wait longer for the first check: the inbox has work while the broker is silent. */
 const firstCheckMs = 10_000
-/** After a failure, a connection counts as working when it has stored a batch or has lasted this long. */
+/** The time until the first count of a connection, and between the counts after a fault. */
 const provenMs = 2000
+const countEveryMs = 10_000
+/** A replica that is not the active one may never see progress. After this long its connection counts as working. */
+const doubtedMs = 60_000
 /** An operator has to change the queue. */
 const refusedPauseMs = 5000
 const fullPauseMs = 20
+
+/** One call of `receive`. */
+interface Reception {
+  readonly signal: AbortSignal
+  count?: CountWaiting
+  received: number
+  hasNewEvents: boolean
+}
 
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
@@ -56,6 +74,8 @@ export function createReceiving(options: ReceivingOptions): Receiving {
   const { name, receiver, writer, isBusy, onStored, emit, notice, stopped } = options
   let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
   let failures = 0
+  let backlog: BrokerBacklog | undefined
+  const isDoubted = (): boolean => now.status === 'connecting' || now.status === 'refused'
   /** The check of the start, for the first connection. */
   let checking: Promise<void> | undefined
 
@@ -69,7 +89,8 @@ export function createReceiving(options: ReceivingOptions): Receiving {
   }
 
   /** A batch that went back to the broker would use up its delivery limit, so only the end of its connection ends the wait. */
-  async function store(messages: readonly ReceivedMessage[], signal: AbortSignal): Promise<void> {
+  async function store(messages: readonly ReceivedMessage[], reception: Reception): Promise<void> {
+    const { signal, count } = reception
     for (let faults = 0; ; ) {
       signal.throwIfAborted()
       try {
@@ -80,7 +101,10 @@ export function createReceiving(options: ReceivingOptions): Receiving {
         }
         const written = await orAbort(writer.write(messages), signal)
         const { added, unreadable } = written
-        become('receiving')
+        reception.received += messages.length
+        reception.hasNewEvents ||= added > 0
+        // The step that failed may be the acknowledgement, which comes next.
+        if (count === undefined || !isDoubted()) become('receiving')
         onStored(written)
         emit({ kind: 'received', messages: messages.length, duplicates: messages.length - added, unreadable })
         return
@@ -90,6 +114,48 @@ export function createReceiving(options: ReceivingOptions): Receiving {
         await sleep(retryPauseMs(faults++), signal)
       }
     }
+  }
+
+  /** It outlasts the connection, because the next one may find no trace of the damage. The log has it before the inbox does. */
+  async function damage(what: string, fix: string, id: string = randomUUID()): Promise<void> {
+    options.onDamage(what, fix)
+    for (let faults = 0; ; faults++) {
+      try {
+        onStored(await orAbort(writer.write([damageReport(what, fix, id)]), stopped))
+        return
+      } catch (error) {
+        if (!(await sleep(retryPauseMs(faults), stopped))) throw error
+      }
+    }
+  }
+
+  function know(counted: BrokerBacklog | undefined): void {
+    if (isDeepStrictEqual(counted, backlog)) return
+    backlog = counted
+    emit({ kind: 'backlog', backlog })
+  }
+
+  /**
+   * Counts what waits at the broker until the connection ends. A fault ends with evidence: nothing waits, less waits, or new events
+   * have come. Without a count, the only evidence is that the connection has lasted.
+   */
+  async function watch(reception: Reception): Promise<void> {
+    const { signal } = reception
+    const [began, counts] = [performance.now(), new BacklogCounts()]
+    if (failures === 0 && (await sleep(0, signal)) && isDoubted()) become('receiving')
+    for (let pauseMs = provenMs; await sleep(pauseMs, signal); pauseMs = isDoubted() ? provenMs : countEveryMs) {
+      const answer = await withDeadline({ ms: countEveryMs, signal }, async (limit) => {
+        const places = await reception.count?.(limit)
+        if (now.status === 'full' || now.status === 'not-storing') counts.forget()
+        return places && counts.compare(places, reception.received, performance.now())
+      }).catch(() => 'failed' as const)
+      if (signal.aborted) break
+      const hasProgress =
+        answer !== 'failed' && (reception.hasNewEvents || (answer?.messages ?? 0) < Math.max(1, backlog?.messages ?? 0))
+      know(answer === 'failed' ? undefined : answer)
+      if (isDoubted() && (hasProgress || performance.now() - began > doubtedMs)) become('receiving')
+    }
+    know(undefined)
   }
 
   /** Runs `work` with a signal that aborts at the stop, and when `work` has ended. */
@@ -108,17 +174,23 @@ export function createReceiving(options: ReceivingOptions): Receiving {
 
   const check = (): Promise<void> =>
     scoped(async (signal) => {
-      const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal, notice })), signal)
+      const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal, notice, damage })), signal)
       if (!(await within(checked, checkMs)))
         throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
     })
 
   const receive = (): Promise<void> =>
     scoped(async (signal) => {
-      void sleep(failures === 0 ? 0 : provenMs, signal).then((hasLasted) => {
-        if (hasLasted && (now.status === 'connecting' || now.status === 'refused')) become('receiving')
+      const reception: Reception = { signal, received: 0, hasNewEvents: false }
+      void watch(reception)
+      await receiver.receive({
+        name,
+        signal,
+        notice,
+        damage,
+        store: (messages) => store(messages, reception),
+        countWith: (count) => void (reception.count = count),
       })
-      await receiver.receive({ name, signal, notice, store: (messages) => store(messages, signal) })
     })
 
   return {
@@ -142,6 +214,11 @@ export function createReceiving(options: ReceivingOptions): Receiving {
         failures += 1
       }
     },
-    health: () => ({ status: now.status, forMs: performance.now() - now.since, cause: now.cause }),
+    health: () => ({
+      status: now.status,
+      forMs: performance.now() - now.since,
+      cause: now.cause,
+      ...(backlog && { backlog }),
+    }),
   }
 }

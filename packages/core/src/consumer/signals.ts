@@ -1,5 +1,5 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
-import type { ReceiverStatus } from '../contract/relay-state.ts'
+import type { BrokerBacklog, ReceiverStatus } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 
 /** Signals of the way from the broker to the inbox. Never contain a payload. */
@@ -8,6 +8,8 @@ export type ReceiverSignal =
   | { readonly kind: 'received'; readonly messages: number; readonly duplicates: number; readonly unreadable: number }
   /** The receiver has another status, or its first cause for this one. */
   | { readonly kind: 'receiver'; readonly status: ReceiverStatus; readonly cause: unknown }
+  /** The count of what waits at the broker has changed. Undefined if it has become unknown. */
+  | { readonly kind: 'backlog'; readonly backlog: BrokerBacklog | undefined }
 
 /** A relay runs the handlers. In its signals, "published" means handled, and a destination is the name of a handler. */
 export type ConsumerSignal = RelaySignal | ReceiverSignal

@@ -34,6 +34,28 @@ export interface ReceiverContext {
   readonly signal: AbortSignal
   /** Reports what an operator should know while the receiver continues. The consumer signals the same text once. */
   readonly notice?: (what: string, fix: string) => void
+  /**
+   * Reports that events were lost or reordered at the broker. Resolves when the inbox has the report, which is a problem until an
+   * operator discards it. Reports with the same `id` become one.
+   */
+  readonly damage?: (what: string, fix: string, id?: string) => Promise<void>
+  /** Call it at the start of `receive`. The consumer then calls `count` from time to time, until the connection ends. */
+  readonly countWith?: (count: CountWaiting) => void
+}
+
+/**
+ * Asks the broker what waits for the consumer. Resolves with undefined if the broker does not say, as without a right. Rejects
+ * while the connection does not work, because an answer can end a fault.
+ */
+export type CountWaiting = (signal: AbortSignal) => Promise<readonly WaitingMessages[] | undefined>
+
+/** Messages that wait in one queue, stream or partition. */
+export interface WaitingMessages {
+  /** Follows "in", as in `the queue billing`. */
+  readonly where: string
+  readonly messages: number
+  /** Changes when any replica reads there, as an offset does. Without one, each message for this replica counts as progress. */
+  readonly position?: string
 }
 
 export interface ReceivedMessage {
@@ -47,6 +69,8 @@ export interface ReceivedMessage {
    * The inbox then holds a message that it may have handled and forgotten.
    */
   readonly storedAt?: Date
+  /** It stands for lost messages, and `decode` throws the report. The inbox keeps it like one of `damage`. */
+  readonly isDamage?: boolean
   /** @throws Error with the reason, if the message is not an event of an outbox. */
   decode(): DeliveredEvent
 }

@@ -62,6 +62,15 @@ export interface ReceiverState {
   /** How long it has had this status. */
   readonly forMs: number
   readonly cause: string | null
+  /** Absent while it is unknown. */
+  readonly backlog?: BrokerBacklog
+}
+
+/** What waited at the broker when a replica last asked. */
+export interface BrokerBacklog {
+  readonly messages: number
+  /** The place whose messages have waited longest without any progress that this replica could see. */
+  readonly stalled?: { readonly where: string; readonly forMs: number }
 }
 
 /** An event without an answer about itself, or whose outcome the database refuses. It blocks its key. */

@@ -1,6 +1,9 @@
 /** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
 export const unreadableTopic = 'inorder.unreadable'
 
+/** The type of a row of that topic that is no message, but a receiver's report of lost or reordered events. */
+export const damageType = 'inorder.damage'
+
 /** The last error of an event that an inbox holds because it may be a duplicate. */
 export const forgottenError =
   'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'

@@ -47,10 +47,11 @@ import { type OldestEvents, oldestEventsStatement, readOldestEvents } from '../s
 import { readRoleRights, roleRightsStatement } from '../storage/diagnose/role-rights.ts'
 import { orderingStateStatement, readOrderingState } from '../storage/operate/set-ordering.ts'
 import { readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
+import { type KeptRows, keptRowsStatement } from '../storage/operate/verdict-facts.ts'
 import { type Ask, isDenied, isUnpublishable } from './ask.ts'
 import type { DiagnoseSettings } from './diagnose-options.ts'
 import type { CheckId, Found } from './finding.ts'
-import { judgeFailed, judgeInbox, judgeStopped, judgeTooOld, judgeUnreadable } from './judge-events.ts'
+import { judgeDamage, judgeFailed, judgeInbox, judgeStopped, judgeTooOld, judgeUnreadable } from './judge-events.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-horizon.ts'
 import { type HotPlan, judgePlans } from './judge-plans.ts'
 import {
@@ -59,6 +60,7 @@ import {
   judgeHandlers,
   judgeOrdering,
   judgeSettings,
+  judgeStall,
   judgeTopics,
   judgeVersions,
 } from './judge-relays.ts'
@@ -210,7 +212,7 @@ export const checks: readonly Check[] = [
   {
     id: 'relay-publishers',
     well: ({ relay }) => `${capital(relay)}s can reach their brokers.`,
-    look: async (parts) => judgeBrokers(await relaysOf(parts), parts.terms),
+    look: async (parts) => [...judgeBrokers(await relaysOf(parts), parts.terms), ...judgeStall(await relaysOf(parts))],
   },
   {
     id: 'topics',
@@ -230,7 +232,11 @@ export const checks: readonly Check[] = [
   {
     id: 'failed-events',
     well: 'No failed events.',
-    look: async (parts) => [...judgeFailed(await countedOf(parts)), ...judgeUnreadable(await countedOf(parts))],
+    async look(parts) {
+      const counted = await countedOf(parts)
+      const kinds = parts.terms.isInbox ? readFacts<KeptRows>(await parts.ask(keptRowsStatement(parts.names))) : []
+      return [...judgeFailed(counted), ...judgeUnreadable(counted, kinds), ...judgeDamage(kinds)]
+    },
   },
   {
     id: 'stopped-lanes',

@@ -2,19 +2,33 @@ import { unreadableTopic } from '../contract/vocabulary.ts'
 import { type CountedEvents, tooOldMs } from '../storage/operate/count-events.ts'
 import type { OldestEvents } from '../storage/diagnose/oldest-events.ts'
 import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
+import type { KeptRows } from '../storage/operate/verdict-facts.ts'
 import type { InboxUse } from './diagnose-options.ts'
 import { advice, command, type Found } from './finding.ts'
 
-export function judgeUnreadable({ rows, more }: CountedEvents): Found[] {
+export function judgeDamage(kinds: readonly KeptRows[]): Found[] {
+  return kinds
+    .filter(({ isDamage }) => isDamage)
+    .map(({ count, latest }) => ({
+      severity: 'warning',
+      what: `The broker may have lost or reordered events. ${latest.lastError ?? ''}`,
+      evidence: { reports: count, latest: latest.id },
+      fix: command(`inorder why ${latest.id}`),
+    }))
+}
+
+export function judgeUnreadable({ rows, more }: CountedEvents, kinds: readonly KeptRows[]): Found[] {
   const kept = rows.filter(({ topic, state }) => topic === unreadableTopic && (state === 'held' || state === 'failed'))
-  if (kept[0] === undefined) return []
-  const messages = kept.reduce((sum, { count }) => sum + count, 0)
+  const reports = kinds.find(({ isDamage }) => isDamage)?.count ?? 0
+  const messages = kept.reduce((sum, { count }) => sum + count, 0) - reports
+  const first = reports === 0 ? kept[0]?.example : kinds.find(({ isDamage }) => !isDamage)?.latest.id
+  if (first === undefined) return []
   return [
     {
       severity: 'warning',
       what: `${more.failed ? 'At least ' : ''}${messages} ${messages === 1 ? 'message' : 'messages'} could not be read. No key waits for ${messages === 1 ? 'it' : 'them'}.`,
-      evidence: { messages, first: kept[0].example },
-      fix: command(`inorder why ${kept[0].example}`),
+      evidence: { messages, first },
+      fix: command(`inorder why ${first}`),
     },
   ]
 }

@@ -1,5 +1,5 @@
 import { handlerNames } from '../contract/handler-set.ts'
-import { receiverFault } from '../contract/receiver-fault.ts'
+import { receiverFault, stallOf } from '../contract/receiver-fault.ts'
 import { capital, type Vocabulary } from '../contract/vocabulary.ts'
 import type { CountedEvents } from '../storage/operate/count-events.ts'
 import type { RelayFacts } from '../storage/operate/list-relays.ts'
@@ -138,6 +138,13 @@ function judgeReceiver(relay: string, { receiver }: RelayFacts['state']): Found[
       fix: advice(fault.fix),
     },
   ]
+}
+
+export function judgeStall(relays: readonly RelayFacts[]): Found[] {
+  const stall = stallOf(aliveOf(relays))
+  if (stall === undefined) return []
+  const { what, fix, ...evidence } = stall
+  return [{ severity: 'warning', what: `The consumer ${what}.`, evidence, fix: advice(fix) }]
 }
 
 /** Topics with pending events that no relay publishes, while other relays work. */

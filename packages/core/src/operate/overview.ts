@@ -2,13 +2,17 @@ import { OutboxError } from '../contract/errors.ts'
 import type { EventKind } from '../contract/handler-set.ts'
 import { compareIds } from '../contract/lane.ts'
 import { optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { messagesAtBroker } from '../contract/receiver-fault.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
+import { damageType } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
 import type { CountedRow } from '../storage/operate/count-events.ts'
 import { type EventFacts, eventFactsStatement } from '../storage/operate/event-facts.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
 import {
   databaseNameStatement,
+  type KeptRows,
+  keptRowsStatement,
   type Milestones,
   milestonesStatement,
   newestKindsStatement,
@@ -40,6 +44,8 @@ export interface Overview {
   readonly blocked: BlockedKeys
   /** Live relays. */
   readonly relays: readonly RelayFacts[]
+  /** Only for an inbox: about how many messages wait at the broker. Null if no replica knows. */
+  readonly atBroker?: number | null
 }
 
 const listedKeys = 10
@@ -86,7 +92,6 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
     : []
   const blocked = readBlockedKeys((await session.run(stoppedLanesStatement(names)(null, listedKeys))).rows)
   const failed = await lastExample(session, names, rowsIn(counted, 'failed'))
-  const unreadable = await lastExample(session, names, unreadableRows(counted))
   const facts: VerdictFacts = {
     ...milestones,
     terms,
@@ -95,7 +100,7 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
     blocked,
     relays,
     failed,
-    unreadable,
+    ...(await readKept(session, names, unreadableRows(counted))),
     skipped,
     newest,
   }
@@ -108,7 +113,33 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
   // A sighted topic is listed with the age of its oldest event.
   const rows = [...counted.rows, ...sightedRows(facts).map((row) => ({ ...row, count: 0 }))]
   const counts = summarize({ ...counted, rows }, published, skipped)
-  return { atMs: facts.nowMs, isInbox: terms.isInbox, verdict, counts, blocked, relays }
+  return {
+    atMs: facts.nowMs,
+    isInbox: terms.isInbox,
+    verdict,
+    counts,
+    blocked,
+    relays,
+    ...(terms.isInbox && { atBroker: messagesAtBroker(relays) ?? null }),
+  }
+}
+
+async function readKept(
+  session: SqlSession,
+  names: Names,
+  rows: readonly CountedRow[],
+): Promise<Pick<VerdictFacts, 'unreadable' | 'damage'>> {
+  const latest = await lastExample(session, names, rows)
+  if (latest === undefined) return {}
+  // The example of the counts may be older than what the statement reaches.
+  const kinds = [
+    ...(await queryFacts<KeptRows>(session, keptRowsStatement(names))),
+    { isDamage: latest.type === damageType, count: 1, latest },
+  ]
+  return {
+    unreadable: kinds.findLast(({ isDamage }) => !isDamage)?.latest,
+    damage: kinds.find(({ isDamage }) => isDamage),
+  }
 }
 
 async function lastExample(

@@ -40,3 +40,7 @@ export const keysWait = (keys: number): string => (keys === 1 ? '1 key waits' : 
 export function times(count: number): string {
   return count === 1 ? 'once' : `${String(count)} times`
 }
+
+export function afterDamage(id: string, { command }: Vocabulary): string {
+  return `Do what the error says. Then dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
+}

@@ -1,13 +1,20 @@
 import { kindText } from '../contract/handler-set.ts'
 import { crashesUntilIsolated } from '../contract/lane.ts'
 import type { UnavailableDestination } from '../contract/relay-state.ts'
-import { capital, forgottenAdvice, forgottenError, unreadableTopic, type Vocabulary } from '../contract/vocabulary.ts'
+import {
+  capital,
+  damageType,
+  forgottenAdvice,
+  forgottenError,
+  unreadableTopic,
+  type Vocabulary,
+} from '../contract/vocabulary.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, PauseFacts, LineFacts } from '../storage/operate/event-facts.ts'
 import type { LaterPublished, Released } from '../storage/operate/consequences.ts'
 import { erasedError } from '../storage/event-sql.ts'
 import type { DuplicateRisk } from './consequence.ts'
 import { inSpan, span, time } from './span.ts'
-import { blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
+import { afterDamage, blockedBy, inFront, keysWait, lastError, lateness, ofMost, times, tries } from './why-phrases.ts'
 
 /**
  * Why an event is in its state, as a closed list. In an inbox, published means handled, and a relay is a replica.
@@ -158,6 +165,12 @@ function withoutHandler(event: EventFacts, terms: Vocabulary): WhyAnswer | undef
   if (state !== 'held' && state !== 'failed') return undefined
   if (event.lastError === forgottenError) return { state, sentence: `${forgottenError}.`, action: forgottenAdvice }
   if (topic !== unreadableTopic) return undefined
+  if (event.type === damageType)
+    return {
+      state,
+      sentence: `This is a report of damage at the broker. No key waits for it. Last error: ${lastError(event)}`,
+      action: afterDamage(id, terms),
+    }
   return {
     state,
     sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,

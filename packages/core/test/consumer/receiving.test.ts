@@ -246,6 +246,35 @@ describe('a consumer', () => {
     expect(statuses(fixture)).toEqual(['connecting', 'receiving'])
   })
 
+  it.each<[string, number | undefined, string[]]>([
+    ['nothing waits', 0, []],
+    ['less waits', 89, []],
+    ['the broker does not say what waits', undefined, []],
+    ['a new event has come', 90, ['a2']],
+  ])('keeps a fault after a duplicate, and ends it when %s', async (_, later, labels) => {
+    await using fixture = await consumerFixture()
+    const duplicate = message('a1')
+    let [calls, counts] = [0, 0]
+    const consumer = await fixture.started({
+      receiver: {
+        async receive(context) {
+          context.countWith?.(async () => {
+            const messages = ++counts === 1 ? 90 : later
+            if (counts === 2) await context.store(labels.map((label) => message(label)))
+            return messages === undefined ? undefined : [{ where: 'the queue a', messages }]
+          })
+          await context.store([duplicate])
+          if (++calls === 1) throw new Error('It may not delete')
+          return idle(context)
+        },
+      },
+    })
+    await fixture.when(() => consumer.health().receiver.backlog?.messages === 90)
+    expect(consumer.health().receiver).toMatchObject({ status: 'connecting', cause: { message: 'It may not delete' } })
+    await fixture.when(() => consumer.health().receiver.status === 'receiving')
+    expect(counts).toBe(2)
+  })
+
   it('keeps a batch while the database is away, and spends no attempt', async () => {
     await using fixture = await consumerFixture()
     const url = new URL(fixture.url)

@@ -1,6 +1,9 @@
+import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import { OutboxError } from '../../src/contract/errors.ts'
+import type { Receiver } from '../../src/contract/receiver.ts'
+import { diagnose } from '../../src/diagnose/index.ts'
 import { findSchemas, overview } from '../../src/watch.ts'
 import { consumerFixture, effect, message, poisoned } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
@@ -114,6 +117,41 @@ describe('the verdict of an inbox', () => {
       { cause: 'unreadable', event: '1', sentence: 'Message #1 could not be read. No key waits for it.' },
     ])
     expect(blocked.keys.map(({ blockedBy }) => blockedBy.id)).toEqual(cause === 'held' ? ['3'] : [])
+  })
+
+  it('keeps a report of damage across restarts, apart from unreadable messages, until an operator discards it', async () => {
+    await using fixture = await consumerFixture()
+    await (await poisoned(fixture)).stop()
+    const inbox = { client: fromPg(fixture.pool), schema: 'inbox_billing' }
+    async function problemsAfterAReport(): Promise<unknown[]> {
+      const stored = gate()
+      const receive: Receiver['receive'] = async ({ damage, signal }) => {
+        await damage?.('Records were deleted.', 'Replay them.', 'offset 7')
+        stored.open()
+        await once(signal, 'abort')
+      }
+      await using replica = await fixture.started({ receiver: { receive } })
+      await stored.opened
+      await replica.drain()
+      return (await overview(inbox)).verdict.problems.filter(({ cause }) => ['damage', 'unreadable'].includes(cause))
+    }
+    const damage = {
+      event: '5',
+      sentence: 'The broker may have lost or reordered events.',
+      error: 'Error: Records were deleted. Replay them.',
+    }
+    const unreadable = { sentence: 'Message #1 could not be read. No key waits for it.' }
+    expect(await problemsAfterAReport()).toMatchObject([damage, unreadable])
+    expect(await problemsAfterAReport()).toMatchObject([damage, unreadable])
+    expect((await diagnose(inbox)).findings.filter(({ id }) => id === 'failed-events')).toMatchObject([
+      { evidence: { messages: 1, first: '1' } },
+      { evidence: { reports: 1, latest: '5' } },
+    ])
+    await fixture
+      .replica()
+      .operator(jane)
+      .discard({ ids: ['5'] })
+    expect(await problemsAfterAReport()).toMatchObject([unreadable])
   })
 
   it('says that there may be more blocked keys behind 10,000 unreadable messages', async () => {

@@ -47,6 +47,15 @@ function inbox(forMs: number, ...statuses: readonly ReceiverStatus[]): Partial<V
   return { terms: vocabularyOf({ schema: 'inbox_billing' }), relays }
 }
 
+/** An inbox whose replicas have seen no progress at the broker for these times. */
+function stalled(...times: readonly number[]): Partial<VerdictFacts> {
+  const relays = times.map((forMs) => {
+    const backlog = { messages: 9, ...(forMs > 0 && { stalled: { where: 'the queue a', forMs } }) }
+    return relay({ receiver: { name: 'sqs', status: 'receiving', forMs, cause: null, backlog } })
+  })
+  return { ...inbox(0), relays }
+}
+
 const judge = (facts: Partial<VerdictFacts>): ReturnType<typeof decideVerdict> =>
   decideVerdict({
     terms: vocabularyOf({ schema: 'outbox' }),
@@ -101,6 +110,10 @@ describe('the verdict', () => {
     ['critical not-receiving', 'a refused queue', inbox(0, 'refused', 'receiving')],
     ['critical not-receiving not-receiving', 'replicas with two faults', inbox(3000, 'not-storing', 'connecting')],
     ['unknown', 'an inbox that has never had an event', { ...inbox(0, 'receiving'), lastPublishedAtMs: null }],
+    ['unknown', 'messages at the broker that have not moved between two counts', stalled(10_000)],
+    ['warning stalled', 'messages that no replica gets', stalled(20_000, 90_000)],
+    ['critical stalled', 'such messages after a minute', stalled(60_001)],
+    ['well', 'messages that only the active replica gets', stalled(0, 90_000)],
     ['warning full slow', 'a full inbox', { ...inbox(0, 'full'), ...counted('ready', 9000) }],
   ])('is %s for %s', (expected, _, facts) => {
     const { level, problems } = judge(facts)
@@ -118,6 +131,12 @@ describe('the verdict', () => {
     const [problem] = judge({ ...inbox(0, 'receiving'), ...facts }).problems
     expect(problem).toBeDefined()
     expect([problem?.sentence, problem?.action].join()).not.toMatch(/relay|publish|broker|destination/i)
+  })
+
+  it('keeps what an adapter wrote around the innermost error', () => {
+    expect(judge({ relays: [relay(lost)] }).problems).toMatchObject([
+      { error: 'Error: ECONNREFUSED', report: 'Error: no route' },
+    ])
   })
 
   it('blames no rate limit of another topic', () => {

@@ -145,9 +145,9 @@ function relayTable(relays: readonly RelayFacts[], atMs: number, terms: Vocabula
   )
 }
 
-function receiverOf({ name, status, cause: error }: NonNullable<RelayFacts['state']['receiver']>): Html {
+function receiverOf({ name, status, backlog, cause: error }: NonNullable<RelayFacts['state']['receiver']>): Html {
   const tone = status === 'receiving' ? 'good' : status === 'full' ? 'warn' : error === null ? 'quiet' : 'bad'
-  return html`${badge(status, tone)} <small>${given(name, 80)}</small> ${cause(error)}`
+  return html`${badge(status, tone)} <small>${given(name, 80)}, messages waiting: ${backlog?.messages.toLocaleString('en') ?? 'unknown'}</small> ${cause(error)}`
 }
 
 function brokerOf({ state }: RelayFacts): Html {

@@ -22,10 +22,10 @@ export function verdictPart({ level, headline, problems }: Verdict, atMs: number
   if (problems.length === 0)
     return html`<section class="verdict ${levels[level].tone}"><div class="line">${levelBadge(level)}<h1>${headline}</h1></div><p>${evidence}</p></section>`
   return html`${problems.map((problem, index) => {
-    const { severity, sentence, sinceMs, error, action } = problem
+    const { severity, sentence, sinceMs, error, report, action } = problem
     return html`<section class="verdict ${levels[severity].tone}${index > 0 && ' minor'}"><div class="line">${levelBadge(severity)}${index === 0 ? html`<h1>${given(sentence)}</h1>` : html`<h2>${given(sentence)}</h2>`}
 ${sinceMs !== null && html`<small>for ${span(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
-${error !== null && html`<p class="error">${errorChain(error)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
+${error !== null && html`<p class="error">${errorChain(report === undefined ? error : `${report} < ${error}`)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
   })}`
 }
 
@@ -35,7 +35,7 @@ function nextStep({ cause, event }: VerdictProblem): Html | false {
   if (cause === 'skipped') return html`<a href="${address('events', { state: cause })}">Open the skipped events</a>`
   return (
     event !== null &&
-    html`<a href="${address('event', { id: event })}">Open ${cause === 'unreadable' ? 'message' : 'event'} #${event}</a>`
+    html`<a href="${address('event', { id: event })}">Open ${cause === 'unreadable' ? 'message' : cause === 'damage' ? 'report' : 'event'} #${event}</a>`
   )
 }
 

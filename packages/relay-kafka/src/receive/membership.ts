@@ -1,10 +1,12 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
+import type { WaitingMessages } from '@inorder/core'
 import { firstAbort, noop } from '@inorder/core/adapter'
 import { answerOf } from '../failure.ts'
 import { type Assignment, assignmentsFor, protocolName, readAssignment, subscriptionBytes } from './assignment.ts'
 import { answerMs, type Coordinator, inTime, type Member } from './group-client.ts'
-import { type Reading, readPartitions } from './partitions.ts'
+import { MovedKeys } from './moved-keys.ts'
+import { type Reading, readPartitions, waitingIn } from './partitions.ts'
 import { asksToRejoin, groupAnswers } from './problems.ts'
 
 export interface MemberSettings {
@@ -36,6 +38,7 @@ const joinPauseMs = 200
 export async function runMember(reading: Reading, settings: MemberSettings, stopped: AbortSignal): Promise<void> {
   const { client, name } = reading
   const { topics, sessionTimeoutMs } = settings
+  const movedKeys = new MovedKeys(client, reading.damage)
   const failed = new AbortController()
   const scope = firstAbort([stopped, failed.signal])
   const { signal } = scope
@@ -96,6 +99,7 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
       .then(() =>
         readPartitions(reading, {
           assignment,
+          movedKeys,
           ended: ended.signal,
           committed: (topic, partitions) => coordinator.committed(topic, partitions),
           commit: async (places) => (mayCommit ? inTime(coordinator.commit(member, places), left.signal) : undefined),
@@ -109,6 +113,16 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
     mayCommit = false
   }
 
+  reading.countWith?.(async () => {
+    if (known === undefined) throw new Error('The replica has not joined its group')
+    const { coordinator } = known
+    const counts: WaitingMessages[] = []
+    for (const topic of topics) {
+      const ranges = await movedKeys.ranges(topic, signal)
+      counts.push(...(await inTime(waitingIn(coordinator, topic, ranges), signal)))
+    }
+    return counts
+  })
   try {
     while (!signal.aborted) await runGeneration(await join())
     signal.throwIfAborted()

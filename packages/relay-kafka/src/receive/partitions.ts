@@ -1,16 +1,18 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
+import type { ReceivedMessage, ReceiverContext, WaitingMessages } from '@inorder/core'
 import { firstAbort, sleep } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
 import type { Assignment } from './assignment.ts'
-import { type GroupClient, inTime } from './group-client.ts'
+import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
+import type { MovedKeys } from './moved-keys.ts'
 
 /** The partitions of a member, from one rebalance to the next. */
 export interface Generation {
   readonly assignment: Assignment
+  readonly movedKeys: MovedKeys
   committed(topic: string, partitions: readonly number[]): Promise<readonly Place[]>
   commit(places: readonly Place[]): Promise<unknown>
   /** Aborts when no more is to be fetched. A batch in `store` is still committed. */
@@ -51,7 +53,7 @@ export async function readPartitions(reading: Reading, generation: Generation): 
 }
 
 async function placesByLeader(
-  { client, name, notice }: Reading,
+  { client, name, notice, damage }: Reading,
   generation: Generation,
 ): Promise<Map<number, Place[]>> {
   const byLeader = new Map<number, Place[]>()
@@ -59,7 +61,7 @@ async function placesByLeader(
     const leaders = await inTime(client.leaders(topic), generation.ended)
     // The offsets first: a range that was read before them could end before an offset.
     const committed = await inTime(generation.committed(topic, partitions), generation.ended)
-    const ranges = await inTime(client.ranges(topic), generation.ended)
+    const ranges = await generation.movedKeys.ranges(topic, generation.ended)
     const moved: Place[] = []
     for (const partition of partitions) {
       const range = ranges.find((each) => each.partition === partition)
@@ -71,7 +73,8 @@ async function placesByLeader(
       if (loss !== undefined) {
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
         const fix = 'It continues with the oldest record. Replay the events from the outbox.'
-        notice?.(what, fix)
+        // Before the commit, which removes the evidence.
+        await (damage ?? notice)?.(what, fix, what)
       }
       if (from !== offset) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
@@ -88,6 +91,24 @@ export function startOf(offset: bigint, { from, end }: Range): { readonly from: 
   if (offset < from) return { from, loss: `Kafka deleted the offsets ${offset} to ${from - 1n} before they were read` }
   if (offset > end) return { from, loss: `the group has read up to offset ${offset}, but the partition ends at ${end}` }
   return { from: offset }
+}
+
+/** What the whole group has not committed of a topic. It counts offsets, so aborted records and the markers of transactions too. */
+export async function waitingIn(
+  coordinator: Coordinator,
+  topic: string,
+  ranges: readonly Range[],
+): Promise<WaitingMessages[]> {
+  const committed = await coordinator.committed(
+    topic,
+    ranges.map(({ partition }) => partition),
+  )
+  const offsets = new Map(committed.map(({ partition, from }) => [partition, from]))
+  return ranges.map(({ partition, from, end }) => {
+    const offset = offsets.get(partition) ?? from
+    const messages = Math.max(0, Number(end - (offset > from ? offset : from)))
+    return { where: `partition ${partition} of the topic ${topic}`, messages, position: String(offset) }
+  })
 }
 
 /** Each leader has its own loop, because an idle one delays its answer. The first loop that ends ends the others. */
@@ -124,6 +145,8 @@ async function readLeader(
     const messages = places.flatMap(
       (place, index) => fetched[index]?.records.map((each) => receivedOf(place, each)) ?? [],
     )
+    for (const [index, place] of places.entries())
+      await generation.movedKeys.check(place, fetched[index]?.records ?? [], ended)
     if (messages.length > 0) await store(messages)
     const before = places
     places = before.map((place, index) => ({ ...place, from: fetched[index]?.next ?? place.from }))

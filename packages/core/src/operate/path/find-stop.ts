@@ -47,7 +47,7 @@ export function firstStopped(
 /** Explains a published event that an inbox does not have. Only a fault of the consumer can be known from there. Pure. */
 export function notReceived(
   event: PathEvent,
-  { atMs, verdict, counts, purgedUntilMs }: Overview & { readonly purgedUntilMs: number },
+  { atMs, verdict, counts, atBroker = null, purgedUntilMs }: Overview & { readonly purgedUntilMs: number },
   terms: Vocabulary,
 ): PathStop {
   const {
@@ -63,14 +63,15 @@ export function notReceived(
       sentence: `${fact} It has purged events of that age, so this one may have been handled.`,
       action: 'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
     }
-  const fault = verdict.problems.find(({ cause }) => ['no-relay', 'not-receiving', 'full'].includes(cause))
+  const fault = verdict.problems.find(({ cause }) => ['no-relay', 'not-receiving', 'stalled', 'full'].includes(cause))
   if (fault !== undefined)
     return {
       ...stop,
-      sentence: `${fact} ${fault.sentence}${fault.error === null ? '' : ` Last error: ${fault.error}`}`,
+      sentence: `${fact} ${fault.sentence}${fault.report === undefined ? '' : ` ${fault.report}.`}${fault.error === null ? '' : ` Last error: ${fault.error}`}`,
       action: fault.action,
     }
-  if (!counts.topics.some(({ topic }) => topic === event.topic))
+  const damage = verdict.problems.find(({ cause }) => cause === 'damage')?.error ?? null
+  if (damage === null && !counts.topics.some(({ topic }) => topic === event.topic))
     return {
       ...stop,
       sentence: `${fact} The consumer has no recent event of the topic ${event.topic}.`,
@@ -78,7 +79,7 @@ export function notReceived(
     }
   return {
     ...stop,
-    sentence: `${fact} It waits at the broker, or the broker has lost it.`,
-    action: `Check how far the consumer is behind at the broker.${sentAtMs === null || event.isErased ? '' : ` If the event was lost, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
+    sentence: `${fact} It waits at the broker, or the broker has lost it.${atBroker === null ? '' : ` Messages there at the last count: ${atBroker}.`}${damage === null ? '' : ` The receiver has reported damage: ${damage}`}`,
+    action: `${atBroker === null ? 'Check how far the consumer is behind at the broker' : 'Ask again in a moment'}.${sentAtMs === null || event.isErased ? '' : ` If the event was lost, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
   }
 }

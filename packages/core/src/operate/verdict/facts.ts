@@ -3,7 +3,7 @@ import { unreadableTopic, type Vocabulary } from '../../contract/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
-import type { Milestones, SightedTopic, SkippedKind, TableLock } from '../../storage/operate/verdict-facts.ts'
+import type { KeptRows, Milestones, SightedTopic, SkippedKind, TableLock } from '../../storage/operate/verdict-facts.ts'
 import type { BlockedKeys } from '../../storage/operate/stopped-lanes.ts'
 
 /** The facts about an outbox, from one snapshot. */
@@ -19,6 +19,7 @@ export interface VerdictFacts extends Milestones {
   readonly failed: EventFacts | undefined
   /** One of the messages that a consumer could not read. */
   readonly unreadable?: EventFacts | undefined
+  readonly damage?: KeptRows | undefined
   /** Only in an inbox. */
   readonly skipped?: readonly SkippedKind[] | undefined
   /** The kinds of the newest events, if no live replica has handled any. */

@@ -3,7 +3,8 @@ import type { WhyState } from '../why.ts'
 
 /**
  * The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. Only an
- * inbox has the last three: its receivers bring no messages, it has `maxBacklog` events, or it keeps messages that are not events.
+ * inbox has the last five: its receivers have a fault, they do not get what waits at the broker, the broker has lost or reordered
+ * events, it has `maxBacklog` events, or it keeps messages that are not events.
  */
 export type VerdictCause =
   | Extract<
@@ -12,6 +13,8 @@ export type VerdictCause =
     >
   | 'slow'
   | 'not-receiving'
+  | 'stalled'
+  | 'damage'
   | 'full'
   | 'unreadable'
 
@@ -26,6 +29,8 @@ export interface VerdictProblem {
   readonly sinceMs: number | null
   /** The innermost error behind it. Null without one. */
   readonly error: string | null
+  /** What the adapter of a broker wrote around that error, often with the cure. Absent if it wrote nothing. */
+  readonly report?: string
   /** What to do about it. */
   readonly action: string
   /** The id of an event that it affects, for `why`. Null when none is known. */

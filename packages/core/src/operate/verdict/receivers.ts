@@ -1,10 +1,11 @@
-import { receiverFault } from '../../contract/receiver-fault.ts'
+import { receiverFault, stallOf } from '../../contract/receiver-fault.ts'
+import { afterDamage } from '../why-phrases.ts'
 import { groupsOf, type VerdictFacts } from './facts.ts'
 import { type Judged, severityOf } from './problem.ts'
 
 /** What keeps messages from reaching the inbox of a consumer. */
 export function stoppedReceivers(facts: VerdictFacts): Judged[] {
-  return [...notReceiving(facts), ...full(facts)]
+  return [...notReceiving(facts), ...stalled(facts), ...damaged(facts), ...full(facts)]
 }
 
 /** One problem for each status. A replica that still receives can do the work of the others. */
@@ -34,6 +35,37 @@ function notReceiving({ nowMs, relays }: VerdictFacts): Judged[] {
       },
     ]
   })
+}
+
+function stalled({ nowMs, relays }: VerdictFacts): Judged[] {
+  const stall = stallOf(relays)
+  if (stall === undefined) return []
+  const { what, fix, forMs } = stall
+  return [
+    {
+      cause: 'stalled',
+      severity: severityOf(forMs),
+      sentence: `The consumer ${what}.`,
+      sinceMs: nowMs - forMs,
+      action: fix,
+    },
+  ]
+}
+
+function damaged({ damage, terms }: VerdictFacts): Judged[] {
+  if (damage === undefined) return []
+  const { count, latest } = damage
+  return [
+    {
+      cause: 'damage',
+      severity: 'critical',
+      sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${count} reports.`}`,
+      sinceMs: latest.createdAtMs,
+      error: latest.lastError,
+      action: afterDamage(latest.id, terms),
+      event: latest.id,
+    },
+  ]
 }
 
 function full({ relays }: VerdictFacts): Judged[] {

@@ -50,11 +50,12 @@ function failed({ counted, failed: latest, firstFailedAtMs, terms }: VerdictFact
   }
 }
 
-function unreadable({ nowMs, counted, unreadable: example }: VerdictFacts): Judged | undefined {
+function unreadable({ nowMs, counted, unreadable: example, damage }: VerdictFacts): Judged | undefined {
   if (example === undefined) return undefined
   const rows = unreadableRows(counted)
-  const isOne = total(rows) === 1 && !counted.more.failed
-  const messages = amount(total(rows), counted.more.failed ? 'at least' : 'exactly', 'message')
+  const count = Math.max(1, total(rows) - (damage?.count ?? 0))
+  const isOne = count === 1 && !counted.more.failed
+  const messages = amount(count, counted.more.failed ? 'at least' : 'exactly', 'message')
   return {
     cause: 'unreadable',
     severity: 'critical',

@@ -1,7 +1,8 @@
-import { innermostCause } from '../../contract/innermost-cause.ts'
+import { causeSeparator, innermostCause } from '../../contract/innermost-cause.ts'
+import { messagesAtBroker } from '../../contract/receiver-fault.ts'
 import { isServed, rowsIn, type VerdictFacts } from './facts.ts'
 import { doubtfulSkips, skippedEvents } from './handlers.ts'
-import { events } from './phrases.ts'
+import { amount, events } from './phrases.ts'
 import type { Judged, VerdictProblem } from './problem.ts'
 import { stoppedReceivers } from './receivers.ts'
 import { stoppedFlow } from './stopped-flow.ts'
@@ -32,7 +33,21 @@ export function decideVerdict(facts: VerdictFacts): Verdict {
 
 function completed(judged: Judged): VerdictProblem {
   const { cause, severity, sentence, sinceMs = null, error = null, action, event = null, stoppedGroups = [] } = judged
-  return { cause, severity, sentence, sinceMs, error: error && innermostCause(error), action, event, stoppedGroups }
+  const innermost = error && innermostCause(error)
+  // Around other errors are the statements of database libraries.
+  const isOfAdapter = cause === 'unavailable' || cause === 'not-receiving'
+  const report = isOfAdapter ? error?.slice(0, -`${causeSeparator}${innermost ?? ''}`.length) : undefined
+  return {
+    cause,
+    severity,
+    sentence,
+    sinceMs,
+    error: innermost,
+    ...(report ? { report } : {}),
+    action,
+    event,
+    stoppedGroups,
+  }
 }
 
 function evidence(facts: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
@@ -49,12 +64,17 @@ function evidence(facts: VerdictFacts): Pick<Verdict, 'level' | 'headline'> {
     return { level: 'unknown', headline: `${waits}, and a ${relay} is still connecting to its broker.` }
   if (relays.every(({ state }) => state.receiver?.status === 'stopped'))
     return { level: 'unknown', headline: `${waits}, and every ${relay} is stopping.` }
+  const atBroker = messagesAtBroker(relays) ?? 0
+  const lastCount = `The broker had ${amount(atBroker, 'exactly', 'more message')} at the last count.`
+  if (relays.every(({ state }) => state.receiver?.backlog?.stalled !== undefined))
+    return { level: 'unknown', headline: `${waits}. ${lastCount} Some have not moved since the count before.` }
   // A receiver with a mistyped name works, and gets nothing.
   if (terms.isInbox && lastPublishedAtMs === null && counted.rows.length === 0)
     return {
       level: 'unknown',
       headline: 'The inbox is empty. If events were sent, check the names and shards of the receiver.',
     }
+  if (atBroker > 0) return { level: 'well', headline: `${waits}. ${lastCount}` }
   if (waiting.length > 0) return { level: 'well', headline: `Events are being ${published}.` }
   if (skipped.length > 0)
     return {

@@ -1,8 +1,9 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Statement } from '../../contract/sql-client.ts'
+import { damageType, unreadableTopic } from '../../contract/vocabulary.ts'
 import { erasedError, isSkippedSql } from '../event-sql.ts'
 import { type Names, quoteLiteral } from '../names.ts'
-import { millisSql } from './event-facts.ts'
+import { type EventFacts, eventFactsSql, millisSql } from './event-facts.ts'
 import { holdsSql } from './hold-lane.ts'
 
 /** Times of an outbox, in ms since 1970 by the clock of its database. */
@@ -125,4 +126,21 @@ export function newestKindsStatement(names: Names): Statement {
   const text = `select jsonb_build_object('topic', topic, 'type', type) from (
   select topic, type from ${names.table('events')} order by id desc limit ${String(searchedRows)}) newest group by topic, type`
   return { text, values: [] }
+}
+
+/** Unreadable messages, or reports of damage. */
+export interface KeptRows {
+  readonly isDamage: boolean
+  readonly count: number
+  readonly latest: EventFacts
+}
+
+/** Tells reports of damage from unreadable messages. Index: `failed`, its last 10,000 entries. Locks: none. */
+export function keptRowsStatement(names: Names): Statement {
+  const events = names.table('events')
+  const text = `select jsonb_build_object('isDamage', is_damage, 'count', kept, 'latest', (select ${eventFactsSql} from ${events} e where e.id = latest))
+from (select type is not distinct from $2::text is_damage, count(*) kept, max(id) latest from (
+  select id, topic, type from ${events} ended where status in ('failed', 'held') order by failed_at desc limit ${String(searchedRows)}) capped
+  where topic = $1::text group by 1) kinds`
+  return { text, values: [unreadableTopic, damageType] }
 }
