@@ -63,6 +63,8 @@ export function repositoryLinks(markdown: Markdown): void {
       for (const [at, token] of (children ?? []).entries()) {
         if (token.type !== 'link_open') continue
         const href = token.attrGet('href') ?? ''
+        // An included README reaches a page through the root of the repository.
+        token.attrSet('href', href.replace(/^\.\.\/\.\.\/docs\//, '/'))
         const target = outsideOfDocs(path, href)
         if (target === undefined) continue
         if (!existsSync(join(root, target)))
