@@ -63,7 +63,8 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
   /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
   const alone = new Set<string>()
   const { keysPerTransaction: mostKeys } = settings
-  const shared = mostKeys > 1 ? new SharedTransactions({ mostKeys, timeoutMs, concurrency, apply }) : undefined
+  const shared =
+    mostKeys > 1 ? new SharedTransactions({ mostKeys, timeoutMs, concurrency, apply, warn: replica.warn }) : undefined
   const nameOf = (event: OutboxEvent): string | undefined => handlerIn(own, event)
 
   function namedHandler(event: OutboxEvent): typeof otherwise {

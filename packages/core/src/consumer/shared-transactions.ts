@@ -1,5 +1,6 @@
 import type { OutboxEvent } from '../contract/event.ts'
 import type { Failure } from '../contract/publisher.ts'
+import { sqlState } from '../contract/sql-state.ts'
 import { firstAbort, offAbort, onAbort, within } from '../contract/waits.ts'
 import { DeadlineError } from '../relay/index.ts'
 
@@ -26,7 +27,12 @@ export interface SharingOptions {
   readonly timeoutMs: number
   readonly concurrency: () => number
   readonly apply: Apply
+  readonly warn: (what: string, fix: string) => void
 }
+
+/** How long a handler shares no transaction after a deadlock or a timeout, in ms. The server needs a second to find each deadlock. */
+const unsharedMs = 60_000
+const deadlock = '40P01'
 
 /** How long the relay gives a batch, in ms: with shared transactions it may wait one timeout, and then run for another. */
 export function batchTimeoutMs(given: {
@@ -54,6 +60,7 @@ export class SharedTransactions {
   readonly #waiting = new Set<WaitingPart>()
   /** The first part of each running transaction. */
   readonly #running = new Set<KeyPart>()
+  readonly #unsharedUntil = new Map<KeyPart['handler'], number>()
   #isPlanned = false
 
   constructor(options: SharingOptions) {
@@ -96,12 +103,14 @@ export class SharedTransactions {
 
   async #start(first: WaitingPart, keys: number): Promise<void> {
     const taken = [first]
-    for (const other of first.part.isAlone ? [] : this.#waiting) {
+    const { handler } = first.part
+    const isAlone = first.part.isAlone || performance.now() < (this.#unsharedUntil.get(handler) ?? 0)
+    for (const other of isAlone ? [] : this.#waiting) {
       if (taken.length === keys) break
-      if (other !== first && !other.part.isAlone && other.part.handler === first.part.handler) taken.push(other)
+      if (other !== first && !other.part.isAlone && other.part.handler === handler) taken.push(other)
     }
     for (const each of taken) this.#remove(each)
-    const { timeoutMs, apply } = this.#options
+    const { timeoutMs, apply, warn } = this.#options
     const events = taken.flatMap(({ part }) => part.events)
     const late = new AbortController()
     const deadline = firstAbort([late.signal, ...taken.map(({ part }) => part.signal)])
@@ -109,6 +118,13 @@ export class SharedTransactions {
     const applied = apply(events, deadline.signal)
     if (!(await within(applied, timeoutMs))) late.abort(new DeadlineError(`no answer within ${String(timeoutMs)} ms`))
     const failure = await applied
+    if (taken.length > 1 && (late.signal.aborted || sqlState(failure?.cause) === deadlock)) {
+      this.#unsharedUntil.set(handler, performance.now() + unsharedMs)
+      warn(
+        `Keys of the handler ${handler ?? 'otherwise'} had a deadlock or a timeout in a shared transaction. After each one they run alone for a minute.`,
+        'If the handler is slow, or different keys change the same rows, remove keysPerTransaction.',
+      )
+    }
     this.#running.delete(first.part)
     deadline.release()
     for (const { resolve } of taken) resolve({ failure, events: events.length })

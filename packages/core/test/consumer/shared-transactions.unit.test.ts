@@ -2,9 +2,13 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { type KeyPart, SharedTransactions } from '../../src/consumer/shared-transactions.ts'
 import type { OutboxEvent } from '../../src/contract/event.ts'
+import type { Failure } from '../../src/contract/publisher.ts'
 
-/** One connection, and transactions that never end. */
-function hanging(): { run: (key: string, part?: Partial<KeyPart>) => Promise<unknown>; began: string[] } {
+/** One connection, and transactions that never end unless they have a failure. */
+function hanging(failure?: Failure): {
+  run: (key: string, part?: Partial<KeyPart>) => Promise<unknown>
+  began: string[]
+} {
   const began: string[] = []
   const shared = new SharedTransactions({
     mostKeys: 10,
@@ -12,8 +16,9 @@ function hanging(): { run: (key: string, part?: Partial<KeyPart>) => Promise<unk
     concurrency: () => 1,
     apply(events) {
       began.push(events.map(({ key }) => key).join(''))
-      return new Promise(() => undefined)
+      return failure === undefined ? new Promise(() => undefined) : Promise.resolve(failure)
     },
+    warn: () => began.push('warning'),
   })
   const usual = { handler: 'orders', isAlone: false, signal: new AbortController().signal }
   return { began, run: (key, part) => shared.run({ ...usual, events: [{ key } as OutboxEvent], ...part }) }
@@ -39,4 +44,14 @@ it('a key that waits for a connection until its deadline spends no attempt', asy
   await nextTurn()
   deadline.abort()
   expect([await waiting, began]).toMatchObject([{ failure: { kind: 'transient' }, events: 1 }, ['a']])
+})
+
+it.each([
+  ['a deadlock other keys run alone too', '40P01', ['ab', 'warning', 'c', 'd']],
+  ['the error of one event other keys still share', '23505', ['ab', 'cd']],
+])('after %s', async (_, code, transactions) => {
+  const { run, began } = hanging({ kind: 'transient', cause: { code } })
+  await Promise.all([run('a'), run('b')])
+  await Promise.all([run('c'), run('d')])
+  expect(began).toEqual(transactions)
 })
