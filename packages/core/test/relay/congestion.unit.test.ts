@@ -20,10 +20,25 @@ describe('a timeout', () => {
     ['behind calls that queue lowers the limit, and is not the fault of its event', queue(11, 100), [true, true], 5],
     ['that a later call overtakes changes nothing', [600, 1000, 700], [false], Infinity],
     ['behind quick calls changes nothing', [10, 20, 1000], [false], Infinity],
-    ['in an outage changes nothing', [1000, 1000], [false, false], Infinity],
+    ['behind a call that hangs is not the fault of its event', [1000, 1000], [false, true], Infinity],
+    ['behind a call that hangs may be its fault if a later call overtakes', [1000, 1000, 10], [false, false], Infinity],
   ])('%s', (_, takeMs, congested, limit) => {
     const congestion = new Congestion(1000)
     expect([round(congestion, 0, takeMs), congestion.limit]).toEqual([congested, limit])
+  })
+
+  it('in a queue is not overtaken by a retry, which may get the answer to its earlier call', () => {
+    const congestion = new Congestion(1000)
+    const [queued, retry] = [congestion.begin(0), congestion.begin(0)]
+    congestion.end({ ...retry, isRetry: true }, { acknowledged: 1 }, 600)
+    expect(congestion.end(queued, timedOut, 1000)).toBe(true)
+  })
+
+  it('behind a call that hangs is the fault of its event if the destination answered just before it', () => {
+    const congestion = new Congestion(1000)
+    const [first, second] = [congestion.begin(0), congestion.begin(0)]
+    congestion.end(first, timedOut, 1000)
+    expect(congestion.end(second, { ...timedOut, isEventAtFault: true }, 1000)).toBe(false)
   })
 })
 

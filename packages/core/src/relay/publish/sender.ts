@@ -178,12 +178,8 @@ export class Sender {
       })
     const [first] = events
     const isRetry = first !== undefined && first.eventId === timedOut
-    return this.#ended(
-      start,
-      destination,
-      rows,
-      await (isRetry ? this.#timeouts.retry(first, destination, call) : call()),
-    )
+    if (!isRetry) return this.#ended(start, destination, rows, await call())
+    return this.#ended({ ...start, isRetry }, destination, rows, await this.#timeouts.retry(first, destination, call))
   }
 
   #begin(): CallStart {

@@ -15,6 +15,8 @@ export interface Timeouts {
 }
 
 interface Question {
+  /** The event whose call follows it directly. */
+  readonly eventId: string
   readonly answered: Promise<boolean>
   answer?: { readonly is: Answering; readonly at: number }
 }
@@ -44,7 +46,7 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
         if (answer !== undefined) question.answer = { is: answer.value, at: performance.now() }
         return answer !== undefined && answer.value !== 'nothing'
       })
-    const question: Question = { answered }
+    const question: Question = { eventId: event.eventId, answered }
     open.set(about, question)
     return question
   }
@@ -57,6 +59,8 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
       const outcome = await call()
       const { answer } = question
       if (outcome.failure?.timedOut !== true || answer === undefined) return outcome
+      // The other retries may have waited behind that call.
+      if (question.eventId !== event.eventId && publisher.capabilities.runsHandlers !== true) return outcome
       // A later answer may be the end of an outage, which left the call too little time.
       if (answer.at > (started + performance.now()) / 2) return outcome
       // A destination can answer reads while every write hangs. A second event that times out suggests that.
