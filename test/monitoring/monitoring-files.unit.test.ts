@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { metricNames } from '@inorder/telemetry'
+import { brokerMetricNames, metricNames } from '@inorder/telemetry'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { alertAnchor, alerts, recordedSeries } from '../../monitoring/alerts.ts'
@@ -50,7 +50,7 @@ const variables = dashboard.templating.list.flatMap(({ type, query }) => {
 const queries = [...rules.map(({ expr }) => expr), ...panelQueries, ...variables]
 
 /** The metrics of the telemetry package under their Prometheus names. */
-const metrics = Object.values(metricNames).map(({ prometheus, kind, labels }) => ({
+const metrics = Object.values({ ...metricNames, ...brokerMetricNames }).map(({ prometheus, kind, labels }) => ({
   // A histogram has three kinds of series. Some exporters do not add the unit to the names of messaging metrics.
   series:
     kind === 'histogram'

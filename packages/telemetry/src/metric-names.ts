@@ -29,14 +29,12 @@ type Metric =
   | 'inboxReceived'
   | 'inboxUnreadable'
   | 'receiverStatus'
-  | 'brokerMessages'
-  | 'brokerStalled'
   | 'operationDuration'
   | 'sentMessages'
 
 /**
- * Every metric. Units that Prometheus needs in a name are also in the OpenTelemetry name, so that every exporter uses
- * the same one, whether it adds units or not. The two metrics of the messaging conventions keep their names.
+ * The metrics of an outbox or inbox. Units that Prometheus needs in a name are also in the OpenTelemetry name, so that every
+ * exporter uses the same one, whether it adds units or not. The two metrics of the messaging conventions keep their names.
  */
 export const metricNames: Readonly<Record<Metric, MetricName>> = {
   events: gauge('outbox.events', '{event}', ['state'], 'Unpublished events, by state.'),
@@ -101,18 +99,6 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     ['status'],
     'Is 1 for the status of the receiver in this process, and 0 for the others.',
   ),
-  brokerMessages: gauge(
-    'outbox.broker.messages',
-    '{message}',
-    [],
-    'Messages that wait at the broker for a consumer; -1 if unknown.',
-  ),
-  brokerStalled: gauge(
-    'outbox.broker.stalled.seconds',
-    's',
-    [],
-    'How long messages have waited at the broker while this connected replica saw no progress.',
-  ),
   operationDuration: {
     name: 'messaging.client.operation.duration',
     prometheus: 'messaging_client_operation_duration_seconds',
@@ -129,6 +115,22 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     labels: ['messaging.system', 'messaging.operation.name', 'error.type'],
     meaning: 'Messages passed to the broker.',
   },
+}
+
+/** What a consumer counts at its broker. Not in `metricNames`, because released programs compare that list with a scrape. */
+export const brokerMetricNames: Readonly<Record<'messages' | 'stalled', MetricName>> = {
+  messages: gauge(
+    'outbox.broker.messages',
+    '{message}',
+    [],
+    'Messages that wait at the broker for a consumer; -1 if unknown.',
+  ),
+  stalled: gauge(
+    'outbox.broker.stalled.seconds',
+    's',
+    [],
+    'How long messages have waited at the broker while this connected replica saw no progress.',
+  ),
 }
 
 function gauge(name: string, unit: string, labels: readonly string[], meaning: string): MetricName {
