@@ -9,6 +9,7 @@ import pg from 'pg'
 import { afterAll, describe, expect, test, type TestContext } from 'vitest'
 import { expectCount } from '../../core/test/support/broker-count.ts'
 import type { KafkaReceiverOptions } from '../src/index.ts'
+import { partitionOfKey } from '../src/record.ts'
 import { clientName, clients } from './clients.ts'
 import { all, observe } from './fixture.ts'
 import { emptyFirstFetch } from './wire-tap.ts'
@@ -245,6 +246,19 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       const { ids, notices } = connect(context, receiverOf(client, topic), topic)
       await context.expect.poll(() => ids().sort()).toEqual(sent.sort())
       expect(notices).toEqual(Array(reports).fill(expect.stringMatching(/^damage: .* grew to 3 partitions/)))
+    })
+
+    test('it does not report added partitions if it has caught up, also before it knows of them', async (context) => {
+      const topic = await newTopic(2)
+      const sent = await publish(topic, 1, manyKeys)
+      const { ids, notices } = connect(context, receiverOf(client, topic, { sessionTimeoutMs: 600_000 }), topic)
+      await context.expect.poll(ids).toHaveLength(sent.length)
+      await direct.admin.createPartitions({ topicPartitions: [{ topic, count: 3 }] })
+      await context.expect.poll(() => direct.admin.fetchTopicOffsets(topic)).toHaveLength(3)
+      const inOldPartitions = manyKeys.filter((key) => partitionOfKey(Buffer.from(key), 3) < 2)
+      sent.push(...(await publish(topic, 1, inOldPartitions)))
+      await context.expect.poll(ids).toHaveLength(sent.length)
+      expect(notices).toEqual([])
     })
 
     test('it reports records that were deleted unread, and continues with the oldest', async (context) => {

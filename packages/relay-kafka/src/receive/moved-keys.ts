@@ -30,7 +30,8 @@ export class MovedKeys {
   async check({ topic, partition }: Place, records: readonly ReadRecord[], signal: AbortSignal): Promise<void> {
     const known = this.#ranges.get(topic) ?? []
     if (this.#reported.get(topic) === known.length || !hasMovedKey(records, partition, known)) return
-    // The record may be newer than what is known here.
+    // The record may be newer than what is known here. kafkajs learns of new partitions only with the leaders.
+    await inTime(this.#client.leaders(topic), signal)
     const ranges = await this.ranges(topic, signal)
     if (!hasMovedKey(records, partition, ranges)) return
     this.#reported.set(topic, ranges.length)
