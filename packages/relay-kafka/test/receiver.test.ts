@@ -1,17 +1,18 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { exampleEvent, receiverCases } from '@inorder/conformance'
-import { fromPg, type OutboxEvent, type ReceivedMessage, type Receiver } from '@inorder/core'
+import { fromPg, type OutboxEvent, type Receiver } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import pg from 'pg'
-import { afterAll, describe, expect, test, type TestContext } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import { expectCount } from '../../core/test/support/broker-count.ts'
 import type { KafkaReceiverOptions } from '../src/index.ts'
 import { partitionOfKey } from '../src/record.ts'
 import { clientName, clients } from './clients.ts'
 import { all, observe } from './fixture.ts'
+import { connect } from './receiver-connection.ts'
 import { emptyFirstFetch } from './wire-tap.ts'
 
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs
@@ -22,55 +23,6 @@ const sessionTimeoutMs = 4000
 const manyKeys = Array.from({ length: 20 }, (_, index) => `order-${index}`)
 const clientNames = ['kafkajs', 'platformatic'] as const
 type ClientName = (typeof clientNames)[number]
-
-interface Connection {
-  /** For each call of `store`: event ids, and the value of other records. */
-  readonly batches: string[][]
-  readonly ids: () => string[]
-  readonly storedAt: (Date | undefined)[]
-  readonly notices: string[]
-  /** Resolves with the error of `receive`. */
-  readonly ended: Promise<unknown>
-  readonly stop: () => Promise<unknown>
-}
-
-function idOf(message: ReceivedMessage): string {
-  try {
-    return message.decode().eventId
-  } catch {
-    return String((message.raw as { value: unknown }).value)
-  }
-}
-
-function connect(
-  { onTestFinished }: TestContext,
-  receiver: Receiver,
-  name: string,
-  wait: (signal: AbortSignal) => unknown = () => undefined,
-): Connection {
-  const stopping = new AbortController()
-  const { signal } = stopping
-  const batches: string[][] = []
-  const storedAt: (Date | undefined)[] = []
-  async function store(messages: readonly ReceivedMessage[]): Promise<void> {
-    batches.push(messages.map(idOf))
-    storedAt.push(...messages.map((message) => message.storedAt))
-    await wait(signal)
-    signal.throwIfAborted()
-  }
-  const notices: string[] = []
-  const notice = (what: string): void => void notices.push(what)
-  const damage = async (what: string): Promise<void> => notice(`damage: ${what}`)
-  const ended = receiver.receive({ name, store, signal, notice, damage }).catch((error: unknown) => error)
-  const stop = (): Promise<unknown> => {
-    stopping.abort(new Error('stopped'))
-    return ended
-  }
-  onTestFinished(async () => {
-    await stop()
-  })
-  return { batches, ids: () => batches.flat(), storedAt, notices, ended, stop }
-}
 
 const untilStop = (signal: AbortSignal): Promise<unknown> => once(signal, 'abort')
 
