@@ -8,6 +8,7 @@ const storageFolders = {
   relay: ['relay'],
   consume: ['consume'],
   operate: ['operate'],
+  health: ['operate'],
   many: ['many', 'relay'],
   consumer: ['consumer', 'consume', 'relay'],
 }
@@ -43,6 +44,20 @@ module.exports = {
       severity: 'error',
       from: { path: `${core}storage/` },
       to: { path: core, pathNot: `${core}(contract|storage)/` },
+    },
+    {
+      name: 'health-imports-contract-and-storage-only',
+      comment: 'The verdict, why and the doctor share the causes, so the causes depend on none of them.',
+      severity: 'error',
+      from: { path: `${core}health/` },
+      to: { path: core, pathNot: `${core}(contract|storage|health)/` },
+    },
+    {
+      name: 'only-operators-judge-health',
+      comment: 'Writers and relays report facts, and do not judge them.',
+      severity: 'error',
+      from: { path: core, pathNot: `${core}((health|operate|diagnose)/|(watch|index)\\.ts$)` },
+      to: { path: `${core}health/` },
     },
     {
       name: 'migrations-import-no-use-case',
@@ -204,7 +219,7 @@ module.exports = {
       from: { pathNot: '^packages/core/' },
       to: {
         path: core,
-        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/(redact|adapter))\\.ts$`,
+        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/(redact|wording|adapter))\\.ts$`,
       },
     },
     {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const page = readFileSync(`${root}docs/reference/why.md`, 'utf8')
-const source = readFileSync(`${root}packages/core/src/operate/why.ts`, 'utf8')
+const source = readFileSync(`${root}packages/core/src/health/why-answer.ts`, 'utf8')
 
 const otherHeadings = ['Follow a key', 'In the inbox of a consumer', 'See also']
 

@@ -1,4 +1,5 @@
 import { createOutbox, fromPg, type Operator, type Publisher, type RelayOptions, type WhyState } from '@inorder/core'
+import type { CheckId } from '@inorder/core/doctor'
 import { handlerPublisher, permanent, transient } from '@inorder/core/handlers'
 import type { Verdict, VerdictCause } from '@inorder/core/watch'
 import { available, startRabbitMq, startRedis } from '@inorder/harness'
@@ -28,6 +29,8 @@ interface Case {
   readonly quoted?: RegExp
   /** The exit code of `health`. */
   readonly health: 0 | 1
+  /** The checks of the doctor that report it. None reports a wait of under a minute. */
+  readonly doctor?: readonly CheckId[]
 }
 
 const handling = (handler: () => Promise<void> | undefined): Publisher => handlerPublisher({ orders: handler })
@@ -42,13 +45,20 @@ const fresh = { key: `'k'` }
 /** A new state of `why` does not compile until it has a case. Only an inbox skips, and its tests have those cases. */
 const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discarded' | 'unknown'>, readonly Case[]>> = {
   'no-relay': [
-    { name: 'no relay runs', cause: ({ insert }) => insert(1, old), headline: /^No relay is running/, health: 1 },
+    {
+      name: 'no relay runs',
+      cause: ({ insert }) => insert(1, old),
+      doctor: ['relays'],
+      headline: /^No relay is running/,
+      health: 1,
+    },
     {
       name: 'no relay has the topic',
       async cause({ insert, relay }) {
         await relay(working(), { topics: ['bills'] })
         await insert(1, old)
       },
+      doctor: ['topics'],
       headline: /^No relay serves the topic orders/,
       health: 0,
     },
@@ -60,6 +70,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await relay(working(), { topics: ['bills'] })
         await insert(1, old)
       },
+      doctor: ['topics', 'stopped-lanes'],
       headline: /^No relay serves the topic orders/,
       others: ['paused'],
       health: 0,
@@ -72,6 +83,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
           available_at: `now() - interval '1 min'`,
           created_at: `now() - interval '1 h'`,
         }),
+      doctor: ['relays'],
       headline: /^No relay is running/,
       health: 1,
     },
@@ -88,6 +100,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await redis.kill()
         await insert(1)
       },
+      doctor: ['relay-publishers'],
       headline: /^The broker is unavailable/,
       quoted: /ECONNREFUSED/,
       health: 1,
@@ -101,6 +114,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await insert(1)
         await relay(redisStreamsPublisher({ connection: redis.url }))
       },
+      doctor: ['relay-publishers'],
       headline: /^The broker is unavailable/,
       quoted: /ECONNREFUSED/,
       health: 1,
@@ -114,6 +128,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await insert(1)
         await relay(rabbitMqPublisher({ url: rabbit.url, exchange: 'shop' }))
       },
+      doctor: ['relay-publishers'],
       headline: /^The destination shop\/orders is unavailable/,
       quoted: /exchange\W+shop/,
       health: 0,
@@ -149,6 +164,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await insert(1, fresh)
         await relay(handling(() => Promise.reject(transient(noAddress))))
       },
+      doctor: ['stopped-lanes'],
       headline: /is retrying, and blocks its key/,
       quoted: /the address is missing/,
       health: 0,
@@ -172,6 +188,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         await relay(working())
       },
       verdict: 'paused',
+      doctor: ['stopped-lanes'],
       headline: /^jane paused the topic bills/,
       quoted: /bills/,
       health: 0,
@@ -182,6 +199,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
       name: 'an event is out of attempts, and blocks its key',
       cause: ({ insert, relay }) =>
         insert(1, fresh).then(() => relay(poisoned(), { maxAttempts: 1, onExhausted: 'block' })),
+      doctor: ['stopped-lanes'],
       headline: /^Event #1 of the key k failed, and is held/,
       quoted: /the address is missing/,
       health: 0,
@@ -192,6 +210,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
       name: 'an event is rejected permanently',
       cause: ({ insert, relay }) =>
         insert(1, fresh).then(() => relay(handling(() => Promise.reject(permanent(noAddress))))),
+      doctor: ['failed-events'],
       headline: /^Event #1 of the key k failed, and will not be retried/,
       quoted: /the address is missing/,
       health: 0,
@@ -204,6 +223,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
       await insert(1, old)
       await relay(working())
     },
+    doctor: ['stopped-lanes'],
     headline: /^jane paused the (topic orders|key k)/,
     quoted: /no paper/,
     health: 0,
@@ -227,6 +247,7 @@ const cases: Readonly<Record<Exclude<WhyState, 'published' | 'skipped' | 'discar
         )
       },
       verdict: 'slow',
+      doctor: ['relays'],
       headline: /^Events are ready, but none has been published for 2 min/,
       health: 1,
     },
@@ -260,9 +281,9 @@ const plain = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '').repl
 const headlineOf = (page: string): string => plain(/<h1.*?<\/h1>/s.exec(page)?.[0] ?? '')
 
 describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when why says %s', (state, some) => {
-  for (const { name, needs, cause, verdict = state, headline, others = [], quoted = /./, health } of some)
+  for (const { name, needs, cause, verdict = state, headline, others = [], quoted = /./, health, doctor = [] } of some)
     it.skipIf(needs !== undefined && !available(needs, { own: true }))(
-      `because ${name}, the dashboard, status, top and health name the same cause`,
+      `because ${name}, the dashboard, status, top, health and the doctor name the same cause`,
       async () => {
         const fixture = await fixtureOf()
         const { cli, pool, page } = fixture
@@ -290,6 +311,13 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         expect(section).toMatch(/^<section class="verdict (bad|warn)"/)
         expect(plain(section)).toMatch(quoted)
         expect(section).not.toContain('the insert failed')
+
+        const checks = objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
+          severity !== 'ok' && /^(relays|relay-publishers|topics|failed-events|stopped-lanes)$/.test(String(id))
+            ? id
+            : [],
+        )
+        expect([...new Set(checks)]).toEqual(doctor)
 
         const probed = await cli('health')
         expect(probed.code).toBe(health)

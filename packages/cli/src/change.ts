@@ -1,5 +1,6 @@
 import type { VerbOptions, VerbProgress, VerbReport } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
+import { plural } from '@inorder/core/wording'
 import type { Context } from './command.ts'
 import { commandLine } from './command-line.ts'
 import { CliError, exitCodes } from './io.ts'
@@ -151,7 +152,7 @@ function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>, te
   const effect = terms.isInbox
     ? 'These events take effect out of order.'
     : 'Consumers get these events late, and process them again if they have forgotten the event ids.'
-  return `Order: ${atLeast ? 'at least ' : ''}${events(later)} after them, in ${keys} ${keys === 1 ? 'key' : 'keys'}${example}, ${later === 1 ? 'is' : 'are'} ${terms.published} already. ${effect}`
+  return `Order: ${atLeast ? 'at least ' : ''}${events(later)} after them, in ${plural(keys, 'key')}${example}, ${later === 1 ? 'is' : 'are'} ${terms.published} already. ${effect}`
 }
 
 function unreadableWarning({ unreadable }: VerbReport, { command }: Vocabulary): string | undefined {
@@ -164,5 +165,5 @@ function skipped({ skipped: count }: VerbReport): string {
 }
 
 export function events(count: number): string {
-  return `${count} ${count === 1 ? 'event' : 'events'}`
+  return plural(count, 'event')
 }

@@ -1,6 +1,7 @@
 import type { EventFacts } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
 import { redact } from '@inorder/core/redact'
+import { fineSpan } from '@inorder/core/wording'
 import Table from 'cli-table3'
 import { createColors } from 'picocolors'
 import type { Io } from './io.ts'
@@ -97,19 +98,11 @@ export function time(ms: number | null | undefined): string {
 
 /** A duration for people, in one unit. */
 export function age(ms: number | null | undefined): string {
-  if (ms === null || ms === undefined) return '-'
-  const seconds = Math.max(0, ms) / 1000
-  if (seconds < 120) return `${seconds < 10 ? seconds.toFixed(1) : Math.round(seconds)} s`
-  if (seconds < 7200) return `${Math.round(seconds / 60)} min`
-  return seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} days`
+  return ms === null || ms === undefined ? '-' : fineSpan(ms)
 }
 
 /** A text shortened to fit a column. */
 export function short(text: string | null | undefined, characters = 60): string {
   const all = Array.from((text ?? '-').replaceAll(/\s+/g, ' '))
   return all.length <= characters ? all.join('') : `${all.slice(0, characters - 1).join('')}…`
-}
-
-export function plural(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`
 }

@@ -1,6 +1,7 @@
 import type { KeyPath, PathEvent, PathPlace, Sighting } from '@inorder/core/watch'
+import { plural } from '@inorder/core/wording'
 import { commandLine } from './command-line.ts'
-import { type Column, type Output, plural, short, time } from './output.ts'
+import { type Column, type Output, short, time } from './output.ts'
 
 /** The table has the latest events, and those that are stuck. */
 const shownEvents = 20

@@ -134,7 +134,8 @@ export type { FailuresOptions } from './operate/failures.ts'
 export type { BlockedKeysOptions, Page, PageOptions } from './operate/lists.ts'
 export type { ReadingOptions } from './operate/reading.ts'
 export type { RecoverEnd, RecoverOptions, RecoverProgress, RecoverReport, RecoverTarget } from './operate/recover.ts'
-export type { Why, WhyFacts, WhyState, WhyVerdict } from './operate/why.ts'
+export type { WhyState } from './health/why-answer.ts'
+export type { Why, WhyFacts, WhyVerdict } from './operate/why.ts'
 export type {
   BrokerBacklog,
   ReceiverState,

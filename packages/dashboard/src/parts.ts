@@ -1,6 +1,7 @@
 import { innermostCause } from '@inorder/core'
+import { fineSpan } from '@inorder/core/wording'
 import { given, type Html, html, type Part } from './html.ts'
-import { span, time } from './words.ts'
+import { time } from './words.ts'
 
 // The pieces that pages are built of.
 
@@ -35,7 +36,7 @@ export function errorChain(error: string): Html {
 /** How long ago something happened. A pointer on it shows the time. */
 export function ago(atMs: number | null, nowMs: number): Html | '' {
   if (atMs === null) return ''
-  return html`<time title="${time(atMs)}">${atMs > nowMs ? `in ${span(atMs - nowMs)}` : `${span(nowMs - atMs)} ago`}</time>`
+  return html`<time title="${time(atMs)}">${atMs > nowMs ? `in ${fineSpan(atMs - nowMs)}` : `${fineSpan(nowMs - atMs)} ago`}</time>`
 }
 
 export interface Column<T> {

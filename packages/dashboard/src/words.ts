@@ -1,5 +1,6 @@
 import type { Count, EventFacts, VerbReport } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
+import { amount } from '@inorder/core/wording'
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
@@ -9,16 +10,6 @@ export const stateName = (state: string, { published }: Vocabulary): string =>
 
 export const statusOf = ({ status, skipped }: EventFacts): EventFacts['status'] | 'skipped' =>
   skipped ? 'skipped' : status
-
-/** A duration in one unit. */
-export function span(ms: number): string {
-  const seconds = Math.max(0, ms) / 1000
-  if (seconds < 10) return `${seconds.toFixed(1)} s`
-  if (seconds < 120) return `${Math.round(seconds)} s`
-  if (seconds < 7200) return `${Math.round(seconds / 60)} min`
-  if (seconds < 172_800) return `${Math.round(seconds / 3600)} h`
-  return `${Math.round(seconds / 86_400)} days`
-}
 
 export function time(ms: number | null): string {
   return ms === null ? '' : readable(new Date(ms).toISOString())
@@ -31,7 +22,7 @@ export function readable(text: string): string {
 
 /** `3 events`, `1 event`, `more than 10,000 events`. */
 export function many({ count, more }: Count, noun: string): string {
-  return `${more ? 'more than ' : ''}${count.toLocaleString('en')} ${noun}${count === 1 && !more ? '' : 's'}`
+  return amount(count, more ? 'more than' : 'exactly', noun)
 }
 
 const exactly = (count: number, more = false): Count => ({ count, more })

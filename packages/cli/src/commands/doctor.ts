@@ -1,9 +1,10 @@
 import type { CheckFinding, InboxUse, RoleUse, Severity } from '@inorder/core/doctor'
+import { plural } from '@inorder/core/wording'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { isInbox, kindGiven, kindOption, noteInboxes } from '../inboxes.ts'
 import { exitCodes } from '../io.ts'
-import { type Output, plural } from '../output.ts'
+import { type Output } from '../output.ts'
 import { dayMs, parseDays } from '../days.ts'
 import { configuredRelay } from '../relay/configured-relay.ts'
 

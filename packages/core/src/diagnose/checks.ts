@@ -1,16 +1,16 @@
 import { decideRules, explicitWishesOf, type PurgeScope, scopesOf } from '../contract/retention.ts'
+import type { SqlSession } from '../contract/sql-client.ts'
 import { capital, type Vocabulary } from '../contract/vocabulary.ts'
-import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
-import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
-import { clockStatement, readClock } from '../storage/operate/reading.ts'
-import { type CountedEvents, countEventsStatement, readCounted } from '../storage/operate/count-events.ts'
+import type { HealthCheck } from '../health/problem.ts'
+import { readHealthFacts } from '../health/read-facts.ts'
+import { madeColumns } from '../migrations/made-schema.ts'
 import {
   describeSchemaStatement,
   orderingDefaultStatement,
   readOrderingDefault,
   readSchemaObjects,
 } from '../storage/diagnose/describe-schema.ts'
-import { readFacts } from '../storage/operate/event-facts.ts'
+import { type OldestEvents, oldestEventsStatement, readOldestEvents } from '../storage/diagnose/oldest-events.ts'
 import {
   explainStatement,
   hotStatements,
@@ -18,6 +18,14 @@ import {
   readPlanFacts,
   readPlannerSettings,
 } from '../storage/diagnose/plans.ts'
+import { readRoleRights, roleRightsStatement } from '../storage/diagnose/role-rights.ts'
+import {
+  changeStatement,
+  publishedTablesStatement,
+  readPublishedTables,
+  readWeakSettings,
+  weakSettingsStatement,
+} from '../storage/diagnose/server.ts'
 import {
   type HorizonHolders,
   horizonHoldersStatement,
@@ -27,44 +35,27 @@ import {
   replicationSlotsStatement,
   vacuumStateStatement,
 } from '../storage/diagnose/vacuum.ts'
-import { madeColumns } from '../migrations/made-schema.ts'
-import {
-  changeStatement,
-  publishedTablesStatement,
-  readPublishedTables,
-  readWeakSettings,
-  weakSettingsStatement,
-} from '../storage/diagnose/server.ts'
+import type { Names } from '../storage/names.ts'
+import { readFacts } from '../storage/operate/event-facts.ts'
+import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
+import { orderingStateStatement, readOrderingState } from '../storage/operate/set-ordering.ts'
+import { countPurgeableStatement, readPurge } from '../storage/purge.ts'
 import {
   idSequenceStatement,
   readIdSequence,
   readSequencePlace,
   sequencePlaceStatement,
 } from '../storage/relay/id-sequence.ts'
-import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
-import type { Names } from '../storage/names.ts'
-import { type OldestEvents, oldestEventsStatement, readOldestEvents } from '../storage/diagnose/oldest-events.ts'
-import { readRoleRights, roleRightsStatement } from '../storage/diagnose/role-rights.ts'
-import { orderingStateStatement, readOrderingState } from '../storage/operate/set-ordering.ts'
-import { readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
-import { type KeptRows, keptRowsStatement } from '../storage/operate/verdict-facts.ts'
+import { readRetentions, retentionsStatement } from '../storage/retentions.ts'
 import { type Ask, isDenied, isUnpublishable } from './ask.ts'
 import type { DiagnoseSettings } from './diagnose-options.ts'
 import type { CheckId, Found } from './finding.ts'
-import { judgeDamage, judgeFailed, judgeInbox, judgeStopped, judgeTooOld, judgeUnreadable } from './judge-events.ts'
+import { healthFindings, heartbeatFacts } from './health-findings.ts'
 import { judgeHorizon, judgeIdle, judgePrepared, judgeSlots } from './judge-horizon.ts'
 import { type HotPlan, judgePlans } from './judge-plans.ts'
-import {
-  judgeAlive,
-  judgeBrokers,
-  judgeHandlers,
-  judgeOrdering,
-  judgeSettings,
-  judgeStall,
-  judgeTopics,
-  judgeVersions,
-} from './judge-relays.ts'
-import { judgeOverdue, judgeOverridden } from './judge-retention.ts'
+import { judgeHandlers, judgeOrdering, judgeSettings, judgeVersions, noticesOf } from './judge-relays.ts'
+import { judgeInbox, judgeOverdue, judgeOverridden } from './judge-retention.ts'
 import { judgeDrift, judgeInboxDrift } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
 import { judgeVacuum } from './judge-vacuum.ts'
@@ -87,9 +78,6 @@ export interface Check {
   readonly look: (parts: CheckParts) => Promise<readonly Found[]>
 }
 
-/** Rows of each state that are read for topics and failures. */
-const looked = 10_000
-
 /** Statements that read past kept events for one retention: a million rows. */
 const mostSteps = 100
 
@@ -106,15 +94,20 @@ function once<T>(look: (parts: CheckParts) => Promise<T>): (parts: CheckParts) =
 const relaysOf = once(
   async ({ ask, names }): Promise<RelayFacts[]> => readFacts<RelayFacts>(await ask(listRelaysStatement(names))),
 )
-const countedOf = once(
-  async ({ ask, names }): Promise<CountedEvents> => readCounted(await ask(countEventsStatement(names)(looked))),
-)
+const factsOf = once(({ ask, names, terms }) => {
+  const session: SqlSession = { run: async (statement) => ({ rows: await ask(statement), affected: 0 }) }
+  return readHealthFacts(session, names, terms, { events: 10_000, keys: 1000 })
+})
 const holdersOf = once(
   async ({ ask }): Promise<HorizonHolders> => readHorizonHolders(await ask(horizonHoldersStatement)),
 )
 const oldestOf = once(
   async ({ ask, names }): Promise<OldestEvents> => readOldestEvents(await ask(oldestEventsStatement(names))),
 )
+
+function ofHealth(id: HealthCheck, well: Check['well']): Check {
+  return { id, well, look: async (parts) => healthFindings(id, await factsOf(parts)) }
+}
 
 /** All checks except the version of the schema, which runs first, and those that need more than one connection. */
 export const checks: readonly Check[] = [
@@ -188,14 +181,7 @@ export const checks: readonly Check[] = [
     well: 'The roles have the rights they need.',
     look: lookAtRights,
   },
-  {
-    id: 'relays',
-    well: ({ relay }) => `A ${relay} is alive.`,
-    async look(parts) {
-      const missing = judgeAlive(await relaysOf(parts), await countedOf(parts), parts.terms)
-      return missing.length > 0 ? missing : judgeTooOld(await countedOf(parts), 'ready')
-    },
-  },
+  ofHealth('relays', ({ relay }) => `A ${relay} is alive.`),
   {
     id: 'relay-versions',
     well: ({ relay }) => `All live ${relay}s have the same version.`,
@@ -212,13 +198,12 @@ export const checks: readonly Check[] = [
   {
     id: 'relay-publishers',
     well: ({ relay }) => `${capital(relay)}s can reach their brokers.`,
-    look: async (parts) => [...judgeBrokers(await relaysOf(parts), parts.terms), ...judgeStall(await relaysOf(parts))],
+    look: async (parts) => [
+      ...healthFindings('relay-publishers', heartbeatFacts(await relaysOf(parts), parts.terms, parts.settings.now())),
+      ...noticesOf(await relaysOf(parts)),
+    ],
   },
-  {
-    id: 'topics',
-    well: ({ relay }) => `Every topic with pending events has a ${relay}.`,
-    look: async (parts) => judgeTopics(await relaysOf(parts), await countedOf(parts)),
-  },
+  ofHealth('topics', ({ relay }) => `Every topic with pending events has a ${relay}.`),
   {
     id: 'ordering',
     well: ({ outbox }) => `All writers use the ordering of the ${outbox}.`,
@@ -229,23 +214,8 @@ export const checks: readonly Check[] = [
         readOrderingState(await ask(orderingStateStatement(names))),
       ),
   },
-  {
-    id: 'failed-events',
-    well: 'No failed events.',
-    async look(parts) {
-      const counted = await countedOf(parts)
-      const kinds = parts.terms.isInbox ? readFacts<KeptRows>(await parts.ask(keptRowsStatement(parts.names))) : []
-      return [...judgeFailed(counted), ...judgeUnreadable(counted, kinds), ...judgeDamage(kinds)]
-    },
-  },
-  {
-    id: 'stopped-lanes',
-    well: 'No blocked key needs an operator, and nothing is paused.',
-    look: async (parts) => [
-      ...judgeStopped(readBlockedKeys(await parts.ask(stoppedLanesStatement(parts.names)(null, 1000)))),
-      ...judgeTooOld(await countedOf(parts), 'retrying'),
-    ],
-  },
+  ofHealth('failed-events', 'No failed events.'),
+  ofHealth('stopped-lanes', 'No blocked key needs an operator, and nothing is paused.'),
   {
     id: 'retention',
     well: ({ published }) => `${capital(published)} events are deleted when their retention expires.`,

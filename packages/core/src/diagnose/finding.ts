@@ -1,3 +1,5 @@
+import type { Evidence } from '../health/problem.ts'
+
 /**
  * Every check of the doctor, as a closed list. Each has a heading in the reference, with its meaning and what to do.
  */
@@ -47,9 +49,6 @@ export interface Fix {
   /** What to check before: the statements end or delete something that may still be needed. */
   readonly caution?: string
 }
-
-/** The data of a check, as texts, numbers and booleans that a script can compare. */
-export type Evidence = Readonly<Record<string, string | number | boolean | null | readonly string[]>>
 
 /** One finding of one check. */
 export interface CheckFinding {

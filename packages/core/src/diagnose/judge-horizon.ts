@@ -1,10 +1,11 @@
-import type { HorizonHolder, HorizonHolders, ReplicationSlot } from '../storage/diagnose/vacuum.ts'
+import { plural } from '../contract/wording.ts'
 import {
   dropSlotSql,
   grantStatisticsSql,
   rollbackPreparedSql,
   terminateSql,
 } from '../storage/diagnose/repair-schema.ts'
+import type { HorizonHolder, HorizonHolders, ReplicationSlot } from '../storage/diagnose/vacuum.ts'
 import type { DiagnoseLimits } from './diagnose-options.ts'
 import { advice, cautiousSql, type Fix, type Found, sql } from './finding.ts'
 
@@ -19,7 +20,7 @@ export function judgeHorizon({ holders, hidden, role }: HorizonHolders, limits: 
       : [
           {
             severity: 'info',
-            what: `This role cannot see the details of ${hidden} ${hidden === 1 ? 'session' : 'sessions'} of other roles, so the doctor may miss an old transaction.`,
+            what: `This role cannot see the details of ${plural(hidden, 'session')} of other roles, so the doctor may miss an old transaction.`,
             evidence: { hidden, role },
             fix: sql(grantStatisticsSql(role)),
           },

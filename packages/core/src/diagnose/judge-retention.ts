@@ -1,9 +1,10 @@
-import type { Rule, PurgeScope, Wish } from '../contract/retention.ts'
+import type { PurgeScope, Rule, Wish } from '../contract/retention.ts'
 import type { Vocabulary } from '../contract/vocabulary.ts'
+import type { OldestEvents } from '../storage/diagnose/oldest-events.ts'
 import type { Names } from '../storage/names.ts'
 import { forgetWishesSql } from '../storage/retentions.ts'
-import { cautiousSql, command, type Fix, type Found } from './finding.ts'
-import { days } from './judge-events.ts'
+import type { InboxUse } from './diagnose-options.ts'
+import { advice, cautiousSql, command, type Fix, type Found } from './finding.ts'
 
 /** How far the oldest published event of a scope is past its retention, in ms. */
 export interface Overdue {
@@ -70,4 +71,30 @@ function forget(names: Names, { group, topic }: Wish, inUse: readonly Wish[]): F
 function duration({ retainMs }: Wish): string {
   if (retainMs === Infinity) return 'forever'
   return retainMs < 86_400_000 ? `for ${retainMs / 1000} s` : `for ${days(retainMs)} days`
+}
+
+/** A consumer must remember an id for as long as its event can be delivered again. */
+export function judgeInbox({ consumer, retentionMs }: InboxUse, oldest: OldestEvents): Found[] {
+  const again = [
+    { how: 'replay', ageMs: oldest.publishedMs },
+    { how: 'requeue', ageMs: oldest.failedMs },
+    { how: 'retry', ageMs: oldest.retryingMs },
+  ].filter(({ ageMs }) => (ageMs ?? 0) > retentionMs)
+  const ageMs = Math.max(...again.map((way) => way.ageMs ?? 0))
+  if (again.length === 0) return []
+  const ways = again.map(({ how }) => how)
+  return [
+    {
+      severity: ways.includes('retry') ? 'error' : 'warning',
+      what: `The consumer ${consumer} forgets event ids after ${days(retentionMs)} days. An event that is ${days(ageMs)} days old can arrive again (${ways.join(', ')}) and would be handled twice.`,
+      evidence: { consumer, retentionMs, ways, oldestMs: Math.round(ageMs) },
+      fix: advice(
+        `Pass inbox.purge a retentionMs above ${Math.ceil(ageMs)}, or lower retainPublishedMs to keep published events for a shorter time.`,
+      ),
+    },
+  ]
+}
+
+function days(ms: number): number {
+  return Math.round((ms / 86_400_000) * 10) / 10
 }

@@ -1,5 +1,6 @@
-import { inbox } from '../migrations/inbox.ts'
+import type { Evidence } from '../health/problem.ts'
 import { inboxSkips } from '../migrations/inbox-0002-skips.ts'
+import { inbox } from '../migrations/inbox.ts'
 import { madeBy, type MadeBy } from '../migrations/made-by.ts'
 import { madeChecks, madeColumns, madeFunctions, madeIndexes, unvalidatedCheck } from '../migrations/made-schema.ts'
 import { orReplace } from '../migrations/migration.ts'
@@ -13,7 +14,7 @@ import {
   validateCheckSql,
 } from '../storage/diagnose/repair-schema.ts'
 import type { Names, TableName } from '../storage/names.ts'
-import { advice, type Evidence, type Found, sql } from './finding.ts'
+import { advice, type Found, sql } from './finding.ts'
 
 const ofInboxes = 'processed_events.second_id'
 

@@ -1,4 +1,4 @@
-import { flagOption, numberOption, type OptionTable, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { flagOption, numberOption, optionProblems, type OptionTable, refuseProblems } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import type { FoundSchema } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
@@ -11,8 +11,9 @@ import {
   readCounted,
   readEstimated,
 } from '../storage/operate/count-events.ts'
+import { queryFacts } from '../storage/operate/event-facts.ts'
 import { type SkippedKind, skippedKindsStatement } from '../storage/operate/verdict-facts.ts'
-import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'
 
@@ -69,29 +70,26 @@ export const countsTable: OptionTable = {
 
 export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
   refuseProblems('counts', optionProblems(options, countsTable))
-  return withReading(parts, options, async (session) =>
-    summarize(...(await readCounts(session, parts.names, await readVocabulary(session, parts.names), options))),
-  )
+  const [{ names }, { limit = defaultLimit }] = [parts, options]
+  return withReading(parts, options, async (session) => {
+    const terms = await readVocabulary(session, names)
+    return summarize(
+      readCounted((await session.run(countEventsStatement(names)(limit))).rows),
+      await estimatePublished(session, names, terms, options),
+      terms.isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
+    )
+  })
 }
 
 type Estimated = readonly { readonly topic: string; readonly count: number }[]
 
-/** The rows that `summarize` takes. */
-export async function readCounts(
+export async function estimatePublished(
   session: SqlSession,
   names: Names,
   { isInbox }: FoundSchema,
-  { limit = defaultLimit, published: isEstimated = true }: CountsOptions,
-): Promise<[CountedEvents, Estimated, SkippedKind[] | undefined]> {
-  const counted = readCounted((await session.run(countEventsStatement(names)(limit))).rows)
-  const published = isEstimated
-    ? readEstimated((await session.run(estimatePublishedStatement(names, { isInbox }))).rows)
-    : []
-  return [
-    counted,
-    published,
-    isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
-  ]
+  { published = true }: CountsOptions,
+): Promise<Estimated> {
+  return published ? readEstimated((await session.run(estimatePublishedStatement(names, { isInbox }))).rows) : []
 }
 
 /** Combines the rows of those statements. Pure. */

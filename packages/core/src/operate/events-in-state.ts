@@ -6,9 +6,9 @@ import {
   required,
   textOption,
 } from '../contract/option-table.ts'
-import type { EventFacts } from '../storage/operate/event-facts.ts'
+import { type EventFacts, queryFacts } from '../storage/operate/event-facts.ts'
 import { type ListedState, listInStateStatement, searchedInState } from '../storage/operate/list-events.ts'
-import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 /** Which events are listed. All given fields must match. */

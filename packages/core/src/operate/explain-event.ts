@@ -1,7 +1,6 @@
-import type { OutboxError } from '../contract/errors.ts'
+import { OutboxError } from '../contract/errors.ts'
 import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
 import { splitStack } from '../contract/stack.ts'
-import { clockStatement, readClock } from '../storage/operate/reading.ts'
 import {
   discardedStatement,
   type DiscardFacts,
@@ -14,11 +13,13 @@ import {
   type FailureFacts,
   type LineFacts,
   lineFactsStatement,
+  queryFacts,
   readEventContent,
 } from '../storage/operate/event-facts.ts'
-import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
+import { clockStatement, readClock } from '../storage/operate/reading.ts'
 import { countLater, countReleased, duplicateRiskAt } from './consequence.ts'
-import { queryFacts, type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
+import { eventReferenceTable, problemsOf, withoutUndefined } from './filter.ts'
+import { type ReadingOptions, readingTable, unlessItTakesLong, withReading } from './reading.ts'
 import { readVocabulary } from './schemas.ts'
 import type { OperatorParts, ReadingParts } from './session.ts'
 import { decideWhy, type Why } from './why.ts'

@@ -6,13 +6,13 @@ import {
   required,
   textOption,
 } from '../contract/option-table.ts'
-import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
 import { type AuditFacts, listAuditStatement } from '../storage/operate/audit.ts'
+import { type EventFacts, queryFacts, readFacts } from '../storage/operate/event-facts.ts'
 import { findEventsStatement, listEventsStatement } from '../storage/operate/list-events.ts'
 import { listRelaysStatement, type RelayFacts } from '../storage/operate/list-relays.ts'
-import { readBlockedKeys, type BlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
+import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../storage/operate/stopped-lanes.ts'
 import { type ListFilter, listRules, readFilter, rowIdRule } from './filter.ts'
-import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { OperatorParts, ReadingParts } from './session.ts'
 
 export interface PageOptions extends ReadingOptions {

@@ -1,11 +1,10 @@
-import { answerMs, withConnection } from '../connection/connection.ts'
 import { lookAgain } from '../connection/connection-errors.ts'
+import { answerMs, withConnection } from '../connection/connection.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { numberOption, type OptionTable } from '../contract/option-table.ts'
-import type { SqlSession, Statement } from '../contract/sql-client.ts'
+import type { SqlSession } from '../contract/sql-client.ts'
 import { queryCanceled, sqlState } from '../contract/sql-state.ts'
-import { readFacts } from '../storage/operate/event-facts.ts'
 import { backToMaybe, beforeMaybe } from '../storage/operate/reading.ts'
 import { explainingSchema, type ReadingParts } from './session.ts'
 
@@ -47,10 +46,6 @@ export async function withReading<T>(
       { cause: error },
     )
   }
-}
-
-export async function queryFacts<T>(session: SqlSession, statement: Statement): Promise<T[]> {
-  return readFacts<T>((await session.run(statement)).rows)
 }
 
 /** Reads optional data: undefined when a statement took too long. */

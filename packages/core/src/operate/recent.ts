@@ -6,8 +6,9 @@ import {
   readRecent,
   recentRows,
 } from '../storage/operate/count-history.ts'
+import { queryFacts } from '../storage/operate/event-facts.ts'
 import type { Count } from './counts.ts'
-import { queryFacts, type ReadingOptions, readingTable, withReading } from './reading.ts'
+import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 export interface RecentOptions extends ReadingOptions {

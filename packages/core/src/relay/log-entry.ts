@@ -1,6 +1,7 @@
 import { slotCount } from '../contract/lane.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
 import type { Vocabulary } from '../contract/vocabulary.ts'
+import { plural } from '../contract/wording.ts'
 
 /** One line of a log. */
 export interface LogEntry {
@@ -39,7 +40,7 @@ export function logEntryOf(
       const { slots } = signal
       if (slots === 0)
         return entry('info', `${relay}s no longer crash: events are ${published} in batches again`, { slots })
-      const what = `${relay}s crashed repeatedly while they owned ${counted(slots, 'slot')}`
+      const what = `${relay}s crashed repeatedly while they owned ${plural(slots, 'slot')}`
       return entry('warn', `${what}: their events are ${published} one at a time`, { slots })
     }
     case 'lease-lost':
@@ -47,14 +48,14 @@ export function logEntryOf(
     case 'purged': {
       const { events } = signal
       if (events === 0) return undefined
-      return entry('info', `deleted ${counted(events, `${published} event`)} past the retention`, { events })
+      return entry('info', `deleted ${plural(events, `${published} event`)} past the retention`, { events })
     }
     case 'failed': {
       const { event, held } = signal
       const { id, eventId, topic, key, attempts } = event
       const cause = textOf(signal.cause)
       const ended = held ? (key === null ? 'and is held' : 'and blocks its key') : 'and its key continues'
-      const message = `${nameOf(event)} failed after ${counted(attempts, 'attempt')} ${ended}: ${cause}`
+      const message = `${nameOf(event)} failed after ${plural(attempts, 'attempt')} ${ended}: ${cause}`
       return entry('error', message, { id, eventId, topic, key, attempts, held, cause })
     }
     case 'breaker': {
@@ -101,5 +102,3 @@ export function logEntryOf(
 }
 
 const nameOf = ({ id, topic, key }: SignalEvent): string => `event ${id} (${topic}/${key ?? 'no key'})`
-
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`

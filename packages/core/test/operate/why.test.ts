@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { vocabularyOf } from '../../src/contract/vocabulary.ts'
-import { decideWhy, type WhyState } from '../../src/operate/why.ts'
+import type { WhyState } from '../../src/health/why-answer.ts'
+import { decideWhy } from '../../src/operate/why.ts'
 import { gate } from '../support/gate.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../support/outbox-fixture.ts'
 

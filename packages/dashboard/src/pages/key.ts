@@ -1,9 +1,10 @@
 import type { EventFacts, Page } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
+import { fineSpan } from '@inorder/core/wording'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink } from '../links.ts'
 import { badge, cause, heading, table } from '../parts.ts'
-import { many, span, time } from '../words.ts'
+import { many, time } from '../words.ts'
 import { olderLink, stateBadge } from './events.ts'
 
 export interface KeyPageParts {
@@ -100,5 +101,5 @@ function newestFirst(events: readonly EventFacts[]): readonly EventFacts[] {
 
 function statusOf(event: EventFacts, terms: Vocabulary): Html {
   const { publishedAtMs, createdAtMs, lastError } = event
-  return html`${stateBadge(event, terms)} ${publishedAtMs === null ? cause(lastError, 120) : html`<small>after ${span(publishedAtMs - createdAtMs)}</small>`}`
+  return html`${stateBadge(event, terms)} ${publishedAtMs === null ? cause(lastError, 120) : html`<small>after ${fineSpan(publishedAtMs - createdAtMs)}</small>`}`
 }

@@ -1,11 +1,12 @@
 import type { AuditFacts, BlockedKey, BlockedKeys, FailureGroups, Page } from '@inorder/core'
 import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
+import { fineSpan } from '@inorder/core/wording'
 import type { Recoveries } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, card, cause, heading, table } from '../parts.ts'
 import type { Listed } from '../search.ts'
-import { capital, span, time } from '../words.ts'
+import { capital, time } from '../words.ts'
 import { eventTable, olderLink } from './events.ts'
 
 /** Keys with the event that blocks each. */
@@ -23,7 +24,7 @@ export function blockedTable(keys: readonly BlockedKey[], nowMs: number): Html {
           status === 'held' ? badge('held', 'bad') : (availableAtMs ?? 0) <= nowMs ? 'now' : ago(availableAtMs, nowMs),
       },
       { title: 'behind it', of: ({ behind }) => (behind >= 1000 ? '1,000+' : behind), isNumber: true },
-      { title: 'for', of: ({ oldestReadyAtMs }) => span(nowMs - oldestReadyAtMs), isNumber: true },
+      { title: 'for', of: ({ oldestReadyAtMs }) => fineSpan(nowMs - oldestReadyAtMs), isNumber: true },
     ],
     'No key is blocked by a retrying or held event.',
   )
@@ -42,7 +43,7 @@ ${
       [
         { title: 'event', of: (event) => eventLink(event) },
         { title: 'topic', of: ({ topic }) => given(topic) },
-        { title: 'for', of: ({ forMs }) => span(forMs), isNumber: true },
+        { title: 'for', of: ({ forMs }) => fineSpan(forMs), isNumber: true },
         { title: 'cause', of: (event) => cause(event.cause) },
       ],
       '',
@@ -64,7 +65,7 @@ ${
         },
         { title: 'by', of: ({ heldBy }) => given(heldBy) },
         { title: 'reason', of: ({ reason }) => given(reason) },
-        { title: 'for', of: ({ heldAtMs }) => span(nowMs - heldAtMs), isNumber: true },
+        { title: 'for', of: ({ heldAtMs }) => fineSpan(nowMs - heldAtMs), isNumber: true },
         {
           title: '',
           of: ({ topic, laneTopic, laneKey }) =>

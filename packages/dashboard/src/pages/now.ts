@@ -1,12 +1,13 @@
 import type { Count, RelayFacts, StateCounts } from '@inorder/core'
 import { type Vocabulary, vocabularyOf } from '@inorder/core/watch'
+import { fineSpan } from '@inorder/core/wording'
 import { chart } from '../chart.ts'
 import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address } from '../links.ts'
 import type { Latest, Look } from '../look.ts'
 import { ago, badge, card, cause, table } from '../parts.ts'
-import { capital, many, span, time } from '../words.ts'
+import { capital, many, time } from '../words.ts'
 import { countedStates, statesOf } from './events.ts'
 import { blockedTable } from './lists.ts'
 import { levels, unreadPart, verdictPart } from './verdict.ts'
@@ -69,7 +70,7 @@ function charts({ timeline, counts: { oldestPendingAgeMs } }: Look, terms: Vocab
     unitOf: () => ['/s', 1],
   })}${chart(timeline, {
     title: 'Oldest pending event',
-    summary: oldestPendingAgeMs === null ? 'none now' : `${span(oldestPendingAgeMs)} now`,
+    summary: oldestPendingAgeMs === null ? 'none now' : `${fineSpan(oldestPendingAgeMs)} now`,
     valueOf: (bar) => bar.oldestMs,
     unitOf: (most) => units.find(([, size]) => most >= (size === 1000 ? 0.8 : 2) * size) ?? [' ms', 1],
     toneOf: (ms) => (ms > 60_000 ? 'bad' : ms >= 3000 ? 'warn' : undefined),
@@ -112,7 +113,7 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
         isNumber: true,
         of(topic) {
           const ageMs = counted.get(topic)?.oldestPendingAgeMs ?? null
-          return ageMs === null ? zero : span(ageMs)
+          return ageMs === null ? zero : fineSpan(ageMs)
         },
       },
       {

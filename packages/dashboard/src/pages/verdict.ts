@@ -1,10 +1,11 @@
 import { OutboxError } from '@inorder/core'
 import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
+import { fineSpan } from '@inorder/core/wording'
 import { given, type Html, html } from '../html.ts'
 import { address } from '../links.ts'
 import { badge, errorChain, type Tone, withCode } from '../parts.ts'
-import { span, time } from '../words.ts'
+import { time } from '../words.ts'
 
 export const levels: Readonly<Record<Verdict['level'], { readonly name: string; readonly tone: Tone }>> = {
   critical: { name: 'Critical', tone: 'bad' },
@@ -24,7 +25,7 @@ export function verdictPart({ level, headline, problems }: Verdict, atMs: number
   return html`${problems.map((problem, index) => {
     const { severity, sentence, sinceMs, error, report, action } = problem
     return html`<section class="verdict ${levels[severity].tone}${index > 0 && ' minor'}"><div class="line">${levelBadge(severity)}${index === 0 ? html`<h1>${given(sentence)}</h1>` : html`<h2>${given(sentence)}</h2>`}
-${sinceMs !== null && html`<small>for ${span(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
+${sinceMs !== null && html`<small>for ${fineSpan(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
 ${error !== null && html`<p class="error">${errorChain(report === undefined ? error : `${report} < ${error}`)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
   })}`
 }

@@ -1,8 +1,8 @@
 import type { Vocabulary } from '../../contract/vocabulary.ts'
+import { span } from '../../contract/wording.ts'
+import type { WhyState } from '../../health/why-answer.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { Overview } from '../overview.ts'
-import { span } from '../span.ts'
-import type { WhyState } from '../why.ts'
 import type { PathEvent } from './line-up.ts'
 
 /** An event that has not passed a place, and why. */

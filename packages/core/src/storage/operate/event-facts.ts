@@ -1,5 +1,5 @@
 import type { RelayState } from '../../contract/relay-state.ts'
-import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Row, SqlSession, Statement } from '../../contract/sql-client.ts'
 import { isSkippedSql } from '../event-sql.ts'
 import type { Names } from '../names.ts'
 import { secondIdSql } from '../schemas.ts'
@@ -236,4 +236,8 @@ export function readEventContent([row]: readonly Row[]): EventContent | undefine
     payload: payload instanceof Uint8Array ? payload : null,
     bytes: bytes === null ? null : Number(bytes),
   }
+}
+
+export async function queryFacts<T>(session: SqlSession, statement: Statement): Promise<T[]> {
+  return readFacts<T>((await session.run(statement)).rows)
 }

@@ -1,10 +1,13 @@
-import { canHandle, type HandlerSet, handlerIn, handlerNames, kindText } from '../../contract/handler-set.ts'
-import { capital } from '../../contract/vocabulary.ts'
+import { canHandle, handlerIn, handlerNames, kindText } from '../../contract/handler-set.ts'
+import { capital, type Vocabulary } from '../../contract/vocabulary.ts'
+import { amount, named } from '../../contract/wording.ts'
+import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import type { SkippedKind } from '../../storage/operate/verdict-facts.ts'
-import { longestDue, rowsIn, sum, type VerdictFacts } from './facts.ts'
-import { amount, named } from './phrases.ts'
-import { type Judged, severityOf } from './problem.ts'
+import { handlersOf, sum, type VerdictFacts } from '../facts.ts'
+import { time } from '../phrases.ts'
+import type { Judged } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
 
 /** Events that an inbox skipped although they seem to matter. */
 export function doubtfulSkips(facts: VerdictFacts): Judged[] {
@@ -21,29 +24,6 @@ export function maySkipAll(relays: readonly RelayFacts[], skipped: readonly Skip
   return skipped.length > 0 && relays.length > 0 && relays.every(({ state }) => state.handled === 0)
 }
 
-const handlersOf = (relays: readonly RelayFacts[]): HandlerSet[] => relays.flatMap(({ state }) => state.handlers ?? [])
-
-/** The only way for a handler to be unavailable. Replicas without a handler in common are hardly versions of one program. */
-export function waitsForHandler({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
-  const [first] = relays
-    .flatMap(({ state: { unavailable = [], atMs = nowMs } }) =>
-      unavailable.map((each) => ({ ...each, sinceMs: atMs - each.forMs })),
-    )
-    .toSorted((a, b) => a.sinceMs - b.sinceMs)
-  if (first === undefined) return undefined
-  const sets = handlersOf(relays).filter(({ otherwise }) => !otherwise)
-  const areStrangers = sets.some((one) => sets.some((other) => !handlerNames(one).some((name) => other.named[name])))
-  return {
-    cause: 'unavailable',
-    severity: areStrangers ? 'critical' : severityOf(first.forMs),
-    sentence: `Events wait for a handler that only some replicas have${areStrangers ? ', and some replicas have no handler in common' : ''}.`,
-    sinceMs: first.sinceMs,
-    error: first.cause,
-    action: `${areStrangers ? 'If these are two consumers, give each its own name, or make them one with all handlers. Otherwise finish' : 'Finish'} the deployment. The events are then handled in order, or skipped if no replica has their handler.`,
-    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => first.topics?.includes(topic))).example,
-  }
-}
-
 /** Not for `otherwise`, which is often added to ignore the very events that were skipped. */
 function skippedWithHandler({ relays, skipped = [], terms }: VerdictFacts): Judged | undefined {
   const sets = handlersOf(relays)
@@ -58,6 +38,7 @@ function skippedWithHandler({ relays, skipped = [], terms }: VerdictFacts): Judg
     sentence: `The consumer skipped ${events} of ${texts.slice(0, 3).join(', ')}${texts.length > 3 ? ' and more' : ''}, and now has a handler for ${events === '1 event' ? 'it' : 'them'}.`,
     action: `Run \`${terms.command(`inorder replay --skipped ${filter} ${terms.word(first.type ?? first.topic)}`)}\`. The events then take effect after the later ones of their keys. If they must not, run \`erase\` with the same flags.`,
     event: first.example,
+    check: 'failed-events',
   }
 }
 
@@ -73,5 +54,14 @@ function onlySkipping({ relays, skipped = [], newest, terms }: VerdictFacts): Ju
     sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
     action: `Compare the names of the handlers with the types of the events. After a correction, run \`${terms.command('inorder replay --skipped')}\`.`,
     event: first.example,
+    check: 'failed-events',
+  }
+}
+
+export function whySkipped(event: EventFacts, terms: Vocabulary): WhyAnswer {
+  return {
+    state: 'skipped',
+    sentence: `It was skipped at ${time(event.publishedAtMs)}, and had no effect: no replica had a handler for its ${kindText(event)}.`,
+    action: `If it matters, deploy a handler and run \`${terms.command(`inorder replay ${event.id} --skipped`)}\`.`,
   }
 }

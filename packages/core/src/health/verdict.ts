@@ -1,12 +1,10 @@
-import { causeSeparator, innermostCause } from '../../contract/innermost-cause.ts'
-import { messagesAtBroker } from '../../contract/receiver-fault.ts'
-import { isServed, rowsIn, type VerdictFacts } from './facts.ts'
-import { doubtfulSkips, skippedEvents } from './handlers.ts'
-import { amount, events } from './phrases.ts'
+import { causeSeparator, innermostCause } from '../contract/innermost-cause.ts'
+import { amount } from '../contract/wording.ts'
+import { skippedEvents } from './causes/skipped.ts'
+import { isServed, messagesAtBroker, rowsIn, type VerdictFacts } from './facts.ts'
+import { judge } from './judge.ts'
+import { events } from './phrases.ts'
 import type { Judged, VerdictProblem } from './problem.ts'
-import { stoppedReceivers } from './receivers.ts'
-import { stoppedFlow } from './stopped-flow.ts'
-import { stuckEvents } from './stuck-events.ts'
 
 /** How an outbox is doing. */
 export interface Verdict {
@@ -23,16 +21,16 @@ export interface Verdict {
 
 /** Judges an outbox. Pure. */
 export function decideVerdict(facts: VerdictFacts): Verdict {
-  const all = [...stoppedReceivers(facts), ...stoppedFlow(facts), ...stuckEvents(facts), ...doubtfulSkips(facts)]
-  const problems = (['critical', 'warning'] as const)
-    .flatMap((severity) => all.filter((each) => each.severity === severity))
-    .map(completed)
+  const all = judge(facts)
+  const problems = (['critical', 'warning'] as const).flatMap((severity) =>
+    all.filter((each) => each.severity === severity).map((each) => completed(each, severity)),
+  )
   const [first] = problems
   return { ...(first === undefined ? evidence(facts) : { level: first.severity, headline: first.sentence }), problems }
 }
 
-function completed(judged: Judged): VerdictProblem {
-  const { cause, severity, sentence, sinceMs = null, error = null, action, event = null, stoppedGroups = [] } = judged
+function completed(judged: Judged, severity: VerdictProblem['severity']): VerdictProblem {
+  const { cause, sentence, sinceMs = null, error = null, action, event = null, stoppedGroups = [] } = judged
   const innermost = error && innermostCause(error)
   // Around other errors are the statements of database libraries.
   const isOfAdapter = cause === 'unavailable' || cause === 'not-receiving'

@@ -1,10 +1,10 @@
-import type { EventKind } from '../../contract/handler-set.ts'
-import { unreadableTopic, type Vocabulary } from '../../contract/vocabulary.ts'
-import type { CountedEvents, CountedRow, CountedState } from '../../storage/operate/count-events.ts'
-import type { EventFacts } from '../../storage/operate/event-facts.ts'
-import type { RelayFacts } from '../../storage/operate/list-relays.ts'
-import type { KeptRows, Milestones, SightedTopic, SkippedKind, TableLock } from '../../storage/operate/verdict-facts.ts'
-import type { BlockedKeys } from '../../storage/operate/stopped-lanes.ts'
+import type { EventKind, HandlerSet } from '../contract/handler-set.ts'
+import { unreadableTopic, type Vocabulary } from '../contract/vocabulary.ts'
+import type { CountedEvents, CountedRow, CountedState } from '../storage/operate/count-events.ts'
+import type { EventFacts } from '../storage/operate/event-facts.ts'
+import type { RelayFacts } from '../storage/operate/list-relays.ts'
+import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
+import type { KeptRows, Milestones, SightedTopic, SkippedKind, TableLock } from '../storage/operate/verdict-facts.ts'
 
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {
@@ -15,6 +15,8 @@ export interface VerdictFacts extends Milestones {
   readonly blocked: Pick<BlockedKeys, 'keys' | 'pauses' | 'uncounted'>
   /** Only live ones. */
   readonly relays: readonly RelayFacts[]
+  /** When the last lease expired, if a stopped relay is still registered. */
+  readonly lastLeaseMs?: number | undefined
   /** The latest failed event. */
   readonly failed: EventFacts | undefined
   /** One of the messages that a consumer could not read. */
@@ -59,4 +61,13 @@ export function sightedRows({ sighted, nowMs }: VerdictFacts): CountedRow[] {
     const ageMs = Math.max(0, nowMs - (sinceMs ?? nowMs))
     return { topic, state: 'ready', count: 1, ageMs, dueMs: ageMs, example }
   })
+}
+
+export const handlersOf = (relays: readonly RelayFacts[]): HandlerSet[] =>
+  relays.flatMap(({ state }) => state.handlers ?? [])
+
+/** Messages at the broker, by the latest heartbeat that has a count. Undefined if no replica knows. */
+export function messagesAtBroker(replicas: readonly RelayFacts[]): number | undefined {
+  const counted = replicas.map(({ state }) => state).filter(({ receiver }) => receiver?.backlog !== undefined)
+  return counted.toSorted((a, b) => (b.atMs ?? 0) - (a.atMs ?? 0))[0]?.receiver?.backlog?.messages
 }

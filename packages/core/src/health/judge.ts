@@ -1,0 +1,43 @@
+import { betweenOwners } from './causes/between-owners.ts'
+import { damaged } from './causes/damage.ts'
+import { failed } from './causes/failed.ts'
+import { full } from './causes/full.ts'
+import { held } from './causes/held.ts'
+import { lockPhrases, mayComeFromLock } from './causes/lock.ts'
+import { noRelay } from './causes/no-relay.ts'
+import { notReceiving } from './causes/not-receiving.ts'
+import { paused } from './causes/paused.ts'
+import { retrying } from './causes/retrying.ts'
+import { doubtfulSkips } from './causes/skipped.ts'
+import { slow } from './causes/slow.ts'
+import { stalled } from './causes/stalled.ts'
+import { unavailable } from './causes/unavailable.ts'
+import { unreadable } from './causes/unreadable.ts'
+import type { VerdictFacts } from './facts.ts'
+import type { Cause, Judged } from './problem.ts'
+
+/** Causes come before their effects. */
+const causes: readonly Cause[] = [
+  notReceiving,
+  stalled,
+  damaged,
+  full,
+  noRelay,
+  unavailable,
+  betweenOwners,
+  slow,
+  held,
+  failed,
+  unreadable,
+  retrying,
+  paused,
+  doubtfulSkips,
+]
+
+/** Everything that is wrong with an outbox or an inbox, for the verdict and the doctor. Pure. */
+export function judge(facts: VerdictFacts): Judged[] {
+  const { lock } = facts
+  return causes
+    .reduce<Judged[]>((earlier, cause) => earlier.concat(cause(facts, earlier) ?? []), [])
+    .map((each) => (lock !== undefined && mayComeFromLock(each) ? { ...each, ...lockPhrases(lock) } : each))
+}
