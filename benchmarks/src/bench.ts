@@ -15,6 +15,7 @@ import { pipeline } from './pipeline.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { telemetry } from './telemetry.ts'
+import { verify } from './verify.ts'
 import { webhooks } from './webhooks.ts'
 
 // `npm run bench -- NAME` runs one benchmark with its own servers. Tables go to stdout, progress to stderr. Exit codes:
@@ -23,6 +24,7 @@ import { webhooks } from './webhooks.ts'
 const benchmarks: readonly Benchmark[] = [
   pipeline,
   operate,
+  verify,
   dashboard,
   telemetry,
   brokersBenchmark,

@@ -1,3 +1,4 @@
+import { Option } from 'commander'
 import type { Context } from './command.ts'
 import { connect, type Connection } from './connection.ts'
 import { cleaned, environmentValue } from './environment.ts'
@@ -10,6 +11,16 @@ export interface NamedConsumer {
   /** Of its database. Undefined for that of the outbox. */
   readonly url: string | undefined
 }
+
+export function consumerOption(about: string): Option {
+  return new Option('--consumer <name=url>', `${about}; without =URL in the same database; can be repeated`).argParser(
+    (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
+  )
+}
+
+/** Not the advice to migrate, which would create an inbox for a mistyped name. */
+export const noSuchInbox = (schema: string): string =>
+  `its database has no inbox "${schema}". Check the name of the consumer, and its address.`
 
 /**
  * The consumers of `--consumer`, else of `INORDER_CONSUMERS`, else of the configuration. The last two describe the outbox, so a

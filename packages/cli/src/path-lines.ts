@@ -1,6 +1,7 @@
 import type { KeyPath, PathEvent, PathPlace, Sighting } from '@inorder/core/watch'
 import { plural } from '@inorder/core/wording'
 import { commandLine } from './command-line.ts'
+import { noSuchInbox } from './consumers.ts'
 import { type Column, type Output, short, time } from './output.ts'
 
 /** The table has the latest events, and those that are stuck. */
@@ -35,10 +36,7 @@ function limitsOf(place: PathPlace, key: string): string[] {
   const { schema, isInbox, error, more, unnamedDiscards } = place
   const name = nameOf(place)
   const flags = schema === 'outbox' ? [] : ['--schema', schema]
-  if (error?.code === 'SCHEMA_MISSING' && isInbox)
-    return [
-      `${name} could not be read: its database has no inbox "${schema}". Check the name of the consumer, and its address.`,
-    ]
+  if (error?.code === 'SCHEMA_MISSING' && isInbox) return [`${name} could not be read: ${noSuchInbox(schema)}`]
   if (error !== undefined) return [`${name} could not be read: ${error.message}`]
   const failures = commandLine(['events', '--key', key, '--status', 'failed', ...flags])
   return [

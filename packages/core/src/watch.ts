@@ -12,6 +12,8 @@ import type { SqlConnector } from './contract/sql-client.ts'
 import { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf } from './contract/vocabulary.ts'
 import { type Backlog, type BacklogState, readBacklogOnce } from './operate/backlog.ts'
 import type { CountsOptions } from './operate/counts.ts'
+import type { DeliveryReport } from './operate/delivery/report.ts'
+import { verifyConsumer as compareEnds, type VerifyConsumerOptions } from './operate/delivery/verify-consumer.ts'
 import { type EventsInState, eventsInState as listInState, type InStateOptions } from './operate/events-in-state.ts'
 import type { ListFilter } from './operate/filter.ts'
 import { type Change, type FollowFilter, type FollowOptions, follow as followChanges } from './operate/follow.ts'
@@ -36,7 +38,8 @@ import type { EventFacts } from './storage/operate/event-facts.ts'
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
 export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
-export type { KeyPath, KeyPathOptions, ScanOptions }
+export type { DeliveryReport, KeyPath, KeyPathOptions, ScanOptions, VerifyConsumerOptions }
+export type { DeliveryDisorder, DeliveryFinding, DeliveryOutcome } from './operate/delivery/report.ts'
 export type { PathStop } from './operate/path/find-stop.ts'
 export type { PathPlace } from './operate/path/key-path.ts'
 export type { PathEvent, Sighting } from './operate/path/line-up.ts'
@@ -149,6 +152,20 @@ export async function keyPath(
 ): Promise<KeyPath> {
   for (const place of places) checkOptions('keyPath', place, watchedTable)
   return readKeyPath(places.map(partsOf), key, options)
+}
+
+/**
+ * Compares an outbox with the inbox of a consumer: which events are missing there, out of order, or skipped. It reads both tables
+ * in short transactions, needs no broker, and changes nothing. @throws OutboxError as `readBacklog`.
+ */
+export async function verifyConsumer(
+  outbox: WatchedOutbox,
+  inbox: Required<WatchedOutbox>,
+  options: VerifyConsumerOptions = {},
+): Promise<DeliveryReport> {
+  checkOptions('verifyConsumer', outbox, watchedTable)
+  checkOptions('verifyConsumer', inbox, { ...watchedTable, schema: required(schemaOption()) })
+  return compareEnds([partsOf(outbox), partsOf(inbox)], options)
 }
 
 /** Counts the published events of a period, for charts. Its cost is bounded. @throws OutboxError as `readBacklog`. */

@@ -3,21 +3,26 @@ import type { Command } from 'commander'
 import { agree, events } from '../change.ts'
 import type { Context, Own, Runner } from '../command.ts'
 import { make } from '../config.ts'
+import { consumerOption, namedConsumers } from '../consumers.ts'
 import { refuseInbox } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { type Column, short } from '../output.ts'
 import { createProgress } from '../progress.ts'
-import { parseCount, parseTime } from '../times.ts'
+import { parseCount, parseGrace, parseTime } from '../times.ts'
+import { verifyConsumers, type VerifyFlags } from './verify-consumers.ts'
 
 export function addVerifyCommand(program: Command, runner: Runner): void {
   runner(
     program
       .command('verify')
-      .description('compare the broker with the outbox: list missing, swapped and duplicate events by key')
-      .option('--topic <topic...>', 'topics that this broker gets; default: all')
+      .description('compare the outbox with a consumer or with the broker: list missing and swapped events')
+      .addOption(consumerOption('compare with the inbox of this consumer'))
+      .option('--topic <topic...>', 'topics to compare; default: those of the consumer, or all')
       .option('--published-from <time>', 'expect only events published since this time (ISO 8601)', parseTime)
-      .option('--limit <keys>', 'keys to list', parseCount, 100),
+      .option('--limit <keys>', 'keys to list; for a consumer, events of each kind', parseCount, 100)
+      .option('--grace <ms>', 'how long an event may take to its effect in a consumer; default: 60000', parseGrace)
+      .option('--missing-ids', 'print only the row ids of the events that a consumer lacks, for replay'),
     verify,
   )
 }
@@ -33,8 +38,16 @@ const columns: readonly Column<KeyProof>[] = [
 
 async function verify(context: Context, _: readonly string[], own: Own): Promise<number> {
   const { operator, output, io } = context
-  const { topic, publishedFrom, limit } = own as { topic?: string[]; publishedFrom?: Date; limit: number }
+  const flags = own as Own & VerifyFlags
+  const { topic, publishedFrom, limit, consumer = [], grace, missingIds } = flags
   await refuseInbox(context, 'It publishes nothing: verify the outbox of the producer.')
+  const needsConsumer = consumer.length > 0 || grace !== undefined || missingIds === true
+  // Consumers of the settings do not replace a configured reader.
+  const consumers =
+    needsConsumer || (await context.config()).reader === undefined ? await namedConsumers(context, consumer) : []
+  if (consumers.length > 0) return verifyConsumers(context, consumers, flags)
+  if (needsConsumer)
+    throw new CliError('--grace and --missing-ids need a consumer. Add --consumer NAME=URL.', exitCodes.usage)
   const reader = await readerOf(context)
   if (reader.empties && context.options.dryRun)
     throw new CliError(
@@ -80,7 +93,7 @@ async function readerOf({ config }: Context): Promise<DestinationReader> {
   const { reader } = await config()
   if (reader === undefined)
     throw new CliError(
-      'No reader is configured. Export reader from inorder.config.ts: the reader of the adapter, as in kafkaReader({ … }).',
+      'No reader is configured. Export reader from inorder.config.ts: the reader of the adapter, as in kafkaReader({ … }). Or compare with a consumer: --consumer NAME=URL.',
       exitCodes.usage,
     )
   let made: DestinationReader | readonly DestinationReader[]

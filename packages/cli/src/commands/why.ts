@@ -4,7 +4,7 @@ import { plural } from '@inorder/core/wording'
 import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { commandLine } from '../command-line.ts'
-import { type NamedConsumer, namedConsumers, withInboxes } from '../consumers.ts'
+import { consumerOption, type NamedConsumer, namedConsumers, withInboxes } from '../consumers.ts'
 import { referenceOf } from '../ids.ts'
 import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
@@ -21,11 +21,7 @@ export function addWhyCommand(program: Command, runner: Runner): void {
       .description('explain where an event or a key is, from commit to effect, and what to do')
       .argument('<event>', `${eventArgument}, or a key`)
       .option('--topic <topic>', 'topic of the key or event')
-      .option(
-        '--consumer <name=url>',
-        'follow it into this consumer; without =URL in the same database; can be repeated',
-        (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
-      ),
+      .addOption(consumerOption('follow it into this consumer')),
     why,
   )
 }

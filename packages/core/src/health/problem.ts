@@ -92,3 +92,8 @@ export function waitedTooLong({ counted }: VerdictFacts, state: 'ready' | 'retry
 export const lateMs = 3000
 
 export const severityOf = (forMs: number): VerdictProblem['severity'] => (forMs > tooOldMs ? 'critical' : 'warning')
+
+/** Whether the problem of an inbox makes messages wait at the broker. */
+export function leavesAtBroker({ cause }: VerdictProblem): boolean {
+  return ['no-relay', 'not-receiving', 'stalled', 'full'].includes(cause)
+}

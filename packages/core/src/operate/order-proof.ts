@@ -175,7 +175,7 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
 }
 
 /** Whether `late` should be before `early`, which has the higher row id. */
-function verdictOf(
+export function verdictOf(
   early: Origin | undefined,
   late: Origin | undefined,
   serialized: boolean,

@@ -6,17 +6,20 @@ import {
   listOption,
   numberOption,
   objectOption,
-  type OptionTable,
   optionProblems,
+  type OptionTable,
   refuseProblems,
   required,
   textOption,
 } from '../contract/option-table.ts'
+import type { SqlSession } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
+import type { Names } from '../storage/names.ts'
 import {
   listedRows,
   listPublishedStatement,
   originsStatement,
+  type ProofStart,
   proofStartStatement,
   readListed,
   readOrigins,
@@ -57,7 +60,7 @@ export interface VerifyReport extends ProofTotals {
   readonly problems: readonly KeyProof[]
 }
 
-const table: OptionTable = {
+export const verifyTable: OptionTable = {
   publishedFrom: dateRule,
   topics: listOption(textOption({ maxBytes: 255 })),
   maxProblems: numberOption({ min: 0, max: 10_000 }),
@@ -79,17 +82,15 @@ export async function verify(
   reader: DestinationReader,
   options: VerifyOptions,
 ): Promise<VerifyReport> {
-  refuseProblems('verify', [...optionProblems({ reader }, { reader: readerRule }), ...optionProblems(options, table)])
+  refuseProblems('verify', [
+    ...optionProblems({ reader }, { reader: readerRule }),
+    ...optionProblems(options, verifyTable),
+  ])
   const watched = { ...options, onProgress: listener('onProgress', options.onProgress) }
   return withSession(
     parts,
     async (session) => {
-      const start = readProofStart((await session.run(proofStartStatement(parts.names))).rows)
-      if ((await readVocabulary(session, parts.names)).isInbox)
-        throw new OutboxError(
-          'OPTIONS_INVALID',
-          `The schema "${parts.names.schema}" is the inbox of a consumer, which publishes nothing. Verify the outbox of the producer.`,
-        )
+      const start = await startProof(session, parts.names)
       const proof = createOrderProof(start)
       await readDestinations(reader, proof, watched)
       // Events published later may have arrived behind the reader.
@@ -104,6 +105,16 @@ export async function verify(
     },
     lookAgain,
   )
+}
+
+export async function startProof(session: SqlSession, names: Names): Promise<ProofStart> {
+  const start = readProofStart((await session.run(proofStartStatement(names))).rows)
+  if ((await readVocabulary(session, names)).isInbox)
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      `The schema "${names.schema}" is the inbox of a consumer, which publishes nothing. Verify the outbox of the producer.`,
+    )
+  return start
 }
 
 async function readDestinations(reader: DestinationReader, proof: OrderProof, options: VerifyOptions): Promise<void> {

@@ -1,5 +1,6 @@
 import type { Vocabulary } from '../../contract/vocabulary.ts'
 import { span } from '../../contract/wording.ts'
+import { leavesAtBroker } from '../../health/problem.ts'
 import type { WhyState } from '../../health/why-answer.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
 import type { Overview } from '../overview.ts'
@@ -63,7 +64,7 @@ export function notReceived(
       sentence: `${fact} It has purged events of that age, so this one may have been handled.`,
       action: 'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
     }
-  const fault = verdict.problems.find(({ cause }) => ['no-relay', 'not-receiving', 'stalled', 'full'].includes(cause))
+  const fault = verdict.problems.find(leavesAtBroker)
   if (fault !== undefined)
     return {
       ...stop,

@@ -1,0 +1,309 @@
+import { randomUUID } from 'node:crypto'
+import type { DeliveryReport } from '@inorder/core/watch'
+import { freePort } from '@inorder/harness'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  effect,
+  labelOf,
+  message,
+  type Replica,
+} from '../../core/test/support/consumer-fixture.ts'
+import { type DatabaseFixture, databaseFixture, failed } from './database.ts'
+import { type Ended, objects } from './terminal.ts'
+
+interface Ends {
+  readonly shop: DatabaseFixture
+  readonly billing: ConsumerFixture
+  readonly replica: Replica
+  /** Publishes events, each in its own transaction. Labels are as in `a1 a2 b1`. */
+  readonly send: (labels: string, columns?: Record<string, string>) => Promise<void>
+  /** Delivers them in this order. */
+  readonly deliver: (labels: string) => Promise<void>
+  readonly verify: (...flags: string[]) => Promise<Ended>
+}
+
+const published = { status: `'published'`, published_at: 'clock_timestamp()', type: `'placed'` }
+
+async function bothEnds(): Promise<Ends> {
+  const [shop, billing] = [await databaseFixture(), await consumerFixture()]
+  onTestFinished(async () => void (await Promise.all([shop.pool.end(), billing[Symbol.asyncDispose]()])))
+  const replica = await billing.started({
+    maxAttempts: 1,
+    handlers: {
+      placed: (event, context) =>
+        labelOf(event) === 'p1' ? Promise.reject(new Error('no customer')) : effect(event, context),
+    },
+  })
+  return {
+    shop,
+    billing,
+    replica,
+    async send(labels, columns) {
+      for (const label of labels.split(' '))
+        await shop.insert(1, { ...published, key: `'${label.charAt(0)}'`, payload: `'${label}'`, ...columns })
+    },
+    async deliver(labels) {
+      for (const label of labels.split(' ')) {
+        const { rows } = await shop.pool.query<object>(
+          'select event_id "eventId", topic, key, type, created_at "createdAt" from outbox.events where payload = $1',
+          [label],
+        )
+        await replica.store([message(label, rows[0])])
+      }
+      await replica.drain()
+    },
+    verify: (...flags) => shop.cli('verify', '--consumer', `billing=${billing.url}`, '--grace', '0', ...flags),
+  }
+}
+
+interface Case {
+  readonly send?: string
+  readonly columns?: Record<string, string>
+  /** Between the sending and the delivery. */
+  readonly first?: (ends: Ends) => Promise<unknown>
+  readonly deliver?: string
+  readonly last?: (ends: Ends) => Promise<unknown>
+  readonly flags?: readonly string[]
+  readonly code: 0 | 1
+  /** All that are not 0. */
+  readonly counts: Partial<DeliveryReport['counts']>
+  readonly report?: object
+}
+
+const inOutbox =
+  (change: string) =>
+  ({ shop }: Ends) =>
+    shop.pool.query(`update outbox.events set ${change}`)
+const purge = ({ billing }: Ends): Promise<unknown> =>
+  billing.pool.query(`delete from inbox_billing.events where payload in ('a1', 'p1')`)
+const swapped = { send: 'a1 a2', deliver: 'a2 a1' }
+const oneLost = { send: 'a1 b1', deliver: 'a1' }
+
+const cases: Readonly<Record<string, Case>> = {
+  'keys overtake each other, and an event comes twice': {
+    send: 'a1 b1 a2',
+    deliver: 'b1 a1 a2 a1',
+    code: 0,
+    counts: { handled: 3 },
+  },
+  'events are lost': {
+    send: 'a1 a2 a3 b1',
+    deliver: 'a2',
+    code: 1,
+    counts: { handled: 1, missing: 3 },
+    report: { replayIds: ['1', '3', '4'], overtaken: 1 },
+  },
+  'every event is lost': { send: 'a1', code: 1, counts: { missing: 1 } },
+  'an event is young': { ...oneLost, flags: ['--grace', '600000'], code: 0, counts: { handled: 1, inFlight: 1 } },
+  'the consumer has stopped': {
+    send: 'a1 a2 a3',
+    deliver: 'a2',
+    last: ({ replica }) => replica.stop(),
+    code: 1,
+    counts: { handled: 1, missing: 1, waiting: 1 },
+    report: { replayIds: ['1'], problems: [{ cause: 'no-relay' }] },
+  },
+  'one event overtakes two': {
+    send: 'a1 a2 a3 a4',
+    deliver: 'a3 a1 a2 a4',
+    code: 1,
+    counts: { handled: 4, outOfOrder: 2 },
+    report: { findings: [{ id: '1' }, { id: '2' }] },
+  },
+  'an event with a lower id committed later': {
+    ...swapped,
+    first: inOutbox('published_at = now() where id = 1'),
+    code: 0,
+    counts: { handled: 2 },
+  },
+  'swapped events were published together': {
+    ...swapped,
+    first: inOutbox('published_at = clock_timestamp()'),
+    code: 0,
+    counts: { handled: 2, undecided: 1 },
+  },
+  'a third event proves that swap': {
+    send: 'a1 a2 a3',
+    first: inOutbox('attempts = 0 where id < 3'),
+    deliver: 'a2 a3 a1',
+    code: 1,
+    counts: { handled: 3, outOfOrder: 1 },
+  },
+  'a replayed event comes late': {
+    ...swapped,
+    first: inOutbox('requeues = 1 where id = 1'),
+    code: 0,
+    counts: { handled: 2, requeued: 1 },
+  },
+  'a delayed event comes late': {
+    ...swapped,
+    first: inOutbox('ready_at = now() where id = 1'),
+    code: 0,
+    counts: { handled: 2 },
+  },
+  'events have no key': { ...swapped, columns: { key: 'null' }, code: 0, counts: { handled: 2 } },
+  'events have no order': { ...swapped, columns: { ordering: `'none'` }, code: 0, counts: { handled: 2 } },
+  'keys of a total order overtake each other': {
+    send: 'a1 b1',
+    columns: { ordering: `'total'` },
+    deliver: 'b1 a1',
+    code: 0,
+    counts: { handled: 2 },
+  },
+  'an event is held': { send: 'p1 p2', deliver: 'p1 p2', code: 1, counts: { unhandled: 2 } },
+  'an event was discarded': { send: 'p1', deliver: 'p1', last: purge, code: 0, counts: { discarded: 1 } },
+  'an event failed in the outbox': {
+    send: 'a1',
+    columns: { ...failed, published_at: 'null' },
+    code: 1,
+    counts: { unpublished: 1 },
+  },
+  'an event is scheduled': {
+    ...oneLost,
+    first: inOutbox(`status = 'scheduled', available_at = 'infinity' where id = 2`),
+    code: 0,
+    counts: { handled: 1 },
+  },
+  'a type has no handler': {
+    send: 'a1 b1 c1',
+    first: inOutbox(`type = 'viewed' where id > 1`),
+    deliver: 'a1 b1',
+    code: 0,
+    counts: { handled: 1, skipped: 1, unwanted: 1 },
+  },
+  'a skipped type has a handler now': {
+    send: 'a1',
+    columns: { type: `'paid'` },
+    deliver: 'a1',
+    last: ({ billing }) => billing.started({ handlers: { paid: effect } }),
+    code: 1,
+    counts: { skipped: 1 },
+  },
+  'a lost event was erased': {
+    ...oneLost,
+    last: ({ shop }) => shop.cli('erase', '2', '--yes'),
+    code: 0,
+    counts: { handled: 1, erased: 1 },
+  },
+  'the inbox has purged an event, and a newer one is lost': {
+    ...oneLost,
+    first: inOutbox(`created_at = now() - interval '1 s' where id = 1`),
+    last: purge,
+    code: 1,
+    counts: { purged: 1, missing: 1 },
+  },
+  'the inbox has purged everything': { send: 'a1', deliver: 'a1', last: purge, code: 1, counts: { purged: 1 } },
+  'the inbox may have purged before it recorded that': {
+    send: 'a1 b1',
+    deliver: 'b1',
+    last: ({ billing }) => billing.pool.query('update inbox_billing.migrations set applied_at = now()'),
+    code: 0,
+    counts: { handled: 1, purged: 1 },
+  },
+  'the consumer does not read a topic': {
+    ...oneLost,
+    first: inOutbox(`topic = 'mails' where id = 2`),
+    code: 0,
+    counts: { handled: 1 },
+    report: { otherTopics: ['mails'] },
+  },
+  'it should read that topic': {
+    ...oneLost,
+    first: inOutbox(`topic = 'mails' where id = 2`),
+    flags: ['--topic', 'orders', 'mails'],
+    code: 1,
+    counts: { handled: 1, missing: 1 },
+  },
+  'a topic is mistyped': {
+    send: 'a1',
+    deliver: 'a1',
+    flags: ['--topic', 'orders', 'mials'],
+    code: 1,
+    counts: { handled: 1 },
+    report: { emptyTopics: ['mials'] },
+  },
+  'the outbox is empty': { code: 1, counts: {} },
+  'the consumer started later': {
+    ...oneLost,
+    first: inOutbox(`published_at = '2020-01-01' where id = 2`),
+    flags: ['--published-from', '2021-01-01'],
+    code: 0,
+    counts: { handled: 1 },
+  },
+  'another producer has used the event ids': {
+    ...oneLost,
+    async first({ shop, replica }) {
+      const { rows } = await shop.pool.query<object>('select event_id "eventId", type from outbox.events')
+      await replica.store(rows.map((row) => message('x1', row)))
+    },
+    code: 1,
+    counts: { handled: 1, missing: 1 },
+  },
+}
+
+describe('verify with a consumer', () => {
+  it.each(Object.entries(cases))(
+    'when %s',
+    async (_, { send, columns, first, deliver, last, flags = [], code, counts, report = {} }) => {
+      const ends = await bothEnds()
+      if (send !== undefined) await ends.send(send, columns)
+      await first?.(ends)
+      if (deliver !== undefined) await ends.deliver(deliver)
+      await last?.(ends)
+      const ended = await ends.verify('--json', ...flags)
+      const [found] = objects(ended)
+      expect(found).toMatchObject({ ...report, counts })
+      expect(Object.fromEntries(Object.entries(found?.['counts'] ?? {}).filter(([, count]) => count !== 0))).toEqual(
+        counts,
+      )
+      expect(ended.code).toBe(code)
+    },
+  )
+
+  it('prints a replay of exactly the missing events, and its effect on the order', async () => {
+    const { shop, send, deliver, verify } = await bothEnds()
+    await send('a1 a2 b1')
+    await deliver('a2')
+    const { stdout } = await verify()
+    expect(stdout).toMatch(/Order: 1 of them .*\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n$/s)
+    await shop.cli(...(/^ {2}inorder (replay .*)/m.exec(stdout)?.[1]?.split(' ') ?? []), '--yes')
+    const { rows } = await shop.pool.query(`select id from outbox.events where status = 'pending' order by id`)
+    expect(rows).toEqual([{ id: '1' }, { id: '3' }])
+  })
+
+  it('reads past pages and gaps in the ids, and gives many ids to a pipe', async () => {
+    const { shop, send, deliver, verify } = await bothEnds()
+    await send('a1')
+    await shop.pool.query(`select setval('outbox.events_id_seq', 9007199254740993)`)
+    await shop.insert(4500, published)
+    await send('a2')
+    await deliver('a2 a1')
+    expect((await verify()).stdout).toMatch(/--missing-ids \| xargs .*2 handled, 4500 missing, 1 out of order\n$/s)
+    const ids = Array.from({ length: 4500 }, (_, index) => `${9007199254740994n + BigInt(index)}\n`)
+    expect((await verify('--missing-ids')).stdout).toBe(ids.join(''))
+  })
+
+  it('answers for the others if a consumer is down or mistyped, with the documented grants', async () => {
+    const { shop, billing, send, deliver } = await bothEnds()
+    await send('a1')
+    await deliver('a1')
+    const role = `oncall_${randomUUID().slice(0, 8)}`
+    await billing.pool.query(
+      `create role ${role}; grant usage on schema inbox_billing to ${role}; grant select on all tables in schema inbox_billing to ${role}`,
+    )
+    const consumers = [
+      `mail=postgres://jane@127.0.0.1:${await freePort()}/mail`,
+      `biling=${billing.url}`,
+      `billing=${billing.url}?options=-c%20role%3D${role}`,
+    ]
+    expect(await shop.cli('verify', ...consumers.flatMap((each) => ['--consumer', each]))).toEqual({
+      code: 3,
+      stdout: expect.stringContaining('billing: verified: 1 event') as string,
+      stderr: expect.stringMatching(
+        /mail was not verified: .*biling was not verified: .*no inbox "inbox_biling"/s,
+      ) as string,
+    })
+  })
+})

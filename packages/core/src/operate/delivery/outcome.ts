@@ -1,0 +1,37 @@
+import { canHandle, type HandlerSet } from '../../contract/handler-set.ts'
+import type { Purge, SentRow } from '../../storage/operate/deliveries.ts'
+import type { Delivery } from './key-order.ts'
+import type { DeliveryOutcome } from './report.ts'
+
+export interface OutcomeRules {
+  /** Later events are in flight. Microseconds since 1970, by the clock of the outbox. */
+  readonly dueAt: number
+  readonly purges: readonly Purge[]
+  /** Of the live replicas. */
+  readonly handlers: readonly HandlerSet[]
+}
+
+/** Covers the difference between two clocks, and a relay that crashed before it recorded a publish. In microseconds. */
+const purgeMargin = 3600e6
+
+/** What became of an event. A missing one may also be waiting, which its own rows do not show. Pure. */
+export function outcomeOf(
+  { sent, received: { state } }: Delivery,
+  { dueAt, purges, handlers }: OutcomeRules,
+): DeliveryOutcome {
+  if (state === 'published') return 'handled'
+  if (state === 'skipped' || state === 'discarded') return state
+  if (state === 'held' || state === 'failed') return 'unhandled'
+  if (state !== 'absent') return sent.at > dueAt ? 'inFlight' : 'unhandled'
+  if (handlers.length > 0 && !handlers.some((set) => canHandle(set, sent))) return 'unwanted'
+  if (sent.at > dueAt) return 'inFlight'
+  if (!sent.isPublished) return 'unpublished'
+  if (purges.some((purge) => mayBePurged(sent, purge))) return 'purged'
+  return sent.isErased ? 'erased' : 'missing'
+}
+
+/** A message has its time in whole milliseconds. A replayed event may also have been published long before. */
+function mayBePurged(sent: SentRow, { topic, createdAt, handledAt }: Purge): boolean {
+  if ((topic ?? sent.topic) !== sent.topic || sent.createdAt >= createdAt + 1000) return false
+  return sent.isRequeued || sent.at <= handledAt + purgeMargin
+}

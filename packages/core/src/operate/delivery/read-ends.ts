@@ -1,0 +1,64 @@
+import { type EventKind, handlerNames, type HandlerSet } from '../../contract/handler-set.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import {
+  highestIdStatement,
+  type Purge,
+  purgesStatement,
+  rangeRows,
+  receivedKindsStatement,
+} from '../../storage/operate/deliveries.ts'
+import { readFacts } from '../../storage/operate/event-facts.ts'
+import { type ReadingOptions, withReading } from '../reading.ts'
+import type { ReadingParts } from '../session.ts'
+
+/** An outbox or an inbox, with the limits of its reads. */
+export interface End extends ReadingParts, ReadingOptions {
+  readonly signal?: AbortSignal | undefined
+}
+
+/** In a transaction of its own, so that a long comparison delays no vacuum. */
+export async function askEnd(end: End, statement: Statement): Promise<readonly Row[]> {
+  end.signal?.throwIfAborted()
+  return (await withReading(end, end, (session) => session.run(statement))).rows
+}
+
+/**
+ * Walks through the events from the newest to the oldest. `read` gets the highest id of a range, and the part of the table that
+ * is done. It returns the id at which it stopped, unless it has read the whole range.
+ */
+export async function walk(end: End, read: (top: string, share: number) => Promise<string | undefined>): Promise<void> {
+  let newest: number | undefined
+  for (let before: string | null = null; ; ) {
+    const [top, oldest]: Row = (await askEnd(end, highestIdStatement(end.names, before)))[0] ?? []
+    if (typeof top !== 'string') return
+    newest ??= Number(top)
+    const share: number = (newest - Number(top)) / (newest - Number(oldest) + 1)
+    before = (await read(top, share)) ?? String(BigInt(top) - BigInt(rangeRows - 1))
+  }
+}
+
+export async function readPurges(inbox: End): Promise<Purge[]> {
+  return readFacts<Purge>(await askEnd(inbox, purgesStatement(inbox.names)))
+}
+
+/**
+ * Finds out which events a consumer reads: those of the topics that it has received. If all events of a topic were lost, only its
+ * handlers show that it wants them.
+ */
+export async function readInterest(
+  inbox: End,
+  handlers: readonly HandlerSet[],
+  onProgress: (share: number) => void,
+): Promise<(kind: EventKind) => boolean> {
+  const topics = new Set<unknown>((await readPurges(inbox)).map(({ topic }) => topic))
+  const unused = new Set(handlers.flatMap(handlerNames))
+  await walk(inbox, async (top, share) => {
+    onProgress(share)
+    for (const [topic, type] of await askEnd(inbox, receivedKindsStatement(inbox.names, top, [...unused]))) {
+      topics.add(topic)
+      unused.delete(type as string)
+    }
+    return undefined
+  })
+  return ({ topic, type }) => topics.has(topic) || unused.has(topic) || (type !== null && unused.has(type))
+}

@@ -1,0 +1,61 @@
+import { compareIds } from '../../contract/lane.ts'
+import type { SentRow } from '../../storage/operate/deliveries.ts'
+import type { DeliveryFinding, DeliveryOutcome, DeliveryReport } from './report.ts'
+
+const mostReplayed = 100_000
+const unlisted: readonly DeliveryFinding['kind'][] = ['handled', 'inFlight', 'unwanted', 'purged']
+
+/** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
+export class DeliveryTally {
+  readonly counts: Record<DeliveryFinding['kind'], number> = {
+    handled: 0,
+    inFlight: 0,
+    missing: 0,
+    waiting: 0,
+    unpublished: 0,
+    unhandled: 0,
+    skipped: 0,
+    discarded: 0,
+    erased: 0,
+    unwanted: 0,
+    purged: 0,
+    outOfOrder: 0,
+    requeued: 0,
+    undecided: 0,
+  }
+  readonly #maxProblems: number
+  readonly #findings: DeliveryFinding[] = []
+  readonly #missing: string[] = []
+  readonly #topics = new Set<string>()
+  #events = 0
+  #from = Infinity
+
+  constructor(maxProblems: number) {
+    this.#maxProblems = maxProblems
+  }
+
+  add(outcome: DeliveryOutcome, sent: SentRow): void {
+    this.#events += 1
+    this.#from = Math.min(this.#from, sent.at)
+    this.#topics.add(sent.topic)
+    if (outcome === 'missing' && this.#missing.push(sent.id) === 2 * mostReplayed) this.#missing.splice(0, mostReplayed)
+    this.note(outcome, sent)
+  }
+
+  /** For an event that has been added. */
+  note(kind: DeliveryFinding['kind'], { id, eventId, topic, key, type }: SentRow, behind?: string): void {
+    if (this.counts[kind]++ >= this.#maxProblems || unlisted.includes(kind)) return
+    this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
+  }
+
+  totals(): Pick<DeliveryReport, 'events' | 'counts' | 'fromMs' | 'topics' | 'findings' | 'replayIds'> {
+    return {
+      events: this.#events,
+      counts: this.counts,
+      fromMs: this.#events === 0 ? null : Math.floor(this.#from / 1000),
+      topics: [...this.#topics].sort(),
+      findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
+      replayIds: this.#missing.slice(-mostReplayed).reverse(),
+    }
+  }
+}
