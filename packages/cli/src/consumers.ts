@@ -18,6 +18,8 @@ export function consumerOption(about: string): Option {
   )
 }
 
+export const consumerOf = (schema: string): string => schema.replace(/^inbox_/, '')
+
 /** Not the advice to migrate, which would create an inbox for a mistyped name. */
 export const noSuchInbox = (schema: string): string =>
   `its database has no inbox "${schema}". Check the name of the consumer, and its address.`

@@ -1,7 +1,7 @@
 import type { KeyPath, PathEvent, PathPlace, Sighting } from '@inorder/core/watch'
 import { plural } from '@inorder/core/wording'
 import { commandLine } from './command-line.ts'
-import { noSuchInbox } from './consumers.ts'
+import { consumerOf, noSuchInbox } from './consumers.ts'
 import { type Column, type Output, short, time } from './output.ts'
 
 /** The table has the latest events, and those that are stuck. */
@@ -73,7 +73,7 @@ function passed({ places, events }: KeyPath, subject: string): string {
     : `${subject} were published.${content} To follow them into a consumer, add --consumer NAME=URL.`
 }
 
-const nameOf = ({ schema, isInbox }: PathPlace): string => (isInbox ? schema.replace(/^inbox_/, '') : schema)
+const nameOf = ({ schema, isInbox }: PathPlace): string => (isInbox ? consumerOf(schema) : schema)
 
 const commonColumns: readonly Column<PathEvent>[] = [
   { title: 'topic', of: ({ topic }) => topic },

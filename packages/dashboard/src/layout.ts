@@ -34,8 +34,8 @@ export interface Place {
   readonly database: string | undefined
   /** Undefined on a page about all outboxes. */
   readonly schema: string | undefined
-  /** Whether the visitor can choose another outbox. */
-  readonly isOneOfMany: boolean
+  /** The page above a schema: the choice among many, or the path that leads to a consumer. */
+  readonly parent: 'outboxes' | 'now' | undefined
 }
 
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
@@ -55,7 +55,7 @@ export function layout({ title, body, page, query = '', readAtMs, isLive = false
 ${schema !== undefined && html`<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic, type or words of an error" placeholder="Event id, key, topic, type or error"><button>Find</button></form>`}</div></div>
 <div class="tabs"><div><nav aria-label="Pages">${
     schema === undefined
-      ? place.isOneOfMany && html`<a href="outboxes" aria-current="page">Outboxes</a>`
+      ? place.parent !== undefined && html`<a href="outboxes" aria-current="page">Outboxes</a>`
       : Object.entries(pages).map(
           ([name, text]) => html`<a href="${name}"${name === page && html` aria-current="page"`}>${text}</a>`,
         )
@@ -68,9 +68,9 @@ ${schema !== undefined && html`<form action="search" role="search"><input type="
 `.text
 }
 
-function placeName({ database, schema, isOneOfMany }: Place): Html | false {
+function placeName({ database, schema, parent }: Place): Html | false {
   const names = html`${database !== undefined && html`<b><span>database</span> ${given(database)}</b> `}${schema !== undefined && html`<b><span>schema</span> ${given(schema)}</b>`}`
-  if (isOneOfMany && schema !== undefined)
-    return html`<a class="place" href="../outboxes">${names} <span>▾ change</span></a>`
+  if (parent !== undefined && schema !== undefined)
+    return html`<a class="place" href="../${parent}">${names} <span>${parent === 'now' ? '↑ whole path' : '▾ change'}</span></a>`
   return names.text !== '' && html`<p class="place">${names}</p>`
 }

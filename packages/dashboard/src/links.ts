@@ -22,3 +22,6 @@ export function keyLink(topic: string, key: string | null): Html {
 export function actionLink(text: string, fields: Readonly<Record<string, string>>): Html {
   return html`<a class="button" href="${address('action', fields)}">${text}</a>`
 }
+
+/** The pages of one of several schemas, relative to the first page. */
+export const folderOf = (schema: string): string => `~${encodeURIComponent(schema)}/`

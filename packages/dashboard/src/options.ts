@@ -11,6 +11,14 @@ import {
   textOption,
 } from '@inorder/core'
 
+/** A consumer of the outbox. */
+export interface DashboardConsumer {
+  /** As in `createConsumer`. */
+  readonly name: string
+  /** For its database, on its own small pool. Default: the client of the outbox. */
+  readonly client?: SqlConnector
+}
+
 /** Options of a dashboard. */
 export interface DashboardOptions {
   /** The PostgreSQL client, on its own small pool: `fromPg(new pg.Pool({ connectionString, max: 2 }))`. */
@@ -19,6 +27,8 @@ export interface DashboardOptions {
   readonly schema?: string
   /** Instead of `schema`: names or patterns of many outboxes and inboxes, as in `['outbox', 'inbox_*']`. The visitor chooses one. */
   readonly schemas?: readonly string[]
+  /** The first page and the page of a key then show the whole path, up to these consumers. Not with `schemas`. Default: none. */
+  readonly consumers?: readonly DashboardConsumer[]
   /**
    * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. An
    * error, another result or no result within 10 s refuses too, with a process warning. Default: visitors need `secret`.
@@ -42,15 +52,18 @@ export interface DashboardOptions {
 /** Nothing limits how often a visitor may guess. */
 const shortestSecret = 16
 
+const clientRule = objectOption('connect', 'session', 'transaction')
+
 /** @throws OutboxError OPTIONS_INVALID */
 export function readDashboardOptions(options: DashboardOptions): DashboardOptions {
   checkOptions('createDashboard', options, {
-    client: required(objectOption('connect', 'session', 'transaction')),
+    client: required(clientRule),
     schema: textOption({ maxBytes: 63 }),
     schemas:
       (options as DashboardOptions | undefined)?.schema === undefined
         ? listOption(textOption({ maxBytes: 255 }))
         : { check: () => 'must be left out when `schema` names one outbox' },
+    consumers: { check: (consumers) => consumersProblem(consumers, options) },
     authorize: functionOption(),
     secret: { check: (secret) => secretProblem(secret, options) },
     actor: textOption({ maxBytes: 255 }),
@@ -59,6 +72,24 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
     basePath: textOption({ maxBytes: 1024 }),
   })
   return options
+}
+
+function consumersProblem(consumers: unknown, { schemas }: DashboardOptions): string | undefined {
+  if (schemas !== undefined) return 'must be left out when `schemas` names many outboxes'
+  if (!Array.isArray(consumers)) return 'must be a list of { name, client }'
+  const names = new Set<string>()
+  for (const consumer of consumers as (Partial<DashboardConsumer> | null)[]) {
+    const { name, client, ...others } = consumer ?? {}
+    if (typeof name !== 'string' || !/^[a-z0-9_-]{1,57}$/.test(name))
+      return "must each have the name of a consumer, in lower case: { name: 'billing' }"
+    if (names.has(name)) return `must name ${name} only once`
+    if (Object.keys(others).length > 0)
+      return `must each have only name and client, but ${name} has ${Object.keys(others).join(', ')}`
+    if (client !== undefined && clientRule.check(client) !== undefined)
+      return `must have a client such as fromPg(pool) for ${name}`
+    names.add(name)
+  }
+  return undefined
 }
 
 function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {

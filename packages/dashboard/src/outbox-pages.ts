@@ -6,19 +6,21 @@ import {
   type SqlClient,
   syncResult,
 } from '@inorder/core'
-import { unreadableTopic, vocabulary, type Vocabulary } from '@inorder/core/watch'
+import { unreadableTopic, vocabulary, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
-import { findKey } from './find-key.ts'
+import { findKey, findPath } from './find-key.ts'
 import { given, html } from './html.ts'
 import type { PageParts } from './layout.ts'
-import { createLooks } from './look.ts'
+import { createLooks, type Latest } from './look.ts'
 import type { DashboardOptions } from './options.ts'
 import { actionForm, eventPage } from './pages/event.ts'
-import { eventsPage } from './pages/events.ts'
+import { eventsPage, isState } from './pages/events.ts'
+import { keyPathPage } from './pages/key-path.ts'
 import { keyPage } from './pages/key.ts'
 import { activityPage, blockedPage, failuresPage, resultsPage } from './pages/lists.ts'
 import { nowPage } from './pages/now.ts'
+import { pathPart } from './pages/path.ts'
 import { search } from './search.ts'
 
 /** A page, or where to go instead. */
@@ -27,7 +29,13 @@ export type Answer = (PageParts & { readonly status?: number }) | { readonly to:
 /** The pages and actions of one outbox. */
 export interface OutboxPages {
   answer(request: Request, name: string, actor: string): Promise<Answer>
+  readonly latest: () => Promise<Latest>
   close(): Promise<void>
+}
+
+export interface ConsumerPages extends OutboxPages {
+  readonly name: string
+  readonly inbox: Required<WatchedOutbox>
 }
 
 const names = ['now', 'events', 'blocked', 'failures', 'activity', 'event', 'key', 'search', 'action'] as const
@@ -42,7 +50,10 @@ export const notFound: Answer = refused(404, 'This page does not exist.')
 /** Of an action: a person waits for it. */
 const statementTimeoutMs = 5000
 
-export function createOutboxPages(options: DashboardOptions & { readonly schema: string }): OutboxPages {
+export function createOutboxPages(
+  options: DashboardOptions & { readonly schema: string },
+  consumers: readonly ConsumerPages[],
+): OutboxPages {
   const { client, schema, readOnly = false, redact } = options
   // Operators need its connections alone, whatever its transactions are.
   const outbox = createOutbox({ client: client as SqlClient<never>, schema })
@@ -50,8 +61,22 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
   const recoveries = createRecoveries()
   const readTerms = (): Promise<Vocabulary> => vocabulary({ client, schema })
 
+  const places = [{ client, schema }, ...consumers.map(({ inbox }) => inbox)]
+
   const pages: Readonly<Record<PageName, (operator: Operator, fields: Fields) => Promise<Answer>>> = {
-    now: async () => nowPage(await latest(), schema),
+    async now() {
+      const looks = consumers.map(async ({ name, inbox, latest: look }) => ({
+        name,
+        schema: inbox.schema,
+        ...(await look()),
+      }))
+      const own = await latest()
+      return nowPage(
+        own,
+        schema,
+        consumers.length === 0 ? undefined : pathPart({ ...own, name: 'Outbox', schema }, await Promise.all(looks)),
+      )
+    },
     async events(operator, fields) {
       const body = await eventsPage({ client, schema }, operator, fields, await readTerms())
       return body === undefined ? notFound : { title: 'Events', page: 'events', body }
@@ -81,7 +106,8 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
       const content = stored === undefined || why.event === undefined ? undefined : redacted(redact, stored, why.event)
       return { title: `Event ${id}`, body: eventPage({ why, readOnly, content, terms: await readTerms() }) }
     },
-    async key(operator, { topic = '', key = '' }) {
+    async key(operator, { topic = '', key = '', only }) {
+      if (consumers.length > 0 && only === undefined) return keyPathPage(await findPath(places, key, topic))
       // The first finds open events even if the time of the second runs out.
       const open = await operator.events({ topic, key, status: ['pending', 'held'] }, { limit: 100 })
       const newest = await findKey({ client, schema }, { topic, key }, { limit: 100 })
@@ -100,6 +126,11 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
     async search(operator, { q = '' }) {
       const query = q.trim()
       if (query === '') return { to: 'now' }
+      // A key comes first, also if only a consumer still has it, or the outbox is down.
+      if (consumers.length > 0 && !/^#\d+$/.test(query) && !isState(query)) {
+        const path = await findPath(places, query, '')
+        if (path.events.length > 0 || path.places.some(({ stop }) => stop !== undefined)) return keyPathPage(path)
+      }
       const found = await search({ client, schema }, operator, query)
       return 'page' in found
         ? { to: found.page }
@@ -123,6 +154,7 @@ export function createOutboxPages(options: DashboardOptions & { readonly schema:
   }
 
   return {
+    latest,
     async answer(request, name, actor) {
       // Mounted without a slash at the end: its links lead out of the folder.
       if (!isPage(name)) return name.includes('.') ? notFound : { to: `${name}/now` }

@@ -57,5 +57,5 @@ export function table<T>(caption: string, rows: readonly T[], columns: readonly 
 
 /** Advice, whose commands are between backticks. */
 export function withCode(text: string): Html {
-  return html`${text.split('`').map((part, index) => (index % 2 === 0 ? given(part, 600) : html`<code>${given(part, 600)}</code>`))}`
+  return html`${text.split('`').map((part, index) => (index % 2 === 0 ? given(part, 2000) : html`<code>${given(part, 600)}</code>`))}`
 }

@@ -5,7 +5,14 @@ import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
 import { layout, type Place } from './layout.ts'
 import type { DashboardOptions } from './options.ts'
-import { type Answer, createOutboxPages, isPage, notFound, type OutboxPages } from './outbox-pages.ts'
+import {
+  type Answer,
+  type ConsumerPages,
+  createOutboxPages,
+  isPage,
+  notFound,
+  type OutboxPages,
+} from './outbox-pages.ts'
 import { createOutboxes } from './outboxes.ts'
 import { outboxesPage } from './pages/outboxes.ts'
 import { unreadPart } from './pages/verdict.ts'
@@ -33,11 +40,18 @@ const files: Readonly<Record<string, readonly [text: string, type: string]>> = {
 export function createSite(options: DashboardOptions): Site {
   const client = keepConnection(options.client)
   const outboxes = options.schemas === undefined ? undefined : createOutboxes(client, options.schemas)
+  const consumers = (options.consumers ?? []).map(({ name, client: own }): ConsumerPages => {
+    const inbox = {
+      client: own === undefined || own === options.client ? client : keepConnection(own),
+      schema: `inbox_${name}`,
+    }
+    return { name, inbox, ...createOutboxPages({ ...options, ...inbox }, []) }
+  })
   const visited = new Map<string, OutboxPages>()
   let database: string | undefined
 
   function pagesOf(schema: string): OutboxPages {
-    const pages = visited.get(schema) ?? createOutboxPages({ ...options, client, schema })
+    const pages = visited.get(schema) ?? createOutboxPages({ ...options, client, schema }, consumers)
     visited.set(schema, pages)
     return pages
   }
@@ -46,7 +60,7 @@ export function createSite(options: DashboardOptions): Site {
 
   async function route(request: Request, name: string, schema: string | undefined, actor: string): Promise<Answer> {
     database ??= await databaseName({ client }).catch((error: unknown) => {
-      if (name === 'now' && schema !== undefined) return undefined
+      if ((name === 'now' || consumers.length > 0) && schema !== undefined) return undefined
       throw error
     })
     if (schema === undefined) {
@@ -65,17 +79,22 @@ export function createSite(options: DashboardOptions): Site {
       const [folder = '', last = ''] = new URL(request.url).pathname.split('/').slice(-2)
       const served = Object.hasOwn(files, last) ? files[last] : undefined
       if (served !== undefined) return file(...served)
-      const schema = outboxes === undefined ? (options.schema ?? 'outbox') : schemaOf(folder)
-      const answer = await route(request, last === '' ? 'now' : last, schema, actor).catch((error: unknown) =>
-        errorPage(error, schema),
+      const name = last === '' ? 'now' : last
+      const consumer = consumers.find(({ inbox }) => inbox.schema === schemaOf(folder))
+      const schema = outboxes === undefined && consumer === undefined ? (options.schema ?? 'outbox') : schemaOf(folder)
+      const answer = await (consumer?.answer(request, name, actor) ?? route(request, name, schema, actor)).catch(
+        (error: unknown) => errorPage(error, schema),
       )
       if ('to' in answer) return redirect(answer.to)
-      const place: Place = { database, schema, isOneOfMany: outboxes !== undefined }
+      const place: Place =
+        consumer === undefined
+          ? { database, schema, parent: outboxes && 'outboxes' }
+          : { database: undefined, schema, parent: 'now' }
       return send(answer.status ?? 200, layout(answer, place))
     },
     async close() {
       await outboxes?.close()
-      await Promise.all([...visited.values()].map((pages) => pages.close()))
+      await Promise.all([...visited.values(), ...consumers].map((pages) => pages.close()))
     },
   }
 }

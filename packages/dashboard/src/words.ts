@@ -25,6 +25,8 @@ export function many({ count, more }: Count, noun: string): string {
   return amount(count, more ? 'more than' : 'exactly', noun)
 }
 
+export const figure = ({ count, more }: Count): string => `${count.toLocaleString('en')}${more ? '+' : ''}`
+
 const exactly = (count: number, more = false): Count => ({ count, more })
 
 /** `event #8 (order.placed) of order-7` */

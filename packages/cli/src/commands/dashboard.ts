@@ -7,6 +7,7 @@ import type { Dashboard, DashboardOptions } from '@inorder/dashboard'
 import { type Command, InvalidArgumentError } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { userName } from '../connection.ts'
+import { consumerOf, consumerOption, namedConsumers, withInboxes } from '../consumers.ts'
 import { environmentValue } from '../environment.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
@@ -27,16 +28,30 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
         parseHost,
       )
       .option('--schemas <names>', "choose among many outboxes: names or patterns, as in 'tenant_*,shop'", parseSchemas)
+      .addOption(consumerOption('show the path up to this consumer').conflicts('schemas'))
       .option('--read-only', 'show everything, and refuse every action'),
     run,
   )
 }
 
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
+  const { consumer = [], ...served } = own as ServedDashboard & { readonly consumer?: readonly string[] }
+  const many = consumer.length > 0 ? undefined : await schemasOf(context, served.schemas)
+  const named = many === undefined ? await namedConsumers(context, consumer) : []
+  if (named.length > 0)
+    return withInboxes(context, named, (inboxes) =>
+      serveUntilStopped(context, {
+        ...served,
+        consumers: inboxes.map(({ client, schema }) => ({ name: consumerOf(schema), client })),
+      }),
+    )
+  const { schema, schemas } = await shownOf(context, many)
+  return serveUntilStopped({ ...context, schema }, { ...served, schemas })
+}
+
+async function serveUntilStopped(context: Context, served: ServedDashboard): Promise<number> {
   const { io, output } = context
-  const { port, host, schemas, readOnly } = own as ServedDashboard
-  const { schema, schemas: many } = await shownOf(context, await schemasOf(context, schemas))
-  await using server = await serveDashboard({ ...context, schema }, { port, host, readOnly, schemas: many })
+  await using server = await serveDashboard(context, served)
   output.object({ url: server.url })
   // No full stop after the link: terminals take it for a part of the secret.
   output.line(`The dashboard is at ${server.url}`)
@@ -67,6 +82,7 @@ export interface ServedDashboard {
   readonly host?: string | undefined
   readonly schemas?: readonly string[] | undefined
   readonly readOnly?: boolean | undefined
+  readonly consumers?: DashboardOptions['consumers']
 }
 
 type ServingContext = Pick<Context, 'client' | 'schema'> & {
@@ -77,7 +93,7 @@ type ServingContext = Pick<Context, 'client' | 'schema'> & {
 /** Serves the dashboard to visitors with the secret. `url` has the secret, unless it comes from the environment. */
 export async function serveDashboard(
   { client, schema, options: { actor = userName() }, io: { env } }: ServingContext,
-  { port, host = environmentValue(env, hostVariable), schemas, readOnly = false }: ServedDashboard,
+  { port, host = environmentValue(env, hostVariable), schemas, readOnly = false, consumers = [] }: ServedDashboard,
 ): Promise<AsyncDisposable & { readonly url: string }> {
   const given = environmentValue(env, secretVariable)
   if (host !== undefined && given === undefined)
@@ -88,7 +104,7 @@ export async function serveDashboard(
   const secret = given ?? randomBytes(16).toString('hex')
   const dashboard = await openDashboard({
     client,
-    ...(schemas === undefined ? { schema } : { schemas }),
+    ...(schemas === undefined ? { schema, consumers } : { schemas }),
     readOnly,
     actor,
     secret,

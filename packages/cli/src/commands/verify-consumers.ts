@@ -1,7 +1,7 @@
 import type { OutboxError } from '@inorder/core'
 import type { VerifyConsumerOptions, WatchedOutbox } from '@inorder/core/watch'
 import type { Context } from '../command.ts'
-import { type NamedConsumer, noSuchInbox, withInboxes } from '../consumers.ts'
+import { consumerOf, type NamedConsumer, noSuchInbox, withInboxes } from '../consumers.ts'
 import { showDeliveries } from '../delivery-lines.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
@@ -42,7 +42,7 @@ async function verifyOne(context: Context, inbox: Required<WatchedOutbox>, flags
   const { client, schema, reading, output, io } = context
   const { topic: topics, publishedFrom, limit, grace: graceMs } = flags
   const { verifyConsumer } = await import('@inorder/core/watch')
-  const consumer = inbox.schema.replace(/^inbox_/, '')
+  const consumer = consumerOf(inbox.schema)
   const progress = createProgress(io, output.json)
   const options: VerifyConsumerOptions = {
     ...reading,

@@ -1,27 +1,28 @@
-import type { Count, RelayFacts, StateCounts } from '@inorder/core'
+import type { RelayFacts, StateCounts } from '@inorder/core'
 import { type Vocabulary, vocabularyOf } from '@inorder/core/watch'
 import { fineSpan } from '@inorder/core/wording'
 import { chart } from '../chart.ts'
-import { given, type Html, html } from '../html.ts'
+import { given, html, Html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address } from '../links.ts'
 import type { Latest, Look } from '../look.ts'
-import { ago, badge, card, cause, table } from '../parts.ts'
-import { capital, many, time } from '../words.ts'
+import { ago, badge, card, cause, type Column, table } from '../parts.ts'
+import { capital, figure, many, time } from '../words.ts'
 import { countedStates, statesOf } from './events.ts'
 import { blockedTable } from './lists.ts'
 import { levels, unreadPart, verdictPart } from './verdict.ts'
 
 const shownTopics = 30
 
-export function nowPage({ look, error }: Latest, schema: string): PageParts {
+/** With consumers, `path` takes the place of the verdict of the outbox. */
+export function nowPage({ look, error }: Latest, schema: string, path?: Pick<PageParts, 'title' | 'body'>): PageParts {
   const terms = vocabularyOf({ schema, isInbox: look?.isInbox })
   const page = { page: 'now', isLive: true, readAtMs: look?.readAtMs } as const
   if (look === undefined)
     return {
       ...page,
       title: 'Critical',
-      body: unreadPart(error, `This page shows the ${terms.outbox} as soon as it can.`, terms),
+      body: path?.body ?? unreadPart(error, `This page shows the ${terms.outbox} as soon as it can.`, terms),
     }
   const { verdict, atMs, blocked, relays } = look
   const old = `The figures below are from ${time(look.readAtMs)}. The verdict then was: ${verdict.headline}`
@@ -31,15 +32,13 @@ export function nowPage({ look, error }: Latest, schema: string): PageParts {
       : `${many({ count: relays.length, more: false }, terms.relay)} ${relays.length === 1 ? 'is' : 'are'} alive. No event is late, blocked or failed.`
   return {
     ...page,
-    title: levels[error === undefined ? verdict.level : 'critical'].name,
-    body: html`<div class="stack">${error === undefined ? verdictPart(verdict, atMs, evidence) : unreadPart(error, old, terms)}</div>
-<div class="stack${error !== undefined && ' old'}">${tiles(look.counts, terms)}${charts(look, terms)}${card('Topics', topicTable(look, terms))}
+    title: path?.title ?? levels[error === undefined ? verdict.level : 'critical'].name,
+    body: html`<div class="stack">${path?.body ?? (error === undefined ? verdictPart(verdict, atMs, evidence) : unreadPart(error, old, terms))}</div>
+<div class="stack${error !== undefined && ' old'}">${path !== undefined && html`<h2>In the outbox</h2>`}${tiles(look.counts, terms)}${charts(look, terms)}${card('Topics', topicTable(look, terms))}
 <div class="stack">${blocked.keys.length > 0 && card(html`Blocked keys${blocked.more && html` <small><a href="blocked">Show more</a></small>`}`, blockedTable(blocked.keys, atMs))}</div>
 ${card(`${capital(terms.relay)}s`, relayTable(relays, atMs, terms))}</div>`,
   }
 }
-
-const figure = ({ count, more }: Count): string => `${count.toLocaleString('en')}${more ? '+' : ''}`
 
 function shownStates({ isInbox }: Vocabulary): readonly ((typeof countedStates)[number] | 'skipped')[] {
   return isInbox ? [...countedStates, 'skipped'] : countedStates
@@ -62,10 +61,11 @@ const units = [
 ] as const
 
 function charts({ timeline, counts: { oldestPendingAgeMs } }: Look, terms: Vocabulary): Html {
-  const perSecond = [...timeline.perMinute.values()].reduce((total, each) => total + each, 0) / 60
+  const perMinute = [...timeline.perMinute.values()].reduce((total, each) => total + each, 0)
+  const [rate, unit] = perMinute < 60 ? [perMinute, 'minute'] : [perMinute / 60, 'second']
   return html`<div class="pair">${chart(timeline, {
     title: capital(terms.published),
-    summary: `${perSecond.toLocaleString('en', { maximumSignificantDigits: 3 })} a second`,
+    summary: `${rate.toLocaleString('en', { maximumFractionDigits: rate < 10 ? 1 : 0 })} a ${unit}`,
     valueOf: (bar) => bar.perSecond,
     unitOf: () => ['/s', 1],
   })}${chart(timeline, {
@@ -127,18 +127,20 @@ function topicTable({ counts, timeline: { perMinute }, blocked: { pauses } }: Lo
 }
 
 function relayTable(relays: readonly RelayFacts[], atMs: number, terms: Vocabulary): Html {
+  // A consumer has one group, which its user never chose.
+  const ofOutbox = (column: Column<RelayFacts>): Column<RelayFacts>[] => (terms.isInbox ? [] : [column])
   return table(
     `${capital(terms.relay)}s`,
     relays,
     [
       { title: terms.relay, of: ({ relay, version }) => html`${given(relay)} <small>${given(version)}</small>` },
-      {
+      ...ofOutbox({
         title: 'group',
         of: ({ group, topics }) =>
           html`${given(group)} <small>${given(topics?.join(', ') ?? 'all topics', 80)}</small>`,
-      },
+      }),
       { title: 'broker', of: brokerOf },
-      { title: 'slots of 256', of: ({ slots }) => slots, isNumber: true },
+      ...ofOutbox({ title: 'slots of 256', of: ({ slots }) => slots, isNumber: true }),
       { title: 'in flight', of: ({ state }) => state.eventsInFlight ?? 0, isNumber: true },
       { title: 'heartbeat', of: ({ state }) => ago(Math.min(atMs, state.atMs ?? atMs), atMs), isNumber: true },
     ],

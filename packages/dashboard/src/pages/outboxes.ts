@@ -1,8 +1,8 @@
 import { type Verdict, vocabularyOf } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
-import { given, type Html, html } from '../html.ts'
+import { given, html, Html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
-import { address } from '../links.ts'
+import { address, folderOf } from '../links.ts'
 import type { JudgedOutbox } from '../outboxes.ts'
 import { ago, badge, cause, heading, table } from '../parts.ts'
 import { many } from '../words.ts'
@@ -14,8 +14,6 @@ const order = Object.keys(levels)
 function levelOf({ verdict, error }: JudgedOutbox): Verdict['level'] {
   return error === undefined ? (verdict?.level ?? 'unknown') : 'critical'
 }
-
-const folderOf = (schema: string): string => `~${encodeURIComponent(schema)}/`
 
 /** The event of the first problem, so that its button is one click away. */
 function eventOf(schema: string, { problems: [first] }: Verdict): Html | false {

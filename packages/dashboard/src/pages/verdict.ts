@@ -1,5 +1,5 @@
 import { OutboxError } from '@inorder/core'
-import type { Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
+import type { PathPlace, Verdict, VerdictProblem, Vocabulary } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
 import { fineSpan } from '@inorder/core/wording'
 import { given, type Html, html } from '../html.ts'
@@ -18,26 +18,45 @@ export function levelBadge(level: Verdict['level']): Html {
   return badge(levels[level].name, levels[level].tone)
 }
 
-/** The verdict: its first problem as the headline of the page, and the others below. */
+/** A problem, or the lack of one, in one of the places that a page shows. */
+export interface ShownProblem extends Partial<Omit<VerdictProblem, 'severity'>> {
+  readonly severity: Verdict['level']
+  readonly sentence: string
+  readonly action: string
+  /** Now, by the clock of `sinceMs`. */
+  readonly atMs?: number
+  /** Of the pages of a consumer. */
+  readonly folder?: string
+}
+
 export function verdictPart({ level, headline, problems }: Verdict, atMs: number, evidence: string): Html {
-  if (problems.length === 0)
-    return html`<section class="verdict ${levels[level].tone}"><div class="line">${levelBadge(level)}<h1>${headline}</h1></div><p>${evidence}</p></section>`
-  return html`${problems.map((problem, index) => {
-    const { severity, sentence, sinceMs, error, report, action } = problem
+  return problemsPart(
+    problems.length === 0
+      ? [{ severity: level, sentence: headline, action: evidence }]
+      : problems.map((problem) => ({ ...problem, atMs })),
+  )
+}
+
+export const worstFirst = <T extends Pick<ShownProblem, 'severity'>>(all: readonly T[]): T[] =>
+  Object.keys(levels).flatMap((level) => all.filter(({ severity }) => severity === level))
+
+/** The worst problem as the headline of the page, and the others below. */
+export function problemsPart(problems: readonly ShownProblem[]): Html {
+  return html`${worstFirst(problems).map((problem, index) => {
+    const { severity, sentence, sinceMs = null, atMs = 0, error = null, report, action } = problem
     return html`<section class="verdict ${levels[severity].tone}${index > 0 && ' minor'}"><div class="line">${levelBadge(severity)}${index === 0 ? html`<h1>${given(sentence)}</h1>` : html`<h2>${given(sentence)}</h2>`}
 ${sinceMs !== null && html`<small>for ${fineSpan(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
 ${error !== null && html`<p class="error">${errorChain(report === undefined ? error : `${report} < ${error}`)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
   })}`
 }
 
-function nextStep({ cause, event }: VerdictProblem): Html | false {
-  if (cause === 'failed') return html`<a href="failures">Open the failures</a>`
-  if (cause === 'paused') return html`<a href="blocked">Open the pauses</a>`
-  if (cause === 'skipped') return html`<a href="${address('events', { state: cause })}">Open the skipped events</a>`
-  return (
-    event !== null &&
-    html`<a href="${address('event', { id: event })}">Open ${cause === 'unreadable' ? 'message' : cause === 'damage' ? 'report' : 'event'} #${event}</a>`
-  )
+function nextStep({ cause, event = null, folder = '' }: ShownProblem): Html | false {
+  const link = (page: string, text: string): Html => html`<a href="${folder}${page}">Open ${text}</a>`
+  if (cause === 'failed') return link('failures', 'the failures')
+  if (cause === 'paused') return link('blocked', 'the pauses')
+  if (cause === 'skipped') return link(address('events', { state: cause }), 'the skipped events')
+  const noun = cause === 'unreadable' ? 'message' : cause === 'damage' ? 'report' : 'event'
+  return event !== null && link(address('event', { id: event }), `${noun} #${event}`)
 }
 
 /** In place of the verdict, when the outbox cannot be read. */
@@ -49,4 +68,12 @@ export function unreadPart(error: unknown, explanation: string, terms: Vocabular
 export function unreadHeadline(error: unknown, { outbox }: Vocabulary): string {
   const isSilent = error instanceof OutboxError && error.code === 'DATABASE_UNREACHABLE'
   return isSilent ? 'The database does not answer now.' : `The ${outbox} cannot be read.`
+}
+
+/** One place of a path that cannot be read. Core's advice to migrate would create an inbox for a mistyped name. */
+export function unreadPlace(name: string, { code, message }: NonNullable<PathPlace['error']>): ShownProblem {
+  const unread = { severity: 'critical', sentence: `${name} cannot be read.` } as const
+  return code === 'SCHEMA_MISSING'
+    ? { ...unread, action: 'Its database does not have its schema. Check its name and its address.' }
+    : { ...unread, error: message, action: 'This page shows the rest of the path.' }
 }
