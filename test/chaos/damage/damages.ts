@@ -1,0 +1,105 @@
+import {
+  CreateQueueCommand,
+  DeleteQueueCommand,
+  GetQueueUrlCommand,
+  PurgeQueueCommand,
+  SQSClient,
+} from '@aws-sdk/client-sqs'
+import { type Channel, connect } from 'amqplib'
+import { Redis } from 'ioredis'
+import kafkajs from 'kafkajs'
+import { anybody, type BrokerAddress } from '../broker-address.ts'
+import type { Random } from '../random.ts'
+
+/** The topic, stream or queue of the campaign, and the name of its consumer. */
+export const topic = 'a'
+export const group = 'billing'
+
+type Damages = Readonly<Record<string, () => Promise<void>>>
+
+/** What an operator or a retention can do to a broker while at least 50 messages wait there. */
+export function damagesOf(address: BrokerAddress, random: Random): Damages {
+  switch (address.kind) {
+    case 'redis':
+      return ofRedis(address.url, random)
+    case 'kafka':
+      return ofKafka(address.brokers, random)
+    case 'rabbitmq':
+      return ofRabbitMq(address.url, address.queueType, random)
+    case 'sqs':
+      return ofSqs(address.endpoint)
+  }
+}
+
+function ofRedis(url: string, random: Random): Damages {
+  const by = (work: (redis: Redis) => Promise<unknown>) => async () => {
+    const redis = new Redis(url)
+    await work(redis).finally(() => redis.disconnect())
+  }
+  return {
+    trimmed: by((redis) => redis.xtrim(topic, 'MAXLEN', random.below(40))),
+    'entries deleted': by(async (redis) => {
+      for (const [id] of await redis.xrevrange(topic, '+', '-', 'COUNT', 100))
+        if (random.chance(0.3)) await redis.xdel(topic, id)
+    }),
+    'stream deleted': by((redis) => redis.del(topic)),
+    'group deleted': by((redis) => redis.xgroup('DESTROY', topic, group)),
+  }
+}
+
+function ofKafka(brokers: readonly string[], random: Random): Damages {
+  const by = (work: (admin: kafkajs.Admin) => Promise<unknown>) => async () => {
+    const admin = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
+    await admin.connect()
+    await work(admin).finally(() => admin.disconnect())
+  }
+  return {
+    'records deleted': by(async (admin) => {
+      const partitions = (await admin.fetchTopicOffsets(topic)).map(({ partition, high }) => ({
+        partition,
+        offset: String(Math.max(0, Number(high) - random.below(5))),
+      }))
+      await admin.deleteTopicRecords({ topic, partitions })
+    }),
+    'partitions added': by((admin) =>
+      admin.createPartitions({ topicPartitions: [{ topic, count: random.pick([4, 5, 7]) }] }),
+    ),
+    'group deleted': by((admin) => admin.deleteGroups([group])),
+    'offsets moved to the end': by(async (admin) =>
+      admin.setOffsets({ groupId: group, topic, partitions: await admin.fetchTopicOffsets(topic) }),
+    ),
+  }
+}
+
+function ofRabbitMq(url: string, queueType: string, random: Random): Damages {
+  const by = (work: (channel: Channel) => Promise<unknown>) => async () => {
+    const model = await connect(url)
+    await work(await model.createChannel()).finally(() => model.close())
+  }
+  return {
+    purged: by((channel) => channel.purgeQueue(topic)),
+    'queue deleted': by(async (channel) => {
+      await channel.deleteQueue(topic)
+      await channel.assertQueue(topic, { arguments: { 'x-queue-type': queueType, 'x-single-active-consumer': true } })
+    }),
+    'messages taken by another program': by(async (channel) => {
+      for (let left = 1 + random.below(40); left > 0; left--) await channel.get(topic, { noAck: true })
+    }),
+  }
+}
+
+function ofSqs(endpoint: string): Damages {
+  const QueueName = `${topic}.fifo`
+  const by = (work: (client: SQSClient, QueueUrl: string | undefined) => Promise<unknown>) => async () => {
+    const client = new SQSClient({ ...anybody, endpoint })
+    const { QueueUrl } = await client.send(new GetQueueUrlCommand({ QueueName }))
+    await work(client, QueueUrl).finally(() => client.destroy())
+  }
+  return {
+    purged: by((client, QueueUrl) => client.send(new PurgeQueueCommand({ QueueUrl }))),
+    'queue deleted': by(async (client, QueueUrl) => {
+      await client.send(new DeleteQueueCommand({ QueueUrl }))
+      await client.send(new CreateQueueCommand({ QueueName, Attributes: { FifoQueue: 'true' } }))
+    }),
+  }
+}
