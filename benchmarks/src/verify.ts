@@ -23,10 +23,10 @@ export const verify: Benchmark = {
     await using server = await startBenchmarkServer()
     const url = await server.emptyOutbox()
     await using client = await openClient(url)
-    await inorder(url, 'migrate', 'up', '--schema', 'inbox_billing')
+    await inorder(url, 'migrate', 'up', '--schema', 'inbox_billing', '--yes')
     const broken: string[] = []
     const runs = []
-    for (let filled = 0, share = 4; share >= 1; share /= 2) {
+    for (let filled = 0, share = 4; share >= 1; share /= 4) {
       const rows = Math.ceil(most / share / period) * period
       say(`filling ${rounded(rows)} events`)
       await fillBoth(client, filled, rows)

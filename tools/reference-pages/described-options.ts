@@ -138,6 +138,12 @@ export const described: readonly Described[] = [
     interface: 'VerifyOptions',
   },
   {
+    title: 'verifyConsumer',
+    text: 'From `@inorder/core/watch`: compares an outbox with the inbox of a consumer.',
+    file: `${core}/operate/delivery/verify-consumer.ts`,
+    interface: 'VerifyConsumerOptions',
+  },
+  {
     title: 'setOrdering',
     text: 'Changes the ordering mode of the outbox.',
     file: `${core}/operate/set-ordering.ts`,

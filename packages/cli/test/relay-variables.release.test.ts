@@ -71,7 +71,7 @@ describe('a relay of variables', () => {
       RELAY_TOPICS: '"orders, bills"\r',
       RELAY_MAX_ATTEMPTS: 'Infinity',
       RELAY_MAX_PER_SECOND: '{"bills":5}',
-      RELAY_LISTEN: 'false',
+      RELAY_LISTEN: 'FALSE',
       RELAY_LEASE_MS: '',
       SCHEMAS: 'out*',
       PORT: 'tcp://10.0.0.1:8080',

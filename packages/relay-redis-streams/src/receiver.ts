@@ -34,6 +34,8 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   // A cluster refuses a command with streams of several slots.
   let together = settings.where.cluster === undefined ? streamsOfConnection : 1
   /** Each group that a check has found or created, with its stream. */
+  /** By stream without an entry: ends the notice about it. */
+  const firstEntries = new Map<string, AbortController>()
   const known = new Set<string>()
 
   async function withLink(place: Place, signal: AbortSignal, use: (link: Link) => Promise<void>): Promise<void> {
@@ -60,7 +62,11 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     const counts: (WaitingMessages | undefined)[] = []
     for (const { place, isHere } of await nodesOf(streams, signal))
       await withLink(place, signal, async (link) => {
-        for (const stream of streams.filter(isHere)) counts.push(await waitingIn(link, group, stream))
+        for (const stream of streams.filter(isHere)) {
+          counts.push(await waitingIn(link, group, stream))
+          const used = firstEntries.get(stream)
+          if (used?.signal.aborted === false && !(await isUnused(link, stream))) used.abort()
+        }
       })
     return counts.every((each) => each !== undefined) ? counts : undefined
   }
@@ -101,9 +107,13 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     const { name, notice } = context
     const unused = await check(context, new Set(streams))
     const fix = 'That is normal before its first event. Otherwise correct the option stream.'
-    for (const base of settings.bases)
-      if (shardsOf(base, shards).every((stream) => unused.has(stream)))
-        notice?.(`The stream ${base} had no entry yet when the consumer ${name} connected.`, fix)
+    for (const base of settings.bases) {
+      const own = shardsOf(base, shards)
+      if (!own.every((stream) => unused.has(stream))) continue
+      const used = firstEntries.get(own[0] ?? '') ?? new AbortController()
+      for (const stream of own) firstEntries.set(stream, used)
+      notice?.(`The stream ${base} had no entry yet when the consumer ${name} connected.`, fix, used.signal)
+    }
   }
 
   /** Rejects with a refusal. The connections that read report other faults. */

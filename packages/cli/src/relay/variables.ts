@@ -59,7 +59,7 @@ function valueOf(option: string, text: string): unknown {
   if (listOptions.includes(option) && !text.startsWith('[')) return listOf(text)
   if (text === 'Infinity') return Infinity
   try {
-    return JSON.parse(text)
+    return JSON.parse(/^(true|false)$/i.test(text) ? text.toLowerCase() : text)
   } catch {
     return text
   }

@@ -30,7 +30,7 @@ export function observerOf(
 /** Signals each text once. */
 export interface Notices {
   /** Something may be wrong, so the doctor shows it too. */
-  readonly warn: (what: string, fix: string) => void
+  readonly warn: (what: string, fix: string, outdated?: AbortSignal) => void
   /** Many programs do this on purpose, such as to skip events. */
   readonly ofUsual: (what: string, fix: string) => void
   /** The warnings for the heartbeat, the newest first. */
@@ -44,11 +44,12 @@ export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
   const warnings = new Map<string, Finding>()
   const usual = new Set<string>()
   return {
-    warn(what, fix) {
-      if (warnings.has(what)) return
+    warn(what, fix, outdated) {
+      if (warnings.has(what) || outdated?.aborted === true) return
       const [oldest = ''] = warnings.keys()
       if (warnings.size >= mostNotices) warnings.delete(oldest)
       warnings.set(what, { severity: 'warning', what, fix })
+      outdated?.addEventListener('abort', () => warnings.delete(what))
       tell({ kind: 'notice', what, fix })
     },
     ofUsual(what, fix) {

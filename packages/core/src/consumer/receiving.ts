@@ -43,7 +43,7 @@ export interface ReceivingOptions {
   readonly isBusy: () => boolean
   readonly onStored: (written: Written) => void
   readonly emit: (signal: ReceiverSignal) => void
-  readonly notice: (what: string, fix: string) => void
+  readonly notice: (what: string, fix: string, outdated?: AbortSignal) => void
   readonly onDamage: (what: string, fix: string) => void
   readonly stopped: AbortSignal
 }

@@ -32,8 +32,11 @@ export interface ReceiverContext {
   /** Resolves when the messages are committed to the inbox. Rejects only after `signal` has aborted. */
   readonly store: (messages: readonly ReceivedMessage[]) => Promise<void>
   readonly signal: AbortSignal
-  /** Reports what an operator should know while the receiver continues. The consumer signals the same text once. */
-  readonly notice?: (what: string, fix: string) => void
+  /**
+   * Reports what an operator should know while the receiver continues. The consumer signals the same text once. The doctor shows it
+   * until `outdated` aborts.
+   */
+  readonly notice?: (what: string, fix: string, outdated?: AbortSignal) => void
   /**
    * Reports that events were lost or reordered at the broker. Resolves when the inbox has the report, which is a problem until an
    * operator discards it. Reports with the same `id` become one.

@@ -215,12 +215,13 @@ describe('a consumer', () => {
       ])
   })
 
-  it('signals a notice of its receiver once, and has it in its heartbeat', async () => {
+  it('signals a notice of its receiver once, and has it in its heartbeat until it is outdated', async () => {
     await using fixture = await consumerFixture()
+    const outdated = new AbortController()
     const notice = { what: 'Records were deleted unread.', fix: 'Replay them.' }
     await fixture.started({
       receiver: {
-        check: async (context) => context.notice?.(notice.what, notice.fix),
+        check: async (context) => context.notice?.(notice.what, notice.fix, outdated.signal),
         receive: (context) => (context.notice?.(notice.what, notice.fix), idle(context)),
       },
       leaseMs: 900,
@@ -229,6 +230,10 @@ describe('a consumer', () => {
       .poll(async () => (await fixture.pool.query<object>('select state from inbox_billing.relays')).rows)
       .toMatchObject([{ state: { notices: [notice] } }])
     expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toEqual([{ kind: 'notice', ...notice }])
+    outdated.abort()
+    await expect
+      .poll(async () => (await fixture.pool.query<object>('select state from inbox_billing.relays')).rows)
+      .toMatchObject([{ state: { notices: [] } }])
   })
 
   it('reconnects a receiver that throws, and signals the outage once', async () => {

@@ -52,11 +52,11 @@ function stationCard(station: Station, page: string): Html {
   const [title, look] = [html`<a class="plain" href="${page}">${given(station.name)}</a>`, current(station)]
   if (look === undefined) return placeCard(title, 'critical', ['Cannot be read'])
   const { counts, relays, verdict, timeline, isInbox } = look
-  const { relay, published } = vocabularyOf({ schema: station.schema, isInbox })
+  const { outbox, relay, published } = vocabularyOf({ schema: station.schema, isInbox })
   const open = countedStates.flatMap((state) => (counts[state].count === 0 ? [] : `${figure(counts[state])} ${state}`))
   const perMinute = Math.round([...timeline.perMinute.values()].reduce((total, each) => total + each, 0))
   return placeCard(title, verdict.level, [
-    open.join(', ') || 'No event waits',
+    open.join(', ') || `No event waits in the ${outbox}`,
     `${plural(relays.length, relay)}, ${perMinute.toLocaleString('en')} ${published} a minute`,
   ])
 }

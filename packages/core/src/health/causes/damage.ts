@@ -29,5 +29,5 @@ export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer
 }
 
 function afterDamage(id: string, { command }: Vocabulary): string {
-  return `Do what the error says. Then dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
+  return `Do what the error says: \`inorder verify --consumer NAME=URL\` on the outbox names the events. Then dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
 }

@@ -12,7 +12,7 @@ export interface Delivery {
 
 const cellCount = 2 ** 21
 /** Keys that are checked together. */
-const mostMarks = 50_000
+const mostMarks = 10_000
 
 /**
  * Finds the keys that may be out of order, in 24 MB however many there are.

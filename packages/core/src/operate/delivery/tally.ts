@@ -25,7 +25,8 @@ export class DeliveryTally {
   }
   readonly #maxProblems: number
   readonly #findings: DeliveryFinding[] = []
-  readonly #missing: string[] = []
+  /** A ring: older events overwrite newer ones. */
+  readonly #missing = new BigInt64Array(mostReplayed)
   readonly #topics = new Set<string>()
   #events = 0
   #from = Infinity
@@ -38,7 +39,7 @@ export class DeliveryTally {
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
     this.#topics.add(sent.topic)
-    if (outcome === 'missing' && this.#missing.push(sent.id) === 2 * mostReplayed) this.#missing.splice(0, mostReplayed)
+    if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
     this.note(outcome, sent)
   }
 
@@ -49,13 +50,16 @@ export class DeliveryTally {
   }
 
   totals(): Pick<DeliveryReport, 'events' | 'counts' | 'fromMs' | 'topics' | 'findings' | 'replayIds'> {
+    const { missing } = this.counts
     return {
       events: this.#events,
       counts: this.counts,
       fromMs: this.#events === 0 ? null : Math.floor(this.#from / 1000),
       topics: [...this.#topics].sort(),
       findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
-      replayIds: this.#missing.slice(-mostReplayed).reverse(),
+      replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
+        String(this.#missing[(missing - 1 - index) % mostReplayed]),
+      ),
     }
   }
 }

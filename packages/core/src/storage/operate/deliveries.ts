@@ -6,7 +6,7 @@ import { secondIdSql } from '../schemas.ts'
 import type { EventFacts } from './event-facts.ts'
 
 /** Rows that one statement returns, and rows that it reads. */
-export const sentRows = 2000
+export const sentRows = 1000
 export const rangeRows = 100_000
 
 /** A key has one of this many marks: the last bits of its hash. */
