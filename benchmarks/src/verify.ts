@@ -12,7 +12,7 @@ import { openClient, startBenchmarkServer } from './server.ts'
 const cli = fileURLToPath(new URL('../../packages/cli/dist/main.js', import.meta.url))
 const reportMemory = "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))"
 
-/** Of so many events, one is lost and one is out of order. */
+/** In each period, one event is lost and one is out of order. */
 const period = 10_000
 
 export const verify: Benchmark = {

@@ -18,7 +18,7 @@ const kinds: Readonly<Record<Kind, readonly [name: string, about?: string]>> = {
   ],
   waiting: [
     'waiting',
-    'the consumer is behind or does not receive, so they may still be at the broker. Verify again when it has caught up.',
+    'they may still arrive: they were just replayed, or the consumer is behind or does not receive. Verify again later.',
   ],
   unpublished: ['unpublished', `stuck in the outbox. ${askWhy}`],
   unhandled: ['unhandled', `stuck in the inbox. ${askWhy}`],
@@ -53,7 +53,7 @@ const mostIds = 200
 /** Shows a report for people: the events, what each kind means, how to replay, and the result as the last line. */
 export function showDeliveries(context: Context, consumer: string, report: DeliveryReport): void {
   const { output } = context
-  const { ok, events, counts, findings, topics, otherTopics, emptyTopics, fromMs, problems } = report
+  const { ok, events, counts, findings, topics, otherTopics, emptyTopics, silentTopics, fromMs, problems } = report
   if (findings.length > 0) {
     output.rows(findings, columns, '')
     output.line('')
@@ -63,7 +63,14 @@ export function showDeliveries(context: Context, consumer: string, report: Deliv
     const [name, about] = kinds[kind]
     if (about !== undefined) output.line(`${counts[kind]} ${name}: ${about}`)
   }
-  for (const { sentence, action } of problems) output.line(`${sentence} ${action}`)
+  for (const { sentence, error, action } of problems)
+    output.line(
+      `In the inbox: ${sentence}${error === null ? '' : ` (${short(error, 500)})`} ${action}${action.includes('--schema') ? ` That needs the database of ${consumer} as --url.` : ''}`,
+    )
+  if (silentTopics.length > 0)
+    output.line(
+      `${consumer} has handled none of these events of ${named('topic', silentTopics)}. Check that its receiver reads them, or a replay will not arrive either.`,
+    )
   if (otherTopics.length > 0)
     output.line(`Not compared: ${named('topic', otherTopics)}. --topic names all that ${consumer} should read.`)
   if (emptyTopics.length > 0)
@@ -73,7 +80,7 @@ export function showDeliveries(context: Context, consumer: string, report: Deliv
     events === 0
       ? 'the outbox keeps no event for it, so nothing was compared'
       : `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${present.map((kind) => `${counts[kind]} ${kinds[kind][0]}`).join(', ')}`
-  output.line(`${consumer}: ${ok ? 'verified' : 'NOT verified'}: ${result}`)
+  output.line(`${consumer}: ${ok ? (events === 0 ? '' : 'verified: ') : 'NOT verified: '}${result}`)
 }
 
 function replayLines(

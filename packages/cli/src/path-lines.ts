@@ -57,11 +57,20 @@ function stopOf(
   const { stop, schema } = place
   if (stop === undefined) return undefined
   const name = nameOf(place)
-  const type = events.find(({ eventId }) => eventId === stop.eventId)?.type ?? 'event'
+  const event = events.find(({ eventId }) => eventId === stop.eventId)
+  const row = event?.rows[places.indexOf(place)]
+  const type = event?.type ?? 'event'
   const state = `${name}: ${type} ${stop.eventId}: ${stop.state}`
   if (places.length === 1 && stop.eventId === explained) return `${state}, as explained above.`
-  const needsUrl = elsewhere.includes(name) && stop.action.includes(`--schema ${schema}`)
-  return `${state}. ${stop.sentence} Next: ${stop.action}${needsUrl ? ` Add --url with the database of ${name}.` : ''}`
+  const requeue = commandLine([
+    'requeue',
+    typeof row === 'object' ? row.eventId : stop.eventId,
+    ...(schema === 'outbox' ? [] : ['--schema', schema]),
+  ])
+  const action =
+    stop.state === 'held' || stop.state === 'failed' ? `${stop.action} To requeue it: \`${requeue}\`.` : stop.action
+  const needsUrl = elsewhere.includes(name) && action.includes(`--schema ${schema}`)
+  return `${state}. ${stop.sentence} Next: ${action}${needsUrl ? ` Add --url with the database of ${name}.` : ''}`
 }
 
 function passed({ places, events }: KeyPath, subject: string): string {

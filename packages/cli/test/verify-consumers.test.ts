@@ -28,7 +28,8 @@ const published = { status: `'published'`, published_at: 'clock_timestamp()', ty
 
 async function bothEnds(): Promise<Ends> {
   const [shop, billing] = [await databaseFixture(), await consumerFixture()]
-  onTestFinished(async () => void (await Promise.all([shop.pool.end(), billing[Symbol.asyncDispose]()])))
+  onTestFinished(() => shop.pool.end())
+  onTestFinished(() => billing[Symbol.asyncDispose]())
   const replica = await billing.started({
     maxAttempts: 1,
     handlers: {
@@ -95,7 +96,51 @@ const cases: Readonly<Record<string, Case>> = {
     counts: { handled: 1, missing: 3 },
     report: { replayIds: ['1', '3', '4'], overtaken: 1 },
   },
-  'every event is lost': { send: 'a1', code: 1, counts: { missing: 1 } },
+  'every event is lost': { send: 'a1', code: 1, counts: { missing: 1 }, report: { silentTopics: ['orders'] } },
+  'a replay has not arrived yet': {
+    ...oneLost,
+    first: inOutbox('requeues = 1'),
+    flags: ['--grace', '600000'],
+    code: 1,
+    counts: { handled: 1, waiting: 1 },
+  },
+  'the receiver has just reported damage': {
+    ...oneLost,
+    last: ({ replica }) =>
+      replica.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }]).then(() => replica.drain()),
+    flags: ['--grace', '600000'],
+    code: 1,
+    counts: { handled: 1, missing: 1 },
+    report: { problems: [{ cause: 'damage' }] },
+  },
+  'the outbox has purged a held event': {
+    send: 'p1 a1',
+    deliver: 'p1 a1',
+    last: ({ shop }) => shop.pool.query('delete from outbox.events where id = 1'),
+    code: 1,
+    counts: { handled: 1 },
+  },
+  ...Object.fromEntries(
+    (
+      [
+        ['order.plcaed', 1],
+        ['OrderPlaced', 1],
+        ['order.place', 1],
+        ['order.placed2', 0],
+        ['order.replaced', 0],
+      ] as const
+    ).map(([handler, code]): [string, Case] => [
+      `order.placed is skipped, and a handler is named ${handler}`,
+      {
+        send: 'a1 b1',
+        first: inOutbox(`type = 'order.placed' where id = 2`),
+        deliver: 'a1 b1',
+        last: ({ billing }) => billing.started({ handlers: { placed: effect, [handler]: effect } }),
+        code,
+        counts: { handled: 1, skipped: 1 },
+      },
+    ]),
+  ),
   'an event is young': { ...oneLost, flags: ['--grace', '600000'], code: 0, counts: { handled: 1, inFlight: 1 } },
   'the consumer has stopped': {
     send: 'a1 a2 a3',
@@ -262,6 +307,28 @@ describe('verify with a consumer', () => {
     },
   )
 
+  it('agrees with why about a swap', async () => {
+    const { shop, billing, send, deliver } = await bothEnds()
+    await send('a1 a2')
+    await deliver('a2 a1')
+    expect((await shop.cli('why', 'a', '--consumer', `billing=${billing.url}`)).stdout).toMatch(
+      /billing: .*: out-of-order\. .*\n$/,
+    )
+  })
+
+  it('does not say verified for a period without events, and names a wrong period or database', async () => {
+    const { verify } = await bothEnds()
+    expect(await verify('--published-from', '2020-01-01')).toMatchObject({
+      code: 0,
+      stdout: expect.not.stringContaining('verified') as string,
+    })
+    expect(await verify('--published-from', '2999-01-01')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('future') as string,
+    })
+    expect((await verify('--schema', 'outbx')).stderr).toMatch(/no outbox "outbx". Check/)
+  })
+
   it('prints a replay of exactly the missing events, and its effect on the order', async () => {
     const { shop, send, deliver, verify } = await bothEnds()
     await send('a1 a2 b1')
@@ -282,7 +349,8 @@ describe('verify with a consumer', () => {
     await deliver('a2 a1')
     expect((await verify()).stdout).toMatch(/--missing-ids \| xargs .*2 handled, 4500 missing, 1 out of order\n$/s)
     const ids = Array.from({ length: 4500 }, (_, index) => `${9007199254740994n + BigInt(index)}\n`)
-    expect((await verify('--missing-ids')).stdout).toBe(ids.join(''))
+    await shop.cli('migrate', 'up', '--schema', 'inbox_mail', '--yes')
+    expect((await verify('--missing-ids', '--consumer', 'mail')).stdout).toBe(ids.join(''))
   })
 
   it('answers for the others if a consumer is down or mistyped, with the documented grants', async () => {

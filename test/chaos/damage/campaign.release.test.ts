@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { type DeliveryReport, overview } from '@inorder/core/watch'
+import { type DeliveryReport, overview, unreadableTopic } from '@inorder/core/watch'
 import { available, freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -74,6 +74,8 @@ async function openPath(address: BrokerAddress, random: Random) {
   /** Compares `verify` with the consumer's own table, and returns the replay that it prints. */
   async function check(): Promise<{ missing: number; late: number; replay: string[] }> {
     await using _replica = await catchUp()
+    // Most damage leaves no report, so verify must not need one.
+    await shop.cli('discard', '--topic', unreadableTopic, '--url', url, '--schema', `inbox_${group}`, '--yes')
     const command = ['verify', '--consumer', `${group}=${url}`, '--grace', '0', '--limit', '10000']
     const ended = await shop.cli(...command, '--json')
     const { findings } = objects(ended)[0] as unknown as DeliveryReport

@@ -22,23 +22,28 @@ export async function verifyConsumers(
   consumers: readonly NamedConsumer[],
   flags: VerifyFlags,
 ): Promise<number> {
-  if (flags.missingIds === true && (consumers.length > 1 || context.output.json))
-    throw new CliError(
-      '--missing-ids needs exactly one --consumer, and no --json, which has them as replayIds.',
-      exitCodes.usage,
-    )
+  if (flags.missingIds === true && context.output.json)
+    throw new CliError('Leave out --missing-ids or --json. The JSON has the ids as replayIds.', exitCodes.usage)
   return withInboxes(context, consumers, async (inboxes) => {
     let worst: number = exitCodes.fine
+    const missing = flags.missingIds === true ? new Set<bigint>() : undefined
     for (const inbox of inboxes) {
-      if (inbox !== inboxes[0]) context.output.line('')
-      worst = Math.max(worst, await verifyOne(context, inbox, flags))
+      if (inbox !== inboxes[0] && missing === undefined) context.output.line('')
+      worst = Math.max(worst, await verifyOne(context, inbox, flags, missing))
       if (worst === exitCodes.interrupted) break
     }
+    for (const id of BigInt64Array.from(missing ?? []).sort()) context.output.line(String(id))
     return worst
   })
 }
 
-async function verifyOne(context: Context, inbox: Required<WatchedOutbox>, flags: VerifyFlags): Promise<number> {
+/** With `missing`, it adds the ids there and prints no report. */
+async function verifyOne(
+  context: Context,
+  inbox: Required<WatchedOutbox>,
+  flags: VerifyFlags,
+  missing?: Set<bigint>,
+): Promise<number> {
   const { client, schema, reading, output, io } = context
   const { topic: topics, publishedFrom, limit, grace: graceMs } = flags
   const { verifyConsumer } = await import('@inorder/core/watch')
@@ -57,7 +62,7 @@ async function verifyOne(context: Context, inbox: Required<WatchedOutbox>, flags
   try {
     const report = await verifyConsumer({ client, schema }, inbox, options).finally(() => progress.end())
     output.object({ consumer, ...report })
-    if (flags.missingIds === true) for (const id of report.replayIds) output.line(id)
+    if (missing !== undefined) for (const id of report.replayIds) missing.add(BigInt(id))
     else if (!output.json) showDeliveries(context, consumer, report)
     return report.ok ? exitCodes.fine : exitCodes.finding
   } catch (error) {
@@ -66,8 +71,10 @@ async function verifyOne(context: Context, inbox: Required<WatchedOutbox>, flags
       return exitCodes.interrupted
     }
     const { code = null } = error as Partial<OutboxError>
-    const isMistyped = code === 'SCHEMA_MISSING' && messageOf(error).includes(`"${inbox.schema}"`)
-    const message = isMistyped ? noSuchInbox(inbox.schema) : messageOf(error)
+    const absent = messageOf(error).includes(`"${inbox.schema}"`)
+      ? noSuchInbox(inbox.schema)
+      : `the database of the producer has no outbox "${schema}". Check its address, and --schema.`
+    const message = code === 'SCHEMA_MISSING' ? absent : messageOf(error)
     output.object({ consumer, ok: false, error: { message, code } })
     output.note(`${consumer} was not verified: ${message}`, 'alarm')
     if (code === 'OPTIONS_INVALID') return exitCodes.usage

@@ -24,7 +24,7 @@ export interface VerdictFacts extends Milestones {
   readonly damage?: KeptRows | undefined
   /** Only in an inbox. */
   readonly skipped?: readonly SkippedKind[] | undefined
-  /** The kinds of the newest events, if no live replica has handled any. */
+  /** The kinds of the newest events, if the name of a handler may be mistyped. */
   readonly newest?: readonly EventKind[] | undefined
   readonly lock?: TableLock | undefined
 }

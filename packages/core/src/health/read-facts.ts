@@ -21,7 +21,7 @@ import {
   tableLockStatement,
 } from '../storage/operate/verdict-facts.ts'
 import { mayComeFromLock } from './causes/lock.ts'
-import { maySkipAll } from './causes/skipped.ts'
+import { mayBeMistyped } from './causes/skipped.ts'
 import { rowsIn, unreadableRows, type VerdictFacts } from './facts.ts'
 import { judge } from './judge.ts'
 
@@ -55,7 +55,7 @@ export async function readHealthFacts(
     relays,
     skipped,
     lastLeaseMs: registered.flatMap(({ live, leaseUntilMs }) => (live ? [] : leaseUntilMs)).sort((a, b) => b - a)[0],
-    newest: maySkipAll(relays, skipped ?? [])
+    newest: mayBeMistyped(relays, skipped ?? [])
       ? await queryFacts<EventKind>(session, newestKindsStatement(names))
       : undefined,
     sighted: counted.more.inLine

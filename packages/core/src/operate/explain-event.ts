@@ -1,4 +1,4 @@
-import { OutboxError } from '../contract/errors.ts'
+import type { OutboxError } from '../contract/errors.ts'
 import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
 import { splitStack } from '../contract/stack.ts'
 import {

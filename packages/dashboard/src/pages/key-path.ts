@@ -1,6 +1,6 @@
 import { type KeyPath, type PathEvent, type PathPlace, vocabularyOf } from '@inorder/core/watch'
 import { plural } from '@inorder/core/wording'
-import { given, html, Html } from '../html.ts'
+import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address, eventLink, folderOf } from '../links.ts'
 import { card, type Column, table } from '../parts.ts'

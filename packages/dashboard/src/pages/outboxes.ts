@@ -1,6 +1,6 @@
 import { type Verdict, vocabularyOf } from '@inorder/core/watch'
 import { reasonOf } from '@inorder/core/adapter'
-import { given, html, Html } from '../html.ts'
+import { given, type Html, html } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import { address, folderOf } from '../links.ts'
 import type { JudgedOutbox } from '../outboxes.ts'

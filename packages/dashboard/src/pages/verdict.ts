@@ -43,10 +43,11 @@ export const worstFirst = <T extends Pick<ShownProblem, 'severity'>>(all: readon
 /** The worst problem as the headline of the page, and the others below. */
 export function problemsPart(problems: readonly ShownProblem[]): Html {
   return html`${worstFirst(problems).map((problem, index) => {
-    const { severity, sentence, sinceMs = null, atMs = 0, error = null, report, action } = problem
+    const { severity, sentence, sinceMs = null, atMs = 0, error = null, report, action, folder = '' } = problem
+    const needsUrl = folder !== '' && action.includes('--schema')
     return html`<section class="verdict ${levels[severity].tone}${index > 0 && ' minor'}"><div class="line">${levelBadge(severity)}${index === 0 ? html`<h1>${given(sentence)}</h1>` : html`<h2>${given(sentence)}</h2>`}
 ${sinceMs !== null && html`<small>for ${fineSpan(atMs - sinceMs)}, since ${time(sinceMs)}</small>`}</div>
-${error !== null && html`<p class="error">${errorChain(report === undefined ? error : `${report} < ${error}`)}</p>`}<p>${withCode(action)} ${nextStep(problem)}</p></section>`
+${error !== null && html`<p class="error">${errorChain(report === undefined ? error : `${report} < ${error}`)}</p>`}<p>${withCode(action)}${needsUrl && ' That needs the database of the consumer as --url.'} ${nextStep(problem)}</p></section>`
   })}`
 }
 

@@ -74,7 +74,8 @@ async function placesByLeader(
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
         const fix = 'It continues with the oldest record. Replay the events from the outbox.'
         // Before the commit, which removes the evidence.
-        await (damage ?? notice)?.(what, fix, what)
+        if (damage === undefined) notice?.(what, fix)
+        else await damage(what, fix, what)
       }
       if (from !== offset) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])

@@ -11,7 +11,7 @@ import type { WhyAnswer } from '../why-answer.ts'
 
 /** Events that an inbox skipped although they seem to matter. */
 export function doubtfulSkips(facts: VerdictFacts): Judged[] {
-  return [skippedWithHandler(facts), onlySkipping(facts)].filter((each) => each !== undefined)
+  return [skippedWithHandler(facts), onlySkipping(facts) ?? mistyped(facts)].filter((each) => each !== undefined)
 }
 
 export function skippedEvents(kinds: readonly SkippedKind[]): string {
@@ -20,7 +20,8 @@ export function skippedEvents(kinds: readonly SkippedKind[]): string {
 }
 
 /** Whether the verdict needs `newest`. */
-export function maySkipAll(relays: readonly RelayFacts[], skipped: readonly SkippedKind[]): boolean {
+export function mayBeMistyped(relays: readonly RelayFacts[], skipped: readonly SkippedKind[]): boolean {
+  if (nearMisses(relays, skipped).length > 0) return true
   return skipped.length > 0 && relays.length > 0 && relays.every(({ state }) => state.handled === 0)
 }
 
@@ -45,7 +46,7 @@ function skippedWithHandler({ relays, skipped = [], terms }: VerdictFacts): Judg
 function onlySkipping({ relays, skipped = [], newest, terms }: VerdictFacts): Judged | undefined {
   const [first] = skipped
   const sets = handlersOf(relays)
-  if (first === undefined || newest === undefined) return undefined
+  if (first === undefined || newest === undefined || relays.some(({ state }) => state.handled !== 0)) return undefined
   if (newest.some((kind) => sets.some((set) => canHandle(set, kind)))) return undefined
   const names = named('handler', [...new Set(sets.flatMap(handlerNames))])
   return {
@@ -56,6 +57,46 @@ function onlySkipping({ relays, skipped = [], newest, terms }: VerdictFacts): Ju
     event: first.example,
     check: 'failed-events',
   }
+}
+
+function mistyped({ relays, skipped = [], newest = [], terms }: VerdictFacts): Judged | undefined {
+  const miss = nearMisses(relays, skipped).find(
+    ({ handler }) => !newest.some(({ topic, type }) => handler === topic || handler === type),
+  )
+  if (miss === undefined) return undefined
+  const { kind, handler } = miss
+  return {
+    cause: 'skipped',
+    severity: 'warning',
+    sentence: `The consumer skipped ${skippedEvents([kind])} of ${kindText(kind)}, and no recent event is for its handler ${handler}.`,
+    action: `If that is a typo, correct it and run \`${terms.command('inorder replay --skipped')}\`. If not, add \`otherwise\` to ignore such events.`,
+    event: kind.example,
+    check: 'failed-events',
+  }
+}
+
+function nearMisses(
+  relays: readonly RelayFacts[],
+  skipped: readonly SkippedKind[],
+): { kind: SkippedKind; handler: string }[] {
+  const sets = handlersOf(relays)
+  const names = [...new Set(sets.flatMap(handlerNames))]
+  return skipped
+    .filter((kind) => !sets.some((set) => canHandle(set, kind)))
+    .flatMap((kind) =>
+      names.flatMap((handler) => (isTypoOf(handler, kind.type ?? kind.topic) ? { kind, handler } : [])),
+    )
+}
+
+/** They differ in case, in punctuation, and in one letter or a swap of two. Another digit is another version. */
+function isTypoOf(...names: [string, string]): boolean {
+  const [one = '', other = ''] = names.map((name) => name.toLowerCase().replace(/[\s_.:/-]/g, ''))
+  if (one === other) return true
+  if (one.length < 5 || one.replace(/\D/g, '') !== other.replace(/\D/g, '')) return false
+  let at = 0
+  while (one[at] === other[at]) at += 1
+  const [a, b] = [one.slice(at), other.slice(at)]
+  return [a.slice(1), b.charAt(0) + a, b.charAt(0) + a.slice(1), a.charAt(1) + a.charAt(0) + a.slice(2)].includes(b)
 }
 
 export function whySkipped(event: EventFacts, terms: Vocabulary): WhyAnswer {

@@ -1,5 +1,5 @@
 import { markCount, type ReceivedRow, type SentRow } from '../../storage/operate/deliveries.ts'
-import { verdictOf } from '../order-proof.ts'
+import type { verdictOf } from '../order-proof.ts'
 import type { DeliveryDisorder } from './report.ts'
 
 // Both classes get the events of an outbox from the newest to the oldest. No I/O.

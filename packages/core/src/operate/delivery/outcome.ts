@@ -14,7 +14,7 @@ export interface OutcomeRules {
 /** Covers the difference between two clocks, and a relay that crashed before it recorded a publish. In microseconds. */
 const purgeMargin = 3600e6
 
-/** What became of an event. A missing one may also be waiting, which its own rows do not show. Pure. */
+/** The outcome of an event. A missing one may also be waiting, which its own rows do not show. Pure. */
 export function outcomeOf(
   { sent, received: { state } }: Delivery,
   { dueAt, purges, handlers }: OutcomeRules,
@@ -24,7 +24,8 @@ export function outcomeOf(
   if (state === 'held' || state === 'failed') return 'unhandled'
   if (state !== 'absent') return sent.at > dueAt ? 'inFlight' : 'unhandled'
   if (handlers.length > 0 && !handlers.some((set) => canHandle(set, sent))) return 'unwanted'
-  if (sent.at > dueAt) return 'inFlight'
+  // An operator waits for it, and it may be lost for the same reason again.
+  if (sent.at > dueAt) return sent.isRequeued ? 'waiting' : 'inFlight'
   if (!sent.isPublished) return 'unpublished'
   if (purges.some((purge) => mayBePurged(sent, purge))) return 'purged'
   return sent.isErased ? 'erased' : 'missing'

@@ -16,7 +16,7 @@ export interface End extends ReadingParts, ReadingOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** In a transaction of its own, so that a long comparison delays no vacuum. */
+/** In its own transaction, so that a long comparison delays no vacuum. */
 export async function askEnd(end: End, statement: Statement): Promise<readonly Row[]> {
   end.signal?.throwIfAborted()
   return (await withReading(end, end, (session) => session.run(statement))).rows

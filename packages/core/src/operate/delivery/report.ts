@@ -2,12 +2,12 @@ import type { EventKind } from '../../contract/handler-set.ts'
 import type { VerdictProblem } from '../../health/problem.ts'
 
 /**
- * What became of an event of an outbox in one consumer.
+ * The outcome of an event of an outbox in one consumer.
  *
  * - `handled`: it took effect.
  * - `inFlight`: it has not yet, and is younger than `graceMs`.
  * - `missing`: it was published, and the inbox does not have it.
- * - `waiting`: the same, but it may be at the broker, because the consumer is behind or does not receive.
+ * - `waiting`: the same, but it may be at the broker, because the consumer is behind or does not receive. Or it was just replayed.
  * - `unpublished`: it is pending, held or failed in the outbox.
  * - `unhandled`: it is pending, held or failed in the inbox.
  * - `skipped`: the consumer had no handler for it, or it was erased in the inbox.
@@ -50,7 +50,10 @@ export interface DeliveryFinding extends EventKind {
 
 /** The events of an outbox, compared with the inbox of a consumer. */
 export interface DeliveryReport {
-  /** False if an event is missing, waiting, unpublished, unhandled or out of order, if a skip seems wrong, or if nothing was proved. */
+  /**
+   * False if an event is missing, waiting, unpublished, unhandled or out of order, or if nothing was proved. Also while the inbox has a
+   * held or failed event, a doubtful skip, or a report of damage.
+   */
   readonly ok: boolean
   /** The events of `topics`. */
   readonly events: number
@@ -64,13 +67,15 @@ export interface DeliveryReport {
   readonly otherTopics: readonly string[]
   /** Topics of the options of which the outbox has no event. */
   readonly emptyTopics: readonly string[]
+  /** Topics with missing events and no handled one. The receiver may not read them. */
+  readonly silentTopics: readonly string[]
   /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted` and `purged`. The oldest first. */
   readonly findings: readonly DeliveryFinding[]
   /** For `operator.replay`: the row ids of the missing events in their order, at most the oldest 100,000. */
   readonly replayIds: readonly string[]
   /** Missing events of whose key a later event took effect already. A replay cannot restore their order. */
   readonly overtaken: number
-  /** The problems of the consumer that explain waiting or skipped events. */
+  /** The problems of the consumer that keep events from their effect. */
   readonly problems: readonly VerdictProblem[]
   /** About how many messages waited at the broker. Null if no replica knew. */
   readonly atBroker: number | null

@@ -27,7 +27,7 @@ export class DeliveryTally {
   readonly #findings: DeliveryFinding[] = []
   /** A ring: older events overwrite newer ones. */
   readonly #missing = new BigInt64Array(mostReplayed)
-  readonly #topics = new Set<string>()
+  readonly #topics = new Map<string, Set<DeliveryOutcome>>()
   #events = 0
   #from = Infinity
 
@@ -38,7 +38,7 @@ export class DeliveryTally {
   add(outcome: DeliveryOutcome, sent: SentRow): void {
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
-    this.#topics.add(sent.topic)
+    this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<DeliveryOutcome>()).add(outcome))
     if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
     this.note(outcome, sent)
   }
@@ -49,13 +49,19 @@ export class DeliveryTally {
     this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
   }
 
-  totals(): Pick<DeliveryReport, 'events' | 'counts' | 'fromMs' | 'topics' | 'findings' | 'replayIds'> {
+  totals(): Pick<
+    DeliveryReport,
+    'events' | 'counts' | 'fromMs' | 'topics' | 'silentTopics' | 'findings' | 'replayIds'
+  > {
     const { missing } = this.counts
     return {
       events: this.#events,
       counts: this.counts,
       fromMs: this.#events === 0 ? null : Math.floor(this.#from / 1000),
-      topics: [...this.#topics].sort(),
+      topics: [...this.#topics.keys()].sort(),
+      silentTopics: [...this.#topics].flatMap(([topic, seen]) =>
+        seen.has('missing') && !seen.has('handled') ? topic : [],
+      ),
       findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
       replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),

@@ -3,7 +3,7 @@ import type { EventKind } from '../../contract/handler-set.ts'
 import { numberOption, optionProblems, type OptionTable, refuseProblems } from '../../contract/option-table.ts'
 import { listener } from '../../contract/user-functions.ts'
 import { handlersOf } from '../../health/facts.ts'
-import { leavesAtBroker } from '../../health/problem.ts'
+import { leavesAtBroker, type VerdictProblem } from '../../health/problem.ts'
 import { readReceived, readSent, receivedStatement, sentRows, sentStatement } from '../../storage/operate/deliveries.ts'
 import { originsStatement, readOrigins } from '../../storage/operate/list-published.ts'
 import { clockStatement, readClock } from '../../storage/operate/reading.ts'
@@ -66,13 +66,20 @@ export async function verifyConsumer(
     { ...ends[1], ...reading, signal },
   ]
   const { serialized } = await withReading(outbox, reading, (session) => startProof(session, outbox.names))
-  const dueAt = (readClock(await askEnd(outbox, clockStatement)).getTime() - graceMs) * 1000
+  const now = readClock(await askEnd(outbox, clockStatement))
+  if (from !== undefined && from > now)
+    refuseProblems('verifyConsumer', [
+      { path: 'publishedFrom', message: `must not be in the future, but is ${from.toISOString()}` },
+    ])
   const { isInbox, verdict, relays, atBroker = null } = await overview(inbox, { ...reading, published: false })
   if (!isInbox)
     throw new OutboxError(
       'OPTIONS_INVALID',
       `The schema "${inbox.names.schema}" is not the inbox of a consumer. Give its schema, as in inbox_billing.`,
     )
+  // What was published before a report of damage gets no grace.
+  const dueAt =
+    1000 * Math.max(now.getTime() - graceMs, verdict.problems.find(({ cause }) => cause === 'damage')?.sinceMs ?? 0)
   const [handlers, progress] = [handlersOf(relays), listener('onProgress', onProgress)]
   const isRead =
     topics === undefined
@@ -92,22 +99,21 @@ export async function verifyConsumer(
     otherTopics: [...otherTopics].sort(),
     emptyTopics: topics?.filter((topic) => !totals.topics.includes(topic)) ?? [],
     overtaken,
-    problems: verdict.problems.filter(
-      (each) => leavesAtBroker(each) || (each.cause === 'skipped' && tally.counts.skipped > 0),
-    ),
+    problems: verdict.problems.filter((each) => leavesAtBroker(each) || lacksEffect(each)),
     atBroker,
   }
   // A period may have no events.
   return { ok: !hasFault(report) && (from !== undefined || hasProof(report)), ...report }
 }
 
+/** These count also when the outbox has purged their events. */
+const lacksEffect = ({ cause }: VerdictProblem): boolean => ['damage', 'held', 'failed', 'skipped'].includes(cause)
+
 function hasFault({
   counts: { missing, waiting, unpublished, unhandled, outOfOrder },
   problems,
 }: Omit<DeliveryReport, 'ok'>): boolean {
-  return (
-    missing + waiting + unpublished + unhandled + outOfOrder > 0 || problems.some(({ cause }) => cause === 'skipped')
-  )
+  return missing + waiting + unpublished + unhandled + outOfOrder > 0 || problems.some(lacksEffect)
 }
 
 function hasProof({ events, counts: { purged, unwanted }, emptyTopics }: Omit<DeliveryReport, 'ok'>): boolean {

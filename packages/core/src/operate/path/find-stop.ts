@@ -1,3 +1,4 @@
+import { compareIds } from '../../contract/lane.ts'
 import type { Vocabulary } from '../../contract/vocabulary.ts'
 import { span } from '../../contract/wording.ts'
 import { leavesAtBroker } from '../../health/problem.ts'
@@ -9,8 +10,8 @@ import type { PathEvent } from './line-up.ts'
 /** An event that has not passed a place, and why. */
 export interface PathStop {
   readonly eventId: string
-  /** `not-received`: the outbox has published it, and this inbox has no row of it. */
-  readonly state: WhyState | 'not-received'
+  /** `not-received`: the outbox has published it, and this inbox has no row of it. `out-of-order`: it was handled late. */
+  readonly state: WhyState | 'not-received' | 'out-of-order'
   readonly sentence: string
   readonly action: string
 }
@@ -83,4 +84,35 @@ export function notReceived(
     sentence: `${fact} It waits at the broker, or the broker has lost it.${atBroker === null ? '' : ` Messages there at the last count: ${atBroker}.`}${damage === null ? '' : ` The receiver has reported damage: ${damage}`}`,
     action: `${atBroker === null ? 'Check how far the consumer is behind at the broker' : 'Ask again in a moment'}.${sentAtMs === null || event.isErased ? '' : ` If the event was lost, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
   }
+}
+
+/** The first event that an inbox handled after a later one of its key. A delayed event has no place in that order. Pure. */
+export function outOfOrder(events: readonly PathEvent[], place: number): PathStop | undefined {
+  const handled = events.flatMap(({ rows: { 0: sent, [place]: row } }) =>
+    typeof sent === 'object' &&
+    typeof row === 'object' &&
+    sent.ordering !== 'none' &&
+    (sent.requeues > 0 || sent.readyAtMs <= sent.createdAtMs)
+      ? { sent, row, sentMs: sent.publishedAtMs ?? Infinity, handledMs: row.publishedAtMs ?? Infinity }
+      : [],
+  )
+  for (const [index, { sent, row, sentMs, handledMs }] of handled.entries()) {
+    const isRequeued = sent.requeues + row.requeues > 0
+    const early = handled
+      .slice(index + 1)
+      .find(
+        (later) =>
+          later.sent.topic === sent.topic &&
+          (isRequeued || sentMs <= later.sentMs) &&
+          (row.requeues + later.row.requeues > 0 ? later.handledMs < handledMs : compareIds(later.row.id, row.id) < 0),
+      )
+    if (early !== undefined)
+      return {
+        eventId: sent.eventId,
+        state: 'out-of-order',
+        sentence: `It was handled after the later event ${early.sent.eventId} of its key. ${isRequeued ? 'An operator had requeued or replayed it' : 'That is right only if their transactions overlapped'}.`,
+        action: 'Check the result for this key in the tables of the consumer.',
+      }
+  }
+  return undefined
 }

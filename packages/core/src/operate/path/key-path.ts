@@ -12,7 +12,7 @@ import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import { scan, type ScanOptions, scanRules } from '../scan.ts'
 import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
-import { firstStopped, hasNotArrived, notReceived, type PathStop } from './find-stop.ts'
+import { firstStopped, hasNotArrived, notReceived, outOfOrder, type PathStop } from './find-stop.ts'
 import { lineUp, type PathEvent } from './line-up.ts'
 
 export interface KeyPathOptions extends ReadingOptions, Pick<ScanOptions, 'onProgress'> {
@@ -118,7 +118,7 @@ async function stopAt(
   const inbox = events.some((event) => hasNotArrived(event, place)) ? await overview(parts, reading) : undefined
   const event = firstStopped(events, place, inbox?.counts.topics.map(({ topic }) => topic) ?? [])
   const eventId = event?.eventId ?? discards?.eventId ?? undefined
-  if (eventId === undefined) return undefined
+  if (eventId === undefined) return place === 0 ? undefined : outOfOrder(events, place)
   const row = event?.rows[place]
   const { state, sentence, action } = await why(parts, typeof row === 'object' ? { id: row.id } : { eventId }, reading)
   // A discarded event has no row either.
