@@ -45,7 +45,7 @@ export const verify: Benchmark = {
       tables: [
         {
           title:
-            'Whole processes. Each key has two events, and event ids are random. Of 10,000 events one is lost and one is out of order',
+            'Whole processes, with both ends on one server. Each key has two events, and event ids are random. Of 10,000 events one is lost and one is out of order',
           head: ['events at each end', 'verify, s', 'µs per event', 'peak memory, MB', 'why of the oldest key, s'],
           rows: runs.map(({ rows, seconds, micros, megabytes, search }) =>
             [rows, seconds, micros, megabytes, search].map(rounded),

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import type { DeliveryReport } from '@inorder/core/watch'
+import { fromPg } from '@inorder/core'
+import { type DeliveryReport, verifyConsumer } from '@inorder/core/watch'
 import { freePort } from '@inorder/harness'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   type ConsumerFixture,
   consumerFixture,
@@ -351,6 +352,20 @@ describe('verify with a consumer', () => {
     const ids = Array.from({ length: 4500 }, (_, index) => `${9007199254740994n + BigInt(index)}\n`)
     await shop.cli('migrate', 'up', '--schema', 'inbox_mail', '--yes')
     expect((await verify('--missing-ids', '--consumer', 'mail')).stdout).toBe(ids.join(''))
+  })
+
+  it('opens one connection to each database, however many pages it reads', async () => {
+    const { shop, billing, replica } = await bothEnds()
+    await shop.insert(2500, published)
+    await replica.stop()
+    const [outbox, inbox] = [fromPg(shop.pool), fromPg(billing.pool)]
+    const connects = [vi.spyOn(outbox, 'connect'), vi.spyOn(inbox, 'connect')]
+    const { events } = await verifyConsumer(
+      { client: outbox },
+      { client: inbox, schema: replica.schema },
+      { topics: ['orders'] },
+    )
+    expect([events, ...connects.map(({ mock }) => mock.calls.length)]).toEqual([2500, 1, 1])
   })
 
   it('answers for the others if a consumer is down or mistyped, with the documented grants', async () => {

@@ -165,7 +165,7 @@ export async function verifyConsumer(
 ): Promise<DeliveryReport> {
   checkOptions('verifyConsumer', outbox, watchedTable)
   checkOptions('verifyConsumer', inbox, { ...watchedTable, schema: required(schemaOption()) })
-  return compareEnds([partsOf(outbox), partsOf(inbox)], options)
+  return compareEnds(partsOf(outbox), partsOf(inbox), options)
 }
 
 /** Counts the published events of a period, for charts. Its cost is bounded. @throws OutboxError as `readBacklog`. */

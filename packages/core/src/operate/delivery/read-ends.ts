@@ -1,5 +1,7 @@
+import { answerMs } from '../../connection/connection.ts'
 import { type EventKind, handlerNames, type HandlerSet } from '../../contract/handler-set.ts'
-import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Row, SqlConnection, SqlConnector, Statement } from '../../contract/sql-client.ts'
+import { noop, within } from '../../contract/waits.ts'
 import {
   highestIdStatement,
   type Purge,
@@ -14,6 +16,25 @@ import type { ReadingParts } from '../session.ts'
 /** An outbox or an inbox, with the limits of its reads. */
 export interface End extends ReadingParts, ReadingOptions {
   readonly signal?: AbortSignal | undefined
+}
+
+/** Runs `work` with a client that opens one connection for all its reads. They must run one after the other. */
+export async function onOneConnection<T>(client: SqlConnector, work: (kept: SqlConnector) => Promise<T>): Promise<T> {
+  let opening: Promise<SqlConnection> | undefined
+  try {
+    return await work({
+      async connect() {
+        const connection = await (opening ??= client.connect())
+        return {
+          ended: connection.ended,
+          run: (statement) => connection.run(statement),
+          close: () => Promise.resolve(),
+        }
+      },
+    })
+  } finally {
+    await within(opening?.then((connection) => connection.close()).catch(noop), answerMs)
+  }
 }
 
 /** In its own transaction, so that a long comparison delays no vacuum. */

@@ -14,7 +14,7 @@ import type { ReadingParts } from '../session.ts'
 import { startProof, verifyTable } from '../verify.ts'
 import { type Delivery, disorderOf, KeyOrder, OrderSieve } from './key-order.ts'
 import { outcomeOf, type OutcomeRules } from './outcome.ts'
-import { askEnd, type End, readInterest, readPurges, walk } from './read-ends.ts'
+import { askEnd, type End, onOneConnection, readInterest, readPurges, walk } from './read-ends.ts'
 import type { DeliveryReport } from './report.ts'
 import { DeliveryTally } from './tally.ts'
 
@@ -54,12 +54,30 @@ interface Comparison extends Omit<OutcomeRules, 'purges'> {
   readonly otherTopics: Set<string>
 }
 
-/** Looks every event of an outbox up in an inbox. Then it reads those keys again whose order is in doubt. */
 export async function verifyConsumer(
-  ends: readonly [outbox: ReadingParts, inbox: ReadingParts],
+  outbox: ReadingParts,
+  inbox: ReadingParts,
   options: VerifyConsumerOptions,
 ): Promise<DeliveryReport> {
   refuseProblems('verifyConsumer', optionProblems(options, table))
+  return onOneConnection(outbox.client, (ofOutbox) =>
+    onOneConnection(inbox.client === outbox.client ? ofOutbox : inbox.client, (ofInbox) =>
+      compareEnds(
+        [
+          { ...outbox, client: ofOutbox },
+          { ...inbox, client: ofInbox },
+        ],
+        options,
+      ),
+    ),
+  )
+}
+
+/** Looks every event of an outbox up in an inbox. Then it reads those keys again whose order is in doubt. */
+async function compareEnds(
+  ends: readonly [outbox: ReadingParts, inbox: ReadingParts],
+  options: VerifyConsumerOptions,
+): Promise<DeliveryReport> {
   const { topics, publishedFrom: from, graceMs = 60_000, maxProblems = 100, onProgress, signal, ...reading } = options
   const [outbox, inbox] = [
     { ...ends[0], ...reading, signal },

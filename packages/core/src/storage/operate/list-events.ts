@@ -59,7 +59,8 @@ const idsOfARange = 50_000
 /**
  * Reads the matching events of one range of ids, the newest first. The range begins at a row, so gaps in the ids cost nothing.
  *
- * Parameters as for a page. Index: primary key, backwards, at most 50,000 entries. Locks: none.
+ * Parameters as for a page. Index: primary key, at most 50,000 entries. It reads them forwards, because a disk reads ahead only in
+ * that direction. Locks: none.
  *
  * The last row of the answer has null, the id before which the scan continues or null at the end, the highest id of the range, and
  * the lowest of the table.
@@ -72,10 +73,10 @@ export function scanEventsStatement(
   const text = `with bounds as materialized (
   select top, top - ${String(idsOfARange - 1)} bottom, (select min(id) from ${events}) oldest
   from (select max(id) top from ${events} where id < coalesce(${before}::bigint, 9223372036854775807)) newest),
+matches as materialized (
+  select e.id from ${events} e where e.id between (select bottom from bounds) and (select top from bounds) and ${filterSql(names)}),
 listed_events as materialized (
-  select e.id, ${eventFactsSql}::text facts from ${events} e
-  where e.id between (select bottom from bounds) and (select top from bounds) and ${filterSql(names)}
-  order by e.id desc limit ${limit}::int)
+  select e.id, ${eventFactsSql}::text facts from ${events} e where e.id = any(array(select id from matches order by id desc limit ${limit}::int)))
 (select facts, null, null::text, null::text from listed_events order by id desc)
 union all
 select null, case when next > oldest then next::text end, top::text, oldest::text from bounds,
