@@ -35,8 +35,15 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
 }
 
 async function run(context: Context, _: readonly string[], own: object): Promise<number> {
-  const { consumer = [], ...served } = own as ServedDashboard & { readonly consumer?: readonly string[] }
-  const many = consumer.length > 0 ? undefined : await schemasOf(context, served.schemas)
+  const {
+    port,
+    host,
+    readOnly,
+    schemas: flag,
+    consumer = [],
+  } = own as ServedDashboard & { readonly consumer?: readonly string[] }
+  const served = { port, host, readOnly }
+  const many = consumer.length > 0 ? undefined : await schemasOf(context, flag)
   const named = many === undefined ? await namedConsumers(context, consumer) : []
   if (named.length > 0)
     return withInboxes(context, named, (inboxes) =>

@@ -16,7 +16,7 @@ export interface VerifyFlags {
   readonly missingIds?: boolean
 }
 
-/** One consumer after the other. One that cannot be read leaves the answers of the others. */
+/** One consumer at a time. One that cannot be read leaves the answers of the others. */
 export async function verifyConsumers(
   context: Context,
   consumers: readonly NamedConsumer[],

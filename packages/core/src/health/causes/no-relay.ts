@@ -1,5 +1,5 @@
 import type { Vocabulary } from '../../contract/vocabulary.ts'
-import { named, span } from '../../contract/wording.ts'
+import { named, plural, span } from '../../contract/wording.ts'
 import type { CountedRow } from '../../storage/operate/count-events.ts'
 import type { EventFacts, LineFacts } from '../../storage/operate/event-facts.ts'
 import { isServed, longestDue, rowsIn, sightedRows, total, type VerdictFacts } from '../facts.ts'
@@ -58,7 +58,7 @@ function noneAlive({ counted, lastLeaseMs, terms }: VerdictFacts): DoctorEntry {
   const waiting = total(rowsIn(counted, 'ready'))
   return {
     severity: waiting > 0 || terms.isInbox ? 'error' : 'warning',
-    ...(waiting === 0 && { what: `No ${terms.relay} is alive.` }),
+    what: `No ${terms.relay} is alive${waiting > 0 ? `, and ${plural(waiting, 'event is', 'events are')} waiting to be ${terms.published}` : ''}.`,
     advice: terms.startRelayCommand,
     evidence: {
       waiting,

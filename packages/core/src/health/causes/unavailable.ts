@@ -6,7 +6,7 @@ import type { EventFacts, LineFacts } from '../../storage/operate/event-facts.ts
 import type { RelayFacts } from '../../storage/operate/list-relays.ts'
 import { groupsOf, handlersOf, isServed, longestDue, rowsIn, type VerdictFacts } from '../facts.ts'
 import { time } from '../phrases.ts'
-import { type Evidence, type Judged, severityOf } from '../problem.ts'
+import { type DoctorEntry, type Judged, severityOf } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
 /** A broker, a destination or a handler that relays cannot reach. */
@@ -17,11 +17,10 @@ export function unavailable(facts: VerdictFacts): Judged[] {
 
 const kind = { cause: 'unavailable', check: 'relay-publishers' } as const
 
-interface Outage {
+interface Outage extends DoctorEntry {
   readonly destination: string
   readonly sinceMs: number | null
   readonly cause: string
-  readonly evidence: Evidence
   /** Those whose ready events wait for it, and for nothing else. */
   readonly topics: readonly string[] | undefined
 }
@@ -33,6 +32,7 @@ function outagesOf({ relay, state }: RelayFacts, nowMs: number): Outage[] {
     destination,
     sinceMs: atMs - forMs,
     cause,
+    what: `${destination === '*' ? 'The broker' : destination} has been unavailable to ${relay} for ${Math.round(forMs / 1000)} s: ${cause}`,
     evidence: { relay, destination, forMs, cause },
     topics: sharesTopics === true ? [] : topics,
   }))

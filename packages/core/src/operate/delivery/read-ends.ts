@@ -18,7 +18,7 @@ export interface End extends ReadingParts, ReadingOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** Runs `work` with a client that opens one connection for all its reads. They must run one after the other. */
+/** Runs `work` with a client that opens one connection for all its reads. They must run one at a time. */
 export async function onOneConnection<T>(client: SqlConnector, work: (kept: SqlConnector) => Promise<T>): Promise<T> {
   let opening: Promise<SqlConnection> | undefined
   try {
