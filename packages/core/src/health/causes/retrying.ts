@@ -1,6 +1,6 @@
 import type { UncountedTries } from '../../contract/relay-state.ts'
 import { capital, type Vocabulary } from '../../contract/vocabulary.ts'
-import { amount } from '../../contract/wording.ts'
+import { amount, plural } from '../../contract/wording.ts'
 import type { EventFacts, FailureFacts, LineFacts, OwnerFacts } from '../../storage/operate/event-facts.ts'
 import { rowsIn, total, type VerdictFacts } from '../facts.ts'
 import { eventName, inSpan, lastError, times } from '../phrases.ts'
@@ -51,6 +51,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
 
 function uncountedEntry(all: readonly UncountedTries[]): DoctorEntry[] {
   return all.slice(0, 1).map(({ id, topic, tries, forMs, cause }) => ({
+    what: `${plural(all.length, 'event blocks its key and is', 'events block their keys and are')} retried without counting attempts. #${id} of ${topic} was tried ${times(tries)} in ${Math.round(forMs / 1000)} s: ${cause}`,
     evidence: { events: all.length, first: id, topic, tries, forMs, cause },
     commands: [`inorder why ${id}`],
   }))
