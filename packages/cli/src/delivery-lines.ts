@@ -91,7 +91,8 @@ function replayLines(
   const flags = schema === 'outbox' ? [] : ['--schema', schema]
   const which = replayIds.length < missing ? `the oldest ${replayIds.length}` : 'exactly these'
   // Row ids would name other events in another database.
-  const where = options.url === undefined ? '' : ', and give replay the same --url'
+  const given = (['url', 'dotenv'] as const).filter((flag) => options[flag] !== undefined)
+  const where = given.length === 0 ? '' : `, and give replay the same --${given.join(' and --')}`
   return [
     `${missing} missing: published, but not in the inbox.${atBroker === 0 ? '' : ' A replay does no harm to those that may still wait at the broker.'}`,
     ...(replayIds.length > mostIds

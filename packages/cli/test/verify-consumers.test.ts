@@ -354,6 +354,14 @@ describe('verify with a consumer', () => {
     expect((await verify('--missing-ids', '--consumer', 'mail')).stdout).toBe(ids.join(''))
   })
 
+  it('prints the oldest 100,000 ids of a larger loss, and says so', async () => {
+    const { shop, verify } = await bothEnds()
+    await shop.insert(100_005, published)
+    const { stdout, stderr } = await verify('--missing-ids')
+    expect(stdout).toBe(Array.from({ length: 100_000 }, (_, index) => `${index + 1}\n`).join(''))
+    expect(stderr).toContain('billing lacks 100005 events')
+  })
+
   it('opens one connection to each database, however many pages it reads', async () => {
     const { shop, billing, replica } = await bothEnds()
     await shop.insert(2500, published)

@@ -33,9 +33,9 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   const locate = createLocator(settings)
   // A cluster refuses a command with streams of several slots.
   let together = settings.where.cluster === undefined ? streamsOfConnection : 1
-  /** Each group that a check has found or created, with its stream. */
   /** By stream without an entry: ends the notice about it. */
   const firstEntries = new Map<string, AbortController>()
+  /** Each group that a check has found or created, with its stream. */
   const known = new Set<string>()
 
   async function withLink(place: Place, signal: AbortSignal, use: (link: Link) => Promise<void>): Promise<void> {

@@ -64,6 +64,10 @@ async function verifyOne(
     output.object({ consumer, ...report })
     if (missing !== undefined) for (const id of report.replayIds) missing.add(BigInt(id))
     else if (!output.json) showDeliveries(context, consumer, report)
+    if (missing !== undefined && report.replayIds.length < report.counts.missing)
+      output.note(
+        `${consumer} lacks ${report.counts.missing} events, and these ids are only the oldest. Verify again after the replay.`,
+      )
     return report.ok ? exitCodes.fine : exitCodes.finding
   } catch (error) {
     if (io.signal.aborted) {

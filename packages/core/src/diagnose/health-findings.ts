@@ -1,15 +1,18 @@
 import type { Vocabulary } from '../contract/vocabulary.ts'
 import type { VerdictFacts } from '../health/facts.ts'
 import { judge } from '../health/judge.ts'
-import type { HealthCheck } from '../health/problem.ts'
+import type { HealthCheck, VerdictCause } from '../health/problem.ts'
 import type { RelayFacts } from '../storage/operate/list-relays.ts'
 import { advice, command, type Found } from './finding.ts'
 
-/** The problems that `status` also reports, as the findings of one check. In their released order, retries come last. */
+/** Scripts may rely on the released order of the findings. */
+const last: readonly VerdictCause[] = ['retrying', 'damage']
+
+/** The problems that `status` also reports, as the findings of one check. */
 export function healthFindings(check: HealthCheck, facts: VerdictFacts): Found[] {
   return judge(facts)
     .filter((problem) => problem.check === check)
-    .toSorted((a, b) => Number(a.cause === 'retrying') - Number(b.cause === 'retrying'))
+    .toSorted((a, b) => Number(last.includes(a.cause)) - Number(last.includes(b.cause)))
     .flatMap(({ sentence, error, action, event = null, entries = [{ evidence: { first: event } }] }) =>
       entries.map(({ severity = 'warning', what, evidence, commands, advice: text = action }) => {
         // Each relay has its own error.
