@@ -312,12 +312,14 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         expect(plain(section)).toMatch(quoted)
         expect(section).not.toContain('the insert failed')
 
-        const checks = objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
-          severity !== 'ok' && /^(relays|relay-publishers|topics|failed-events|stopped-lanes)$/.test(String(id))
-            ? id
-            : [],
-        )
-        expect([...new Set(checks)]).toEqual(doctor)
+        const checks = async (): Promise<unknown[]> =>
+          objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
+            severity !== 'ok' && /^(relays|relay-publishers|topics|failed-events|stopped-lanes)$/.test(String(id))
+              ? id
+              : [],
+          )
+        // Until its second heartbeat, the doctor also says that a new relay is connecting.
+        await expect.poll(async () => [...new Set(await checks())]).toEqual(doctor)
 
         const probed = await cli('health')
         expect(probed.code).toBe(health)
