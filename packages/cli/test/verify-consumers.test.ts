@@ -2,63 +2,11 @@ import { randomUUID } from 'node:crypto'
 import { fromPg } from '@inorder/core'
 import { type DeliveryReport, verifyConsumer } from '@inorder/core/watch'
 import { freePort } from '@inorder/harness'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import {
-  type ConsumerFixture,
-  consumerFixture,
-  effect,
-  labelOf,
-  message,
-  type Replica,
-} from '../../core/test/support/consumer-fixture.ts'
-import { type DatabaseFixture, databaseFixture, failed } from './database.ts'
-import { type Ended, objects } from './terminal.ts'
-
-interface Ends {
-  readonly shop: DatabaseFixture
-  readonly billing: ConsumerFixture
-  readonly replica: Replica
-  /** Publishes events, each in its own transaction. Labels are as in `a1 a2 b1`. */
-  readonly send: (labels: string, columns?: Record<string, string>) => Promise<void>
-  /** Delivers them in this order. */
-  readonly deliver: (labels: string) => Promise<void>
-  readonly verify: (...flags: string[]) => Promise<Ended>
-}
-
-const published = { status: `'published'`, published_at: 'clock_timestamp()', type: `'placed'` }
-
-async function bothEnds(): Promise<Ends> {
-  const [shop, billing] = [await databaseFixture(), await consumerFixture()]
-  onTestFinished(() => shop.pool.end())
-  onTestFinished(() => billing[Symbol.asyncDispose]())
-  const replica = await billing.started({
-    maxAttempts: 1,
-    handlers: {
-      placed: (event, context) =>
-        labelOf(event) === 'p1' ? Promise.reject(new Error('no customer')) : effect(event, context),
-    },
-  })
-  return {
-    shop,
-    billing,
-    replica,
-    async send(labels, columns) {
-      for (const label of labels.split(' '))
-        await shop.insert(1, { ...published, key: `'${label.charAt(0)}'`, payload: `'${label}'`, ...columns })
-    },
-    async deliver(labels) {
-      for (const label of labels.split(' ')) {
-        const { rows } = await shop.pool.query<object>(
-          'select event_id "eventId", topic, key, type, created_at "createdAt" from outbox.events where payload = $1',
-          [label],
-        )
-        await replica.store([message(label, rows[0])])
-      }
-      await replica.drain()
-    },
-    verify: (...flags) => shop.cli('verify', '--consumer', `billing=${billing.url}`, '--grace', '0', ...flags),
-  }
-}
+import { describe, expect, it, vi } from 'vitest'
+import { effect, message } from '../../core/test/support/consumer-fixture.ts'
+import { bothEnds, type Ends, published } from './both-ends.ts'
+import { failed } from './database.ts'
+import { objects } from './terminal.ts'
 
 interface Case {
   readonly send?: string
@@ -182,6 +130,26 @@ const cases: Readonly<Record<string, Case>> = {
     first: inOutbox('requeues = 1 where id = 1'),
     code: 0,
     counts: { handled: 2, requeued: 1 },
+  },
+  'swapped events are replayed afterwards': {
+    ...swapped,
+    last: inOutbox('requeues = 1, ready_at = now(), published_at = now(), xid = pg_current_xact_id()'),
+    code: 1,
+    counts: { handled: 2, outOfOrder: 1 },
+  },
+  'the handler of a lost event is mistyped': {
+    ...oneLost,
+    first: inOutbox(`type = 'order.paid' where id = 2`),
+    last: ({ billing }) => billing.started({ handlers: { 'order.piad': effect } }),
+    code: 1,
+    counts: { handled: 1, missing: 1 },
+  },
+  'the handler of a lost event was rolled back': {
+    ...oneLost,
+    last: ({ billing, replica }) => replica.stop().then(() => billing.started({ handlers: { paid: effect } })),
+    flags: ['--topic', 'orders'],
+    code: 1,
+    counts: { handled: 1, missing: 1 },
   },
   'a delayed event comes late': {
     ...swapped,

@@ -28,3 +28,14 @@ export function handlerNames({ named }: HandlerSet): string[] {
 export function kindText({ type, topic }: EventKind): string {
   return type === null ? `topic ${topic}` : `type ${type}`
 }
+
+/** They differ in case, in punctuation, and in one letter or a swap of two. Another digit is another version. */
+export function isTypoOf(...names: [string, string]): boolean {
+  const [one = '', other = ''] = names.map((name) => name.toLowerCase().replace(/[\s_.:/-]/g, ''))
+  if (one === other) return true
+  if (one.length < 5 || one.replace(/\D/g, '') !== other.replace(/\D/g, '')) return false
+  let at = 0
+  while (one[at] === other[at]) at += 1
+  const [a, b] = [one.slice(at), other.slice(at)]
+  return [a.slice(1), b.charAt(0) + a, b.charAt(0) + a.slice(1), a.charAt(1) + a.charAt(0) + a.slice(2)].includes(b)
+}

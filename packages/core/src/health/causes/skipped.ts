@@ -1,4 +1,4 @@
-import { canHandle, handlerIn, handlerNames, kindText } from '../../contract/handler-set.ts'
+import { canHandle, handlerIn, handlerNames, isTypoOf, kindText } from '../../contract/handler-set.ts'
 import { capital, type Vocabulary } from '../../contract/vocabulary.ts'
 import { amount, named } from '../../contract/wording.ts'
 import type { EventFacts } from '../../storage/operate/event-facts.ts'
@@ -86,17 +86,6 @@ function nearMisses(
     .flatMap((kind) =>
       names.flatMap((handler) => (isTypoOf(handler, kind.type ?? kind.topic) ? { kind, handler } : [])),
     )
-}
-
-/** They differ in case, in punctuation, and in one letter or a swap of two. Another digit is another version. */
-function isTypoOf(...names: [string, string]): boolean {
-  const [one = '', other = ''] = names.map((name) => name.toLowerCase().replace(/[\s_.:/-]/g, ''))
-  if (one === other) return true
-  if (one.length < 5 || one.replace(/\D/g, '') !== other.replace(/\D/g, '')) return false
-  let at = 0
-  while (one[at] === other[at]) at += 1
-  const [a, b] = [one.slice(at), other.slice(at)]
-  return [a.slice(1), b.charAt(0) + a, b.charAt(0) + a.slice(1), a.charAt(1) + a.charAt(0) + a.slice(2)].includes(b)
 }
 
 export function whySkipped(event: EventFacts, terms: Vocabulary): WhyAnswer {

@@ -90,7 +90,10 @@ export function disorderOf(
   early: Delivery,
   byCommits: ReturnType<typeof verdictOf>,
 ): DeliveryDisorder | undefined {
-  if ([late.sent, late.received, early.sent].some(({ isRequeued }) => isRequeued)) return 'requeued'
+  const replayed = [late, early].filter(({ sent }) => sent.isRequeued)
+  if (late.received.isRequeued || replayed.some(({ sent, received }) => sent.readyAt <= received.at)) return 'requeued'
+  // A replay after the effect explains nothing. It has overwritten the commit and the time, so only the ids are left.
+  if (replayed.length > 0) return 'outOfOrder'
   if (byCommits !== 'undecided') return byCommits === 'out of order' ? 'outOfOrder' : undefined
   if (late.sent.version === early.sent.version || !late.sent.isPublished || !early.sent.isPublished) return 'undecided'
   return late.sent.at < early.sent.at ? 'outOfOrder' : undefined

@@ -1,4 +1,4 @@
-import { canHandle, type HandlerSet } from '../../contract/handler-set.ts'
+import type { EventKind } from '../../contract/handler-set.ts'
 import type { Purge, SentRow } from '../../storage/operate/deliveries.ts'
 import type { Delivery } from './key-order.ts'
 import type { DeliveryOutcome } from './report.ts'
@@ -7,8 +7,7 @@ export interface OutcomeRules {
   /** Later events are in flight. Microseconds since 1970, by the clock of the outbox. */
   readonly dueAt: number
   readonly purges: readonly Purge[]
-  /** Of the live replicas. */
-  readonly handlers: readonly HandlerSet[]
+  readonly isWanted: (kind: EventKind) => boolean
 }
 
 /** Covers the difference between two clocks, and a relay that crashed before it recorded a publish. In microseconds. */
@@ -17,13 +16,13 @@ const purgeMargin = 3600e6
 /** The outcome of an event. A missing one may also be waiting, which its own rows do not show. Pure. */
 export function outcomeOf(
   { sent, received: { state } }: Delivery,
-  { dueAt, purges, handlers }: OutcomeRules,
+  { dueAt, purges, isWanted }: OutcomeRules,
 ): DeliveryOutcome {
   if (state === 'published') return 'handled'
   if (state === 'skipped' || state === 'discarded') return state
   if (state === 'held' || state === 'failed') return 'unhandled'
   if (state !== 'absent') return sent.at > dueAt ? 'inFlight' : 'unhandled'
-  if (handlers.length > 0 && !handlers.some((set) => canHandle(set, sent))) return 'unwanted'
+  if (!isWanted(sent)) return 'unwanted'
   // An operator waits for it, and it may be lost for the same reason again.
   if (sent.at > dueAt) return sent.isRequeued ? 'waiting' : 'inFlight'
   if (!sent.isPublished) return 'unpublished'

@@ -1,5 +1,5 @@
 import { answerMs } from '../../connection/connection.ts'
-import { type EventKind, handlerNames, type HandlerSet } from '../../contract/handler-set.ts'
+import { canHandle, type EventKind, handlerNames, type HandlerSet, isTypoOf } from '../../contract/handler-set.ts'
 import type { Row, SqlConnection, SqlConnector, Statement } from '../../contract/sql-client.ts'
 import { noop, within } from '../../contract/waits.ts'
 import {
@@ -62,24 +62,37 @@ export async function readPurges(inbox: End): Promise<Purge[]> {
   return readFacts<Purge>(await askEnd(inbox, purgesStatement(inbox.names)))
 }
 
-/**
- * Finds out which events a consumer reads: those of the topics that it has received. If all events of a topic were lost, only its
- * handlers show that it wants them.
- */
+export interface Interest {
+  /** The consumer has received its topic. If all events of a topic were lost, only its handlers show that it reads them. */
+  readonly isRead: (kind: EventKind) => boolean
+  /** It has a handler, had one before a rollback, or seems to have a mistyped one. Also true while no replica runs. */
+  readonly isWanted: (kind: EventKind) => boolean
+}
+
+/** `handlers` are those of the live replicas. */
 export async function readInterest(
   inbox: End,
   handlers: readonly HandlerSet[],
   onProgress: (share: number) => void,
-): Promise<(kind: EventKind) => boolean> {
-  const topics = new Set<unknown>((await readPurges(inbox)).map(({ topic }) => topic))
+): Promise<Interest> {
+  const topics = new Set((await readPurges(inbox)).map(({ topic }) => topic))
   const unused = new Set(handlers.flatMap(handlerNames))
+  const hadHandler = new Set<string>()
+  const nameOf = ({ type, topic }: EventKind): string => type ?? topic
+  const hasHandler = (kind: EventKind): boolean => handlers.length === 0 || handlers.some((set) => canHandle(set, kind))
   await walk(inbox, async (top, share) => {
     onProgress(share)
-    for (const [topic, type] of await askEnd(inbox, receivedKindsStatement(inbox.names, top, [...unused]))) {
-      topics.add(topic)
-      unused.delete(type as string)
+    for (const [topic, type, wasHandled] of await askEnd(inbox, receivedKindsStatement(inbox.names, top))) {
+      const kind = { topic, type } as EventKind
+      topics.add(kind.topic)
+      unused.delete(nameOf(kind))
+      if (wasHandled === 't' && !hasHandler(kind)) hadHandler.add(nameOf(kind))
     }
     return undefined
   })
-  return ({ topic, type }) => topics.has(topic) || unused.has(topic) || (type !== null && unused.has(type))
+  return {
+    isRead: (kind) => topics.has(kind.topic) || unused.has(kind.topic) || unused.has(nameOf(kind)),
+    isWanted: (kind) =>
+      hasHandler(kind) || hadHandler.has(nameOf(kind)) || [...unused].some((name) => isTypoOf(name, nameOf(kind))),
+  }
 }

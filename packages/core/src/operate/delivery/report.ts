@@ -13,7 +13,7 @@ import type { VerdictProblem } from '../../health/problem.ts'
  * - `skipped`: the consumer had no handler for it, or it was erased in the inbox.
  * - `discarded`: an operator deleted it from the inbox.
  * - `erased`: it is missing, and the outbox no longer has its content.
- * - `unwanted`: the inbox does not have it, and no live replica has a handler for it.
+ * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none, and seems to have no mistyped one.
  * - `purged`: the inbox has purged events of its age, so it cannot be checked.
  */
 export type DeliveryOutcome =
@@ -33,7 +33,7 @@ export type DeliveryOutcome =
  * Why a handled event took effect after a later event of its key.
  *
  * - `outOfOrder`: it should have come first.
- * - `requeued`: an operator requeued or replayed one of the two.
+ * - `requeued`: an operator requeued or replayed one of the two before its effect.
  * - `undecided`: their transactions may have overlapped, and then any order is right.
  */
 export type DeliveryDisorder = 'outOfOrder' | 'requeued' | 'undecided'

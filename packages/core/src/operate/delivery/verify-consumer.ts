@@ -98,13 +98,11 @@ async function compareEnds(
   // What was published before a report of damage gets no grace.
   const dueAt =
     1000 * Math.max(now.getTime() - graceMs, verdict.problems.find(({ cause }) => cause === 'damage')?.sinceMs ?? 0)
-  const [handlers, progress] = [handlersOf(relays), listener('onProgress', onProgress)]
-  const isRead =
-    topics === undefined
-      ? await readInterest(inbox, handlers, (share) => progress({ phase: 'topics', share }))
-      : ({ topic }: EventKind) => topics.includes(topic)
+  const progress = listener('onProgress', onProgress)
+  const interest = await readInterest(inbox, handlersOf(relays), (share) => progress({ phase: 'topics', share }))
+  const isRead = (kind: EventKind): boolean => topics?.includes(kind.topic) ?? interest.isRead(kind)
   const [tally, otherTopics] = [new DeliveryTally(maxProblems), new Set<string>()]
-  const comparison = { outbox, inbox, from, serialized, dueAt, handlers, isRead, progress, tally, otherTopics }
+  const comparison = { outbox, inbox, from, serialized, dueAt, ...interest, isRead, progress, tally, otherTopics }
 
   const isStopped = verdict.problems.some(leavesAtBroker)
   const sieve = await findOutcomes(comparison, isStopped ? Infinity : handledPerWaiting * (atBroker ?? 0))
@@ -140,7 +138,7 @@ function hasProof({ events, counts: { purged, unwanted }, emptyTopics }: Omit<De
 
 /** Gives each page of events to `take`, with what the inbox knows of them. */
 async function compare(
-  { outbox, inbox, from, dueAt, handlers, isRead, progress, otherTopics }: Comparison,
+  { outbox, inbox, from, dueAt, isWanted, isRead, progress, otherTopics }: Comparison,
   marks: readonly number[] | undefined,
   take: (page: readonly Delivery[], rules: OutcomeRules) => Promise<void> | void,
 ): Promise<void> {
@@ -153,7 +151,7 @@ async function compare(
     const page = wanted.map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
     // Afterwards, because the inbox may be purging right now.
     const purges = page.some(({ received }) => received.state === 'absent') ? await readPurges(inbox) : []
-    await take(page, { dueAt, handlers, purges })
+    await take(page, { dueAt, isWanted, purges })
     return all[sentRows - 1]?.id
   })
 }

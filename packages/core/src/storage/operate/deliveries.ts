@@ -34,6 +34,8 @@ export interface SentRow extends EventKind {
   readonly isErased: boolean
   readonly isRequeued: boolean
   readonly createdAt: number
+  /** For a requeued event, the time of its last requeue or replay. */
+  readonly readyAt: number
   /** When it was published, or else when it became ready. */
   readonly at: number
   /** The transaction that wrote the row last. Among its rows, the times have no order. */
@@ -59,7 +61,7 @@ export function sentStatement(names: Names, top: string, { from, marks }: SentFi
   return {
     text: `select e.id, e.event_id, e.topic, e.key, e.type,
   case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${hash} & ${2 ** 52 - 1} end,
-  e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql(at)}, e.xmin
+  e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(at)}, e.xmin
 from (select xmin, * from ${names.table('events')} where id <= $1::bigint and id > $1::bigint - ${rangeRows} order by id desc offset 0) e
 where ${at} between coalesce($2::timestamptz, 'epoch') and clock_timestamp()
   and ($3::bigint[] is null or ${hash} & ${markCount - 1} in (select unnest($3::bigint[])))
@@ -69,20 +71,23 @@ order by e.id desc limit ${sentRows}`,
 }
 
 export function readSent(rows: readonly Row[]): SentRow[] {
-  return rows.map(([id, eventId, topic, key, type, hash, published, erased, requeued, createdAt, at, version]) => ({
-    id: id as string,
-    eventId: eventId as string,
-    topic: topic as string,
-    key: key as string | null,
-    type: type as string | null,
-    hash: hash === null ? null : Number(hash),
-    isPublished: published === 't',
-    isErased: erased === 't',
-    isRequeued: requeued === 't',
-    createdAt: Number(createdAt),
-    at: Number(at),
-    version: version as string,
-  }))
+  return rows.map(
+    ([id, eventId, topic, key, type, hash, published, erased, requeued, created, ready, at, version]) => ({
+      id: id as string,
+      eventId: eventId as string,
+      topic: topic as string,
+      key: key as string | null,
+      type: type as string | null,
+      hash: hash === null ? null : Number(hash),
+      isPublished: published === 't',
+      isErased: erased === 't',
+      isRequeued: requeued === 't',
+      createdAt: Number(created),
+      readyAt: Number(ready),
+      at: Number(at),
+      version: version as string,
+    }),
+  )
 }
 
 /** What an inbox knows of an event. Without a row, only `state` has a meaning. */
@@ -123,12 +128,12 @@ export function readReceived([state, id, requeued, at, version]: Row = []): Rece
   }
 }
 
-/** Lists the topics of an inbox from the id $1 downwards, with those types that are in $2. Index: primary key, at most 100,000 entries. Locks: none. */
-export function receivedKindsStatement(names: Names, top: string, types: readonly string[]): Statement {
+/** Lists the topics and types of an inbox from the id $1 downwards, and whether a handler got one. Index: primary key, at most 100,000 entries. Locks: none. */
+export function receivedKindsStatement(names: Names, top: string): Statement {
   return {
-    text: `select distinct topic, case when type = any($2::text[]) then type end from ${names.table('events')}
-where id <= $1::bigint and id > $1::bigint - ${rangeRows}`,
-    values: [top, types],
+    text: `select topic, type, bool_or(not ${isSkippedSql}) from ${names.table('events')} e
+where id <= $1::bigint and id > $1::bigint - ${rangeRows} group by topic, type`,
+    values: [top],
   }
 }
 
