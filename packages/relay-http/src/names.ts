@@ -41,13 +41,14 @@ export function createResolve({ dns, system, read }: NameSources): Resolve {
     if (listed.length > 0) return listed.map(([address = '']) => address)
     let fault: NodeJS.ErrnoException | undefined
     for (const name of searchList(hostname, await linesOf('/etc/resolv.conf'))) {
+      // As in glibc: after a fault a later domain could name another host, but the name itself still counts.
+      if (fault !== undefined && fault.code !== 'ESERVFAIL' && name !== hostname) continue
       const answers = await Promise.allSettled([dns.resolve4(name), dns.resolve6(name)])
       const addresses = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
       if (addresses.length > 0) return addresses
       const errors = answers.flatMap((answer) => ('reason' in answer ? [answer.reason as NodeJS.ErrnoException] : []))
       fault = errors.find(({ code = '' }) => !unknownCodes.has(code)) ?? fault
-      // As in glibc. After a timeout, a later name of the list could be another host.
-      if (fault !== undefined && fault.code !== 'ESERVFAIL') break
+      if (fault?.code === 'ETIMEOUT' || fault?.code === 'ECANCELLED') break
     }
     if (fault !== undefined) throw fault
     // The system may know more, such as the names of a VPN. One at a time leaves a thread for the name of the database.

@@ -12,9 +12,11 @@ export interface Agents {
 
 /** Shorter than the 5 s after which a server of Node.js closes an idle connection, possibly under a new request. */
 const idleMs = 4000
+/** Node drops a connection attempt after 250 ms if the host has another address, which a far endpoint never beats. */
+const addressMs = 1500
 
 export function openAgents(lookup: LookupFunction, tls: SecureContextOptions): Agents {
-  const shared = { keepAlive: true, timeout: idleMs, lookup }
+  const shared = { keepAlive: true, timeout: idleMs, lookup, autoSelectFamilyAttemptTimeout: addressMs }
   return { http: new HttpAgent(shared), https: new HttpsAgent({ ...tls, ...shared }) }
 }
 

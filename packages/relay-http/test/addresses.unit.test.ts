@@ -105,6 +105,9 @@ describe('a name', () => {
     'broken.example': 'ESERVFAIL',
     'late.example.svc.local': 'ETIMEOUT',
     'late.example': '192.0.2.5',
+    'pay.example.prod.svc.local': 'EREFUSED',
+    'pay.example.svc.local': '10.0.0.6',
+    'pay.example': '192.0.2.6',
   }
   const fail = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }))
 
@@ -133,6 +136,7 @@ describe('a name', () => {
     ['www.shop.example', '192.0.2.4'],
     ['vpn.example', '10.0.0.9'],
     ['broken.example', 'Error: ESERVFAIL'],
+    ['pay.example', '192.0.2.6'],
     ['late.example', 'Error: ETIMEOUT'],
   ])('%s resolves to %s', async (name, expected) => {
     expect(await open().resolve(name).then(String, String)).toBe(expected)

@@ -31,7 +31,16 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^ERR_SOCKET_BAD_PORT /, 'Correct the port of the address'],
   [/^EACCES connect:/, 'Give this user access to the host or socket of the address'],
   [/pg_hba\.conf/, "Allow this host, user and database in the server's pg_hba.conf, or correct sslmode in the address"],
-  [/^28P01 |^ : SASL|^08P01 .*(authentication failed|password)/, 'Correct the user or the password of the address'],
+  [
+    /^28P01 |^ : SASL|^08P01 .*(authentication failed|password)|^XX000 .*password authentication failed/,
+    'Correct the user or the password of the address',
+  ],
+  [
+    /^XX000 .*(tenant\/user .* not found|no tenant identifier)/,
+    'Correct the host and the user of the address. At Supabase the user ends with the project, as in postgres.abc',
+  ],
+  [/^XX000 .*address not in tenant allow_list/, 'Allow this host in the network restrictions of the project'],
+  [/^58000 .*No pool configured/, 'Correct the database or the user of the address, or add their pool to the pooler'],
   [
     /^28000 |^(08P01|XX000) .*(no such user|user not found|role .* (does not exist|is not permitted))/,
     'Correct the user of the address, or create a role with that name that may log in',

@@ -12,6 +12,7 @@ import {
 } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { explainConnection } from '../../src/connection/connection-errors.ts'
 import { diagnose } from '../../src/diagnose/index.ts'
 import { createInbox, createOutbox, fromPg, fromPostgresJs } from '../../src/index.ts'
 import { testPublisher } from '../support/test-publisher.ts'
@@ -206,4 +207,16 @@ it('a pool of pg.native writes and relays bytes', async () => {
   expect(arrived).toEqual([payload])
   await outbox.close()
   await pool.end()
+})
+
+it.each([
+  ['XX000', "password authentication failed for user 'shop'", 'the password'],
+  ['XX000', '(ENOTFOUND) tenant/user postgres.shop not found', 'ends with the project'],
+  ['XX000', '(ENOIDENTIFIER) no tenant identifier provided', 'ends with the project'],
+  ['XX000', '(EADDRNOTALLOWED) address not in tenant allow_list', 'Allow this host'],
+  ['58000', 'No pool configured for database: "shop"', 'add their pool'],
+  ['58000', 'Pool down for database: "shop"', 'Try again'],
+])('the answer %s "%s" of a hosted pooler gets its advice', (code, message, advice) => {
+  const error = Object.assign(new pg.DatabaseError(message, 0, 'error'), { code, severity: 'FATAL' })
+  expect(String(explainConnection(error, { during: 'login' }))).toContain(advice)
 })

@@ -3,11 +3,11 @@ import {
   type Connection,
   findCoordinatorV4,
   heartbeatV4,
-  joinGroupV7,
+  joinGroupV6,
   leaveGroupV4,
   offsetCommitV8,
   offsetFetchV8,
-  syncGroupV5,
+  syncGroupV4,
 } from '@platformatic/kafka'
 import { answerOf } from '../failure.ts'
 import { protocolName } from '../receive/assignment.ts'
@@ -22,7 +22,7 @@ import { fetchRecords } from './fetch.ts'
 const groupType = 0
 const protocolType = 'consumer'
 
-/** Kafka has these versions of the requests since 3.0. */
+/** Kafka has these versions of the requests since 3.0. Redpanda 24.3 has no later ones of JoinGroup and SyncGroup. */
 export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number): GroupClient {
   const group = openCluster(config, requestTimeoutMs)
   // A broker answers the requests of a connection in sequence, so a waiting fetch would delay heartbeats and commits.
@@ -61,8 +61,8 @@ type Ask = <Answer>(request: (coordinator: Connection) => Promise<Answer>) => Pr
 function coordinatorOf(ask: Ask, groupId: string): Coordinator {
   return {
     async join({ memberId, timeoutMs, protocol }) {
-      const joinAs = (to: Connection, id: string): Promise<joinGroupV7.JoinGroupResponse> =>
-        joinGroupV7.api.async(to, groupId, timeoutMs, timeoutMs, id, null, protocolType, [protocol])
+      const joinAs = (to: Connection, id: string): Promise<joinGroupV6.JoinGroupResponse> =>
+        joinGroupV6.api.async(to, groupId, timeoutMs, timeoutMs, id, null, protocolType, [protocol])
       const joined = await ask((to) =>
         joinAs(to, memberId).catch((error: unknown) => {
           if (answerOf(inKafkaTerms(error)) !== groupAnswers.memberIdRequired) throw error
@@ -75,7 +75,7 @@ function coordinatorOf(ask: Ask, groupId: string): Coordinator {
     async sync({ memberId, generationId }, assignments) {
       const all = assignments.map((each) => ({ memberId: each.memberId, assignment: each.bytes }))
       const { assignment } = await ask((to) =>
-        syncGroupV5.api.async(to, groupId, generationId, memberId, null, protocolType, protocolName, all),
+        syncGroupV4.api.async(to, groupId, generationId, memberId, null, protocolType, protocolName, all),
       )
       return assignment
     },
