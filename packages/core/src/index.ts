@@ -178,7 +178,14 @@ export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce
 export { type FirstAbort, firstAbort, orAbort } from './contract/waits.ts'
 export { reconnectPauseMs } from './contract/reconnect.ts'
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
-export type { CountWaiting, ReceivedMessage, Receiver, ReceiverContext, WaitingMessages } from './contract/receiver.ts'
+export type {
+  BrokerMessage,
+  CountWaiting,
+  ReceivedMessage,
+  Receiver,
+  ReceiverContext,
+  WaitingMessages,
+} from './contract/receiver.ts'
 export { urlProblem } from './contract/url-problem.ts'
 export {
   awaited,

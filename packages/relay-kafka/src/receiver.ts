@@ -1,5 +1,6 @@
-import type { Problem, Receiver } from '@inorder/core'
+import type { Problem, Receiver, ReceiverContext } from '@inorder/core'
 import {
+  acceptOption,
   listOption,
   nameOption,
   numberOption,
@@ -12,9 +13,11 @@ import {
 } from '@inorder/core/adapter'
 import type { Access } from './failure.ts'
 import { readTopic } from './findings.ts'
+import type { Place } from './reader.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
 import { runMember } from './receive/membership.ts'
-import { receivingProblem, refusalOf } from './receive/problems.ts'
+import { messageOf } from './receive/partitions.ts'
+import { receivingProblem, refusalOf, risks } from './receive/problems.ts'
 import type { SessionClient } from './session.ts'
 
 /** The options of the receiver. Only the configuration of the client depends on the client. */
@@ -23,7 +26,7 @@ export interface ReceiverOptions<Config> {
   readonly config: Config
   /** The Kafka topic, or a list of topics. The receiver never creates one. Required. */
   readonly topic: string | readonly string[]
-  /** Name of the receiver in logs. Default `kafka`. The group has the name of the consumer. */
+  /** Name of the receiver in logs. Default `kafka`. */
   readonly name?: string
   /**
    * How long Kafka waits for a killed or frozen replica before the others get its partitions, in milliseconds. Default
@@ -31,6 +34,8 @@ export interface ReceiverOptions<Config> {
    * time causes more rebalances when a process pauses.
    */
   readonly sessionTimeoutMs?: number
+  /** Settings of a topic that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  readonly accept?: readonly ('compaction' | 'unclean-leader-election')[]
 }
 
 /** How a client library reaches the cluster. Each client connects with its first request. */
@@ -46,6 +51,7 @@ const table: OptionTable = {
   config: required(objectOption()),
   topic: required({ check: (value) => (Array.isArray(value) ? listOption(topicOption) : topicOption).check(value) }),
   name: nameOption(),
+  accept: acceptOption(risks),
   sessionTimeoutMs: numberOption({ min: 3000, max: 3_600_000 }),
 }
 
@@ -62,10 +68,35 @@ export function checkReceiverOptions(options: ReceiverOptions<unknown>, clientPr
 export function createReceiver(options: ReceiverOptions<unknown>, cluster: ReceivableCluster): Receiver {
   const { name = 'kafka', sessionTimeoutMs = 10_000 } = options
   const topics = [...new Set([options.topic].flat())]
+  /** By the time of `startAt`. */
+  const starts = new Map<number, readonly Place[]>()
+
+  /** Read once, by the first check: a record that comes after `start` then counts, whatever time its producer gives it. */
+  async function startsOf({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<readonly Place[]> {
+    if (startAt === undefined) return []
+    const known = starts.get(startAt.getTime())
+    if (known !== undefined) return known
+    const client = cluster.open(answerMs)
+    try {
+      const places: Place[] = []
+      for (const topic of topics)
+        for (const { partition, from, end } of await inTime(client.ranges(topic, startAt), signal))
+          places.push({ topic, partition, from: from < 0n ? end : from })
+      starts.set(startAt.getTime(), places)
+      return places
+    } catch (error) {
+      throw receivingProblem(error, cluster.access, group, topics)
+    } finally {
+      await client.close()
+    }
+  }
 
   return {
     name,
-    async check({ name: group, signal, notice }) {
+    hasHistory: true,
+    messageOf,
+    async check(context) {
+      const { name: group, signal, notice } = context
       const admin = cluster.openAdmin(answerMs)
       try {
         for (const topic of topics) {
@@ -75,20 +106,21 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
           })
           const unchecked = `The consumer ${group} cannot check the settings of the topic ${topic}.`
           if (settings.config === undefined) notice?.(unchecked, 'Grant its user DescribeConfigs on the topic.')
-          const refusal = refusalOf(settings)
+          const refusal = refusalOf(settings, options.accept)
           if (refusal !== undefined) throw refusal
         }
       } finally {
         admin.destroy(new Error('The check has ended'))
         await admin.ended
       }
+      await startsOf(context)
     },
     async receive(context) {
       const { name: group, signal } = context
       // Long enough for a join. Other requests have their own deadline.
       const client = cluster.open(sessionTimeoutMs + answerMs)
       try {
-        await runMember({ ...context, client }, { topics, sessionTimeoutMs }, signal)
+        await runMember({ ...context, client, starts: await startsOf(context) }, { topics, sessionTimeoutMs }, signal)
       } catch (error) {
         if (!signal.aborted) throw receivingProblem(error, cluster.access, group, topics)
       } finally {

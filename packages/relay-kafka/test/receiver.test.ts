@@ -285,8 +285,9 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       const [topic, other] = [await newTopic(1, compacting), await newTopic()]
       await expect(check(receiverOf(client, [other, topic]))).rejects.toMatchObject({
         code: 'QUEUE_UNSAFE',
-        message: expect.stringMatching(`${topic}.*Set cleanup.policy to delete`) as string,
+        message: expect.stringMatching(`${topic}.*Set cleanup.policy to delete.*accept: \\['compaction']`) as string,
       })
+      await check(clients[client].kafkaReceiver({ config, topic, accept: ['compaction'] }))
       // Kafka keeps the last batch of each producer although it is empty.
       await publish(topic, 3)
       const left = [...(await publish(topic)), ...(await publish(topic, 1, ['b']))]

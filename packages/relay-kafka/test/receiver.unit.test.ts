@@ -48,6 +48,10 @@ describe('unclean leader election', () => {
   it('is refused for a topic with replicas', () => {
     expect(refusalOf({ topic: 'orders', config, leastReplicas: 3 })?.message).toContain('election.enable to false')
     expect(refusalOf({ topic: 'orders', config, leastReplicas: 1 })).toBeUndefined()
+    expect(refusalOf({ topic: 'orders', config, leastReplicas: 3 }, ['compaction'])?.message).toContain(
+      "accept: ['unclean-leader-election']",
+    )
+    expect(refusalOf({ topic: 'orders', config, leastReplicas: 3 }, ['unclean-leader-election'])).toBeUndefined()
   })
 })
 

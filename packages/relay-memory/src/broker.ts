@@ -1,5 +1,14 @@
-import { notify, type OutboxEvent, syncResult, warnOnce } from '@inorder/core'
-import { checkOptions, choiceOption, functionOption, numberOption, orAbort, required } from '@inorder/core/adapter'
+import { type BrokerMessage, notify, type OutboxEvent, syncResult, warnOnce } from '@inorder/core'
+import {
+  checkOptions,
+  choiceOption,
+  functionOption,
+  numberOption,
+  objectOption,
+  orAbort,
+  required,
+  textOption,
+} from '@inorder/core/adapter'
 import type { Delivery, Match } from './delivery.ts'
 import { type Fault, type FaultList, faultList } from './faults.ts'
 import { type MessageLog, messageLog } from './message-log.ts'
@@ -46,7 +55,11 @@ export interface MemoryBroker {
    */
   untilReceived(consumer: string, options: { readonly signal: AbortSignal }): Promise<void>
   /** Adds a message that is not an event, as another producer would. Consumers receive it; it is not one of `deliveries`. */
-  addForeign(destination: string, body: string | Uint8Array): void
+  addForeign(
+    destination: string,
+    body: string | Uint8Array,
+    more?: Partial<Pick<BrokerMessage, 'key' | 'headers'>>,
+  ): void
   /**
    * Refuses events. `times` of them, default Infinity; `as` is the kind of the failure, default `rejected`;
    * `retryAfterMs` is passed on.
@@ -195,13 +208,18 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
       await orAbort(met, signal).finally(() => waiter && waiters.delete(waiter))
     },
     untilReceived: (consumer, given) => broker.until(() => log?.isReceivedBy(consumer) === true, given),
-    addForeign(destination, body) {
+    addForeign(destination, body, more) {
       checkOptions(
         'addForeign',
-        { destination, body },
-        { destination: required(destinationName), body: required(messageBody) },
+        { destination, body, ...more, key: more?.key ?? undefined },
+        {
+          destination: required(destinationName),
+          body: required(messageBody),
+          key: textOption({ maxBytes: 1024 }),
+          headers: objectOption(),
+        },
       )
-      log?.append({ destination, foreign: body })
+      log?.append({ destination, body, ...more })
       changed()
     },
     reject(which, given = {}) {

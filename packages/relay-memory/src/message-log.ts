@@ -1,10 +1,11 @@
-import type { ReceivedMessage } from '@inorder/core'
+import type { BrokerMessage, ReceivedMessage } from '@inorder/core'
+import { rawBytes } from '@inorder/core/adapter'
 import type { Delivery } from './delivery.ts'
 
 /** A message of another producer. */
-interface ForeignMessage {
+interface ForeignMessage extends Partial<Pick<BrokerMessage, 'key' | 'headers'>> {
   readonly destination: string
-  readonly foreign: string | Uint8Array
+  readonly body: string | Uint8Array
 }
 
 /** The replicas of one consumer that read the same destinations. */
@@ -26,8 +27,8 @@ interface Batch {
 /** The messages that consumers receive, and how far each consumer has acknowledged them. */
 export interface MessageLog {
   append(message: Delivery | ForeignMessage): void
-  /** A new group starts at the oldest message. Without destinations it reads all. */
-  join(name: string, destinations: readonly string[] | undefined): Group
+  /** A new group starts at the oldest message since `startAt`. Without destinations it reads all. */
+  join(name: string, destinations: readonly string[] | undefined, startAt: Date | undefined): Group
   /** False for a consumer that has not connected yet, because its destinations are unknown. */
   isReceivedBy(name: string): boolean
   clear(): void
@@ -38,11 +39,12 @@ const batchSize = 100
 export function messageLog(): MessageLog {
   const consumers = new Map<string, Map<string, Group>>()
   let messages: (Delivery | ForeignMessage)[] = []
+  let times: number[] = []
   /** Positions continue after `clear`, so that equal foreign messages stay distinct. */
   let cleared = 0
 
-  function createGroup(destinations: readonly string[] | undefined): Group {
-    let position = 0
+  function createGroup(destinations: readonly string[] | undefined, startMs = 0): Group {
+    let position = cleared + times.filter((time) => time < startMs).length
     let isTaken = false
 
     function* unacknowledged(): Generator<[number, Delivery | ForeignMessage]> {
@@ -71,11 +73,14 @@ export function messageLog(): MessageLog {
   }
 
   return {
-    append: (message) => void messages.push(message),
-    join(name, destinations) {
+    append(message) {
+      messages.push(message)
+      times.push(Date.now())
+    },
+    join(name, destinations, startAt) {
       const groups = consumers.get(name) ?? new Map<string, Group>()
       const selection = JSON.stringify(destinations?.toSorted() ?? null)
-      const group = groups.get(selection) ?? createGroup(destinations)
+      const group = groups.get(selection) ?? createGroup(destinations, startAt?.getTime())
       consumers.set(name, groups.set(selection, group))
       return group
     },
@@ -86,16 +91,23 @@ export function messageLog(): MessageLog {
     clear() {
       cleared += messages.length
       messages = []
+      times = []
     },
   }
 }
 
 function received(position: number, message: Delivery | ForeignMessage): ReceivedMessage {
-  if (!('foreign' in message)) return { raw: message, decode: () => message }
+  if (!('body' in message)) return { raw: message, decode: () => message }
   return {
-    raw: { destination: message.destination, position, body: message.foreign },
+    raw: { ...message, position },
     decode() {
       throw new Error('Not an event of an outbox: it was added with addForeign')
     },
   }
+}
+
+export function messageOf(raw: object): BrokerMessage | undefined {
+  if (!('destination' in raw && 'body' in raw)) return undefined
+  const { destination, key = null, headers = {}, body, position } = raw as ForeignMessage & { position: number }
+  return { topic: destination, key, headers, body: rawBytes(body), position: String(position) }
 }

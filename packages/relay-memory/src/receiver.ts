@@ -1,7 +1,7 @@
-import { OutboxError, type Receiver } from '@inorder/core'
+import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
 import { checkOptions, listOption } from '@inorder/core/adapter'
 import { inside, type MemoryBroker } from './broker.ts'
-import type { Group } from './message-log.ts'
+import { type Group, messageOf } from './message-log.ts'
 import { destinationName } from './options.ts'
 
 export interface MemoryReceiverOptions {
@@ -25,20 +25,23 @@ export function memoryReceiver(broker: MemoryBroker, options: MemoryReceiverOpti
     })
   }
 
-  const connect = (name: string): Group => {
+  const connect = ({ name, startAt }: Omit<ReceiverContext, 'store'>): Group => {
     const outage = faults.unavailable(undefined)
     outage?.hit()
     if (outage !== undefined) throw new Error('The in-process broker is unavailable')
-    return log.join(name, options.destinations)
+    return log.join(name, options.destinations, startAt)
   }
 
   return {
     name: 'memory',
-    check: ({ name }) => Promise.resolve(name).then(connect).then(changed),
-    async receive({ name, store, signal }) {
+    hasHistory: true,
+    messageOf,
+    check: (context) => Promise.resolve(context).then(connect).then(changed),
+    async receive(context) {
+      const { store, signal } = context
       for (;;) {
         signal.throwIfAborted()
-        const group = connect(name)
+        const group = connect(context)
         if (!group.canTake()) {
           await broker.until(() => group.canTake() || faults.unavailable(undefined) !== undefined, { signal })
           continue

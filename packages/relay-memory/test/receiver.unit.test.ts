@@ -46,6 +46,19 @@ describe('memoryReceiver', () => {
     expect(broker.count).toBe(0)
   })
 
+  test('starts at a time, and gives decode the key and the headers of a foreign message', async () => {
+    const broker = memoryBroker()
+    const receiver = memoryReceiver(broker)
+    broker.addForeign('orders', 'old')
+    await receiver.check?.({ name: 'billing', startAt: new Date(Date.now() + 1), ...soon() })
+    const { stored } = connect(receiver, 'billing')
+    broker.addForeign('orders', 'new', { key: 'a', headers: { id: '7' } })
+    await broker.untilReceived('billing', soon())
+    expect(stored.map(({ raw }) => receiver.messageOf?.(raw as object))).toEqual([
+      { topic: 'orders', key: 'a', headers: { id: '7' }, body: Buffer.from('new'), position: '1' },
+    ])
+  })
+
   test('loses its connection in an outage of the broker, and cannot connect until it ends', async () => {
     const broker = memoryBroker()
     const receiver = memoryReceiver(broker)

@@ -1,7 +1,7 @@
 import { OutboxError } from '@inorder/core'
 import type { Channel } from 'amqplib'
 import { preconditionFailed } from './failure.ts'
-import { differenceIn, hazardsOf, type QueueArguments } from './queue-rules.ts'
+import { adviceFor, differenceIn, type Hazard, hazardsOf, type QueueArguments } from './queue-rules.ts'
 import type { Binding } from './receiver-options.ts'
 
 /** Runs a request on its own channel, because a refusal closes the channel. */
@@ -37,7 +37,7 @@ export async function declareQueue(
     } catch (cause) {
       const { code, message } = cause as Error & { code?: number }
       if (code === resourceLocked)
-        throw unsafe(queue, ['it is exclusive to another connection (set exclusive to false)'])
+        throw unsafe(queue, [{ text: 'it is exclusive to another connection (set exclusive to false)' }])
       if (code === accessRefused)
         throw new Error(`${message}. The receiver needs the permission configure to check the queue`, { cause })
       if (code !== preconditionFailed) throw cause
@@ -48,7 +48,7 @@ export async function declareQueue(
       }
       const { name, value } = difference
       const hazard = flagHazards[name]
-      if (hazard !== undefined) throw unsafe(queue, [hazard])
+      if (hazard !== undefined) throw unsafe(queue, [{ text: hazard }])
       learned.add(name)
       if (value === undefined) args.delete(name)
       else args.set(name, value)
@@ -85,10 +85,10 @@ async function isFound(answer: Promise<void>): Promise<boolean> {
   }
 }
 
-function unsafe(queue: string, hazards: readonly string[]): OutboxError {
+function unsafe(queue: string, hazards: readonly Hazard[]): OutboxError {
   const fix = 'RabbitMQ cannot change the arguments of a queue: use another name, or delete the queue when it is empty'
   return new OutboxError(
     'QUEUE_UNSAFE',
-    `The queue ${queue} could lose or reorder events: ${hazards.join('; ')}. ${fix}.`,
+    `The queue ${queue} could lose or reorder events: ${hazards.map(({ text }) => text).join('; ')}. ${fix}.${adviceFor(hazards)}`,
   )
 }

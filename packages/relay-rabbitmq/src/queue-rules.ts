@@ -1,3 +1,38 @@
+import { acceptAdvice, type Risks } from '@inorder/core/adapter'
+
+export type Risk = 'competing-consumers' | 'overtaking' | 'expiry' | 'max-length' | 'delivery-limit'
+
+export const risks: Risks<Risk> = {
+  'competing-consumers': 'keys stay in order only while a single replica runs, also in a deployment',
+  overtaking: 'the events of a key can take effect out of order',
+  expiry: 'events that wait too long are lost',
+  'max-length': 'a long backlog loses its oldest events',
+  'delivery-limit': 'many restarts in a row can lose events',
+}
+
+const riskOf: Readonly<Record<string, Risk>> = {
+  'x-single-active-consumer': 'competing-consumers',
+  'x-max-priority': 'overtaking',
+  'x-delayed-retry-type': 'overtaking',
+  'x-message-ttl': 'expiry',
+  'x-expires': 'expiry',
+  'x-max-length': 'max-length',
+  'x-max-length-bytes': 'max-length',
+  'x-delivery-limit': 'delivery-limit',
+}
+
+/** An unsafe setting, and what it must be. Without a risk, it cannot be accepted. */
+export interface Hazard {
+  readonly text: string
+  readonly risk?: Risk | undefined
+}
+
+/** With a space before it. Empty unless all can be accepted. */
+export function adviceFor(hazards: readonly Hazard[]): string {
+  const found = hazards.flatMap(({ risk }) => risk ?? [])
+  return found.length < hazards.length ? '' : ` ${acceptAdvice(risks, found)}`
+}
+
 /** The arguments of a queue, as `assertQueue` takes them. */
 export type QueueArguments = Readonly<Record<string, unknown>>
 
@@ -17,13 +52,16 @@ export function withDefaults(given: QueueArguments): QueueArguments {
 export interface Circumstances {
   /** Whether a quorum queue without the argument has the delivery limit 20 of RabbitMQ 4. */
   readonly hasDefaultLimit: boolean
+  readonly accept: readonly Risk[]
 }
 
-/** Why a queue with these arguments could lose or reorder events: each with the setting, and what it must be. */
-export function hazardsOf(args: QueueArguments, { hasDefaultLimit }: Circumstances): string[] {
-  const hazards: string[] = []
-  const add = (name: string, harm: string, fix = 'remove it'): void =>
-    void hazards.push(`${name} is ${has(name) ? JSON.stringify(args[name]) : 'not set'}, so ${harm} (${fix})`)
+/** Why a queue with these arguments could lose or reorder events. */
+export function hazardsOf(args: QueueArguments, { hasDefaultLimit, accept }: Circumstances): Hazard[] {
+  const hazards: Hazard[] = []
+  function add(name: string, harm: string, fix = 'remove it'): void {
+    const text = `${name} is ${has(name) ? JSON.stringify(args[name]) : 'not set'}, so ${harm} (${fix})`
+    if (!accept.some((risk) => risk === riskOf[name])) hazards.push({ text, risk: riskOf[name] })
+  }
   const has = (name: string): boolean => args[name] !== undefined
   const { 'x-queue-type': type = 'classic', 'x-overflow': overflow, 'x-delivery-limit': limit } = args
 

@@ -1,5 +1,6 @@
 import { warnOfIgnored } from '@inorder/core'
 import {
+  acceptOption,
   flagOption,
   listOption,
   nameOption,
@@ -21,7 +22,7 @@ import {
   shardCount,
   urlsOf,
 } from './options.ts'
-import { hazardsOf, type QueueArguments, withDefaults } from './queue-rules.ts'
+import { hazardsOf, type QueueArguments, type Risk, risks, withDefaults } from './queue-rules.ts'
 
 export interface RabbitMqReceiverOptions {
   /** Address of RabbitMQ, as for the publisher. Its heartbeat must not be 0. Required. */
@@ -51,6 +52,8 @@ export interface RabbitMqReceiverOptions {
    * false: on RabbitMQ 4 a quorum queue without `x-delivery-limit` is refused.
    */
   readonly hasDeliveryLimitPolicy?: boolean
+  /** Arguments of the queue that can lose or reorder events, and that you cannot change. Default: the consumer refuses them. */
+  readonly accept?: readonly ('competing-consumers' | 'overtaking' | 'expiry' | 'max-length' | 'delivery-limit')[]
   /** Name of the receiver in logs, and of its connection. Default `rabbitmq`. */
   readonly name?: string
   /** How long opening a connection or one request may take, in milliseconds. Default 5,000, minimum 1. */
@@ -69,6 +72,7 @@ export interface ReceiverSettings extends ConnectionSettings {
   /** As given, without the defaults. */
   readonly queueArguments: QueueArguments
   readonly hasDeliveryLimitPolicy: boolean
+  readonly accept: readonly Risk[]
 }
 
 /** 255 bytes, less the suffix of a shard. */
@@ -89,6 +93,7 @@ const table: OptionTable = {
   queueArguments: objectOption(),
   shards: shardCount,
   hasDeliveryLimitPolicy: flagOption(),
+  accept: acceptOption(risks),
   name: nameOption(),
   connectTimeoutMs: duration,
 }
@@ -104,8 +109,9 @@ export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSe
   const queueArguments = Object.fromEntries(
     Object.entries({ ...rest.queueArguments }).filter(([, value]) => value !== undefined),
   )
-  for (const hazard of hazardsOf(withDefaults(queueArguments), { hasDefaultLimit: false }))
-    problems.push({ path: 'queueArguments', message: `is unsafe: ${hazard}` })
+  const accept = [rest.accept ?? []].flat()
+  for (const { text } of hazardsOf(withDefaults(queueArguments), { hasDefaultLimit: false, accept }))
+    problems.push({ path: 'queueArguments', message: `is unsafe: ${text}` })
   refuseProblems('rabbitMqReceiver', problems)
   warnOfIgnored('rabbitMqReceiver', ignoredOf(urls, socket))
   const suffixes = shards === 1 ? [''] : Array.from({ length: shards }, (_, shard) => `.${shard}`)
@@ -118,6 +124,7 @@ export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSe
     })),
     queueArguments,
     hasDeliveryLimitPolicy: rest.hasDeliveryLimitPolicy ?? false,
+    accept,
     name: rest.name ?? 'rabbitmq',
     connectTimeoutMs: rest.connectTimeoutMs ?? connectTimeoutMs,
   }

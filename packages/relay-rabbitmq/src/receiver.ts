@@ -1,20 +1,14 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import {
-  OutboxError,
-  type ReceivedMessage,
-  type Receiver,
-  type ReceiverContext,
-  type WaitingMessages,
-} from '@inorder/core'
+import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
 import type { Message } from 'amqplib'
 import { noop, orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
 import { addressOf, discard } from './connection.ts'
 import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
 import { ask, openReading, type Reading } from './reading.ts'
+import { messageOf, receivedMessage } from './received-message.ts'
 import { type Binding, type RabbitMqReceiverOptions, receiverSettingsOf } from './receiver-options.ts'
-import { decodeMessage } from './record.ts'
 
 type Notice = ReceiverContext['notice']
 type Reports = Pick<ReceiverContext, 'notice' | 'damage'>
@@ -34,8 +28,6 @@ const quorumConsumer = { arguments: { 'x-consumer-timeout': 40 * 24 * 3_600_000 
 const longestBindPauseMs = 10_000
 /** How long the last acknowledgements may take before the socket is destroyed. Lost ones cause only duplicates. */
 const closeMs = 500
-/** Quorum queues change these with each delivery. */
-const deliveryHeaders: ReadonlySet<string> = new Set(['x-delivery-count', 'x-acquired-count'])
 
 /**
  * The RabbitMQ side of `createConsumer`, for a classic or a quorum queue with a single active consumer. Any number of
@@ -52,7 +44,7 @@ const deliveryHeaders: ReadonlySet<string> = new Set(['x-delivery-count', 'x-acq
  */
 export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
   const settings = receiverSettingsOf(options)
-  const { queues, queueArguments, connectTimeoutMs } = settings
+  const { queues, queueArguments, accept, connectTimeoutMs } = settings
   /** The arguments of each queue at its last check. RabbitMQ logs an error for each one that has to be learned. */
   const known = new Map<string, QueueArguments>()
   /** The exchanges that the receiver has bound. */
@@ -114,7 +106,10 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     for (const { name: queue, bindings } of queues) {
       const before = known.get(queue)
       const isLost = before !== undefined && !(await hasQueue(request, queue))
-      const found = await declareQueue(request, queue, before ?? withDefaults(queueArguments), { hasDefaultLimit })
+      const found = await declareQueue(request, queue, before ?? withDefaults(queueArguments), {
+        hasDefaultLimit,
+        accept,
+      })
       known.set(queue, found)
       if (before === undefined) reportDifferences(queue, queueArguments, found, reports.notice)
       const fix = 'Replay its unread events from the outbox.'
@@ -184,23 +179,12 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
 
   return {
     name: settings.name,
+    messageOf,
     check: (context) => connected(context.signal, (reading) => check(reading, context)),
     receive: (context) =>
       connected(context.signal, (reading) => receive(reading, context)).catch((error: unknown) => {
         if (!context.signal.aborted) throw error
       }),
-  }
-}
-
-function receivedMessage(queue: string, message: Message): ReceivedMessage {
-  const { content, fields, properties } = message
-  const headers = Object.entries(properties.headers ?? {})
-    .filter(([name]) => !deliveryHeaders.has(name))
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-  const { exchange, routingKey } = fields
-  return {
-    raw: { queue, exchange, routingKey, properties: { ...properties, headers: Object.fromEntries(headers) }, content },
-    decode: () => decodeMessage(message),
   }
 }
 

@@ -91,6 +91,9 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   ])('refuses a queue of which %s', async (text, options) => {
     const { queue } = await observer.channel.assertQueue(newName(), options)
     await expect(replica(queue).check()).rejects.toMatchObject({ code: 'QUEUE_UNSAFE', message: saying(text) })
+    const [, risk] = /accept: \['(.*)']/.exec(String(await replica(queue).check().catch(String))) ?? []
+    expect(risk !== undefined).toBe(/^x-(?!queue-type)/.test(text))
+    if (risk !== undefined) await replica(queue, { accept: [risk as 'expiry'] }).check()
   })
 
   test.each<[string, object]>([

@@ -1,3 +1,4 @@
+import { isDate } from 'node:util/types'
 import { sessionsOfAConsumer } from '../connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
@@ -5,21 +6,27 @@ import type { DecodedEvent, EventRegistry, EventSchemas } from '../contract/even
 import type { HandlerSet } from '../contract/handler-set.ts'
 import type { Logger } from '../contract/logger.ts'
 import {
+  choiceOption,
   clientOption,
   functionOption,
+  listOption,
   numberOption,
   objectOption,
   type OptionTable,
   optionProblems,
   refuseProblems,
   required,
+  textOption,
 } from '../contract/option-table.ts'
 import type { Receiver } from '../contract/receiver.ts'
 import { retainOption } from '../contract/retention.ts'
 import type { SignalEvent } from '../contract/signals.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
+import { syncFunctionOption } from '../contract/user-functions.ts'
 import { handlerProblems } from '../handlers/named-handlers.ts'
 import { relayTable } from '../options.ts'
+import type { Decoder } from './decode/decoder.ts'
+import { decoders } from './decode/foreign-event.ts'
 import type { ConsumerSignal } from './signals.ts'
 
 /** What a handler of a consumer receives next to its event. */
@@ -62,16 +69,25 @@ export type TraceHandler = (call: HandlerCall, run: () => Promise<void>) => unkn
 
 export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
   /**
-   * The name that all replicas share: up to 57 lower-case letters, digits, underscores or hyphens. It is their group at the
-   * broker, and their inbox is the schema `inbox_` with this name.
+   * The name that all replicas share: up to 57 lower-case letters, digits, underscores or hyphens. Their inbox is the
+   * schema `inbox_` with this name.
    */
   readonly name: string
   /** The PostgreSQL client: `fromPg(pool)`. */
   readonly client: SqlClient<Tx, Db, Given>
   /** What begins the transactions of handlers: the pool, or your ORM. It must reach the same database as `client`. */
   readonly db: NoInfer<Db>
-  /** The broker side: a receiver of an adapter. */
-  readonly receiver: Receiver
+  /** The broker side: a receiver of an adapter, or a list of them for several queues. */
+  readonly receiver: Receiver | readonly Receiver[]
+  /** The consumer group on Kafka and Redis, which no other consumer may use. Default: `name`. */
+  readonly group?: string
+  /**
+   * Where a new group begins on Kafka and Redis: at a past time, or with `now` at its first start, which the inbox remembers. A group
+   * that has a position continues there. Default: at the oldest message.
+   */
+  readonly startAt?: 'now' | Date
+  /** Reads the messages of other producers. Those of Inorder are always read. Default: others are held as unreadable. */
+  readonly decode?: 'cloudevents' | 'debezium' | Decoder
   /** An event goes to the handler of its type, or else of its topic. */
   readonly handlers: NoInfer<ConsumerHandlers<Given, Schemas>>
   /** For events without a named handler. Default: the inbox records them as skipped, and keeps them for a replay. */
@@ -100,6 +116,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    * rolls back, and the attempt counts.
    */
   readonly handlerTimeoutMs?: number
+  /** Of the transactions of handlers. A serialization failure is retried, and counts no attempt. Default: that of `db`. */
+  readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
    * Unhandled events in the inbox at which a replica stops receiving, as long as keys wait for a free handler. Default 100,000,
    * minimum 1. So the events of a blocked or slow key never stop others, and have no limit.
@@ -147,8 +165,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
 /** Only the compiler knows the types of the transaction and of each event. */
 export type AnyConsumerOptions = ConsumerOptions<unknown, unknown>
 
-export type ConsumerSettings = AnyConsumerOptions &
-  Required<
+export type ConsumerSettings = AnyConsumerOptions & { readonly receivers: readonly Receiver[] } & Required<
     Pick<
       AnyConsumerOptions,
       | 'concurrency'
@@ -198,8 +215,25 @@ const table: OptionTable = {
   }),
   receiver: required({
     check: (value) =>
-      objectOption('receive').check(value) && 'must be the receiver of an adapter, as in redisStreamsReceiver(…)',
+      listOption(objectOption('receive')).check([value].flat()) &&
+      'must be the receiver of an adapter, as in redisStreamsReceiver(…)',
   }),
+  group: textOption({ maxBytes: 2000 }),
+  startAt: {
+    check: (value) =>
+      value === 'now' || (isDate(value) && value.getTime() >= 0 && value.getTime() <= Date.now())
+        ? undefined
+        : "must be 'now', or a Date from 1970 until now",
+  },
+  decode: {
+    check: (value) =>
+      typeof value === 'function'
+        ? syncFunctionOption().check(value)
+        : choiceOption(...Object.keys(decoders))
+            .check(value)
+            ?.concat(', or a function'),
+  },
+  isolationLevel: choiceOption('read committed', 'repeatable read', 'serializable'),
   handlers: required(objectOption()),
   otherwise: functionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
@@ -222,11 +256,13 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
   const problems: Problem[] = optionProblems(given, table)
   const isValid = (name: string): boolean => !problems.some(({ path }) => path === name || path === 'options')
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
+  if (isValid('receiver')) problems.push(...receiverProblems(given))
   refuseProblems('createConsumer', problems)
   // One is for the application.
   const free = (given.client.maxSessions ?? Infinity) - sessionsOfAConsumer - 1
   return {
     ...given,
+    receivers: [given.receiver].flat(),
     concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),
     eventsPerTransaction: given.eventsPerTransaction ?? 1,
     keysPerTransaction: given.keysPerTransaction ?? 1,
@@ -235,6 +271,18 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
     retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,
     onExhausted: given.onExhausted ?? 'block',
   }
+}
+
+function receiverProblems({ receiver, decode, startAt }: AnyConsumerOptions): Problem[] {
+  const problems: Problem[] = []
+  for (const each of [receiver].flat()) {
+    const refusal = `does not work with ${each.name ?? 'this receiver'}`
+    if (decode !== undefined && each.messageOf === undefined)
+      problems.push({ path: 'decode', message: `${refusal}, which has no messageOf. Upgrade its adapter` })
+    if (startAt !== undefined && each.hasHistory !== true)
+      problems.push({ path: 'startAt', message: `${refusal}, which has no history to skip. A new queue starts now` })
+  }
+  return problems
 }
 
 /** Without names that no event can have, because the database could not store them. */

@@ -24,7 +24,9 @@ import {
   type Waker,
 } from '../relay/index.ts'
 import { errorText } from '../contract/error-text.ts'
+import { firstStartStatement, readCount, type StoredEvents } from '../storage/consumer/store-events.ts'
 import { namesOf } from '../storage/names.ts'
+import { receiveFromAll } from './all-receivers.ts'
 import {
   type AnyConsumerOptions,
   type ConsumerOptions,
@@ -34,10 +36,10 @@ import {
   relayOptionNames,
 } from './consumer-options.ts'
 import { effectsPublisher } from './effects.ts'
-import { createInboxWriter, type Written } from './inbox-writer.ts'
+import { createInboxWriter } from './inbox-writer.ts'
 import { createNotices, observerOf } from './observer.ts'
 import { OtherReplicas } from './other-replicas.ts'
-import { createReceiving, type ReceiverHealth, type Receiving } from './receiving.ts'
+import type { ReceiverHealth, Receiving } from './receiving.ts'
 import { batchTimeoutMs } from './shared-transactions.ts'
 import { consumerChannel, type ReceiverSignal } from './signals.ts'
 
@@ -129,7 +131,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   options: ConsumerOptions<Tx, Db, Given, Schemas>,
 ): Consumer {
   const settings = readConsumerOptions(options as unknown as AnyConsumerOptions)
-  const { name, client, receiver } = settings
+  const { name, client, receivers, group = name, startAt } = settings
   const names = namesOf(`inbox_${name}`)
   const sender = randomUUID().slice(0, 13)
   const own = { received: 0, duplicates: 0, unreadable: 0, handled: 0, skipped: 0, failed: 0 }
@@ -203,7 +205,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     const { status, forMs, cause, backlog } = receiverHealth()
     const text = cause === undefined ? null : errorText(cause, 500)
     return {
-      name: receiver.name ?? 'receiver',
+      name: [...new Set(receivers.map((each) => each.name ?? 'receiver'))].join(', '),
       status,
       forMs: Math.round(forMs),
       cause: text,
@@ -216,7 +218,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     running?.waker.wake(undefined)
   }
 
-  function onStored({ added, renamed, forgotten }: Written): void {
+  function onStored({ added, renamed, forgotten }: StoredEvents): void {
     if (added > 0) wake()
     for (const { topic, eventId, secondId } of renamed)
       notices.ofUsual(
@@ -235,12 +237,13 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     const halt = new AbortController()
     const waker = createWaker(client, names, sender)
     const session = new Session({ client, timeoutMs: relaySettings.statementTimeoutMs })
-    const receiving = createReceiving({
-      name,
-      receiver,
-      writer: createInboxWriter(session, names, settings),
+    const firstStart = async (): Promise<Date> =>
+      new Date(readCount((await session.run(firstStartStatement(names, group))).rows))
+    const receiving = receiveFromAll(receivers, {
+      name: group,
+      startAt: startAt === 'now' ? firstStart : startAt && (() => Promise.resolve(startAt)),
+      writer: createInboxWriter(session, names, settings, { onStored, notice: notices.ofUsual }),
       isBusy: () => relay.health().waitingKeys.destination > 0,
-      onStored,
       emit,
       notice: notices.warn,
       // Not in the heartbeat, where it would outlast its discard.

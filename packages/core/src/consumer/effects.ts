@@ -102,6 +102,7 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
     const outcome = runHandlers({
       client,
       db,
+      isolationLevel: settings.isolationLevel,
       claim: (events.every((event) => nameOf(event) === undefined) ? claimForOtherwise : claimOf)(events),
       handlers: calls,
       timeoutMs,
@@ -181,7 +182,7 @@ async function decoded(
 
 function unreadable({ type, headers: { problem = 'the reason was erased' } }: OutboxEvent): Failure {
   if (type === damageType) return { kind: 'permanent', cause: new Error(problem) }
-  const advice = 'Its payload has the message. Find its sender, then discard it'
+  const advice = 'Its payload has the message. Set the option decode so that it can be read, or discard it'
   return { kind: 'permanent', cause: new Error(`A message could not be read: ${problem}. ${advice}`) }
 }
 

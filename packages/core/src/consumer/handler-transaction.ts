@@ -8,12 +8,13 @@ import type { SqlClient, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
 import { answerOf, failureOf } from '../handlers/handler-answer.ts'
 import { DeadlineError } from '../relay/index.ts'
-import { probeStatement } from '../storage/consumer/claim-for-handler.ts'
+import { isolationStatement, probeStatement } from '../storage/consumer/claim-for-handler.ts'
 import { failedBefore, guardHandlers, type HandlerGuard, unusable } from './handler-guard.ts'
 
 export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
   readonly db: unknown
+  readonly isolationLevel: string | undefined
   readonly claim: Statement
   /** One for each event of the claim. */
   readonly handlers: readonly ((tx: unknown) => unknown)[]
@@ -51,7 +52,7 @@ const idleTooLong = '25P03'
  * once it can lock it, and every retry must win the claim.
  */
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
-  const { client, db, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
+  const { client, db, isolationLevel, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
   const began = performance.now()
   let waitedMs = 0
   let step: HandlerStep = 'claiming'
@@ -65,6 +66,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
     const opened = client.session(tx)
     const session = opened instanceof Promise ? await opened : opened
+    if (isolationLevel !== undefined) await session.run(isolationStatement(isolationLevel))
     const { rows } = await session.run(claim)
     claimed = rows[0]
     // Not a success: the next event of the key may not start before the relay has read the key again.

@@ -13,22 +13,28 @@ import {
 import type { Names } from '../storage/names.ts'
 import { maxPurge } from '../storage/purge.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
-import { receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
+import { foreignReader } from './decode/foreign-event.ts'
+import { problemOf, receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
+import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
-export interface Written extends StoredEvents {
+interface Written {
+  readonly added: number
   readonly unreadable: number
 }
 
 export interface InboxWriter {
   /** Stores messages in their order. After a rejection some may be stored: call it again with all. */
   write(messages: readonly ReceivedMessage[]): Promise<Written>
+  /** Stores the events of held messages that `decode` can read. `write` does that first. */
+  readAgain(): Promise<void>
   /** Whether the inbox has `maxBacklog` unhandled events. The answer may be a second old. */
   isFull(): Promise<boolean>
 }
 
 interface Entry {
   readonly message: ReceivedMessage
-  readonly event: ReceivedEvent
+  /** Becomes an unreadable one if the database refuses it. */
+  event: ReceivedEvent
 }
 
 /** Of one statement, apart from a single larger event. */
@@ -47,24 +53,24 @@ const forgetEveryMs = 3_600_000
 export function createInboxWriter(
   session: SqlSession,
   names: Names,
-  {
-    maxBacklog,
-    retainPublishedMs,
-    onExhausted,
-  }: Pick<ConsumerSettings, 'maxBacklog' | 'retainPublishedMs' | 'onExhausted'>,
+  { maxBacklog, retainPublishedMs, onExhausted, decode, receivers }: ConsumerSettings,
+  { onStored, notice }: { onStored: (stored: StoredEvents) => void; notice: (what: string, fix: string) => void },
 ): InboxWriter {
+  const readForeign = decode && foreignReader(decode, receivers)
+  const unreadable = new UnreadableMessages(session, names, notice)
   const storeEvents = storeEventsStatement(names, onExhausted === 'block' ? 'held' : 'failed')
   let backlog = { events: 0, countedAt: -Infinity }
   let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
 
   /** A conflict means that a competing insert has committed. The next statement sees its rows. */
-  async function insert(entries: readonly Entry[]): Promise<Written> {
+  async function insert(entries: readonly Entry[]): Promise<number> {
     const events = entries.map(({ event }) => event)
     for (let conflicts = 0; ; conflicts++) {
       try {
         const stored = readStored((await session.run(storeEvents(events))).rows)
         backlog.events += stored.added
-        return { ...stored, unreadable: events.filter(({ topic }) => topic === unreadableTopic).length }
+        onStored(stored)
+        return stored.added
       } catch (error) {
         if (sqlState(error) !== '23505' || conflicts >= mostConflicts) throw error
       }
@@ -72,33 +78,41 @@ export function createInboxWriter(
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */
-  async function insertOrHalve(entries: readonly Entry[]): Promise<Written> {
+  async function insertOrHalve(entries: readonly Entry[]): Promise<number> {
     const [first] = entries
     try {
       return await insert(entries)
     } catch (error) {
       if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
-      if (entries.length === 1) return insert([{ ...first, event: unreadableEvent(first.message, error) }])
+      if (entries.length === 1) {
+        first.event = unreadableEvent(first.message, error)
+        return insert(entries)
+      }
       const middle = Math.ceil(entries.length / 2)
       return insertEach([entries.slice(0, middle), entries.slice(middle)])
     }
   }
 
-  async function insertEach(batches: readonly (readonly Entry[])[]): Promise<Written> {
-    const parts: Written[] = []
-    for (const batch of batches) parts.push(await insertOrHalve(batch))
-    return {
-      added: parts.reduce((sum, { added }) => sum + added, 0),
-      unreadable: parts.reduce((sum, { unreadable }) => sum + unreadable, 0),
-      renamed: parts.flatMap(({ renamed }) => renamed),
-      forgotten: parts.flatMap(({ forgotten }) => forgotten),
-    }
+  async function insertEach(batches: readonly (readonly Entry[])[]): Promise<number> {
+    let added = 0
+    for (const batch of batches) added += await insertOrHalve(batch)
+    return added
   }
 
   function entryOf(message: ReceivedMessage): Entry {
     const offeredMs = (message.storedAt?.getTime() ?? Number.NaN) - Math.min(skewMs, retainPublishedMs / 2)
     const offeredAt = Number.isNaN(offeredMs) ? undefined : new Date(offeredMs).toISOString()
-    return { message, event: { ...receivedEvent(message), offeredAt } }
+    return { message, event: { ...receivedEvent(message, readForeign), offeredAt } }
+  }
+
+  async function readAgain(): Promise<void> {
+    if (readForeign === undefined) return
+    await unreadable.readAgain(async (messages) => {
+      const entries = messages.map(entryOf)
+      const readable = entries.filter(({ event }) => problemOf(event) === undefined)
+      await insertEach(inBatches(readable, mostEvents))
+      return entries.map(({ event }) => problemOf(event))
+    })
   }
 
   /** The relay purges handled events. These are the ids of discarded ones. A failure waits for the next turn. */
@@ -111,8 +125,18 @@ export function createInboxWriter(
   return {
     async write(messages) {
       if (performance.now() >= forgetAt) await forgetDiscarded()
-      return insertEach(inBatches(messages.map(entryOf)))
+      await readAgain()
+      const entries = messages.map(entryOf)
+      const problems = entries.map(({ event }) => problemOf(event))
+      const problem = problems.includes(undefined) ? undefined : problems[0]
+      let added = 0
+      for (const batch of inBatches(entries, problem === undefined ? mostEvents : mostUnreadable)) {
+        if (problem !== undefined) await unreadable.requireRoom(problem)
+        added += await insertOrHalve(batch)
+      }
+      return { added, unreadable: entries.filter(({ event }) => event.topic === unreadableTopic).length }
     },
+    readAgain,
     async isFull() {
       if (performance.now() >= backlog.countedAt + countEveryMs) {
         const events = readCount((await session.run(countBacklogStatement(names, maxBacklog))).rows)
@@ -123,14 +147,14 @@ export function createInboxWriter(
   }
 }
 
-function inBatches(entries: readonly Entry[]): Entry[][] {
+function inBatches(entries: readonly Entry[], most: number): Entry[][] {
   const batches: Entry[][] = []
   let bytes = 0
   for (const entry of entries) {
     const size = entry.event.payload?.byteLength ?? 0
     const last = batches.at(-1)
     bytes += size
-    if (last !== undefined && last.length < mostEvents && bytes <= mostBytes) last.push(entry)
+    if (last !== undefined && last.length < most && bytes <= mostBytes) last.push(entry)
     else {
       batches.push([entry])
       bytes = size

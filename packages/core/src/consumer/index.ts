@@ -9,6 +9,7 @@ export type {
   HandlerCall,
   TraceHandler,
 } from './consumer-options.ts'
+export type { DecodedMessage, Decoder, ForeignMessage } from './decode/decoder.ts'
 export { unreadableTopic } from './received-event.ts'
 export type { ReceiverHealth } from './receiving.ts'
 export { consumerChannel, type ConsumerMessage, type ConsumerSignal, type ReceiverSignal } from './signals.ts'

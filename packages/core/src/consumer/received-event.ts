@@ -1,21 +1,26 @@
-import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { inspect } from 'node:util'
+import { mostBytes, rawJson } from '../contract/raw-message.ts'
 import { reasonOf } from '../contract/reason-of.ts'
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import { isUuid } from '../contract/uuid.ts'
-import { damageType, unreadableTopic } from '../contract/vocabulary.ts'
+import { damageType, inOrderHeader, unreadableTopic } from '../contract/vocabulary.ts'
 import type { ReceivedEvent } from '../storage/consumer/store-events.ts'
+import type { ReadForeign } from './decode/foreign-event.ts'
 
 export { unreadableTopic }
 
-/** The limit of the table. */
-const mostBytes = 64 * 1024 * 1024
-
 /** The event of a message. Never throws: a message that cannot be read must not stop its batch. */
-export function receivedEvent(message: ReceivedMessage): ReceivedEvent {
+export function receivedEvent(message: ReceivedMessage, readForeign: ReadForeign | undefined): ReceivedEvent {
+  function decode(): ReturnType<ReadForeign> {
+    try {
+      return message.decode()
+    } catch (error) {
+      if (readForeign === undefined || message.isDamage === true) throw error
+      return readForeign(message)
+    }
+  }
   try {
-    const { eventId, topic, key, type, payload, contentType, headers, createdAt } = message.decode()
+    const { eventId, topic, key, type, payload, contentType, headers, createdAt } = decode()
     if (!isUuid(eventId)) throw new Error(`Its event id is not a UUID: ${eventId}`)
     if (Number.isNaN(createdAt.getTime())) throw new Error('Its creation time is not a date')
     const [json, time] = [JSON.stringify(headers), createdAt.toISOString()]
@@ -27,7 +32,7 @@ export function receivedEvent(message: ReceivedMessage): ReceivedEvent {
 
 /** It has no key, so it blocks none. Its id is a hash of the message, so that a second delivery is a duplicate. */
 export function unreadableEvent({ raw, isDamage }: ReceivedMessage, cause: unknown): ReceivedEvent {
-  const whole = Buffer.from(asJson(raw))
+  const whole = Buffer.from(rawJson(raw))
   const isCut = whole.length > mostBytes
   // ASCII fits every encoding of a database.
   const reason = reasonOf(cause)
@@ -40,9 +45,17 @@ export function unreadableEvent({ raw, isDamage }: ReceivedMessage, cause: unkno
     type: isDamage === true ? damageType : null,
     payload: whole.subarray(0, mostBytes),
     contentType: isCut ? 'application/octet-stream' : 'application/json',
-    headers: JSON.stringify({ problem: isCut ? `${reason} (only its first 64 MiB are kept)` : reason }),
+    headers: JSON.stringify({
+      problem: isCut ? `${reason} (only its first 64 MiB are kept)` : reason,
+      ...(isDamage !== true && { [inOrderHeader]: 'true' }),
+    }),
     createdAt: new Date().toISOString(),
   }
+}
+
+/** Why a message is unreadable. Undefined for an event, and for a report of damage. */
+export function problemOf({ topic, type, headers }: ReceivedEvent): string | undefined {
+  return topic === unreadableTopic && type === null ? (JSON.parse(headers) as { problem: string }).problem : undefined
 }
 
 export function damageReport(what: string, fix: string, id: string): ReceivedMessage {
@@ -53,22 +66,4 @@ export function damageReport(what: string, fix: string, id: string): ReceivedMes
       throw new Error(`${what} ${fix}`)
     },
   }
-}
-
-function asJson(raw: unknown): string {
-  try {
-    return JSON.stringify(raw ?? null, readable)
-  } catch {
-    // It is circular, or too long for a string.
-    return JSON.stringify(inspect(raw, { depth: 8 }))
-  }
-}
-
-/** Bytes as text if they are UTF-8, so that an operator can read them. A Buffer's own JSON is a list of numbers. */
-function readable(this: Record<string, unknown>, name: string, value: unknown): unknown {
-  const given = this[name]
-  if (typeof given === 'bigint') return String(given)
-  if (!(given instanceof Uint8Array)) return value
-  const bytes = Buffer.from(given.buffer, given.byteOffset, Math.min(given.byteLength, mostBytes))
-  return isUtf8(bytes) ? bytes.toString() : { base64: bytes.toString('base64') }
 }

@@ -8,7 +8,7 @@ import type { CountWaiting, ReceivedMessage, Receiver } from '../contract/receiv
 import { reconnectPauseMs } from '../contract/reconnect.ts'
 import type { BrokerBacklog, ReceiverStatus } from '../contract/relay-state.ts'
 import { BacklogCounts } from './backlog-counts.ts'
-import type { InboxWriter, Written } from './inbox-writer.ts'
+import type { InboxWriter } from './inbox-writer.ts'
 import { damageReport } from './received-event.ts'
 import type { ReceiverSignal } from './signals.ts'
 
@@ -38,10 +38,10 @@ export interface Receiving {
 export interface ReceivingOptions {
   readonly name: string
   readonly receiver: Receiver
+  readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
   /** Whether keys wait for a handler. If none does, more messages may be work for one that is idle. */
   readonly isBusy: () => boolean
-  readonly onStored: (written: Written) => void
   readonly emit: (signal: ReceiverSignal) => void
   readonly notice: (what: string, fix: string, outdated?: AbortSignal) => void
   readonly onDamage: (what: string, fix: string) => void
@@ -71,9 +71,10 @@ interface Reception {
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
 export function createReceiving(options: ReceivingOptions): Receiving {
-  const { name, receiver, writer, isBusy, onStored, emit, notice, stopped } = options
+  const { name, receiver, writer, isBusy, emit, notice, stopped } = options
   let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
   let failures = 0
+  let startAt: Date | undefined
   let backlog: BrokerBacklog | undefined
   const isDoubted = (): boolean => now.status === 'connecting' || now.status === 'refused'
   /** The check of the start, for the first connection. */
@@ -99,13 +100,11 @@ export function createReceiving(options: ReceivingOptions): Receiving {
           await sleep(fullPauseMs, signal)
           continue
         }
-        const written = await orAbort(writer.write(messages), signal)
-        const { added, unreadable } = written
+        const { added, unreadable } = await orAbort(writer.write(messages), signal)
         reception.received += messages.length
         reception.hasNewEvents ||= added > 0
         // The step that failed may be the acknowledgement, which comes next.
         if (count === undefined || !isDoubted()) become('receiving')
-        onStored(written)
         emit({ kind: 'received', messages: messages.length, duplicates: messages.length - added, unreadable })
         return
       } catch (cause) {
@@ -121,7 +120,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
     options.onDamage(what, fix)
     for (let faults = 0; ; faults++) {
       try {
-        onStored(await orAbort(writer.write([damageReport(what, fix, id)]), stopped))
+        await orAbort(writer.write([damageReport(what, fix, id)]), stopped)
         return
       } catch (error) {
         if (!(await sleep(retryPauseMs(faults), stopped))) throw error
@@ -174,7 +173,8 @@ export function createReceiving(options: ReceivingOptions): Receiving {
 
   const check = (): Promise<void> =>
     scoped(async (signal) => {
-      const checked = orAbort(Promise.resolve(receiver.check?.({ name, signal, notice, damage })), signal)
+      if (options.startAt !== undefined) startAt ??= await orAbort(options.startAt(), signal)
+      const checked = orAbort(Promise.resolve(receiver.check?.({ name, startAt, signal, notice, damage })), signal)
       if (!(await within(checked, checkMs)))
         throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
     })
@@ -185,6 +185,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
       void watch(reception)
       await receiver.receive({
         name,
+        startAt,
         signal,
         notice,
         damage,

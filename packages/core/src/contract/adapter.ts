@@ -21,7 +21,9 @@ export {
 export { publishInOrder } from './publish-in-order.ts'
 export { publishMany } from './publish-many.ts'
 export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from './reconnect.ts'
+export { rawBytes, rawHeaders, rawText } from './raw-message.ts'
 export { reasonOf } from './reason-of.ts'
+export { acceptAdvice, acceptOption, type Risks } from './risks.ts'
 export {
   backoff,
   type Deadline,

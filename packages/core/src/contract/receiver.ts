@@ -7,6 +7,13 @@ import type { DeliveredEvent } from './destination-reader.ts'
 export interface Receiver {
   /** Name in logs and in errors. Default `receiver`. */
   readonly name?: string
+  /** Its broker keeps messages that were read, and it follows `startAt` of the context. */
+  readonly hasHistory?: boolean
+  /**
+   * Turns `raw` of a message into what the consumer's `decode` gets. Undefined if it is of another broker. It may have been stored
+   * as JSON, so read its bytes with `rawBytes` and `rawText`.
+   */
+  messageOf?(raw: object): BrokerMessage | undefined
   /**
    * Connects, creates what `receive` needs at the broker, checks its settings, and disconnects. It receives nothing. The
    * consumer calls it before each `receive`.
@@ -27,8 +34,10 @@ export interface Receiver {
 }
 
 export interface ReceiverContext {
-  /** The name of the consumer, which all its replicas share: its group at the broker. */
+  /** The group at the broker, which all replicas share. By default it is the name of the consumer. */
   readonly name: string
+  /** Where the group has no position, it leaves out messages from before this time. Default: it reads all. */
+  readonly startAt?: Date | undefined
   /** Resolves when the messages are committed to the inbox. Rejects only after `signal` has aborted. */
   readonly store: (messages: readonly ReceivedMessage[]) => Promise<void>
   readonly signal: AbortSignal
@@ -76,4 +85,18 @@ export interface ReceivedMessage {
   readonly isDamage?: boolean
   /** @throws Error with the reason, if the message is not an event of an outbox. */
   decode(): DeliveredEvent
+}
+
+/** A message of any producer. Keys and headers that are not text are in hex. */
+export interface BrokerMessage {
+  /** The topic, stream or queue. */
+  readonly topic: string
+  /** The key of Kafka, the message group of SQS, or the field `key` of Redis. Null without one, and on RabbitMQ. */
+  readonly key: string | null
+  /** Headers, attributes or fields. */
+  readonly headers: Readonly<Record<string, string>>
+  /** Null is a tombstone. */
+  readonly body: Uint8Array | null
+  /** The same for each delivery: partition and offset, or the id of the entry or message. Null if it has none. */
+  readonly position: string | null
 }

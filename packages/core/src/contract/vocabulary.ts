@@ -4,6 +4,12 @@ export const unreadableTopic = 'inorder.unreadable'
 /** The type of a row of that topic that is no message, but a receiver's report of lost or reordered events. */
 export const damageType = 'inorder.damage'
 
+/** A header of an unreadable message: its row has the order of the broker. Earlier releases did not keep that. */
+export const inOrderHeader = 'in-order'
+
+/** How the cause begins with which a consumer stops receiving. */
+export const readsNothing = 'No message so far could be read'
+
 /** The last error of an event that an inbox holds because it may be a duplicate. */
 export const forgottenError =
   'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'

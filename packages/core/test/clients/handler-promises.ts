@@ -38,6 +38,32 @@ export function handlerPromises(
     expect(await orderIds(shop)).toEqual([1, 2, 3, 4])
   })
 
+  it.each(['repeatable read', 'serializable'] as const)(
+    'runs at the level %s, and again after a conflict',
+    async (isolationLevel) => {
+      await using shop = await openShop(open, 8)
+      await shop.admin.query(`create table balances as select 0 cents, '' "level"`)
+      let calls = 0
+      await using consumer = await consume(
+        shop,
+        ['a1'],
+        async (_, { tx }) => {
+          if (++calls === 1) await shop.admin.query('update balances set cents = 10')
+          await shop.library.run(
+            tx,
+            `update balances set cents = cents + 1, level = current_setting('transaction_isolation')`,
+          )
+        },
+        { isolationLevel },
+      )
+      await expect.poll(() => consumer.counts()).toMatchObject({ handled: 1, failedAttempts: 0 })
+      expect([calls, (await shop.admin.query('table balances')).rows]).toEqual([
+        2,
+        [{ cents: 11, level: isolationLevel }],
+      ])
+    },
+  )
+
   it('enqueues nothing later, although its connection is in the next transaction', async () => {
     await using shop = await openShop(open, 8)
     const handles: unknown[] = []

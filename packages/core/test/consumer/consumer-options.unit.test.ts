@@ -15,6 +15,7 @@ const valid = {
   receiver: handReceiver(),
   handlers: { placed: () => 0 },
 }
+const capable = { ...handReceiver(), hasHistory: true, messageOf: () => undefined }
 const events = defineEvents({ paid: { schema: z.null(), key: () => 'a' } })
 
 function refused(options: unknown): string[] {
@@ -39,6 +40,13 @@ describe('the options of a consumer', () => {
     [{ db: new pg.Client() }, ['db']],
     [{ db: 'postgres://localhost' }, ['db']],
     [{ receiver: { publish: () => 0 } }, ['receiver']],
+    [{ receiver: [handReceiver(), handReceiver()], group: 'Acme.Billing', isolationLevel: 'serializable' }, []],
+    [{ receiver: [], group: '', isolationLevel: 'serial' }, ['receiver', 'group', 'isolationLevel']],
+    [{ decode: 'cloudevents', startAt: 'now' }, ['decode', 'startAt']],
+    [{ receiver: capable, decode: 'debezium', startAt: new Date(0) }, []],
+    [{ receiver: capable, decode: 'toString', startAt: 'latest' }, ['decode', 'startAt']],
+    [{ receiver: capable, decode: async () => ({}), startAt: new Date('2999-01-01') }, ['decode', 'startAt']],
+    [{ receiver: capable, startAt: new Date('yesterday') }, ['startAt']],
     [{ handlers: {} }, ['handlers']],
     [{ handlers: null }, ['handlers']],
     [{ handlers: { placed: 'charge' } }, ['placed']],

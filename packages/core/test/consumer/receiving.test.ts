@@ -12,6 +12,7 @@ import {
   consumerFixture,
   consumerSql,
   effect,
+  handReceiver,
   labelOf,
   message,
 } from '../support/consumer-fixture.ts'
@@ -408,4 +409,13 @@ revoke insert on inbox_billing.events from "${url.username}"; revoke all on inbo
       expect(byKey(await fixture.effects())).toEqual(byKey(labels))
     },
   )
+})
+
+it('a receiver that fails is reported, and stops no other', async () => {
+  await using fixture = await consumerFixture()
+  const [working, cause] = [handReceiver(), new Error('no such queue')]
+  const replica = await fixture.started({ receiver: [working, { receive: () => Promise.reject(cause) }] })
+  await working.store([message('a1')])
+  await replica.drain()
+  expect([await fixture.effects(), replica.health().receiver]).toMatchObject([['a1'], { status: 'connecting', cause }])
 })

@@ -7,7 +7,7 @@ import { type Client, createClient } from './client.ts'
 export interface OpenCluster {
   /** The connected cluster, with the metadata of this topic. */
   readonly knowing: (topic: string) => Promise<Cluster>
-  readonly ranges: (topic: string) => Promise<Range[]>
+  readonly ranges: (topic: string, since?: Date) => Promise<Range[]>
   readonly close: () => Promise<void>
 }
 
@@ -25,7 +25,7 @@ export function openCluster(config: KafkaConfig, requestTimeoutMs: number): Open
 
   return {
     knowing,
-    ranges: async (topic) => rangesOf(await knowing(topic), topic),
+    ranges: async (topic, since) => rangesOf(await knowing(topic), topic, since),
     async close() {
       client.destroy(new Error('The client was closed'))
       // Nothing can be sent any more; this stops timers of the client.
@@ -35,14 +35,14 @@ export function openCluster(config: KafkaConfig, requestTimeoutMs: number): Open
   }
 }
 
-async function rangesOf(cluster: Cluster, topic: string): Promise<Range[]> {
+async function rangesOf(cluster: Cluster, topic: string, since: Date | undefined): Promise<Range[]> {
   const partitions = cluster.findTopicPartitionMetadata(topic).map(({ partitionId }) => ({ partition: partitionId }))
   const [lows, highs] = [new Map<number, bigint>(), new Map<number, bigint>()]
-  for (const [offsets, fromBeginning] of [
-    [highs, false],
-    [lows, true],
+  for (const [offsets, where] of [
+    [highs, { fromBeginning: false }],
+    [lows, since === undefined ? { fromBeginning: true } : { fromTimestamp: since.getTime() }],
   ] as const) {
-    const [found] = await cluster.fetchTopicsOffset([{ topic, partitions, fromBeginning }])
+    const [found] = await cluster.fetchTopicsOffset([{ topic, partitions, ...where }])
     for (const { partition, offset } of found?.partitions ?? []) offsets.set(partition, BigInt(offset))
   }
   return partitions.map(({ partition }) => {

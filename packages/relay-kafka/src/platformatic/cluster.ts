@@ -9,7 +9,7 @@ import { inKafkaTerms } from './errors.ts'
 export interface OpenCluster {
   readonly admin: Admin
   readonly connect: (broker: Broker | undefined) => Promise<Connection>
-  readonly ranges: (topic: string) => Promise<Range[]>
+  readonly ranges: (topic: string, since?: Date) => Promise<Range[]>
   readonly close: () => Promise<void>
 }
 
@@ -42,12 +42,12 @@ export function openCluster(config: KafkaConfig, requestTimeoutMs: number): Open
           else resolve(connection)
         })
       }),
-    async ranges(topic) {
+    async ranges(topic, since) {
       try {
         const { topics } = await admin.metadata({ topics: [topic], forceUpdate: true })
         const partitions = (topics.get(topic)?.partitions ?? []).map((_, partition) => partition)
         const ends = await offsetsOf(topic, partitions, newest)
-        const starts = await offsetsOf(topic, partitions, oldest)
+        const starts = await offsetsOf(topic, partitions, BigInt(since?.getTime() ?? oldest))
         return partitions.map((partition) => ({ partition, from: starts[partition] ?? 0n, end: ends[partition] ?? 0n }))
       } catch (error) {
         throw inKafkaTerms(error)

@@ -7,7 +7,7 @@ import { createSessionClient } from './session.ts'
 export type KafkaReceiverOptions = ReceiverOptions<KafkaConfig>
 
 /**
- * Receives from Kafka topics for `createConsumer`. The consumer group has the name of the consumer, and a new group
+ * Receives from Kafka topics for `createConsumer`. By default the group has the name of the consumer, and a new group
  * starts with the oldest record. Offsets are committed after the inbox has stored their records. The user needs `Read`
  * on the group, and `Read`, `Describe` and `DescribeConfigs` on the topics.
  *

@@ -10,7 +10,8 @@ import type { Fetched, Place, Range } from '../reader.ts'
 export interface GroupClient {
   /** The current leader of each partition, by its number. */
   leaders(topic: string): Promise<readonly number[]>
-  ranges(topic: string): Promise<readonly Range[]>
+  /** With `since`, `from` is the first record that is not older, or -1. It is read after `end`. */
+  ranges(topic: string, since?: Date): Promise<readonly Range[]>
   /** The results have the order of `places`. Undefined when one of the partitions has no such offset. */
   fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[] | undefined>
   /** Finds the broker that coordinates a group. Call it after `leaders`. */

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ReceivedMessage, ReceiverContext, WaitingMessages } from '@inorder/core'
-import { firstAbort, sleep } from '@inorder/core/adapter'
+import type { BrokerMessage, ReceivedMessage, ReceiverContext, WaitingMessages } from '@inorder/core'
+import { firstAbort, rawBytes, rawHeaders, rawText, sleep } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
@@ -21,6 +21,8 @@ export interface Generation {
 
 export interface Reading extends Omit<ReceiverContext, 'signal'> {
   readonly client: GroupClient
+  /** Where `startAt` lets the group begin. It reads a newer partition from the oldest record. */
+  readonly starts: readonly Place[]
 }
 
 /** A leader that moves is found within these attempts. A longer fault ends the connection, so that it is reported. */
@@ -53,7 +55,7 @@ export async function readPartitions(reading: Reading, generation: Generation): 
 }
 
 async function placesByLeader(
-  { client, name, notice, damage }: Reading,
+  { client, name, notice, damage, starts }: Reading,
   generation: Generation,
 ): Promise<Map<number, Place[]>> {
   const byLeader = new Map<number, Place[]>()
@@ -69,7 +71,8 @@ async function placesByLeader(
       const leader = leaders[partition]
       if (range === undefined || offset === undefined || leader === undefined)
         throw new Error(`Partition ${partition} of the topic ${topic} is not known`)
-      const { from, loss } = startOf(offset, range)
+      const start = starts.find((each) => each.topic === topic && each.partition === partition)
+      const { from, loss } = startOf(offset < 0n ? (start?.from ?? offset) : offset, range)
       if (loss !== undefined) {
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
         const fix = 'It continues with the oldest record. Replay the events from the outbox.'
@@ -162,10 +165,31 @@ function receivedOf({ topic, partition }: Place, record: ReadRecord): ReceivedMe
   const timeMs = Number(record.timestamp)
   return {
     ...(timeMs > 0 && timeMs < latestTimeMs ? { storedAt: new Date(timeMs) } : {}),
-    get raw() {
+    get raw(): Raw {
       const { offset, key, value, headers } = record
       return { topic, partition, offset, key, headers: headerPairs(headers), value }
     },
     decode: () => decodeRecord(record),
+  }
+}
+
+interface Raw {
+  readonly topic: string
+  readonly partition: number
+  readonly offset: string
+  readonly key: unknown
+  readonly headers: readonly (readonly unknown[])[]
+  readonly value: unknown
+}
+
+export function messageOf(raw: object): BrokerMessage | undefined {
+  if (!('partition' in raw)) return undefined
+  const { topic, partition, offset, key = null, headers, value } = raw as Raw
+  return {
+    topic,
+    key: key === null ? null : rawText(key),
+    headers: rawHeaders(headers),
+    body: rawBytes(value),
+    position: `${partition}:${offset}`,
   }
 }

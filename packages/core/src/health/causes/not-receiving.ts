@@ -1,4 +1,5 @@
 import type { ReceiverStatus } from '../../contract/relay-state.ts'
+import { readsNothing } from '../../contract/vocabulary.ts'
 import { groupsOf, type VerdictFacts } from '../facts.ts'
 import { waitAtBroker } from '../phrases.ts'
 import { type Judged, severityOf } from '../problem.ts'
@@ -22,12 +23,17 @@ const texts: Partial<Record<ReceiverStatus, { readonly what: string; readonly fi
   },
 }
 
+const illegible = {
+  what: 'stopped receiving, because no message so far could be read',
+  fix: `Check that the receiver has the right queue. For messages of another producer, set or correct the option decode. ${waitAtBroker}`,
+}
+
 /** One problem for each status. A replica that still receives can do the work of the others. */
 export function notReceiving({ nowMs, relays }: VerdictFacts): Judged[] {
   const faults = relays
     .flatMap(({ relay, state: { receiver, atMs = nowMs } }) => {
       if (receiver === undefined || (receiver.status !== 'refused' && receiver.forMs < toleratedMs)) return []
-      const fault = texts[receiver.status]
+      const fault = receiver.cause?.includes(readsNothing) === true ? illegible : texts[receiver.status]
       return fault === undefined ? [] : { ...receiver, ...fault, relay, sinceMs: atMs - receiver.forMs }
     })
     .toSorted((a, b) => a.sinceMs - b.sinceMs)

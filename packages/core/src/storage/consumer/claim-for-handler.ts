@@ -53,6 +53,11 @@ returning set_config('idle_in_transaction_session_timeout', $5::text, true), set
   }
 }
 
+/** Must be the first statement of its transaction, so it can have no guard. The claim that follows has one. */
+export function isolationStatement(level: string): Statement {
+  return { text: `set transaction isolation level ${level}`, values: [], guardsItself: true }
+}
+
 /**
  * Makes a COMMIT fail and roll back, however it is sent: the server runs the query of a cursor WITH HOLD at COMMIT, and this one
  * fails. `concat` keeps it from failing sooner. The cursor never outlives its transaction, so it works through a pooler.

@@ -1,7 +1,7 @@
 import { wireNames } from '../../contract/event.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { forgottenError } from '../../contract/vocabulary.ts'
+import { forgottenError, unreadableTopic } from '../../contract/vocabulary.ts'
 import { type Names, quoteLiteral } from '../names.ts'
 import { secondIdSql } from '../schemas.ts'
 
@@ -43,7 +43,7 @@ export interface StoredEvents {
  * - No conflict clause: it would drop such an event if its rival has not committed yet.
  * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
  *   or at the broker. A scheduled or replayed event is new only there.
- * - Sorted by key, or two batches that overlap deadlock.
+ * - Sorted by key, or two batches that overlap deadlock. Unreadable messages keep their order, because their keys are not known yet.
  * - One statement and no BEGIN, so that a process that freezes here holds no lock.
  * - The snapshot has a discarded event in one of the two tables.
  * - `offset 0` and the subqueries keep the lookups in the indexes. A join may read a week of history.
@@ -75,7 +75,7 @@ stored as (
     case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
     case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
-  from fresh order by topic collate "C", coalesce(key, event_id::text) collate "C", position
+  from fresh order by topic collate "C", case when topic <> '${unreadableTopic}' then coalesce(key, event_id::text) end collate "C", position
   returning id, event_id, topic, key, attempts)
 select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
@@ -115,4 +115,15 @@ export function countBacklogStatement(names: Names, limit: number): Statement {
     text: `select count(*) from (select from ${names.table('events')} where status in ('pending', 'held') order by lane, id limit $1::int) backlog`,
     values: [limit],
   }
+}
+
+/**
+ * Reads when a group first started, and records now if it never has. No purge reaches the row, because it is not under the schema's name.
+ *
+ * Parameters: $1 the group. Index: primary key. Locks: the row.
+ */
+export function firstStartStatement(names: Names, group: string): Statement {
+  const text = `insert into ${names.table('processed_events')} as p (consumer, event_id) values ('first start of ' || $1::text, '${'0'.repeat(32)}')
+on conflict (consumer, event_id) do update set processed_at = p.processed_at returning ceil(extract(epoch from processed_at) * 1000)`
+  return { text, values: [group] }
 }

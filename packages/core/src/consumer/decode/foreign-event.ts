@@ -1,0 +1,121 @@
+import { createHash } from 'node:crypto'
+import type { DeliveredEvent } from '../../contract/destination-reader.ts'
+import { wireNames } from '../../contract/event.ts'
+import {
+  objectOption,
+  optionProblems,
+  type OptionRule,
+  type OptionTable,
+  textOption,
+} from '../../contract/option-table.ts'
+import type { ReceivedMessage, Receiver } from '../../contract/receiver.ts'
+import { syncResult } from '../../contract/user-functions.ts'
+import { isUuid } from '../../contract/uuid.ts'
+import { decodeCloudEvent } from './cloud-events.ts'
+import { decodeDebezium } from './debezium.ts'
+import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
+
+type ForeignEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
+
+/** @throws Error with the reason, if `decode` cannot read the message. */
+export type ReadForeign = (message: Pick<ReceivedMessage, 'raw' | 'storedAt'>) => ForeignEvent
+
+export const decoders: Readonly<Record<'cloudevents' | 'debezium', Decoder>> = {
+  cloudevents: decodeCloudEvent,
+  debezium: decodeDebezium,
+}
+
+export function foreignReader(given: Decoder | keyof typeof decoders, receivers: readonly Receiver[]): ReadForeign {
+  const decode = typeof given === 'string' ? decoders[given] : given
+  return ({ raw, storedAt = new Date() }) => {
+    const found = receivers.map((receiver) => receiver.messageOf?.(Object(raw) as object)).find(Boolean)
+    if (found === undefined) throw new Error('The consumer has no receiver for the broker of this message')
+    // Unlike a Buffer, it drops a byte order mark, which JSON.parse refuses.
+    const message = { ...found, text: new TextDecoder().decode(found.body ?? undefined) }
+    return { ...eventOf(message, checked(decode, message)), createdAt: storedAt }
+  }
+}
+
+const shortText = textOption({ maxBytes: 255 })
+const identifier: OptionRule = {
+  check: (value) =>
+    value === null || ['string', 'bigint'].includes(typeof value) || Number.isSafeInteger(value)
+      ? undefined
+      : 'must be text, null, or a whole number below 2^53',
+}
+
+const table: OptionTable = {
+  // With such an id, all later events of a key would be duplicates of its first.
+  id: {
+    check: (value) =>
+      typeof value === 'string' && /^$|(^|[^a-z])undefined($|[^a-z])|\[object \w+]/.test(value)
+        ? 'seems to be made of a value that the message lacks'
+        : identifier.check(value),
+  },
+  key: identifier,
+  type: { check: (value) => (value === null ? undefined : shortText.check(value)) },
+  payload: { check: () => undefined },
+  topic: shortText,
+  contentType: shortText,
+  headers: objectOption(),
+}
+
+function checked(decode: Decoder, message: ForeignMessage): DecodedMessage {
+  let result: unknown
+  try {
+    result = syncResult('decode', decode(message))
+  } catch (error) {
+    // The error of JSON.parse quotes the body, which must not reach a log.
+    throw (error as Error | undefined)?.name === 'SyntaxError'
+      ? new Error('decode threw a SyntaxError, as for a body that is not JSON')
+      : error
+  }
+  if (typeof result !== 'object' || result === null)
+    throw new Error('decode must return an object, as in ({ id, key, type })')
+  const problems = [
+    ...optionProblems(result, table).map(({ path, message: what }) => `${path} ${what}`),
+    ...Object.entries(result).flatMap(([name, value]) => (value === undefined ? `${name} is undefined` : [])),
+  ]
+  if (problems.length > 0) throw new Error(`In the result of decode, ${problems.join('; ')}`)
+  return result
+}
+
+function eventOf(message: ForeignMessage, decoded: DecodedMessage): Omit<ForeignEvent, 'createdAt'> {
+  if (decoded.key === undefined && message.key === null)
+    throw new Error('The message has no key at the broker. Let decode return one, or key: null for no order')
+  const {
+    key = message.key,
+    type = null,
+    topic = message.topic,
+    payload = message.body,
+    headers = message.headers,
+  } = decoded
+  const id = decoded.id?.toString()
+  const kind = { topic, key: key?.toString() ?? null, type }
+  const ofBody = payload === message.body ? headerIn(message, 'content-type') : undefined
+  return {
+    ...kind,
+    eventId: id === undefined ? positionId(message) : isUuid(id) ? id : hashed(JSON.stringify([id, kind])),
+    payload: bytesOf(payload),
+    contentType: decoded.contentType ?? ofBody ?? 'application/json',
+    headers: id === undefined || id.includes('\0') ? headers : { ...headers, [wireNames.eventId]: id },
+  }
+}
+
+/** With the body, because a topic that is created again repeats its offsets. */
+function positionId({ topic, position, body }: ForeignMessage): string {
+  if (position === null) throw new Error('The message has no id at the broker. Let decode return one')
+  return hashed(JSON.stringify([topic, position]), body ?? '')
+}
+
+/** A UUID of version 8. Inboxes have these ids, so what is hashed must never change. */
+function hashed(text: string, more: Uint8Array | string = ''): string {
+  const hex = createHash('sha256').update(text).update(more).digest('hex')
+  return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-8$3-8$4-$5')
+}
+
+function bytesOf(payload: unknown): Uint8Array | null {
+  if (payload === null) return null
+  if (ArrayBuffer.isView(payload)) return Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength)
+  return Buffer.from(typeof payload === 'string' ? payload : JSON.stringify(syncResult('decode', payload)))
+}

@@ -1,0 +1,152 @@
+import { CloudEvent, HTTP, Kafka, type Message } from 'cloudevents'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { foreignReader } from '../../src/consumer/decode/foreign-event.ts'
+import { membersOf } from '../../src/consumer/decode/json-members.ts'
+import { rawBytes, rawHeaders, rawJson, rawText } from '../../src/contract/raw-message.ts'
+import type { BrokerMessage } from '../../src/contract/receiver.ts'
+import { handReceiver } from '../support/consumer-fixture.ts'
+
+type Decode = Parameters<typeof foreignReader>[0]
+type Sent = Partial<Omit<BrokerMessage, 'body'>> & { readonly body?: unknown }
+
+function read(decode: Decode, { body = '{}', ...sent }: Sent = {}) {
+  const message = { topic: 'orders', key: 'k', headers: {}, position: '0:1', body: rawBytes(body), ...sent }
+  const event = foreignReader(decode, [{ ...handReceiver(), messageOf: () => message }])({ raw: {} })
+  return { ...event, payload: event.payload && rawText(event.payload) }
+}
+
+const uuid = '0b9c6f0e-52a1-4d5e-9c56-3f1f1d0a7e42'
+const large = '{"cents": 9007199254740993}'
+const attributes = { specversion: '1.0', id: '7', source: '/shop', type: 'paid' }
+const prefixed = (prefix: string) =>
+  rawHeaders(Object.entries(attributes).map(([name, value]) => [prefix + name, value]))
+const wrapped = (payload: unknown): string => JSON.stringify({ schema: { type: 'string', optional: false }, payload })
+
+describe('a CloudEvent', () => {
+  it.each<[string, Sent, object]>([
+    ...['ce_', 'ce-', 'Ce-', 'cloudEvents:', 'cloudEvents_'].map((prefix): [string, Sent, object] => [
+      `the prefix ${prefix}`,
+      { headers: { ...prefixed(prefix), 'Content-Type': 'text/xml' }, body: '<a/>' },
+      { key: 'k', payload: '<a/>', contentType: 'text/xml' },
+    ]),
+    ['a long number', { body: JSON.stringify(attributes).replace('{', `{ "data" : ${large},\n`) }, { payload: large }],
+    ['a byte order mark', { body: `\ufeff${JSON.stringify(attributes)}` }, { payload: null }],
+    ['a JSON string', { body: { ...attributes, data: 'hi' } }, { payload: '"hi"' }],
+    ['text', { body: { ...attributes, datacontenttype: 'text/plain', data: 'a"b' } }, { payload: 'a"b' }],
+    ['bytes', { body: { ...attributes, data_base64: '/wA=' } }, { payload: 'ff00' }],
+    ['a partition key', { body: { ...attributes, partitionkey: 'p', subject: 's' } }, { key: 'p' }],
+    ['a subject and a key', { body: { ...attributes, subject: 's' } }, { key: 'k' }],
+    ['only a subject', { key: null, body: { ...attributes, subject: 's' } }, { key: 's' }],
+    ['no key', { key: null, body: { ...attributes, subject: null } }, { key: null }],
+    [
+      'a body and the same headers',
+      {
+        headers: { ...prefixed('ce_'), 'content-type': 'application/cloudevents+json' },
+        body: { ...attributes, data: 1 },
+      },
+      { payload: '1' },
+    ],
+  ])('with %s', (_, sent, event) => {
+    expect(read('cloudevents', sent)).toMatchObject({ type: 'paid', headers: { ce_id: '7' }, ...event })
+  })
+
+  it('is the same event in each mode of the cloudevents package', () => {
+    const event = new CloudEvent({
+      ...attributes,
+      partitionkey: 'p',
+      datacontenttype: 'application/json',
+      data: { a: 1 },
+    })
+    const { eventId } = read('cloudevents', { body: attributes, key: 'p' })
+    const messages: Message[] = [
+      Kafka.binary(event),
+      Kafka.structured(event),
+      HTTP.binary(event),
+      HTTP.structured(event),
+    ]
+    for (const { headers, body } of messages)
+      expect(read('cloudevents', { key: 'p', headers: rawHeaders(Object.entries(headers)), body })).toMatchObject({
+        eventId,
+        payload: '{"a":1}',
+      })
+  })
+})
+
+it.each<[string, Sent, object]>([
+  ['the defaults', { key: '"1"', body: JSON.stringify(large) }, { key: '1', type: null, payload: large }],
+  ['an expanded payload', { body: large, headers: { eventType: 'paid' } }, { type: 'paid', payload: large }],
+  [
+    'schemas',
+    { key: wrapped('1'), body: wrapped(large), headers: { id: wrapped(uuid) } },
+    { key: '1', payload: large },
+  ],
+  [
+    'the type in its envelope',
+    { body: wrapped({ payload: large, eventType: 'paid' }) },
+    { type: 'paid', payload: large },
+  ],
+  ['a payload with such names', { body: { schema: 1, payload: 2 } }, { payload: '{"schema":1,"payload":2}' }],
+  ['Avro', { body: Buffer.of(0, 255) }, { payload: '00ff' }],
+  ['a tombstone', { body: null }, { payload: null }],
+  ['a routing key', { key: null, headers: { routingKey: 'r' } }, { key: 'r' }],
+])('a message of Debezium with %s', (_, sent, event) => {
+  expect(read('debezium', { ...sent, headers: { id: uuid, ...sent.headers } })).toMatchObject({
+    eventId: uuid,
+    ...event,
+  })
+})
+
+it.each<[string, Decode, Sent?]>([
+  ['no specversion', 'cloudevents', { body: [attributes] }],
+  ['no id', 'cloudevents', { body: { ...attributes, id: '' } }],
+  ['header id is missing', 'debezium'],
+  ['id is undefined', ({ headers }) => ({ id: headers['idd'] })],
+  ['key is undefined', () => ({ key: undefined })],
+  ['a value that the message lacks', () => ({ id: 'order-undefined' })],
+  ['a value that the message lacks', () => ({ id: '' })],
+  ['below 2^53', () => ({ id: 2 ** 53 })],
+  ['eventId is not', () => ({ key: 'a', eventId: 1 })],
+  ['must return an object', () => undefined as never],
+  ['returned a promise', () => Promise.reject(new Error('late')) as never],
+  ['no key at the broker', () => ({}), { key: null }],
+  ['no id at the broker', () => ({}), { position: null }],
+  ['decode threw a SyntaxError', ({ text }) => JSON.parse(text) as object, { body: 'secret' }],
+])('a message is unreadable: %s', (reason, decode, sent) => {
+  expect(() => read(decode, sent)).toThrow(reason)
+})
+
+it('event ids never change, and differ for different events', () => {
+  const ids = [
+    read(() => ({ id: 7 })),
+    read(() => ({})),
+    read(() => ({ id: 7, key: 'other' })),
+    read(() => ({ id: '7\0' })),
+    read(() => ({}), { position: '1:1' }),
+    read(() => ({}), { body: 'in a new topic of that name' }),
+    ...['/a', '/b'].map((source) => read('cloudevents', { body: { ...attributes, id: uuid, source } })),
+  ].map(({ eventId }) => eventId)
+  expect(new Set(ids).size).toBe(8)
+  expect(ids.slice(0, 2)).toEqual(['b7f13f89-b2c7-8127-8790-01a57cea7ea5', '64d73303-6866-8240-8fd2-253a798bd677'])
+  expect(read(() => ({ id: '7', payload: { a: 1 } }), { position: '0:2' })).toMatchObject({
+    eventId: ids[0],
+    payload: '{"a":1}',
+    headers: { 'outbox-event-id': '7' },
+  })
+})
+
+it('the members of any object are those of JSON.parse, and any bytes survive an inbox', () => {
+  const property = fc.property(
+    fc.dictionary(fc.string(), fc.jsonValue()),
+    fc.nat(2),
+    fc.uint8Array(),
+    (value, indent, bytes) => {
+      const json = JSON.stringify(value, null, indent)
+      expect([...membersOf(json)].map(([name, text]): unknown[] => [name, JSON.parse(text)])).toEqual(
+        Object.entries(JSON.parse(json) as object),
+      )
+      expect(rawBytes(JSON.parse(rawJson(bytes)))).toEqual(Buffer.from(bytes))
+    },
+  )
+  fc.assert(property, { seed: 42 })
+})

@@ -1,0 +1,101 @@
+import { expect, it } from 'vitest'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import type { Decoder } from '../../src/consumer/index.ts'
+import type { ReceivedMessage } from '../../src/contract/receiver.ts'
+import { overview } from '../../src/watch.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  handReceiver,
+  message,
+  type Options,
+} from '../support/consumer-fixture.ts'
+
+const foreign = (label: string): ReceivedMessage => ({
+  raw: { label },
+  decode: () => expect.fail('It has no event id'),
+})
+const labels = (length: number): string[] => Array.from({ length }, (_, index) => `a${index}`)
+const decode: Decoder = ({ text }) => ({ id: text, key: text.replace(/\d+$/, '') })
+
+async function start(fixture: ConsumerFixture, options: Options = {}) {
+  const receiver = {
+    ...handReceiver(),
+    messageOf: ({ label }: { label: string }) => ({
+      topic: 'orders',
+      key: null,
+      headers: {},
+      body: Buffer.from(label),
+      position: null,
+    }),
+  }
+  return { ...(await fixture.started({ receiver, leaseMs: 3000, ...options })), store: receiver.store }
+}
+
+const held = async (fixture: ConsumerFixture): Promise<number> =>
+  Object.values(await fixture.rows()).filter(({ status }) => status === 'held').length
+
+it('a consumer that can read nothing stops and says why, and loses no order once decode is right', async () => {
+  await using fixture = await consumerFixture()
+  const wrong = await start(fixture, { decode: 'debezium' })
+  const storing = wrong.store(labels(150).map(foreign)).then(
+    () => 'stored',
+    () => 'left at the broker',
+  )
+  await expect
+    .poll(async () => (await overview({ client: fromPg(fixture.pool), schema: wrong.schema })).verdict.problems)
+    .toContainEqual(
+      expect.objectContaining({
+        sentence: 'The consumer stopped receiving, because no message so far could be read.',
+        error: expect.stringContaining('the header id is missing') as string,
+      }),
+    )
+  await wrong.drain()
+  await wrong.stop()
+  expect([await storing, await held(fixture)]).toEqual(['left at the broker', 100])
+
+  const right = await start(fixture, { decode })
+  await expect.poll(() => fixture.effects()).toEqual(labels(100))
+  await right.store(labels(150).map(foreign))
+  await right.drain()
+  expect([await fixture.effects(), await held(fixture)]).toEqual([labels(150), 0])
+})
+
+it('strays stop nothing: a few at the start, or any number after an event', async () => {
+  await using fixture = await consumerFixture()
+  const replica = await start(fixture)
+  for (const batch of [[foreign('x1')], [message('b1')], labels(250).map(foreign), [message('b2')]])
+    await replica.store(batch)
+  await replica.drain()
+  expect(await fixture.effects()).toEqual(['b1', 'b2'])
+})
+
+it('a key stays in order while a replica without decode takes turns with one that has it', async () => {
+  await using fixture = await consumerFixture()
+  const replicas = [await start(fixture), await start(fixture, { decode })]
+  for (const [index, label] of labels(40).entries()) await replicas[index % 2]?.store([foreign(label)])
+  await replicas[0]?.store([foreign('a0')])
+  await replicas[1]?.store([message('a40')])
+  await expect.poll(async () => Object.keys(await fixture.rows())).toEqual(labels(41))
+  await expect.poll(() => fixture.effects()).toEqual(labels(41))
+})
+
+it('messages stay held if they are erased or too long, and those of an earlier release until a requeue', async () => {
+  await using fixture = await consumerFixture()
+  const before = await start(fixture)
+  await before.store(['old1', 'erased1', 'long'.repeat(300), 'a1'].map(foreign))
+  await before.drain()
+  await fixture.pool.query(`update inbox_billing.events set headers = headers - 'in-order' where id = 1`)
+  await before.operator({ actor: 'jane' }).erase({ ids: ['2'] })
+  await before.stop()
+
+  const after = await start(fixture, { decode })
+  await after.store([foreign('a2')])
+  await after.drain()
+  expect(await fixture.effects()).toEqual(['a1', 'a2'])
+  expect((await fixture.pool.query('select from inbox_billing.events where id <= 3')).rowCount).toBe(3)
+  expect(JSON.stringify(fixture.signals)).toContain('A held message is still unreadable')
+  await after.operator({ actor: 'jane' }).requeue({ ids: ['1'] })
+  await after.store([foreign('old2')])
+  await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2', 'old1', 'old2'])
+})
