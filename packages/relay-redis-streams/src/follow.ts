@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
-import { orAbort } from '@inorder/core/adapter'
+import type { BrokerMessage, ReceivedMessage, ReceiverContext } from '@inorder/core'
+import { orAbort, rawBytes, rawHeaders, rawText } from '@inorder/core/adapter'
 import type { Link } from './link.ts'
-import { decodeEntry } from './record.ts'
+import { baseOf, decodeEntry } from './record.ts'
 import { type Answer, type Request, take } from './take.ts'
 
 /** One stream between two calls of the script. */
@@ -80,6 +80,24 @@ function messagesOf(stream: string, group: string, { state, id, entries, lost }:
         )
       : { raw: { stream, id: entryId, fields }, ...timeOf(entryId), decode: () => decodeEntry(fields) },
   )
+}
+
+const bodyFields = ['payload', 'data', 'body', 'value']
+
+/** An entry has only fields. Without a usual one for the body, that is all of them as JSON. */
+export function messageOf(raw: object): BrokerMessage | undefined {
+  if (!('stream' in raw)) return undefined
+  const { stream, id, fields } = raw as { stream: string; id: string; fields: readonly unknown[] }
+  const pairs = fields.flatMap((name, index) => (index % 2 === 0 ? [[rawText(name), fields[index + 1]]] : []))
+  const body = bodyFields.map((field) => pairs.find(([name]) => name === field)).find(Boolean)
+  const headers = rawHeaders(pairs.filter((pair) => pair !== body))
+  return {
+    topic: baseOf(stream),
+    key: headers['key'] ?? null,
+    headers,
+    body: rawBytes(body?.[1] ?? JSON.stringify(headers)),
+    position: id,
+  }
 }
 
 /** An id that Redis chooses begins with its clock, in ms. */

@@ -1,11 +1,14 @@
 import { type Problem, warnOfIgnored } from '@inorder/core'
 import {
+  acceptOption,
+  flagOption,
   listOption,
   nameOption,
   optionProblems,
   type OptionTable,
   refuseProblems,
   required,
+  type Risks,
   textOption,
 } from '@inorder/core/adapter'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
@@ -24,6 +27,13 @@ export interface RedisStreamsReceiverOptions {
    * costs a connection.
    */
   readonly shards?: number
+  /**
+   * Whether to remove the entries that every group of a stream has acknowledged, about every 5 s. Default false. A group that is
+   * created later, and a client without a group, miss them.
+   */
+  readonly trimRead?: boolean
+  /** Settings of Redis that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  readonly accept?: readonly ('eviction' | 'expiry')[]
   /** Name of the receiver in logs and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
   readonly name?: string
   /**
@@ -31,6 +41,13 @@ export interface RedisStreamsReceiverOptions {
    * Default 5,000, minimum 1.
    */
   readonly connectTimeoutMs?: number
+}
+
+export type Risk = NonNullable<RedisStreamsReceiverOptions['accept']>[number]
+
+export const risks: Risks<Risk> = {
+  eviction: 'a full Redis loses unread events',
+  expiry: 'events that are unread when the stream expires are lost',
 }
 
 export interface ReceiverSettings {
@@ -55,6 +72,8 @@ const table: OptionTable = {
     example: "'orders'",
   }),
   shards: shardCount,
+  trimRead: flagOption(),
+  accept: acceptOption(risks),
   name: nameOption(),
   connectTimeoutMs: duration,
 }

@@ -1,13 +1,22 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
-import { firstAbort, reasonOf, sleep } from '@inorder/core/adapter'
+import { firstAbort, noop, reasonOf, sleep } from '@inorder/core/adapter'
 import { nameOf } from './connection.ts'
-import { follow } from './follow.ts'
+import { follow, messageOf } from './follow.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
-import { createGroup, isUnused, mustBeSafe, otherShardsOf, waitingIn } from './stream-check.ts'
+import {
+  createGroup,
+  isUnused,
+  mustBeSafe,
+  mustHaveShards,
+  otherShardsOf,
+  unreadIn,
+  waitingIn,
+} from './stream-check.ts'
+import { trimRead } from './trim-read.ts'
 
 /** Redis serves no other client while the script looks at the streams of a connection. */
 const streamsOfConnection = 64
@@ -15,11 +24,12 @@ const streamsOfConnection = 64
 const outliveMs = 3000
 /** The publisher may create its streams after the start, so the check repeats, with pauses that double up to this. */
 const longestCheckPauseMs = 30_000
+const trimEveryMs = 5000
 const afterLoss = 'The receiver creates both again. If the stream was deleted, replay its unread events from the outbox'
 
 /**
- * The Redis side of `createConsumer`. It reads streams in a consumer group that has the consumer's name and begins at the
- * first entry. Any number of replicas can run.
+ * The Redis side of `createConsumer`. It reads streams in a consumer group, which by default has the consumer's name and
+ * begins at the first entry. Any number of replicas can run.
  *
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
@@ -38,10 +48,10 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   /** Each group that a check has found or created, with its stream. */
   const known = new Set<string>()
 
-  async function withLink(place: Place, signal: AbortSignal, use: (link: Link) => Promise<void>): Promise<void> {
+  async function withLink<T>(place: Place, signal: AbortSignal, use: (link: Link) => Promise<T>): Promise<T> {
     const link = await openLink(settings, place, signal)
     try {
-      await use(link)
+      return await use(link)
     } finally {
       link.close()
     }
@@ -71,41 +81,67 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     return counts.every((each) => each !== undefined) ? counts : undefined
   }
 
-  /**
-   * Checks each server, then creates the groups of `created`. Only a refusal or the failure of all servers rejects.
-   * Resolves with the streams that have never had an entry.
-   */
-  async function check(context: Omit<ReceiverContext, 'store'>, created: ReadonlySet<string>): Promise<Set<string>> {
-    const { name: group, signal, notice, damage } = context
-    const unused = new Set<string>()
+  /** Calls `use` for each server with those of `all` that it has. Only a refusal or the failure of all servers rejects. */
+  async function onEachNode<T>(
+    all: readonly string[],
+    signal: AbortSignal,
+    use: (link: Link, own: readonly string[]) => Promise<T>,
+  ): Promise<T[]> {
     const outcomes = await Promise.allSettled(
-      (await nodesOf([...streams, ...others], signal)).map(({ place, isHere }) =>
-        withLink(place, signal, async (link) => {
-          const own = streams.filter(isHere)
-          await mustBeSafe(link, { group, shards }, { streams: own, others: others.filter(isHere) })
-          for (const stream of own.filter((each) => created.has(each))) {
-            const existed = await createGroup(link, group, stream).catch((error: unknown) => {
-              throw explained(error, group, [stream])
-            })
-            if (!existed && known.has(`${group} ${stream}`))
-              await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
-            known.add(`${group} ${stream}`)
-            if (await isUnused(link, stream)) unused.add(stream)
-          }
-        }),
+      (await nodesOf(all, signal)).map(({ place, isHere }) =>
+        withLink(place, signal, (link) => use(link, all.filter(isHere))),
       ),
     )
     signal.throwIfAborted()
     const errors = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as Error] : []))
     const error = errors.find(isRefusal) ?? (errors.length === outcomes.length ? errors[0] : undefined)
     if (error !== undefined) throw error
+    return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
+  }
+
+  async function check(context: Omit<ReceiverContext, 'store'>): Promise<void> {
+    const { signal } = context
+    const isOther = new Set(others)
+    const left = await onEachNode([...streams, ...others], signal, async (link, here) => {
+      await mustBeSafe(
+        link,
+        here.filter((stream) => !isOther.has(stream)),
+        options.accept ?? [],
+      )
+      return unreadIn(
+        link,
+        context,
+        here.filter((stream) => isOther.has(stream)),
+      )
+    })
+    if (left.flat().length === 0) return
+    const own = await onEachNode(streams, signal, (link, here) => unreadIn(link, context, here))
+    mustHaveShards(settings, own.flat(), left.flat())
+  }
+
+  /** Resolves with the streams that have never had an entry. */
+  async function createGroups(context: Omit<ReceiverContext, 'store'>): Promise<Set<string>> {
+    const { name: group, signal, notice, damage } = context
+    const unused = new Set<string>()
+    await onEachNode(streams, signal, async (link, own) => {
+      for (const stream of own) {
+        const existed = await createGroup(link, context, stream).catch((error: unknown) => {
+          throw explained(error, group, [stream])
+        })
+        if (!existed && known.has(`${group} ${stream}`))
+          await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
+        known.add(`${group} ${stream}`)
+        if (await isUnused(link, stream)) unused.add(stream)
+      }
+    })
     return unused
   }
 
   /** A mistyped name would receive nothing, silently. */
   async function prepare(context: Omit<ReceiverContext, 'store'>): Promise<void> {
     const { name, notice } = context
-    const unused = await check(context, new Set(streams))
+    await check(context)
+    const unused = await createGroups(context)
     const fix = 'That is normal before its first event. Otherwise correct the option stream.'
     for (const base of settings.bases) {
       const own = shardsOf(base, shards)
@@ -117,13 +153,28 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   }
 
   /** Rejects with a refusal. The connections that read report other faults. */
-  async function keepChecking(group: string, signal: AbortSignal): Promise<never> {
+  async function keepChecking(context: ReceiverContext): Promise<never> {
     for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestCheckPauseMs)) {
-      await delay(pauseMs, undefined, { signal })
-      await check({ name: group, signal }, new Set()).catch((error: unknown) => {
+      await delay(pauseMs, undefined, { signal: context.signal })
+      await check(context).catch((error: unknown) => {
         if (isRefusal(error)) throw error
       })
     }
+  }
+
+  /** The connections that read report a server that is down. */
+  async function keepTrimming({ signal, notice }: ReceiverContext): Promise<void> {
+    while (await sleep(trimEveryMs, signal))
+      await onEachNode(streams, signal, async (link, own) => {
+        for (const stream of own)
+          await trimRead(link, stream).catch((error: unknown) => {
+            if (replyOf(error) === '') throw error
+            notice?.(
+              `The receiver cannot trim its streams: ${replyOf(error)}.`,
+              'Allow its user XTRIM, or remove trimRead.',
+            )
+          })
+      }).catch(noop)
   }
 
   async function receive(context: ReceiverContext, end: (reason: unknown) => void): Promise<void> {
@@ -147,12 +198,18 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
         end(errors[0])
       }
     })
-    await Promise.all([...following, keepChecking(name, signal).catch(end)])
+    await Promise.all([
+      ...following,
+      keepChecking(context).catch(end),
+      options.trimRead === true ? keepTrimming(context) : Promise.resolve(),
+    ])
     signal.throwIfAborted()
   }
 
   return {
     name: settings.name,
+    hasHistory: true,
+    messageOf,
     check: (context) => scoped(context.signal, (signal) => prepare({ ...context, signal })),
     receive: (context) =>
       scoped(context.signal, (signal, end) => receive({ ...context, signal }, end)).catch((error: unknown) => {

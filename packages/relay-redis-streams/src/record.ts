@@ -199,6 +199,10 @@ export function shardsOf(base: string, shards: number): string[] {
   return Array.from({ length: shards }, (_, shard) => shardOf(base, shards, shard))
 }
 
+export function baseOf(stream: string): string {
+  return /^\{(.*):\d+}$/s.exec(stream)?.[1] ?? stream
+}
+
 function shardOf(base: string, shards: number, shard: number): string {
   return shards === 1 ? base : `{${base}:${String(shard)}}`
 }

@@ -26,6 +26,21 @@ export interface Answer {
   readonly lost: number
 }
 
+/** Lua: reads a reply of names and values, and compares two ids. */
+export const streamFunctions = `local function named(flat)
+  local values = {}
+  for i = 1, #flat, 2 do values[flat[i]] = flat[i + 1] end
+  return values
+end
+
+local function before(one, other)
+  local a, b = string.match(one, '(%d+)-(%d+)')
+  local c, d = string.match(other, '(%d+)-(%d+)')
+  if a == c then a, c = b, d end
+  return #a < #c or (#a == #c and a < c)
+end
+`
+
 /**
  * Acknowledges stored entries and takes the next batch. KEYS are the streams. ARGV[1] is the group. Then follow, for
  * each stream, the mark and the stored ids, joined by spaces.
@@ -40,19 +55,7 @@ const takeScript = `
 local group = ARGV[1]
 local room, bytes = 500, 1048576
 
-local function named(flat)
-  local values = {}
-  for i = 1, #flat, 2 do values[flat[i]] = flat[i + 1] end
-  return values
-end
-
-local function before(one, other)
-  local a, b = string.match(one, '(%d+)-(%d+)')
-  local c, d = string.match(other, '(%d+)-(%d+)')
-  if a == c then a, c = b, d end
-  return #a < #c or (#a == #c and a < c)
-end
-
+${streamFunctions}
 local function isFull() return room <= 0 or bytes <= 0 end
 
 local function add(entries, id, fields)

@@ -40,6 +40,38 @@ test('a stream that never had an entry gets a notice at each start, and one with
   expect(notices).toEqual([saying('ordres had no entry'), saying('ordres had no entry')])
 })
 
+test.each([
+  [1, 4],
+  [4, 1],
+])(
+  'after a change from %i to %i shards, only the old number starts until it has read its streams',
+  async (from, to) => {
+    const [before, after] = [replica({ url, stream, shards: from }), replica({ url, stream, shards: to })]
+    await before.check()
+    const sent = [await send(3, { shards: from }), await send(3, { shards: to })]
+    await expect(after.check()).rejects.toThrow('first run with that number')
+    expect(String(await before.connect())).toContain('Set shards to the number of the publisher')
+    void after.connect()
+    expect([before.stored, await after.until(3)]).toEqual(sent)
+  },
+)
+
+test('trimRead keeps what any group has not read or not acknowledged, and causes no report', async () => {
+  const sent = await send(450)
+  const ids = await entryIds()
+  await redis.xgroup('CREATE', stream, 'mail', ids[149] ?? '')
+  const { connect, until } = replica({ url, stream, trimRead: true })
+  void connect()
+  await expect.poll(entryIds).toEqual(ids.slice(149))
+  await redis.xreadgroup('GROUP', 'mail', 'one', 'STREAMS', stream, '>')
+  await redis.xack(stream, 'mail', ...ids.toSpliced(320, 1))
+  await expect.poll(entryIds).toEqual(ids.slice(320))
+  await redis.xack(stream, 'mail', ...ids)
+  await expect.poll(entryIds).toEqual(ids.slice(-1))
+  sent.push(...(await send(2)))
+  expect(await until(452)).toEqual(sent)
+})
+
 describe('removed entries', () => {
   test('that were unread leave one record for each gap, and those that were read leave none', async () => {
     const { check, connect, until } = replica({ url, stream })
@@ -252,6 +284,8 @@ describe('the check', () => {
     await check()
     await redis.config('SET', 'maxmemory', '1gb')
     await expect(check()).rejects.toMatchObject(unsafe('CONFIG SET maxmemory-policy noeviction'))
+    await expect(replica({ url, stream, accept: ['expiry'] }).check()).rejects.toThrow("accept: ['eviction']")
+    await replica({ url, stream, accept: ['eviction'] }).check()
     await redis.config('SET', 'maxmemory-policy', 'volatile-lru')
     await check()
     await redis.expire(stream, 1000)
