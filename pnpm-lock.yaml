@@ -9,6 +9,9 @@ catalogs:
     '@arethetypeswrong/cli':
       specifier: 0.18.5
       version: 0.18.5
+    '@aws-sdk/client-sns':
+      specifier: 3.1169.0
+      version: 3.1169.0
     '@aws-sdk/client-sqs':
       specifier: 3.1175.0
       version: 3.1175.0
@@ -683,6 +686,9 @@ importers:
 
   examples/orders:
     dependencies:
+      '@aws-sdk/client-sns':
+        specifier: ^3.1169.0
+        version: 3.1169.0
       '@aws-sdk/client-sqs':
         specifier: ^3.1175.0
         version: 3.1175.0
@@ -1205,6 +1211,9 @@ importers:
 
   packages/relay-sqs-fifo:
     devDependencies:
+      '@aws-sdk/client-sns':
+        specifier: 'catalog:'
+        version: 3.1169.0
       '@aws-sdk/client-sqs':
         specifier: 'catalog:'
         version: 3.1175.0

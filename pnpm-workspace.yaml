@@ -10,6 +10,7 @@ packages:
 linkWorkspacePackages: true
 catalog:
   "@arethetypeswrong/cli": 0.18.5
+  "@aws-sdk/client-sns": 3.1169.0
   "@aws-sdk/client-sqs": 3.1175.0
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 2.31.1

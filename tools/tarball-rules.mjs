@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path/posix'
 /** Peer dependencies of each package, in addition to core. */
 const CLIENTS = {
   '@inorder/relay-kafka': ['kafkajs', '@platformatic/kafka'],
-  '@inorder/relay-sqs-fifo': ['@aws-sdk/client-sqs'],
+  '@inorder/relay-sqs-fifo': ['@aws-sdk/client-sqs', '@aws-sdk/client-sns'],
   '@inorder/relay-rabbitmq': ['amqplib'],
   '@inorder/relay-redis-streams': ['ioredis'],
   '@inorder/telemetry': ['@opentelemetry/api'],

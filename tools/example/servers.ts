@@ -4,6 +4,7 @@ import {
   type OwnServer,
   type ServerName,
   startElasticMq,
+  startFauxqs,
   startKafka,
   startNats,
   startPostgres,
@@ -15,7 +16,8 @@ type Variables = Readonly<Record<string, string>>
 
 /** A server that an example may need. */
 interface Need {
-  readonly server: ServerName
+  /** Absent if npm installs it. */
+  readonly server?: ServerName
   /** Its name in messages. */
   readonly title: string
   /** Variables with its address. It is started if the example needs the first one and the environment does not set it. */
@@ -64,6 +66,21 @@ const needs: readonly Need[] = [
     },
   },
   {
+    title: 'fauxqs, which stands for SNS and SQS',
+    variables: [
+      'SNS_ENDPOINT',
+      'SQS_ENDPOINT',
+      'AWS_ACCOUNT_ID',
+      'AWS_REGION',
+      'AWS_ACCESS_KEY_ID',
+      'AWS_SECRET_ACCESS_KEY',
+    ],
+    async start() {
+      const server = await startFauxqs()
+      return [server, [server.endpoint, server.endpoint, '000000000000', 'us-east-1', 'any', 'any']]
+    },
+  },
+  {
     server: 'elasticmq',
     title: 'ElasticMQ, which stands for SQS',
     variables: ['SQS_ENDPOINT', 'AWS_REGION', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'],
@@ -91,16 +108,21 @@ export function unknownVariables(names: readonly string[]): string[] {
 
 /** Whether all servers can be started or have an address in the environment. Prints how to install missing ones. */
 export function canStart(names: readonly string[]): boolean {
-  return neededBy(names).filter(({ server }) => !available(server, { own: true })).length === 0
+  return neededBy(names).filter(({ server }) => server !== undefined && !available(server, { own: true })).length === 0
 }
 
 function neededBy(names: readonly string[]): Need[] {
-  return needs.filter(({ variables: [first] }) => names.includes(first) && (process.env[first] ?? '') === '')
+  const named = needs.filter(({ variables: [first] }) => names.includes(first))
+  // The first server that has a variable provides it.
+  return named.filter(
+    ({ variables: [first] }, index) =>
+      named.findIndex(({ variables }) => variables.includes(first)) === index && (process.env[first] ?? '') === '',
+  )
 }
 
 /** Says how to get a missing server. It names programs, because the names of packages differ between systems. */
 function whatIsMissing({ server, title, variables: [variable] }: Need): string[] {
-  const programs = missingPrograms(server)
+  const programs = server === undefined ? [] : missingPrograms(server)
   if (programs.length === 0) return []
   return [
     `${title} cannot be started without ${programs.join(' and ')} on the PATH. Install them, or set ${variable} to the address of your own server.`,

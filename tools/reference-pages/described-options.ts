@@ -186,6 +186,12 @@ export const described: readonly Described[] = [
     interface: 'SqsFifoPublisherOptions',
   },
   {
+    title: 'snsFifoPublisher',
+    text: 'From `@inorder/relay-sqs-fifo/sns`.',
+    file: 'packages/relay-sqs-fifo/src/sns/publisher.ts',
+    interface: 'SnsFifoPublisherOptions',
+  },
+  {
     title: 'sqsFifoReader',
     text: 'From `@inorder/relay-sqs-fifo`.',
     file: 'packages/relay-sqs-fifo/src/options.ts',

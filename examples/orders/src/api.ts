@@ -1,17 +1,15 @@
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { createAdaptorServer } from '@hono/node-server'
-import { chosenBroker } from './brokers/choose.ts'
 import { openPool } from './database.ts'
 import { openOutbox } from './events.ts'
 import { createApi } from './http.ts'
 import { runProcess } from './run-process.ts'
 
 await runProcess(async () => {
-  const { topics } = chosenBroker()
   const pool = await openPool('orders', 'api', 10)
   const outbox = openOutbox(pool)
-  const server = createAdaptorServer({ fetch: createApi({ pool, outbox, topics }).fetch })
+  const server = createAdaptorServer({ fetch: createApi({ pool, outbox }).fetch })
   const port = Number(process.env.PORT ?? 0)
   server.listen(port, '127.0.0.1')
   await once(server, 'listening').catch((cause: unknown) => {

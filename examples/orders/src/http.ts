@@ -5,14 +5,13 @@ import { bodyLimit } from 'hono/body-limit'
 import { HTTPException } from 'hono/http-exception'
 import type pg from 'pg'
 import { z } from 'zod'
+import { topic } from './brokers/broker.ts'
 import { databaseIsAway, type Tx } from './database.ts'
 import { largestBytes, newOrder, type NewOrder, type OrdersOutbox, totalOf } from './events.ts'
 
 export interface ApiParts {
   readonly pool: pg.Pool
   readonly outbox: OrdersOutbox
-  /** Each event is written once to each of these. */
-  readonly topics: readonly string[]
 }
 
 interface Problem {
@@ -26,7 +25,7 @@ interface Problem {
  * An `Idempotency-Key` (a UUID) becomes the id of the order, so a client that got no answer asks again with the same key
  * and places no second order.
  */
-export function createApi({ pool, outbox, topics }: ApiParts): Hono {
+export function createApi({ pool, outbox }: ApiParts): Hono {
   const api = new Hono()
 
   api.use(bodyLimit({ maxSize: largestBytes, onError: (c) => c.json({ error: 'The order is too large.' }, 413) }))
@@ -70,10 +69,7 @@ export function createApi({ pool, outbox, topics }: ApiParts): Hono {
       )
       if (rowCount === 0) return { isNew: false, status: await statusOf(tx, id, order) }
       const payload = { orderId: id, totalCents: totalOf(order), ...order }
-      await outbox.enqueue(
-        tx,
-        topics.map((topic) => ({ type: 'order.placed' as const, topic, payload })),
-      )
+      await outbox.enqueue(tx, { type: 'order.placed', topic, payload })
       return { isNew: true, status: 'PAID' }
     })
   }
@@ -84,10 +80,7 @@ export function createApi({ pool, outbox, topics }: ApiParts): Hono {
       const { rows } = await tx.query<{ status: string }>('select status from orders where id = $1 for update', [id])
       if (rows[0]?.status !== 'PAID') return rows.length > 0
       await tx.query(`update orders set status = 'CANCELLED' where id = $1`, [id])
-      await outbox.enqueue(
-        tx,
-        topics.map((topic) => ({ type: 'order.cancelled' as const, topic, payload: { orderId: id } })),
-      )
+      await outbox.enqueue(tx, { type: 'order.cancelled', topic, payload: { orderId: id } })
       return true
     })
   }

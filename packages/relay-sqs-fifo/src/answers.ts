@@ -12,7 +12,7 @@ export type Subject =
   | 'service'
 
 /**
- * The errors that AWS documents for SendMessageBatch and for all of its services, and those that the SDK knows. Names
+ * The errors that AWS documents for SendMessageBatch, PublishBatch and all of its services, and those that the SDK knows. Names
  * are as returned by `plainName`.
  */
 const answers: Readonly<Record<Subject, readonly string[]>> = {
@@ -21,14 +21,18 @@ const answers: Readonly<Record<Subject, readonly string[]>> = {
     'InvalidAttributeName',
     'InvalidAttributeValue',
     'InvalidMessageContents',
+    'InvalidParameter',
     'InvalidParameterCombination',
     'InvalidParameterValue',
     'MissingParameter',
+    'ParameterValueInvalid',
     'RequestEntityTooLarge',
+    'Validation',
     'ValidationError',
   ],
   queue: [
     'AccessDenied',
+    'AuthorizationError',
     'BatchEntryIdsNotDistinct',
     'EmptyBatchRequest',
     'InvalidAddress',
@@ -36,6 +40,7 @@ const answers: Readonly<Record<Subject, readonly string[]>> = {
     'InvalidSecurity',
     'NonExistentQueue',
     'NotAuthorized',
+    'NotFound',
     'QueueDeletedRecently',
     'QueueDoesNotExist',
     'ResourceNotFound',

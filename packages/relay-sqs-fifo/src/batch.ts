@@ -1,9 +1,4 @@
-import type {
-  MessageAttributeValue,
-  SendMessageBatchCommand,
-  SendMessageBatchCommandOutput,
-  SendMessageBatchRequestEntry,
-} from '@aws-sdk/client-sqs'
+import type { MessageAttributeValue, BatchResultErrorEntry, SendMessageBatchRequestEntry } from '@aws-sdk/client-sqs'
 import type { Failure, Receipt } from '@inorder/core'
 import { entryFailure } from './failure.ts'
 import type { Entry } from './record.ts'
@@ -24,21 +19,22 @@ export interface Attempts {
   readonly errors: unknown[]
 }
 
-/** Records each attempt by the SDK to send a command. */
-export function noteAttempts(command: SendMessageBatchCommand, attempts: Attempts): void {
-  command.middlewareStack.add(
-    (next) => async (request) => {
-      attempts.entries = request.input.Entries ?? []
-      try {
-        return await next(request)
-      } catch (error) {
-        attempts.errors.push(error)
-        throw error
-      }
-    },
-    // Inside the retries, outside the parser of answers.
-    { step: 'finalizeRequest', priority: 'low', name: 'noteAttempts' },
-  )
+/** The place of a middleware inside the retries, and outside the parser of answers. */
+export const eachAttempt = { step: 'finalizeRequest', priority: 'low', name: 'noteAttempts' } as const
+
+/** Records one attempt by the SDK to send a command. */
+export async function noteAttempt<T>(
+  attempts: Attempts,
+  entries: Attempts['entries'],
+  send: () => Promise<T>,
+): Promise<T> {
+  attempts.entries = entries ?? []
+  try {
+    return await send()
+  } catch (error) {
+    attempts.errors.push(error)
+    throw error
+  }
 }
 
 /** The first field of a message that a middleware has changed. Tracing adds attributes, which is harmless. */
@@ -55,8 +51,16 @@ export function changedField(batch: readonly Pending[], { entries = [] }: Attemp
   return undefined
 }
 
+/** SQS and SNS answer in the same form. */
+export interface BatchAnswer {
+  readonly Successful?:
+    | readonly { readonly Id?: string | undefined; readonly SequenceNumber?: string | undefined }[]
+    | undefined
+  readonly Failed?: readonly BatchResultErrorEntry[] | undefined
+}
+
 /** The outcome of the batch entry at `index`. */
-export function sentOf({ Successful, Failed }: SendMessageBatchCommandOutput, index: number, queue: string): Sent {
+export function sentOf({ Successful, Failed }: BatchAnswer, index: number, queue: string): Sent {
   const id = String(index)
   const refused = Failed?.find(({ Id }) => Id === id)
   if (refused !== undefined) return { failure: entryFailure(refused, queue) }

@@ -7,19 +7,22 @@ import type { SQSClientConfig } from '@aws-sdk/client-sqs'
  */
 const timeouts = { connectionTimeout: 3000, requestTimeout: 10_000, throwOnRequestTimeout: true }
 
+/** The same for SQS and SNS. */
+type Common = Pick<SQSClientConfig, 'requestHandler' | 'credentials' | 'maxAttempts'>
+
 /**
  * The configuration of our own client. Every option is passed on, because none changes a message. Attempts of the SDK
  * are safe in any number: the group has no other message in flight, and the id does not change.
  */
-export function clientConfig(config: SQSClientConfig | undefined): SQSClientConfig {
-  const { requestHandler = {}, credentials, ...others } = defined(config)
+export function clientConfig<Config extends Common>(config: Config | undefined): Config {
+  const { requestHandler = {}, credentials, ...others } = defined<Common>(config)
   const isHandler = typeof requestHandler === 'function' || 'handle' in Object(requestHandler)
   return {
     maxAttempts: 3,
     ...others,
     requestHandler: isHandler ? requestHandler : { ...timeouts, ...defined(requestHandler) },
     ...(credentials === undefined ? {} : { credentials: naming(credentials) }),
-  }
+  } as Config
 }
 
 function defined<Given extends object>(given: Given | undefined): Partial<Given> {

@@ -27,7 +27,8 @@ export function failureOf(given: unknown, queue: string): Failure {
   const cause = spokenOf(given)
   if (unconnected.has(code) || noTls.test(message) || message === 'Region is missing' || name === 'CredentialsError')
     return { kind: 'unavailable', cause }
-  switch (subjectOf(name)) {
+  // SNS has one name for a wrong topic and a wrong message.
+  switch (/^Invalid parameter: T(opic|arget)/.test(message) ? 'queue' : subjectOf(name)) {
     case 'throttle':
       return { kind: 'unavailable', destination: queue, retryAfterMs: throttledMs, cause }
     case 'queue':
@@ -75,7 +76,7 @@ function isTimeout(error: unknown): boolean {
 
 /** Whether the role lacks the right for a request. */
 export function isDenied(error: unknown, queue: string): boolean {
-  return failureOf(error, queue).kind === 'unavailable' && /denied/i.test(String(error))
+  return failureOf(error, queue).kind === 'unavailable' && /denied|AuthorizationError/i.test(String(error))
 }
 
 /** What a failed lookup means. It never sends a message. */

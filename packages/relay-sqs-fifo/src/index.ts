@@ -1,5 +1,5 @@
 export type { SqsFifoPublisherOptions, SqsFifoReaderOptions, SqsFifoReceiverOptions } from './options.ts'
-export { sqsFifoPublisher } from './publisher.ts'
+export { sqsFifoPublisher } from './sqs-publisher.ts'
 export { sqsFifoReader } from './reader.ts'
 export { sqsFifoReceiver } from './receiver.ts'
 export { decodeMessage, groupOf, type SqsMessage } from './record.ts'

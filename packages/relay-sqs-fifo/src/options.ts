@@ -1,5 +1,6 @@
 import { type OutboxEvent, type Problem, routing, syncFunctionOption } from '@inorder/core'
 import {
+  acceptOption,
   choiceOption,
   listOption,
   nameOption,
@@ -9,12 +10,14 @@ import {
   type OptionTable,
   refuseProblems,
   required,
+  type Risks,
   textOption,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
 import { clientConfig } from './client-options.ts'
 import type { MessageForm } from './record.ts'
+import type { Service } from './service.ts'
 
 export interface SqsFifoPublisherOptions {
   /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
@@ -89,17 +92,20 @@ export interface SqsFifoReceiverOptions {
    * shorter time causes more duplicates while the database is slow.
    */
   readonly visibilityTimeoutMs?: number
+  /** Settings of the queue that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  readonly accept?: readonly 'redrive-policy'[]
 }
 
-const largestMessage = 1_048_576
+export const risks: Risks<'redrive-policy'> = {
+  'redrive-policy': 'what moves to the dead-letter queue is missing, and is out of order if you move it back',
+}
 
 const clientTable: OptionTable = {
   client: objectOption('send', 'config'),
   config: objectOption(),
 }
 
-const table: OptionTable = {
-  ...clientTable,
+export const queueTable: OptionTable = {
   queue: required({
     check(value) {
       if (typeof value === 'function') return syncFunctionOption().check(value)
@@ -110,12 +116,16 @@ const table: OptionTable = {
     check: (value) =>
       Array.isArray(value) && value.every(isFifo) ? undefined : 'must be a list of queues that end with .fifo',
   },
-  name: nameOption(),
   groupBy: choiceOption('key', 'queue'),
+}
+
+/** Of the publishers of both services. */
+const publisherTable: OptionTable = {
+  name: nameOption(),
   format: choiceOption('attributes', 'structured'),
   binary: choiceOption('refuse', 'base64'),
   cloudEvents: cloudEventsOption(),
-  maxEventBytes: numberOption({ min: 1, max: largestMessage }),
+  maxEventBytes: numberOption({ min: 1, max: 1_048_576 }),
   maxRun: numberOption({ min: 1, max: 1000 }),
   concurrency: numberOption({ min: 1, max: 1000 }),
 }
@@ -135,6 +145,7 @@ const receiverTable: OptionTable = {
   name: nameOption(),
   concurrency: numberOption({ min: 1, max: 1000 }),
   visibilityTimeoutMs: numberOption({ min: 1000, max: 43_200_000 }),
+  accept: acceptOption(risks),
 }
 
 /** Whether it names a FIFO queue, by name, URL or ARN. */
@@ -147,11 +158,9 @@ export type OpenClient = () => { readonly client: SQSClient; readonly end: () =>
 
 /** The options with their defaults. */
 export interface Settings {
-  readonly open: OpenClient
   readonly name: string
-  /** Name, URL or ARN of the queue of an event. */
-  readonly queue: (event: OutboxEvent) => string
-  readonly queues: readonly string[]
+  readonly destination: (event: OutboxEvent) => string
+  readonly destinations: readonly string[]
   readonly form: MessageForm
   readonly tombstones: boolean
   readonly maxEventBytes: number
@@ -164,18 +173,22 @@ export interface Settings {
  *
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
-export function settingsOf(options: SqsFifoPublisherOptions): Settings {
-  const { queue, cloudEvents } = options
+export function settingsOf(
+  { title, owner, noun, mostBytes }: Service,
+  options: Omit<SqsFifoPublisherOptions, 'client' | 'config' | 'queue'>,
+  ofService: OptionTable,
+  [route, known]: readonly [route: SqsFifoPublisherOptions['queue'], known: readonly string[] | undefined],
+): Settings {
+  const { cloudEvents } = options
   const problems: Problem[] = []
   for (const name of ['format', 'binary'] as const)
     if (cloudEvents !== undefined && options[name] !== undefined)
       problems.push({ path: name, message: 'cannot be given together with cloudEvents, which decides it' })
-  const open = openerOf('sqsFifoPublisher', options, table, problems)
+  checkOptions(owner, options, { ...clientTable, ...ofService, ...publisherTable }, problems)
   return {
-    open,
-    name: options.name ?? 'sqs-fifo',
-    queue: typeof queue === 'function' ? routing('The option queue', queue) : () => queue,
-    queues: options.queues ?? (typeof queue === 'string' ? [queue] : []),
+    name: options.name ?? `${title.toLowerCase()}-fifo`,
+    destination: typeof route === 'function' ? routing(`The option ${noun}`, route) : () => route,
+    destinations: known ?? (typeof route === 'string' ? [route] : []),
     form: {
       format: options.format ?? 'attributes',
       binary: options.binary ?? 'refuse',
@@ -183,7 +196,7 @@ export function settingsOf(options: SqsFifoPublisherOptions): Settings {
       oneGroup: options.groupBy === 'queue',
     },
     tombstones: cloudEvents !== undefined || options.binary === 'base64',
-    maxEventBytes: options.maxEventBytes ?? largestMessage,
+    maxEventBytes: options.maxEventBytes ?? mostBytes,
     maxRun: options.maxRun ?? 10,
     concurrency: options.concurrency ?? 16,
   }
@@ -195,7 +208,8 @@ export function settingsOf(options: SqsFifoPublisherOptions): Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function readerClientOf(options: SqsFifoReaderOptions): OpenClient {
-  return openerOf('sqsFifoReader', options, readerTable)
+  checkOptions('sqsFifoReader', options, readerTable)
+  return openerOf(options)
 }
 
 /** The options of a receiver with their defaults. */
@@ -214,22 +228,20 @@ export interface ReceiverSettings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function receiverSettingsOf(options: SqsFifoReceiverOptions): ReceiverSettings {
-  const open = openerOf('sqsFifoReceiver', options, receiverTable)
+  checkOptions('sqsFifoReceiver', options, receiverTable)
   const { name = 'sqs-fifo', queueUrl: queue, concurrency = 8, visibilityTimeoutMs = 10_000 } = options
-  return { open, name, queue, concurrency, visibilityS: Math.ceil(visibilityTimeoutMs / 1000) }
+  return { open: openerOf(options), name, queue, concurrency, visibilityS: Math.ceil(visibilityTimeoutMs / 1000) }
 }
 
-function openerOf(
-  owner: string,
-  options: Pick<SqsFifoPublisherOptions, 'client' | 'config'>,
-  allowed: OptionTable,
-  more: readonly Problem[] = [],
-): OpenClient {
+function checkOptions(owner: string, options: object, allowed: OptionTable, more: readonly Problem[] = []): void {
   const problems = [...optionProblems(options, allowed), ...more]
-  const { client, config } = options
+  const { client, config } = options as Record<string, unknown>
   if (client !== undefined && config !== undefined)
     problems.push({ path: 'config', message: 'cannot be given together with client' })
   refuseProblems(owner, problems)
+}
+
+export function openerOf({ client, config }: Pick<SqsFifoPublisherOptions, 'client' | 'config'>): OpenClient {
   return () => {
     if (client !== undefined) return { client, end: () => undefined }
     const own = new SQSClient(clientConfig(config))

@@ -9,44 +9,29 @@ import type {
   Rejection,
   RunResult,
 } from '@inorder/core'
-import {
-  GetQueueAttributesCommand,
-  ListQueuesCommand,
-  SendMessageBatchCommand,
-  type SQSClient,
-} from '@aws-sdk/client-sqs'
 import { coalesce, firstAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
-import { type Attempts, changedField, noteAttempts, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
-import { failureBefore, failureOf, failureOfAttempts, failureOfClient, findingsOf, isDenied } from './failure.ts'
-import { isFifo, type SqsFifoPublisherOptions, type Settings, settingsOf } from './options.ts'
-import { addressOf, lookUpUrl } from './queue-url.ts'
+import { type Attempts, changedField, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
+import { failureBefore, failureOf, failureOfAttempts, failureOfClient, isDenied } from './failure.ts'
+import { isFifo, type Settings } from './options.ts'
 import { type Entry, entryOf } from './record.ts'
+import type { Service, ServiceClient } from './service.ts'
 
 const entriesOfABatch = 10
-const bytesOfABatch = 1_048_576
-/** How long SQS drops a message with a known deduplication id. */
+/** How long AWS drops a message with a known deduplication id. */
 const dedupeWindowMs = 300_000
 
 interface Connection {
-  readonly client: SQSClient
-  readonly end: () => void
+  readonly client: ServiceClient
   readonly closing: AbortController
-  readonly urls: Map<string, Promise<string>>
+  readonly targets: Map<string, Promise<string>>
   readonly lanes: Map<string, Submit<Pending, Sent>>
   /** Batches in flight. */
   readonly sending: Set<Promise<unknown>>
 }
 
-/**
- * A publisher for Amazon SQS FIFO queues. An acknowledgement means that SQS has stored the message.
- *
- * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
- *
- * @example
- * const publisher = sqsFifoPublisher({ config: { region: 'eu-central-1' }, queue: 'orders.fifo' })
- */
-export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
-  const settings: Settings = settingsOf(options)
+/** The publisher of both services. */
+export function createPublisher(service: Service, settings: Settings, open: () => ServiceClient): Publisher {
+  const { noun } = service
   let current: Connection | undefined
   let changed: string | undefined
 
@@ -68,48 +53,46 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     return { reason: `The message has ${entry.bytes} bytes, maxEventBytes is ${settings.maxEventBytes}` }
   }
 
-  function laneOf(connection: Connection, queue: string): Submit<Pending, Sent> {
-    const existing = connection.lanes.get(queue)
+  function laneOf(connection: Connection, destination: string): Submit<Pending, Sent> {
+    const existing = connection.lanes.get(destination)
     if (existing !== undefined) return existing
     // A batch never has two messages of a group: a call sends its events one at a time, and no other call has the
     // group. AWS guarantees nothing about the entries behind a failed one.
     const lane = coalesce<Pending, Sent>({
       maxItems: settings.form.oneGroup ? 1 : entriesOfABatch,
-      maxSize: bytesOfABatch,
+      maxSize: service.mostBytes,
       sizeOf: ({ entry }) => entry.bytes,
       concurrency: settings.form.oneGroup ? 1 : settings.concurrency,
       send(batch) {
-        const sending = sendBatch(connection, queue, batch).finally(() => connection.sending.delete(sending))
+        const sending = sendBatch(connection, destination, batch).finally(() => connection.sending.delete(sending))
         connection.sending.add(sending)
         return sending
       },
     })
-    connection.lanes.set(queue, lane)
+    connection.lanes.set(destination, lane)
     return lane
   }
 
-  async function sendBatch(connection: Connection, queue: string, batch: readonly Pending[]): Promise<Sent[]> {
+  async function sendBatch(connection: Connection, destination: string, batch: readonly Pending[]): Promise<Sent[]> {
     const limit = firstAbort([connection.closing.signal, ...batch.map(({ signal }) => signal)])
     const attempts: Attempts = { errors: [] }
     try {
-      const url = await urlOf(connection, queue, limit.signal).catch((error: unknown) => ({
-        failure: failureBefore(limit.signal.aborted ? limit.signal.reason : error, queue),
+      const target = await targetOf(connection, destination, limit.signal).catch((error: unknown) => ({
+        failure: failureBefore(limit.signal.aborted ? limit.signal.reason : error, destination),
       }))
-      if (typeof url !== 'string') return batch.map(() => url)
-      const command = new SendMessageBatchCommand({ QueueUrl: url, Entries: batch.map(requestOf) })
-      noteAttempts(command, attempts)
-      const answer = await connection.client.send(command, { abortSignal: limit.signal })
+      if (typeof target !== 'string') return batch.map(() => target)
+      const answer = await connection.client.send(target, batch.map(requestOf), attempts, limit.signal)
       warnOfChange(batch, attempts)
-      return batch.map((_, index) => sentOf(answer, index, queue))
+      return batch.map((_, index) => sentOf(answer, index, destination))
     } catch (error) {
       const failure =
         attempts.entries === undefined && !limit.signal.aborted
-          ? failureOfClient(error, queue)
-          : failureOfAttempts(limit.signal.aborted ? limit.signal.reason : error, attempts.errors, queue)
+          ? failureOfClient(error, destination)
+          : failureOfAttempts(limit.signal.aborted ? limit.signal.reason : error, attempts.errors, destination)
       // One whose size was underestimated here is found alone.
       if (failure.kind === 'permanent' && batch.length > 1) {
         const alone: Sent[] = []
-        for (const pending of batch) alone.push(...(await sendBatch(connection, queue, [pending])))
+        for (const pending of batch) alone.push(...(await sendBatch(connection, destination, [pending])))
         return alone
       }
       return batch.map(() => ({ failure }))
@@ -124,35 +107,35 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     changed = changedField(batch, attempts)
     if (changed === undefined) return
     process.emitWarning(
-      `A middleware of the client changes ${changed} of the messages of sqsFifoPublisher. That can alter, reorder or drop events. Give the publisher the option config, or a client without that middleware.`,
+      `A middleware of the client changes ${changed} of the messages of ${service.owner}. That can alter, reorder or drop events. Give the publisher the option config, or a client without that middleware.`,
       'InorderWarning',
     )
   }
 
-  /** The URL of a queue, looked up once. */
-  function urlOf({ client, urls }: Connection, queue: string, signal: AbortSignal): Promise<string> {
-    const known = urls.get(queue)
+  /** Looks a destination up once. */
+  function targetOf({ client, targets }: Connection, destination: string, signal: AbortSignal): Promise<string> {
+    const known = targets.get(destination)
     if (known !== undefined) return known
-    const looking = lookUpUrl(client, queue, signal)
-    urls.set(queue, looking)
-    looking.catch(() => urls.delete(queue))
+    const looking = client.lookUp(destination, signal)
+    targets.set(destination, looking)
+    looking.catch(() => targets.delete(destination))
     return looking
   }
 
   function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
     return publishInOrder(run, async (event) => {
-      const queue = settings.queue(event)
-      if (!isFifo(queue)) {
+      const destination = settings.destination(event)
+      if (!isFifo(destination)) {
         const cause = new Error(
-          `The queue ${queue} is not a FIFO queue: the option queue must name one that ends with .fifo`,
+          `The ${noun} ${destination} is not a FIFO ${noun}: the option ${noun} must name one that ends with .fifo`,
         )
-        return { kind: 'unavailable', destination: queue, cause }
+        return { kind: 'unavailable', destination, cause }
       }
       const entry = messageOf(event)
-      if ('reason' in entry) return { kind: 'permanent', destination: queue, cause: new Error(entry.reason) }
+      if ('reason' in entry) return { kind: 'permanent', destination, cause: new Error(entry.reason) }
       if (current === undefined) return { kind: 'unavailable', cause: new Error('Not connected: call connect first') }
-      const sent = await laneOf(current, queue)({ entry, signal }, signal)
-      if (sent === undefined) return { kind: 'unavailable', destination: queue, cause: signal.reason }
+      const sent = await laneOf(current, destination)({ entry, signal }, signal)
+      if (sent === undefined) return { kind: 'unavailable', destination, cause: signal.reason }
       return 'failure' in sent ? sent.failure : sent.receipt
     })
   }
@@ -160,16 +143,15 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
   async function answering(event: OutboxEvent, signal: AbortSignal): Promise<Answering> {
     const connection = current
     if (connection === undefined) return 'nothing'
-    const queue = settings.queue(event)
+    const destination = settings.destination(event)
     const limit = firstAbort([connection.closing.signal, signal])
     try {
-      const url = await urlOf(connection, queue, limit.signal)
-      const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['FifoQueue'] })
-      await connection.client.send(command, { abortSignal: limit.signal })
+      const target = await targetOf(connection, destination, limit.signal)
+      await connection.client.attributes(target, limit.signal)
       return 'reads'
     } catch (error) {
       // Publishing does not need this permission, and a refusal is an answer.
-      return isDenied(error, queue) ? 'reads' : 'nothing'
+      return isDenied(error, destination) ? 'reads' : 'nothing'
     } finally {
       limit.release()
     }
@@ -183,18 +165,17 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
     }
     const findings: Finding[] = []
     const { signal } = connection.closing
-    for (const queue of new Set([...settings.queues, ...connection.lanes.keys()])) {
+    for (const destination of new Set([...settings.destinations, ...connection.lanes.keys()])) {
       try {
-        const url = await urlOf(connection, queue, signal)
-        const command = new GetQueueAttributesCommand({ QueueUrl: url, AttributeNames: ['All'] })
-        const { Attributes = {} } = await connection.client.send(command, { abortSignal: signal })
-        findings.push(...findingsOf(queue, Attributes, settings.maxEventBytes))
+        const target = await targetOf(connection, destination, signal)
+        const attributes = await connection.client.attributes(target, signal)
+        findings.push(...service.findingsOf(destination, attributes, settings.maxEventBytes))
       } catch (error) {
-        const denied = isDenied(error, queue)
+        const denied = isDenied(error, destination)
         const fix = denied
-          ? 'Allow sqs:GetQueueUrl and sqs:GetQueueAttributes for the check, or check the queue by hand'
-          : 'Create the queue, or correct its name, the region or the endpoint'
-        findings.push({ severity: denied ? 'warning' : 'error', what: `${queue}: ${String(error)}`, fix })
+          ? `Allow ${service.rightsOfCheck} for the check, or check the ${noun} by hand`
+          : `Create the ${noun}, or correct its name, the region or the endpoint`
+        findings.push({ severity: denied ? 'warning' : 'error', what: `${destination}: ${String(error)}`, fix })
       }
     }
     return { ok: findings.every(({ severity }) => severity !== 'error'), findings }
@@ -203,7 +184,7 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
   return {
     name: settings.name,
     capabilities,
-    destination: settings.queue,
+    destination: settings.destination,
     publish,
     many: publishMany(publish),
     check,
@@ -216,22 +197,21 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
 
     async connect(signal) {
       if (current !== undefined) return
-      const { client, end } = settings.open()
+      const client = open()
       const closing = new AbortController()
       // Each request in flight adds a listener, and Node warns of more than ten.
       setMaxListeners(0, closing.signal)
       const made: Connection = {
         client,
-        end,
         closing,
-        urls: new Map(),
+        targets: new Map(),
         lanes: new Map(),
         sending: new Set(),
       }
       try {
-        await sayHello(made, settings.queues, signal)
+        await sayHello(service, client, settings.destinations[0], signal)
       } catch (error) {
-        end()
+        client.end()
         throw error
       }
       current = made
@@ -244,23 +224,26 @@ export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
       connection.closing.abort(new Error('The publisher was closed'))
       // An aborted call has destroyed its socket by the time it rejects.
       await Promise.allSettled(connection.sending)
-      connection.end()
+      connection.client.end()
     },
   }
 }
 
-/** A request that needs no permission apart from those on the named queues; a refusal is also an answer. */
-async function sayHello(connection: Connection, queues: readonly string[], abortSignal: AbortSignal): Promise<void> {
-  const [queue] = queues
+/** A refusal is also an answer. */
+async function sayHello(
+  { title }: Service,
+  client: ServiceClient,
+  destination: string | undefined,
+  abortSignal: AbortSignal,
+): Promise<void> {
   try {
-    if (queue === undefined) await connection.client.send(new ListQueuesCommand({ MaxResults: 1 }), { abortSignal })
-    else await lookUpUrl(connection.client, queue, abortSignal)
+    await client.hello(destination, abortSignal)
   } catch (error) {
-    const failure = failureOf(error, queue ?? '')
-    // `check` and each publish call report a missing queue or permission.
+    const failure = failureOf(error, destination ?? '')
+    // `check` and each publish call report a missing destination or permission.
     if (failure.kind === 'unavailable' && failure.destination !== undefined) return
     abortSignal.throwIfAborted()
     const words = String(failure.cause)
-    throw new Error(`SQS at ${await addressOf(connection.client)} cannot be used: ${words}`, { cause: error })
+    throw new Error(`${title} at ${await client.address()} cannot be used: ${words}`, { cause: error })
   }
 }

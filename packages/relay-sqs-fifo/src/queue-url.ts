@@ -29,7 +29,11 @@ export function regionOf(queue: string): string | undefined {
 }
 
 /** The configured endpoint of the client, or else its region. */
-export async function addressOf({ config }: SQSClient): Promise<string> {
+export async function addressOf({
+  config,
+}: {
+  readonly config: Pick<SQSClient['config'], 'endpoint' | 'region'>
+}): Promise<string> {
   if (config.endpoint === undefined) return await config.region()
   const { protocol, hostname, port } = await config.endpoint()
   return `${protocol}//${hostname}${port === undefined ? '' : `:${port}`}`

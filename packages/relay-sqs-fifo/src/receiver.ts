@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { GetQueueAttributesCommand, type Message, type QueueAttributeName, type SQSClient } from '@aws-sdk/client-sqs'
-import { OutboxError, type ReceivedMessage, type Receiver, type ReceiverContext } from '@inorder/core'
-import { withDeadline } from '@inorder/core/adapter'
+import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
+import { acceptAdvice, withDeadline } from '@inorder/core/adapter'
 import { failureOf, isDenied } from './failure.ts'
-import { isFifo, type ReceiverSettings, receiverSettingsOf, type SqsFifoReceiverOptions } from './options.ts'
+import { isFifo, type ReceiverSettings, receiverSettingsOf, risks, type SqsFifoReceiverOptions } from './options.ts'
 import { deletePage, type Page, putBack, receivePage } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
-import { decodeMessage } from './record.ts'
+import { messageOf, receivedOf } from './received-message.ts'
 
 /** SQS allows 20. But a poll that a stop has aborted can still take messages until its wait ends, and so hide them. */
 const waitS = 5
@@ -49,6 +49,7 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
 
   return {
     name: settings.name,
+    messageOf,
     async check({ name, signal, notice }) {
       const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)
       if (!isFifo(queue))
@@ -57,9 +58,9 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
       const policy = attributes?.RedrivePolicy ?? ''
       const unchecked = `The consumer ${name} cannot check that the queue ${queue} has no redrive policy.`
       if (attributes === undefined) notice?.(unchecked, 'Allow sqs:GetQueueAttributes.')
-      if (policy === '') return
+      if (policy === '' || options.accept?.includes('redrive-policy') === true) return
       throw unsafe(
-        `has the RedrivePolicy ${policy}. While the database is down, SQS would move messages away and deliver later ones of their keys. Remove RedrivePolicy: the inbox keeps failing events.`,
+        `has the RedrivePolicy ${policy}. While the database is down, SQS would move messages away and deliver later ones of their keys. Remove RedrivePolicy: the inbox keeps failing events. ${acceptAdvice(risks, ['redrive-policy'])}`,
       )
     },
     async receive(context) {
@@ -149,20 +150,6 @@ async function deleteStored(page: Page, messages: readonly Message[], tries = 1)
   await delay(deletePauseMs * tries, undefined, { signal: page.signal })
   const again = left.map(({ message }) => message)
   await deleteStored(page, again, tries + 1)
-}
-
-function receivedOf(message: Message, url: string): ReceivedMessage {
-  const { MessageId: messageId, Body: body, MessageAttributes = {} } = message
-  return {
-    get raw() {
-      // SQS returns attributes in no fixed order.
-      const attributes = Object.entries(MessageAttributes)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([name, { StringValue, BinaryValue }]) => [name, StringValue ?? BinaryValue] as const)
-      return { queue: url.split('/').at(-1), messageId, attributes: Object.fromEntries(attributes), body }
-    },
-    decode: () => decodeMessage(message),
-  }
 }
 
 async function problemOf(cause: unknown, client: SQSClient, queue: string): Promise<Error> {

@@ -9,6 +9,7 @@ import {
 } from '@inorder/core'
 import type { Envelope } from '@inorder/core/cloudevents'
 import { cloudEventBody, parsed, payloadOfCloudEvent } from './cloud-event.ts'
+import { type Content, unwrapped } from './notification.ts'
 
 /** How identity and headers are sent: as attributes of the message, or in a body that is a JSON object. */
 export type Format = 'attributes' | 'structured'
@@ -65,8 +66,6 @@ export function entryOf(event: OutboxEvent, form: MessageForm): Entry | Rejectio
   const group = form.oneGroup ? 'outbox' : groupOf(event)
   return { body, attributes, group, dedupeId: dedupeIdOf(event), bytes }
 }
-
-type Content = Pick<Entry, 'body' | 'attributes'>
 
 function contentOf(event: OutboxEvent, { format, binary, envelope }: MessageForm): Content | Rejection {
   const headers = wireHeaders(event)
@@ -195,7 +194,7 @@ function jsonOf(value: object): string {
 }
 
 /**
- * Decodes a message, as `ReceiveMessage` returns it with `MessageAttributeNames: ['All']`.
+ * Decodes a message, as `ReceiveMessage` returns it with `MessageAttributeNames: ['All']`. It may have come through SNS.
  *
  * @throws Error when it was not written by this publisher.
  */
@@ -203,10 +202,11 @@ export function decodeMessage(message: {
   readonly Body?: string | undefined
   readonly MessageAttributes?: Readonly<Record<string, { readonly StringValue?: string | undefined }>> | undefined
 }): SqsMessage {
-  const { Body: body = '', MessageAttributes: given = {} } = message
-  const attributes = Object.fromEntries(
-    Object.entries(given).map(([name, { StringValue }]) => [name, StringValue ?? '']),
-  )
+  const { Body = '', MessageAttributes: given = {} } = message
+  const { body, attributes } = unwrapped({
+    body: Body,
+    attributes: Object.fromEntries(Object.entries(given).map(([name, { StringValue }]) => [name, StringValue ?? ''])),
+  })
   const { [moreName]: more, [encodingName]: encoding, ...own } = attributes
   const headers = {
     ...own,

@@ -161,6 +161,8 @@ describe('sqsFifoReceiver', async () => {
     })
     await expect(check(sqsFifoReceiver({ config, queueUrl: 'plain' }))).rejects.toMatchObject(refusal('FifoQueue'))
     await expect(check(receiverOf('redriven'))).rejects.toMatchObject(refusal('Remove RedrivePolicy'))
+    await expect(check(receiverOf('redriven'))).rejects.toThrow("accept: ['redrive-policy']")
+    await check(sqsFifoReceiver({ config, queueUrl: 'redriven.fifo', accept: ['redrive-policy'] }))
     await check(receiverOf('dead'))
   })
 

@@ -1,11 +1,4 @@
-import {
-  type OwnServer,
-  type ServerName,
-  startElasticMq,
-  startKafka,
-  startRabbitMq,
-  startRedis,
-} from '@inorder/harness'
+import { available, type OwnServer, startFauxqs, startKafka, startRabbitMq, startRedis } from '@inorder/harness'
 import { Redis } from 'ioredis'
 
 export const brokerNames = ['redis', 'kafka', 'rabbitmq', 'sqs'] as const
@@ -31,12 +24,8 @@ export interface BrokerServer extends AsyncDisposable {
   refuseLargeOrders(): Promise<Refusal>
 }
 
-export const serverOf: Readonly<Record<BrokerName, ServerName>> = {
-  redis: 'redis',
-  kafka: 'kafka',
-  rabbitmq: 'rabbitmq',
-  sqs: 'elasticmq',
-}
+/** The emulator of SNS and SQS is a package of npm. */
+export const canStart = (broker: BrokerName): boolean => broker === 'sqs' || available(broker, { own: true })
 
 /** The publisher knows the limit of these brokers, so it does not try. */
 const byItself = (): Promise<Refusal> => Promise.resolve({ attempts: 1 })
@@ -68,15 +57,17 @@ export const startBroker: Readonly<Record<BrokerName, () => Promise<BrokerServer
     return { ...killed(server), variables: { RABBITMQ_URL: server.url }, refuseLargeOrders: byItself }
   },
   async sqs() {
-    const server = await startElasticMq()
+    const server = await startFauxqs()
     return {
       variables: {
         SQS_ENDPOINT: server.endpoint,
-        AWS_REGION: 'elasticmq',
+        SNS_ENDPOINT: server.endpoint,
+        AWS_ACCOUNT_ID: '000000000000',
+        AWS_REGION: 'us-east-1',
         AWS_ACCESS_KEY_ID: 'any',
         AWS_SECRET_ACCESS_KEY: 'any',
       },
-      // ElasticMQ keeps everything in memory, so it is frozen and not killed.
+      // The emulator keeps everything in memory, so it is frozen and not killed.
       async down() {
         server.pause()
       },

@@ -15,7 +15,7 @@ describe('the Orders API', () => {
     pool = new pg.Pool({ connectionString: await freshOutbox(), max: 4 })
     const outbox = openOutbox(pool)
     await createTables('orders', pool)
-    api = createApi({ pool, outbox, topics: ['orders'] })
+    api = createApi({ pool, outbox })
     return async () => {
       await outbox.close()
       await pool.end()

@@ -41,8 +41,6 @@ export interface OrdersFixture {
   readonly pools: Pools
   readonly postgres: PostgresServer
   readonly broker: BrokerServer
-  /** Rows that each event is written as: one, or one for each consumer. */
-  readonly rowsPerEvent: number
   /** Starts a process of the system and resolves when it is ready. `title` distinguishes several of one kind. */
   start(name: PartName, title?: string): Promise<Part>
   /** Runs a program of the system to its end and resolves with whether it ended well. */
@@ -111,7 +109,6 @@ export async function withOrdersFixture<T>(
     pools,
     postgres,
     broker,
-    rowsPerEvent: brokerName === 'sqs' ? 2 : 1,
     async start(name, title = name) {
       const said: string[] = []
       const child = spawn(name, title, toBroker, said)

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { available } from '@inorder/harness'
-import { type BrokerName, brokerNames, serverOf } from './broker-server.ts'
+import { type BrokerName, brokerNames, canStart } from './broker-server.ts'
 import { catalogue } from './catalogue.ts'
 import { type PlayedScenario, playScenario } from './play-scenario.ts'
 import type { ScenarioPlan } from './scenario-plan.ts'
@@ -59,7 +59,7 @@ async function main(): Promise<number> {
     return 2
   }
   const { plans, broker, json } = order
-  if (![serverOf[broker], 'postgres' as const].every((server) => available(server, { own: true }))) return 2
+  if (!canStart(broker) || !available('postgres', { own: true })) return 2
   const print = (line: string): void => (json ? console.error(line) : console.log(line))
   const played: PlayedScenario[] = []
   for (const plan of plans) played.push(await playScenario(plan, broker, print))

@@ -1,7 +1,6 @@
-import { available } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
 import { lastJson, startProgram } from '../run-program.ts'
-import { type BrokerName, serverOf } from './broker-server.ts'
+import { type BrokerName, canStart } from './broker-server.ts'
 import { catalogue } from './catalogue.ts'
 
 const program = 'test/scenarios/orders/scenario.ts'
@@ -22,7 +21,7 @@ const inShort: Partial<Record<BrokerName, readonly string[]>> = {
 }
 
 for (const [broker, names = []] of Object.entries(inShort) as [BrokerName, readonly string[]][]) {
-  describe.skipIf(!available(serverOf[broker], { own: true }))(`the orders system on ${broker}`, () => {
+  describe.skipIf(!canStart(broker))(`the orders system on ${broker}`, () => {
     for (const { name, fault, outcome } of catalogue.filter((plan) => names.includes(plan.name))) {
       test(`${fault}: ${outcome}`, { timeout: 180_000 }, async () => {
         expect(await play(name, broker)).toMatchObject({ ok: true, scenarios: [{ scenario: name, broker, ok: true }] })

@@ -5,8 +5,6 @@ export type ConsumerName = (typeof consumerNames)[number]
 
 /** What differs from broker to broker. */
 export interface Broker {
-  /** The topics to which each event is written. One, unless the broker cannot give a message to two consumers. */
-  readonly topics: readonly string[]
   /** Creates the destinations of the events, with settings fit for production. Changes nothing that exists. */
   setUp(): Promise<void>
   publisher(): Publisher

@@ -11,7 +11,6 @@ export function kafkaBroker(): Broker {
   const config = { brokers: setting('KAFKA_BROKERS').split(','), clientId: 'orders' }
   const kafka = new kafkajs.Kafka({ ...config, logLevel: kafkajs.logLevel.NOTHING, connectionTimeout: 5000 })
   return {
-    topics: [topic],
     publisher: () => kafkaPublisher({ config }),
     receiver: () => kafkaReceiver({ config, topic }),
     async setUp() {

@@ -11,7 +11,6 @@ export function rabbitMqBroker(): Broker {
   const receiver = (name: ConsumerName): Receiver =>
     rabbitMqReceiver({ url, queue: `${topic}.${name}`, bindings: [{ exchange, routingKey: topic }] })
   return {
-    topics: [topic],
     publisher: () => rabbitMqPublisher({ url, exchange }),
     receiver,
     async setUp() {

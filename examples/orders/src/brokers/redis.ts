@@ -7,7 +7,6 @@ export function redisBroker(): Broker {
   const url = setting('REDIS_URL')
   const receiver = redisStreamsReceiver({ url, stream: topic })
   return {
-    topics: [topic],
     publisher: () => redisStreamsPublisher({ connection: url }),
     receiver: () => receiver,
     async setUp() {

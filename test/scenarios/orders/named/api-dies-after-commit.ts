@@ -52,7 +52,7 @@ export const apiDiesAfterCommit: ScenarioPlan = {
     await billing.heard(new RegExp(`^processed order.placed of ${key}`))
     await fixture.until(
       () => fixture.value<number>(`select count(*)::int from outbox.events where status = 'published'`),
-      (published) => published === fixture.rowsPerEvent,
+      (published) => published === 1,
       'the row PUBLISHED',
     )
     const rows = await fixture.value<number>('select count(*)::int from orders where id = $1', [key])
@@ -66,7 +66,7 @@ from outbox.events e, orders o`,
     const again = await fixture.post('/orders', order, key)
     account.find('the client asks again and gets the order', `status ${again.status}`, again.status === 200)
     const events = await fixture.value<number>('select count(*)::int from outbox.events')
-    account.find('there is one event', `${events} rows`, events === fixture.rowsPerEvent)
+    account.find('there is one event', `${events} rows`, events === 1)
     const { missing, doubled } = await fixture.proof()
     account.find('one invoice, one notice', `${missing} missing, ${doubled} doubled`, missing + doubled === 0)
   },

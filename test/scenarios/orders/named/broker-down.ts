@@ -38,8 +38,7 @@ export const brokerDown: ScenarioPlan = {
     const waiting = await fixture.value<string>(
       `select count(*) || ' PENDING, ' || sum(attempts) || ' attempts' from outbox.events where status = 'pending'`,
     )
-    const rows = orders * fixture.rowsPerEvent
-    account.find('the rows stay PENDING and lose no attempt', waiting, waiting === `${rows} PENDING, 0 attempts`)
+    account.find('the rows stay PENDING and lose no attempt', waiting, waiting === `${orders} PENDING, 0 attempts`)
     await alertAbove60Seconds(fixture, watch)
     account.say('the broker is started again')
     await broker.up()

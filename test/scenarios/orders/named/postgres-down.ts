@@ -29,7 +29,7 @@ export const postgresDown: ScenarioPlan = {
     const written = await fixture.value<string>(
       `select (select count(*) from orders) || ' order, ' || (select count(*) from outbox.events) || ' rows'`,
     )
-    account.find('nothing was written', written, written === `1 order, ${fixture.rowsPerEvent} rows`)
+    account.find('nothing was written', written, written === '1 order, 1 rows')
     const again = await fixture.post('/orders', order, key)
     account.find('the client tries again', again.status, again.status === 201)
     const [line] = await billing.heard(new RegExp(`^processed order.placed of ${key}`))

@@ -44,7 +44,7 @@ export const relayDiesAfterAck: ScenarioPlan = {
     await fixture.start('relay', 'relay-2')
     await fixture.until(
       () => fixture.value<number>(`select count(*)::int from outbox.events where status = 'published'`),
-      (published) => published === fixture.rowsPerEvent,
+      (published) => published === 1,
       'the row PUBLISHED',
     )
     account.find('the row is PUBLISHED', 'by the other relay', true)

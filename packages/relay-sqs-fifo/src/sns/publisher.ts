@@ -1,0 +1,131 @@
+import {
+  GetTopicAttributesCommand,
+  ListTopicsCommand,
+  PublishBatchCommand,
+  SNSClient,
+  type SNSClientConfig,
+} from '@aws-sdk/client-sns'
+import { type OutboxEvent, type Publisher, syncFunctionOption } from '@inorder/core'
+import { listOption, type OptionRule, type OptionTable, required } from '@inorder/core/adapter'
+import { eachAttempt, noteAttempt } from '../batch.ts'
+import { clientConfig } from '../client-options.ts'
+import { isDenied } from '../failure.ts'
+import { settingsOf, type SqsFifoPublisherOptions } from '../options.ts'
+import { createPublisher } from '../publisher.ts'
+import { addressOf } from '../queue-url.ts'
+import type { Attributes, Service, ServiceClient } from '../service.ts'
+
+export interface SnsFifoPublisherOptions
+  extends Pick<SqsFifoPublisherOptions, 'format' | 'binary' | 'cloudEvents' | 'maxRun' | 'concurrency'> {
+  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  readonly client?: SNSClient
+  /** The configuration of a client that the publisher creates, with finite timeouts. */
+  readonly config?: SNSClientConfig
+  /** The ARN of a topic, which ends with `.fifo`; or a function from the event to one, the same for all events of a key. Required. */
+  readonly topic: string | ((event: OutboxEvent) => string)
+  /** Topics that `check` reads before any message was sent to them. Default: `topic`, if it is a string. */
+  readonly topics?: readonly string[]
+  /** Name of the publisher in logs. Default `sns-fifo`. */
+  readonly name?: string
+  /**
+   * Largest message in bytes, body and attributes. Default 262,144, as for a topic without MaximumMessageSize. At most 1,048,576. A
+   * larger event fails immediately.
+   */
+  readonly maxEventBytes?: number
+}
+
+const arn = /^arn:[\w-]+:sns:([\w-]+):\w+:[\w-]+\.fifo$/
+const mustBeArn = 'must be the ARN of a FIFO topic, as in arn:aws:sns:eu-central-1:123456789012:orders.fifo'
+const arnOption: OptionRule = {
+  check: (value) => (typeof value === 'string' && arn.test(value) ? undefined : mustBeArn),
+}
+
+const table: OptionTable = {
+  topic: required({ check: (value) => (typeof value === 'function' ? syncFunctionOption() : arnOption).check(value) }),
+  topics: listOption(arnOption),
+}
+
+const sns: Service = {
+  title: 'SNS',
+  owner: 'snsFifoPublisher',
+  noun: 'topic',
+  mostBytes: 262_144,
+  rightsOfCheck: 'sns:GetTopicAttributes',
+  findingsOf: (topic, { SubscriptionsConfirmed, ArchivePolicy = '' }) =>
+    SubscriptionsConfirmed === '0' && !ArchivePolicy.includes('MessageRetentionPeriod')
+      ? [
+          {
+            severity: 'error',
+            what: `The topic ${topic} has no subscription, so SNS would drop its events`,
+            fix: 'Subscribe a FIFO queue',
+          },
+        ]
+      : [],
+}
+
+/**
+ * A publisher for Amazon SNS FIFO topics, which give each event to several SQS FIFO queues. An acknowledgement means that SNS
+ * has stored the message, and not that a queue has.
+ *
+ * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
+ *
+ * @example
+ * const topic = 'arn:aws:sns:eu-central-1:123456789012:orders.fifo'
+ * const publisher = snsFifoPublisher({ config: { region: 'eu-central-1' }, topic })
+ */
+export function snsFifoPublisher(options: SnsFifoPublisherOptions): Publisher {
+  return createPublisher(sns, settingsOf(sns, options, table, [options.topic, options.topics]), () =>
+    openClient(options),
+  )
+}
+
+function openClient({ client: given, config }: SnsFifoPublisherOptions): ServiceClient {
+  const client = given ?? new SNSClient(clientConfig(config))
+
+  async function attributes(TopicArn: string, abortSignal: AbortSignal): Promise<Attributes> {
+    const [there, here] = [arn.exec(TopicArn)?.[1], await client.config.region()]
+    if (there === undefined) throw new Error(`The option topic ${mustBeArn}, got ${TopicArn}`)
+    if (there !== here)
+      throw new Error(
+        `The topic ${TopicArn} is in ${there}, but the client uses ${here}. Set the client's region to ${there}`,
+      )
+    return (await client.send(new GetTopicAttributesCommand({ TopicArn }), { abortSignal })).Attributes ?? {}
+  }
+
+  return {
+    attributes,
+    address: () => addressOf(client),
+    hello: (topic, abortSignal) =>
+      topic === undefined ? client.send(new ListTopicsCommand({}), { abortSignal }) : attributes(topic, abortSignal),
+    async lookUp(topic, signal) {
+      const found = await attributes(topic, signal).catch((error: unknown) => {
+        if (!isDenied(error, topic)) throw error
+        return {}
+      })
+      const [finding] = sns.findingsOf(topic, found, sns.mostBytes)
+      if (finding !== undefined) throw new Error(`${finding.what}. ${finding.fix}`)
+      return topic
+    },
+    send(TopicArn, entries, attempts, abortSignal) {
+      const PublishBatchRequestEntries = entries.map(({ MessageBody, ...entry }) => ({
+        ...entry,
+        Message: MessageBody,
+      }))
+      const command = new PublishBatchCommand({ TopicArn, PublishBatchRequestEntries })
+      command.middlewareStack.add(
+        (next) => (request) => {
+          const sent = request.input.PublishBatchRequestEntries?.map((entry) => ({
+            ...entry,
+            MessageBody: entry.Message,
+          }))
+          return noteAttempt(attempts, sent, () => next(request))
+        },
+        eachAttempt,
+      )
+      return client.send(command, { abortSignal })
+    },
+    end() {
+      if (given === undefined) client.destroy()
+    },
+  }
+}

@@ -1,0 +1,126 @@
+import { SNS, type SNSClientConfig } from '@aws-sdk/client-sns'
+import { conformanceCases, exampleEvent } from '@inorder/conformance'
+import type { Publisher } from '@inorder/core'
+import { startFauxqs, startProxy } from '@inorder/harness'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { consumerFixture, effect } from '../../core/test/support/consumer-fixture.ts'
+import { failureOf } from '../src/failure.ts'
+import { sqsFifoReceiver } from '../src/index.ts'
+import { snsFifoPublisher } from '../src/sns/index.ts'
+import { configFor, observe, patience, publishAll, run } from './fixture.ts'
+
+// fauxqs stands in for SNS and SQS.
+const server = await startFauxqs()
+const proxy = await startProxy(server.port)
+const direct = observe(server.endpoint)
+const configAt = (port: number) => configFor(`http://127.0.0.1:${port}`) as SNSClientConfig
+const sns = new SNS(configAt(server.port))
+const arnOf = (name: string, service = 'sns'): string => `arn:aws:${service}:us-east-1:000000000000:${name}.fifo`
+const create = (port: number): Publisher =>
+  snsFifoPublisher({ config: configAt(port), topic: ({ topic }) => arnOf(topic), binary: 'base64' })
+const createTopic = (name: string): Promise<unknown> =>
+  sns.createTopic({ Name: `${name}.fifo`, Attributes: { FifoTopic: 'true' } })
+
+afterAll(async () => {
+  sns.destroy()
+  await direct[Symbol.asyncDispose]()
+  await proxy.close()
+  await server.stop()
+})
+
+async function subscribe(name: string, RawMessageDelivery: string): Promise<void> {
+  await Promise.all([createTopic(name), direct.createQueue(`${name}.fifo`)])
+  await sns.subscribe({
+    TopicArn: arnOf(name),
+    Protocol: 'sqs',
+    Endpoint: arnOf(name, 'sqs'),
+    Attributes: { RawMessageDelivery },
+  })
+}
+
+async function connected(publisher = create(server.port)): Promise<Publisher> {
+  onTestFinished(() => publisher.close())
+  await publisher.connect(patience())
+  return publisher
+}
+
+describe.each(['true', 'false'])('with RawMessageDelivery %s', (raw) => {
+  const cases = conformanceCases({
+    createPublisher: () => create(proxy.port),
+    createUnreachablePublisher: () => create(1),
+    createTopic: (topic) => subscribe(topic, raw),
+    read: (topic) => direct.read(topic.replace(/.*:/, '')),
+    poison: (event) => ({ ...event, topic: `${event.topic}-missing` }),
+    withholdTopic: (topic) => () => subscribe(topic, raw),
+    loseAcknowledgements() {
+      proxy.dropReplies = true
+      return () => {
+        proxy.dropReplies = false
+        proxy.reset()
+      }
+    },
+    stall() {
+      server.pause()
+      return () => server.resume()
+    },
+    patienceMs: 15_000,
+  })
+  for (const { name, run: play, skipped } of cases) if (skipped === undefined) test(name, play, 60_000)
+
+  test('only the cases of total order and of a larger event are left out', () => {
+    expect(cases.flatMap(({ skipped }) => skipped ?? [])).toEqual([
+      'its order is that of each key',
+      'maxEventBytes is 262144',
+    ])
+  })
+
+  test('a consumer gets a foreign message, and an event that looks like a notification', async () => {
+    const topic = `mixed-${raw}`
+    await subscribe(topic, raw)
+    const lookalike = JSON.stringify({ Type: 'Notification', TopicArn: 'a', Message: 'b' })
+    await publishAll(await connected(), run(1, { topic, type: 'paid', payload: Buffer.from(lookalike) }))
+    const MessageAttributes = { kind: { DataType: 'String', StringValue: 'paid' } }
+    await sns.publish({
+      TopicArn: arnOf(topic),
+      Message: 'foreign',
+      MessageGroupId: 'a',
+      MessageDeduplicationId: '1',
+      MessageAttributes,
+    })
+    await using fixture = await consumerFixture()
+    await fixture.started({
+      receiver: sqsFifoReceiver({ config: configFor(server.endpoint), queueUrl: `${topic}.fifo` }),
+      decode: ({ headers }) => ({ type: headers['kind'] }),
+      handlers: { paid: effect },
+    })
+    await expect.poll(async () => (await fixture.effects()).sort()).toEqual(['foreign', lookalike])
+  })
+})
+
+test('events wait while their topic has no subscription', async () => {
+  await createTopic('lonely')
+  const [publisher, events] = [await connected(), run(1, { topic: 'lonely' })]
+  const { failure } = await publisher.publish(events, patience())
+  expect([failure?.kind, String(failure?.cause)]).toEqual(['unavailable', expect.stringContaining('no subscription')])
+  await subscribe('lonely', 'true')
+  await publishAll(publisher, events)
+  expect(await direct.read('lonely.fifo')).toHaveLength(1)
+})
+
+test('a name, another region and a large event are refused', async () => {
+  const config = configAt(server.port)
+  expect(() => snsFifoPublisher({ config, topic: 'orders.fifo' })).toThrow('must be the ARN')
+  await expect(
+    connected(snsFifoPublisher({ config, topic: arnOf('a').replace('us-east', 'eu-west') })),
+  ).rejects.toThrow('region to eu-west-1')
+  expect(create(1).validate?.(exampleEvent({ payload: Buffer.alloc(262_144, 'a') }))?.reason).toContain('262144')
+})
+
+test.each([
+  ['AuthorizationErrorException', 'User is not authorized', 'unavailable'],
+  ['InvalidParameterException', 'Invalid parameter: TopicArn', 'unavailable'],
+  ['InvalidParameterException', 'Invalid parameter: Message too long', 'permanent'],
+  ['KMSAccessDeniedException', '', 'unavailable'],
+])('%s "%s" is %s', (name, message, kind) => {
+  expect(failureOf({ name, message }, arnOf('a')).kind).toBe(kind)
+})
