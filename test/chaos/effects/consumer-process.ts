@@ -71,6 +71,7 @@ const consumer = createConsumer({
   db: pool,
   receiver: watched(await receiverFor(orders.broker, orders.topics)),
   handlers: Object.fromEntries(orders.handlers.map((name) => [name, handle])),
+  ...(orders.decode && { decode: orders.decode }),
   leaseMs: orders.leaseMs,
   handlerTimeoutMs: orders.handlerTimeoutMs,
   eventsPerTransaction: orders.eventsPerTransaction,

@@ -17,6 +17,7 @@ export interface ConsumerOrders extends Version {
   readonly name: string
   readonly databaseUrl: string
   readonly broker: BrokerAddress
+  readonly decode?: 'cloudevents'
   readonly seed: number
   readonly leaseMs: number
   readonly handlerTimeoutMs: number
