@@ -8,6 +8,7 @@ import { createLocator, type Link, openLink, type Place, replyOf } from './link.
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
 import {
+  claimGroup,
   createGroup,
   isUnused,
   mustBeSafe,
@@ -121,7 +122,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   /** Resolves with the streams that have never had an entry. */
   async function createGroups(context: Omit<ReceiverContext, 'store'>): Promise<Set<string>> {
-    const { name: group, signal, notice, damage } = context
+    const { name: group, owner, signal, notice, damage } = context
     const unused = new Set<string>()
     await onEachNode(streams, signal, async (link, own) => {
       for (const stream of own) {
@@ -131,6 +132,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
         if (!existed && known.has(`${group} ${stream}`))
           await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
         known.add(`${group} ${stream}`)
+        if (owner !== undefined) await claimGroup(link, group, owner, stream)
         if (await isUnused(link, stream)) unused.add(stream)
       }
     })
@@ -139,7 +141,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   /** A mistyped name would receive nothing, silently. */
   async function prepare(context: Omit<ReceiverContext, 'store'>): Promise<void> {
-    const { name, notice } = context
+    const { name, owner = name, notice } = context
     await check(context)
     const unused = await createGroups(context)
     const fix = 'That is normal before its first event. Otherwise correct the option stream.'
@@ -148,7 +150,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       if (!own.every((stream) => unused.has(stream))) continue
       const used = firstEntries.get(own[0] ?? '') ?? new AbortController()
       for (const stream of own) firstEntries.set(stream, used)
-      notice?.(`The stream ${base} had no entry yet when the consumer ${name} connected.`, fix, used.signal)
+      notice?.(`The stream ${base} had no entry yet when the consumer ${owner} connected.`, fix, used.signal)
     }
   }
 

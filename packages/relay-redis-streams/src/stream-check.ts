@@ -115,11 +115,34 @@ export async function createGroup(link: Link, { name: group, startAt }: Group, s
   return false
 }
 
+/**
+ * Records the owner of a group as an idle member.
+ *
+ * @throws OutboxError QUEUE_UNSAFE if it has another one.
+ */
+export async function claimGroup(link: Link, group: string, owner: string, stream: string): Promise<void> {
+  const [prefix, members] = ['inorder-owner:', (await link.call('XINFO', ['CONSUMERS', stream, group])) as unknown[][]]
+  const owners = members.map(([, name]) => String(name)).filter((name) => name.startsWith(prefix))
+  const other = owners.find((name) => name !== prefix + owner)
+  if (other !== undefined)
+    throw new OutboxError(
+      'QUEUE_UNSAFE',
+      `The group ${group} belongs to a consumer with another name, so each would get only some messages. Give this one its own group. If the other has stopped for good, run XGROUP DELCONSUMER ${stream} ${JSON.stringify(group)} ${other}`,
+    )
+  if (owners.length > 0) return
+  await link.call('XGROUP', ['CREATECONSUMER', stream, group, prefix + owner])
+  // Another one may have started at the same time.
+  await claimGroup(link, group, owner, stream)
+}
+
 /** Never past the end of the stream, because the clock of Redis may be behind. */
 async function idBefore(link: Link, stream: string, time: Date): Promise<string> {
   if (time.getTime() === 0 || Number(await link.call('EXISTS', [stream])) === 0) return '0'
   const end = await endOf(link, stream)
-  return Number.parseInt(end, 10) < time.getTime() ? end : `${time.getTime() - 1}-${2n ** 64n - 1n}`
+  if (Number.parseInt(end, 10) < time.getTime()) return end
+  const id = `${time.getTime() - 1}-${2n ** 64n - 1n}`
+  // Without an older entry, a trim may have passed that time. A group at the very start reports it.
+  return ((await link.call('XRANGE', [stream, '-', id, 'COUNT', 1])) as unknown[]).length === 0 ? '0' : id
 }
 
 async function endOf(link: Link, stream: string): Promise<string> {

@@ -73,6 +73,14 @@ test('trimRead keeps what any group has not read or not acknowledged, and causes
 })
 
 describe('removed entries', () => {
+  test('are reported to a group that starts before the oldest entry', async () => {
+    const sent = await send(3, { trim: { maxLength: 1, approximate: false } })
+    const { connect, until } = replica({ url, stream }, { startAt: new Date('2020-01-01') })
+    void connect()
+    expect(await until(1)).toContainEqual(saying('were removed'))
+    expect((await until(2))[1]).toBe(sent[2])
+  })
+
   test('that were unread leave one record for each gap, and those that were read leave none', async () => {
     const { check, connect, until } = replica({ url, stream })
     await check()

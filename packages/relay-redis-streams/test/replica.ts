@@ -1,4 +1,4 @@
-import type { ReceivedMessage } from '@inorder/core'
+import type { ReceivedMessage, ReceiverContext } from '@inorder/core'
 import { onTestFinished } from 'vitest'
 import { redisStreamsReceiver, type RedisStreamsReceiverOptions } from '../src/index.ts'
 import { eventually } from './fixture.ts'
@@ -16,11 +16,11 @@ export interface Replica {
   readonly until: (count: number) => Promise<string[]>
 }
 
-export function replica(options: RedisStreamsReceiverOptions): Replica {
+export function replica(options: RedisStreamsReceiverOptions, more?: Pick<ReceiverContext, 'startAt'>): Replica {
   const receiver = redisStreamsReceiver(options)
   const stop = new AbortController()
   const notices: string[] = []
-  const context = { name: 'billing', signal: stop.signal, notice: (what: string) => notices.push(what) }
+  const context = { name: 'billing', signal: stop.signal, notice: (what: string) => notices.push(what), ...more }
   const stored: string[] = []
   const storedAt: (Date | undefined)[] = []
   const batches: number[] = []

@@ -23,7 +23,7 @@ const dedupeWindowMs = 300_000
 interface Connection {
   readonly client: ServiceClient
   readonly closing: AbortController
-  readonly targets: Map<string, Promise<string>>
+  readonly targets: Map<string, { readonly looking: Promise<string>; readonly until: number }>
   readonly lanes: Map<string, Submit<Pending, Sent>>
   /** Batches in flight. */
   readonly sending: Set<Promise<unknown>>
@@ -112,12 +112,11 @@ export function createPublisher(service: Service, settings: Settings, open: () =
     )
   }
 
-  /** Looks a destination up once. */
   function targetOf({ client, targets }: Connection, destination: string, signal: AbortSignal): Promise<string> {
     const known = targets.get(destination)
-    if (known !== undefined) return known
+    if (known !== undefined && performance.now() < known.until) return known.looking
     const looking = client.lookUp(destination, signal)
-    targets.set(destination, looking)
+    targets.set(destination, { looking, until: performance.now() + service.knownForMs })
     looking.catch(() => targets.delete(destination))
     return looking
   }

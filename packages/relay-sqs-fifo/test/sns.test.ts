@@ -105,6 +105,9 @@ test('events wait while their topic has no subscription', async () => {
   await subscribe('lonely', 'true')
   await publishAll(publisher, events)
   expect(await direct.read('lonely.fifo')).toHaveLength(1)
+  const { Subscriptions: [subscription] = [] } = await sns.listSubscriptionsByTopic({ TopicArn: arnOf('lonely') })
+  await sns.unsubscribe({ SubscriptionArn: subscription?.SubscriptionArn })
+  await expect.poll(async () => (await publisher.publish(events, patience())).failure?.kind).toBe('unavailable')
 })
 
 test('a name, another region and a large event are refused', async () => {

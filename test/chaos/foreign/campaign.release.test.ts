@@ -113,32 +113,40 @@ describe.each([
   ['kafkajs', 'kafka'],
   ['platformatic', 'kafka'],
 ] as const)('with %s', { timeout: patience }, (client, name) => {
-  test.skipIf(isMissing(name))('a new group starts now or at a time, and a restart skips nothing', async () => {
-    await using broker = await startBroker(realBrokers[name])
-    await using now = await consumerFixture()
-    await using atTime = await consumerFixture()
-    const { address } = broker
-    const receiverOf = async (...topic: string[]) =>
-      address.kind === 'kafka' && client !== 'redis'
-        ? clients[client].kafkaReceiver({ config: { brokers: [...address.brokers] }, topic })
-        : receiverFor(address, topic)
-    await produce(address, 'a', labelled('ancient'))
-    const startAt = new Date(Date.now() + 1)
-    await expect.poll(Date.now).toBeGreaterThan(startAt.getTime())
-    await produce(address, 'a', labelled('old'))
+  test.skipIf(isMissing(name))(
+    'a new group starts now or at a time, has one consumer, and skips nothing later',
+    async () => {
+      await using broker = await startBroker(realBrokers[name])
+      await using now = await consumerFixture()
+      await using atTime = await consumerFixture()
+      const { address } = broker
+      const receiverOf = async (...topic: string[]) =>
+        address.kind === 'kafka' && client !== 'redis'
+          ? clients[client].kafkaReceiver({ config: { brokers: [...address.brokers] }, topic })
+          : receiverFor(address, topic)
+      await produce(address, 'a', labelled('ancient'))
+      const startAt = new Date(Date.now() + 1)
+      await expect.poll(Date.now).toBeGreaterThan(startAt.getTime())
+      await produce(address, 'a', labelled('old'))
 
-    const options = { handlers, decode, group: 'Acme.Billing v2', startAt: 'now' } as const
-    const first = await now.started({ ...options, receiver: await receiverOf('a') })
-    await produce(address, 'a', labelled('new'))
-    await expect.poll(() => now.effects(), slowly).toEqual(['new'])
-    await first.stop()
-    // The group has no position in this topic, as after its loss.
-    await produce(address, 'b', labelled('while down'))
-    await now.started({ ...options, receiver: await receiverOf('a', 'b') })
-    await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down'])
+      const options = { handlers, decode, group: 'Acme.Billing v2', startAt: 'now' } as const
+      const first = await now.started({ ...options, receiver: await receiverOf('a') })
+      await produce(address, 'a', labelled('new'))
+      await expect.poll(() => now.effects(), slowly).toEqual(['new'])
+      const rival = atTime.replica({ ...options, name: 'mail', receiver: await receiverOf('a') })
+      await rival.migrate()
+      const refusal = await rival.start().catch(String)
+      await expect.poll(() => refusal ?? String(rival.health().receiver.cause), slowly).toContain('another name')
+      await rival.stop()
+      await first.stop()
+      // The group has no position in this topic, as after its loss.
+      await produce(address, 'b', labelled('while down'))
+      await now.started({ ...options, receiver: await receiverOf('a', 'b') })
+      await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down'])
 
-    await atTime.started({ handlers, decode, startAt, receiver: await receiverOf('a') })
-    await expect.poll(() => atTime.effects(), slowly).toEqual(['old', 'new'])
-    expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(4)
-  })
+      await atTime.started({ handlers, decode, startAt, receiver: await receiverOf('a') })
+      await expect.poll(() => atTime.effects(), slowly).toEqual(['old', 'new'])
+      expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(4)
+    },
+  )
 })

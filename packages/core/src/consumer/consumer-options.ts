@@ -216,7 +216,7 @@ const table: OptionTable = {
   receiver: required({
     check: (value) =>
       listOption(objectOption('receive')).check([value].flat()) &&
-      'must be the receiver of an adapter, as in redisStreamsReceiver(…)',
+      'must be the receiver of an adapter, as in redisStreamsReceiver(…), or a list with at least one',
   }),
   group: textOption({ maxBytes: 2000 }),
   startAt: {

@@ -241,8 +241,9 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       new Date(readCount((await session.run(firstStartStatement(names, group))).rows))
     const receiving = receiveFromAll(receivers, {
       name: group,
+      owner: group === name ? undefined : name,
       startAt: startAt === 'now' ? firstStart : startAt && (() => Promise.resolve(startAt)),
-      writer: createInboxWriter(session, names, settings, { onStored, notice: notices.ofUsual }),
+      writer: createInboxWriter(session, names, settings, { onStored, notices }),
       isBusy: () => relay.health().waitingKeys.destination > 0,
       emit,
       notice: notices.warn,

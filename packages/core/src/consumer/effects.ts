@@ -182,7 +182,7 @@ async function decoded(
 
 function unreadable({ type, headers: { problem = 'the reason was erased' } }: OutboxEvent): Failure {
   if (type === damageType) return { kind: 'permanent', cause: new Error(problem) }
-  const advice = 'Its payload has the message. Set the option decode so that it can be read, or discard it'
+  const advice = 'Its payload has the message. Set or correct the option decode, or discard the message'
   return { kind: 'permanent', cause: new Error(`A message could not be read: ${problem}. ${advice}`) }
 }
 

@@ -4,6 +4,7 @@ import { sqlState } from '../contract/sql-state.ts'
 import { purgeInboxStatement, readPurgedInbox } from '../storage/consume/processed-events.ts'
 import {
   countBacklogStatement,
+  otherPayloadsStatement,
   readCount,
   readStored,
   type StoredEvents,
@@ -14,6 +15,7 @@ import type { Names } from '../storage/names.ts'
 import { maxPurge } from '../storage/purge.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
 import { foreignReader } from './decode/foreign-event.ts'
+import type { Notices } from './observer.ts'
 import { problemOf, receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
 import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
@@ -54,10 +56,10 @@ export function createInboxWriter(
   session: SqlSession,
   names: Names,
   { maxBacklog, retainPublishedMs, onExhausted, decode, receivers }: ConsumerSettings,
-  { onStored, notice }: { onStored: (stored: StoredEvents) => void; notice: (what: string, fix: string) => void },
+  { onStored, notices }: { onStored: (stored: StoredEvents) => void; notices: Notices },
 ): InboxWriter {
   const readForeign = decode && foreignReader(decode, receivers)
-  const unreadable = new UnreadableMessages(session, names, notice)
+  const unreadable = new UnreadableMessages(session, names, notices.ofUsual)
   const storeEvents = storeEventsStatement(names, onExhausted === 'block' ? 'held' : 'failed')
   let backlog = { events: 0, countedAt: -Infinity }
   let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
@@ -70,11 +72,22 @@ export function createInboxWriter(
         const stored = readStored((await session.run(storeEvents(events))).rows)
         backlog.events += stored.added
         onStored(stored)
+        if (stored.added < events.length) await warnOfWrongIds(events.filter(({ heldAs }) => heldAs !== undefined))
         return stored.added
       } catch (error) {
         if (sqlState(error) !== '23505' || conflicts >= mostConflicts) throw error
       }
     }
+  }
+
+  /** Only a warning, because a producer may put a new time into each try. */
+  async function warnOfWrongIds(foreign: readonly ReceivedEvent[]): Promise<void> {
+    if (foreign.length === 0) return
+    for (const [topic] of (await session.run(otherPayloadsStatement(names, foreign))).rows)
+      notices.warn(
+        `A message of the topic ${topic as string} was dropped as a duplicate, but has another payload than the first with its id.`,
+        'Check that decode returns the id of the message, and not that of an order.',
+      )
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */

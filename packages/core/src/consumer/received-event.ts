@@ -11,24 +11,26 @@ export { unreadableTopic }
 
 /** The event of a message. Never throws: a message that cannot be read must not stop its batch. */
 export function receivedEvent(message: ReceivedMessage, readForeign: ReadForeign | undefined): ReceivedEvent {
-  function decode(): ReturnType<ReadForeign> {
+  function decode(): ReturnType<ReadForeign> & Pick<ReceivedEvent, 'heldAs'> {
     try {
       return message.decode()
     } catch (error) {
       if (readForeign === undefined || message.isDamage === true) throw error
-      return readForeign(message)
+      return { ...readForeign(message), heldAs: idOf(rawJson(message.raw)) }
     }
   }
   try {
-    const { eventId, topic, key, type, payload, contentType, headers, createdAt } = decode()
+    const { eventId, topic, key, type, payload, contentType, headers, createdAt, heldAs } = decode()
     if (!isUuid(eventId)) throw new Error(`Its event id is not a UUID: ${eventId}`)
     if (Number.isNaN(createdAt.getTime())) throw new Error('Its creation time is not a date')
     const [json, time] = [JSON.stringify(headers), createdAt.toISOString()]
-    return { eventId, topic, key, type, payload, contentType, headers: json, createdAt: time }
+    return { eventId, topic, key, type, payload, contentType, headers: json, createdAt: time, heldAs }
   } catch (cause) {
     return unreadableEvent(message, cause)
   }
 }
+
+const idOf = (json: string | Buffer): string => createHash('sha256').update(json).digest('hex').slice(0, 32)
 
 /** It has no key, so it blocks none. Its id is a hash of the message, so that a second delivery is a duplicate. */
 export function unreadableEvent({ raw, isDamage }: ReceivedMessage, cause: unknown): ReceivedEvent {
@@ -39,7 +41,7 @@ export function unreadableEvent({ raw, isDamage }: ReceivedMessage, cause: unkno
     .slice(0, 500)
     .replace(/[^ -~]/g, '?')
   return {
-    eventId: createHash('sha256').update(whole).digest('hex').slice(0, 32),
+    eventId: idOf(whole),
     topic: unreadableTopic,
     key: null,
     type: isDamage === true ? damageType : null,

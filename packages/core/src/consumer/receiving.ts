@@ -37,6 +37,7 @@ export interface Receiving {
 
 export interface ReceivingOptions {
   readonly name: string
+  readonly owner: string | undefined
   readonly receiver: Receiver
   readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
@@ -71,7 +72,7 @@ interface Reception {
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
 export function createReceiving(options: ReceivingOptions): Receiving {
-  const { name, receiver, writer, isBusy, emit, notice, stopped } = options
+  const { name, owner, receiver, writer, isBusy, emit, notice, stopped } = options
   let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
   let failures = 0
   let startAt: Date | undefined
@@ -174,7 +175,10 @@ export function createReceiving(options: ReceivingOptions): Receiving {
   const check = (): Promise<void> =>
     scoped(async (signal) => {
       if (options.startAt !== undefined) startAt ??= await orAbort(options.startAt(), signal)
-      const checked = orAbort(Promise.resolve(receiver.check?.({ name, startAt, signal, notice, damage })), signal)
+      const checked = orAbort(
+        Promise.resolve(receiver.check?.({ name, owner, startAt, signal, notice, damage })),
+        signal,
+      )
       if (!(await within(checked, checkMs)))
         throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
     })
@@ -185,6 +189,7 @@ export function createReceiving(options: ReceivingOptions): Receiving {
       void watch(reception)
       await receiver.receive({
         name,
+        owner,
         startAt,
         signal,
         notice,

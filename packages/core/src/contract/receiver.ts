@@ -36,6 +36,8 @@ export interface Receiver {
 export interface ReceiverContext {
   /** The group at the broker, which all replicas share. By default it is the name of the consumer. */
   readonly name: string
+  /** The name of the consumer, if that of its group differs. Keep other owners out of the group, or each gets only some messages. */
+  readonly owner?: string | undefined
   /** Where the group has no position, it leaves out messages from before this time. Default: it reads all. */
   readonly startAt?: Date | undefined
   /** Resolves when the messages are committed to the inbox. Rejects only after `signal` has aborted. */

@@ -87,6 +87,7 @@ it.each<[string, Sent, object]>([
     { type: 'paid', payload: large },
   ],
   ['a payload with such names', { body: { schema: 1, payload: 2 } }, { payload: '{"schema":1,"payload":2}' }],
+  ['more fields in its envelope', { body: { payload: 1, eventType: 'paid', at: 2 } }, { type: 'paid' }],
   ['Avro', { body: Buffer.of(0, 255) }, { payload: '00ff' }],
   ['a tombstone', { body: null }, { payload: null }],
   ['a routing key', { key: null, headers: { routingKey: 'r' } }, { key: 'r' }],
@@ -100,6 +101,8 @@ it.each<[string, Sent, object]>([
 it.each<[string, Decode, Sent?]>([
   ['no specversion', 'cloudevents', { body: [attributes] }],
   ['no id', 'cloudevents', { body: { ...attributes, id: '' } }],
+  ['not base64', 'cloudevents', { body: { ...attributes, data_base64: '!!!' } }],
+  ['reserved', () => ({ topic: 'inorder.unreadable' })],
   ['header id is missing', 'debezium'],
   ['id is undefined', ({ headers }) => ({ id: headers['idd'] })],
   ['key is undefined', () => ({ key: undefined })],

@@ -99,3 +99,26 @@ it('messages stay held if they are erased or too long, and those of an earlier r
   await after.store([foreign('old2')])
   await expect.poll(() => fixture.effects()).toEqual(['a1', 'a2', 'old1', 'old2'])
 })
+
+it('a message that was discarded or erased has no effect when it comes again and can be read', async () => {
+  await using fixture = await consumerFixture()
+  const before = await start(fixture)
+  await before.store(labels(4).map(foreign))
+  await before.drain()
+  await before.operator({ actor: 'jane' }).discard({ ids: ['2'] })
+  await before.operator({ actor: 'jane' }).erase({ ids: ['3'] })
+  const after = await start(fixture, { decode })
+  await after.store(labels(5).map(foreign))
+  await expect.poll(() => fixture.effects()).toContain('a4')
+  expect(await fixture.effects()).toEqual(['a0', 'a3', 'a4'])
+})
+
+it('a duplicate gets a warning only if its payload differs', async () => {
+  await using fixture = await consumerFixture()
+  const replica = await start(fixture, { decode: () => ({ id: 'order-1', key: 'a' }) })
+  const hasWarned = (): boolean => JSON.stringify(fixture.signals).includes('another payload')
+  await replica.store(['a1', 'a1'].map(foreign))
+  expect(hasWarned()).toBe(false)
+  await replica.store([foreign('a2')])
+  expect(hasWarned()).toBe(true)
+})

@@ -36,7 +36,7 @@ const joinPauseMs = 200
  * batch again.
  */
 export async function runMember(reading: Reading, settings: MemberSettings, stopped: AbortSignal): Promise<void> {
-  const { client, name } = reading
+  const { client, name, owner } = reading
   const { topics, sessionTimeoutMs } = settings
   const movedKeys = new MovedKeys(client, reading.damage)
   const failed = new AbortController()
@@ -61,7 +61,8 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
     try {
       const subscription = await subscribe()
       const coordinator = await inTime(client.coordinator(name), signal)
-      const protocol = { name: protocolName, metadata: subscription }
+      // Kafka admits no member with another protocol.
+      const protocol = { name: owner === undefined ? protocolName : `${protocolName}-${owner}`, metadata: subscription }
       const request = { memberId: known?.memberId ?? '', timeoutMs: sessionTimeoutMs, protocol }
       const { members, ...member } = await inTime(coordinator.join(request), signal, joinMs)
       known = { coordinator, memberId: member.memberId }

@@ -71,7 +71,7 @@ export function receivingProblem(error: unknown, access: Access, group: string, 
   if (answer === groupAnswers.denied) return because(`The user has no right to the group ${group}. Grant it Read`)
   if (answer === groupAnswers.otherProtocol)
     return because(
-      `Consumers of another library are in the group ${group}. Stop them, or rename this consumer or its group`,
+      `Consumers of another library are in the group ${group}, or one with another name. Stop them, or give this one its own group`,
     )
   if (answer === groupAnswers.invalidSessionTimeout)
     return because('Set sessionTimeoutMs between its group.min.session.timeout.ms and group.max.session.timeout.ms')

@@ -50,6 +50,7 @@ const sns: Service = {
   owner: 'snsFifoPublisher',
   noun: 'topic',
   mostBytes: 262_144,
+  knownForMs: 5000,
   rightsOfCheck: 'sns:GetTopicAttributes',
   findingsOf: (topic, { SubscriptionsConfirmed, ArchivePolicy = '' }) =>
     SubscriptionsConfirmed === '0' && !ArchivePolicy.includes('MessageRetentionPeriod')

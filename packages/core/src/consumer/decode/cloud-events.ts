@@ -56,7 +56,13 @@ function structured({ text }: ForeignMessage): Content {
   const attributes = new Map(Object.entries(others).map(([name, json]) => [name, unquoted(json)]))
   const contentType =
     attributes.get('datacontenttype') ?? (base64 === undefined ? 'application/json' : 'application/octet-stream')
-  if (base64 !== undefined) return { attributes, contentType, payload: Buffer.from(unquoted(base64), 'base64') }
+  if (base64 !== undefined) return { attributes, contentType, payload: fromBase64(unquoted(base64)) }
   if (data === undefined) return { attributes, contentType, payload: null }
   return { attributes, contentType, payload: jsonType.test(contentType) ? data : unquoted(data) }
+}
+
+/** A Buffer leaves out what it does not understand. */
+function fromBase64(text: string): Uint8Array {
+  if (/[^\w\s+/=-]/.test(text)) throw new Error('Not a CloudEvent: its data_base64 is not base64')
+  return Buffer.from(text, 'base64')
 }

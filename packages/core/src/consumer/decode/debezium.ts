@@ -3,7 +3,7 @@ import { type DecodedMessage, type ForeignMessage, headerIn } from './decoder.ts
 import { membersOf, unquoted } from './json-members.ts'
 
 /** The router sends the column `type` only with `table.fields.additional.placement`, usually under one of these names. */
-const typeNames = ['eventType', 'type']
+const typeNames = ['eventtype', 'type']
 
 /** Reads a message of Debezium's outbox event router. A payload that is not text stays as it is. */
 export function decodeDebezium(message: ForeignMessage): DecodedMessage {
@@ -14,17 +14,16 @@ export function decodeDebezium(message: ForeignMessage): DecodedMessage {
   if (id === undefined) throw new Error("Not a message of Debezium's outbox router: the header id is missing")
   const value = converted(text)
   const members = membersOf(value)
-  // The router's envelope is an object of the converter. A payload that it quoted is the application's own.
-  const inEnvelope = members.size === 2 && members.has('eventType') ? members.get('payload') : undefined
-  const type =
-    typeNames.map((name) => headerIn(message, name.toLowerCase())).find(Boolean) ??
-    (inEnvelope === undefined ? undefined : members.get('eventType'))
+  const inEnvelope = members.has('payload') ? members.get('eventType') : undefined
+  const type = typeNames.map((name) => headerIn(message, name)).find(Boolean) ?? inEnvelope
+  // An envelope with more fields stays whole, or a handler would not get them.
+  const payload = inEnvelope !== undefined && members.size === 2 ? members.get('payload') : undefined
   const plain = (json: string): string => unquoted(converted(json))
   return {
     id: plain(id),
     key: key === undefined ? null : plain(key),
     type: type === undefined ? null : plain(type),
-    ...(body !== null && isUtf8(body) && { payload: unquoted(inEnvelope ?? value) }),
+    ...(body !== null && isUtf8(body) && { payload: unquoted(payload ?? value) }),
   }
 }
 

@@ -11,6 +11,7 @@ import {
 import type { ReceivedMessage, Receiver } from '../../contract/receiver.ts'
 import { syncResult } from '../../contract/user-functions.ts'
 import { isUuid } from '../../contract/uuid.ts'
+import { unreadableTopic } from '../../contract/vocabulary.ts'
 import { decodeCloudEvent } from './cloud-events.ts'
 import { decodeDebezium } from './debezium.ts'
 import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
@@ -55,7 +56,7 @@ const table: OptionTable = {
   key: identifier,
   type: { check: (value) => (value === null ? undefined : shortText.check(value)) },
   payload: { check: () => undefined },
-  topic: shortText,
+  topic: { check: (value) => (value === unreadableTopic ? 'is reserved' : shortText.check(value)) },
   contentType: shortText,
   headers: objectOption(),
 }

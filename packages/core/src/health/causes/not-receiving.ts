@@ -25,7 +25,7 @@ const texts: Partial<Record<ReceiverStatus, { readonly what: string; readonly fi
 
 const illegible = {
   what: 'stopped receiving, because no message so far could be read',
-  fix: `Check that the receiver has the right queue. For messages of another producer, set or correct the option decode. ${waitAtBroker}`,
+  fix: `Check that the receiver has the right queue. For messages of another producer, set or correct the option decode. To skip them, let it return { topic: 'ignored', key: null }. ${waitAtBroker}`,
 }
 
 /** One problem for each status. A replica that still receives can do the work of the others. */

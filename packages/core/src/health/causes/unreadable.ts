@@ -18,7 +18,7 @@ export function unreadable({ nowMs, counted, unreadable: example, damage }: Verd
     sentence: `${isOne ? `Message #${example.id}` : capital(messages)} could not be read. No key waits for ${isOne ? 'it' : 'them'}.`,
     sinceMs: Math.round(nowMs - Math.max(...rows.map(({ ageMs }) => ageMs ?? 0))),
     error: example.lastError,
-    action: `Look at the content to find the sender. If it matters, set the option decode: the consumer then reads held messages again. Otherwise discard ${isOne ? 'the message' : `the messages of the topic ${example.topic}`}.`,
+    action: `Look at the content to find the sender. If it matters, set or correct the option decode: the consumer then reads held messages again. Otherwise discard ${isOne ? 'the message' : `the messages of the topic ${example.topic}`}.`,
     event: example.id,
     check: 'failed-events',
     entries: [{ evidence: { messages: count, first: example.id }, commands: [`inorder why ${example.id}`] }],
@@ -29,6 +29,6 @@ export function whyUnreadable(event: EventFacts): Omit<WhyAnswer, 'state'> {
   return {
     sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,
     action:
-      'Look at its content to find the sender. If it matters, set the option decode. Requeue it if it then stays. Otherwise discard it.',
+      'Look at its content to find the sender. If it matters, set or correct the option decode. Requeue it if it then stays. Otherwise discard it.',
   }
 }

@@ -2,6 +2,7 @@ import { wireNames } from '../../contract/event.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { forgottenError, unreadableTopic } from '../../contract/vocabulary.ts'
+import { isErasedSql } from '../event-sql.ts'
 import { type Names, quoteLiteral } from '../names.ts'
 import { secondIdSql } from '../schemas.ts'
 
@@ -19,6 +20,8 @@ export interface ReceivedEvent {
   readonly createdAt: string
   /** The earliest time at which an inbox can have received the message, in ISO form. Absent if its broker has no history. */
   readonly offeredAt?: string | undefined
+  /** For a message of another producer: the id under which the inbox holds it while it is unreadable. */
+  readonly heldAs?: string | undefined
 }
 
 /** After this long the server ends the transaction of a frozen receiver, where the session needs one. */
@@ -36,10 +39,11 @@ export interface StoredEvents {
 /**
  * Inserts the events that the inbox does not know. The ids of a key's rows have the order of the list.
  *
- * Parameters: $1 to $9 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
+ * Parameters: $1 to $9 and $12 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
  * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
+ * - A message that was discarded or erased while it was unreadable stays so.
  * - No conflict clause: it would drop such an event if its rival has not committed yet.
  * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
  *   or at the broker. A scheduled or replayed event is new only there.
@@ -56,8 +60,10 @@ export function storeEventsStatement(
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
   const text = `with given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
-    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[]) with ordinality
-      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, position)) listed
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
+      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, position)) listed
+  where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
+    or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
   order by second_id, position),
 compared as materialized (
   select given.*, coalesce(
@@ -92,8 +98,18 @@ from stored`
       given.map(({ offeredAt }) => offeredAt ?? null),
       names.schema,
       forgotten,
+      given.map(({ heldAs }) => heldAs ?? null),
     ],
   })
+}
+
+/** Lists the topics of those events that the inbox has with another payload. Index: that of the event ids. Locks: none. */
+export function otherPayloadsStatement(names: Names, events: readonly ReceivedEvent[]): Statement {
+  const text = `select distinct e.topic from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[]) given(event_id, topic, key, type, payload),
+  lateral (select * from ${names.table('events')} where event_id = given.event_id offset 0) e
+where (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type) and e.payload is distinct from given.payload and (${isErasedSql}) is not true`
+  const properties = ['eventId', 'topic', 'key', 'type', 'payload'] as const
+  return { text, values: properties.map((property) => events.map((event) => event[property])) }
 }
 
 export function readStored(rows: readonly Row[]): StoredEvents {
