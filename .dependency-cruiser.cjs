@@ -136,9 +136,12 @@ module.exports = {
     {
       name: 'use-cases-are-wired-in-one-place',
       comment:
-        'Only outbox.ts, watch.ts, many and consumer wire the use cases together and only index.ts publishes them.',
+        'Only outbox.ts, watch.ts, testing.ts, many and consumer wire the use cases together and only index.ts publishes them.',
       severity: 'error',
-      from: { path: core, pathNot: `${core}((outbox|watch|index)\\.ts$|(many|consumer|${useCases.join('|')})/)` },
+      from: {
+        path: core,
+        pathNot: `${core}((outbox|watch|testing|index)\\.ts$|(many|consumer|${useCases.join('|')})/)`,
+      },
       to: { path: `${core}(${useCases.join('|')})/` },
     },
     {
@@ -173,7 +176,7 @@ module.exports = {
       name: 'the-consumer-is-an-entry-point-of-its-own',
       comment: 'A program that only writes or relays events does not load the consumer.',
       severity: 'error',
-      from: { path: core, pathNot: `${core}consumer/` },
+      from: { path: core, pathNot: `${core}(consumer/|testing\\.ts$)` },
       to: { path: `${core}consumer/` },
     },
     {
@@ -219,7 +222,7 @@ module.exports = {
       from: { pathNot: '^packages/core/' },
       to: {
         path: core,
-        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|contract/(redact|wording|adapter))\\.ts$`,
+        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|testing|contract/(redact|wording|adapter))\\.ts$`,
       },
     },
     {

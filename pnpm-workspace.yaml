@@ -81,6 +81,7 @@ catalog:
   pg-query-stream: 4.17.1
   pg-transactional-outbox: 0.5.7
   picocolors: 1.1.1
+  pino: 10.4.0
   playwright-core: 1.65.1
   pnpm: 12.21.0
   postgres: 3.4.9

@@ -28,6 +28,7 @@ test('every exported options type is on the page', () => {
   const elsewhere = new Set([
     ...kafka,
     'ResumeOptions',
+    'SqsFifoQueueOptions',
     'InorderModuleAsyncOptions',
     'UnnamedConsumerOptions',
     'RescheduleOptions',

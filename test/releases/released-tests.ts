@@ -11,10 +11,11 @@ import { copyRelease, root } from './release-copy.ts'
 // call inner functions, which may change. Arguments go to vitest.
 
 /**
- * Inner files of core that those tests import, and that are in another folder today. Empty this list after a release. A file of
+ * Inner files that those tests import, and that are in another folder today, as seen from core. Empty this list after a release. A file of
  * `storage` that was merged with others of its folder needs no entry.
  */
 const moved = {
+  '../../cli/src/prometheus-text.ts': "export * from '../../telemetry/src/prometheus-text.ts'",
   'relay/slot-groups.ts': "export * from './read/slot-groups.ts'",
   'relay/slots/relay-state.ts': "export * from '../relay-state.ts'",
   'relay/sessions/session.ts': `import { Session } from '../../connection/session.ts'

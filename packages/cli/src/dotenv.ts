@@ -31,13 +31,14 @@ function textOf(bytes: Buffer): string {
 function variablesOf(file: string, text: string): Record<string, string> {
   const variables: Record<string, string> = {}
   for (const { 0: line, 1: name, 2: double, 3: single, 4: bare, index } of text.matchAll(entry)) {
-    if (name !== undefined) variables[name] = double ?? single ?? bare ?? ''
     // The line is not shown, because it may have a password.
-    else if (!/^\s*(#|$)/.test(line))
-      throw new CliError(
-        `Line ${text.slice(0, index).split('\n').length} of ${file} cannot be read. Write NAME=value, and close every quote.`,
-        exitCodes.usage,
-      )
+    const refusal = (problem: string): CliError =>
+      new CliError(`Line ${text.slice(0, index).split('\n').length} of ${file} ${problem}`, exitCodes.usage)
+    const value = double ?? single ?? bare ?? ''
+    // In a comment, another encoding does no harm.
+    if (value.includes('\uFFFD')) throw refusal('is not UTF-8 or UTF-16. Save the file as UTF-8.')
+    if (name !== undefined) variables[name] = value
+    else if (!/^\s*(#|$)/.test(line)) throw refusal('cannot be read. Write NAME=value, and close every quote.')
   }
   return variables
 }

@@ -227,7 +227,7 @@ describe('a relay that cannot start reports in one line', () => {
       2,
       /^Cannot create the publisher of the configuration: no brokers named/,
     ],
-    ['an invalid publisher', 'export default { relay: { publisher: {} } }', 2, /^createRelay: publisher must have/],
+    ['an invalid publisher', 'export default { relay: { publisher: {} } }', 2, /^outbox\.relay: publisher must have/],
     ['an unknown option', plain.replace('relay: {', 'relay: { speed: 1,'), 2, /speed is not an option/],
     ['an unknown setting', `export default { relays: {} }`, 2, /relays is not an option/],
     ['a wrong port', config('inner.publish', 'http: { port: 70000 }'), 2, /http\.port must be a whole number/],

@@ -1,7 +1,8 @@
 // The public surface. Nothing else of this package may be imported from outside.
 
 // For every application
-export { createOutbox, type Outbox } from './outbox.ts'
+export { createOutbox, type Outbox, type OutboxFor } from './outbox.ts'
+export { type Closable, closeOnSignal } from './close-on-signal.ts'
 export type { OutboxOptions, RelayOptions, RetryRules } from './options.ts'
 export {
   type ClientOf,
@@ -64,7 +65,11 @@ export {
   type EventDefinition,
   type EventRegistry,
   type EventSchemas,
+  type Keyed,
+  type NamedEvent,
   type Parse,
+  readJson,
+  type SchemasOf,
 } from './contract/event-registry.ts'
 export type { InputOf, OutputOf, StandardIssue, StandardResult, StandardSchema } from './contract/standard-schema.ts'
 
@@ -81,7 +86,7 @@ export {
   samplerChannel,
 } from './relay/index.ts'
 export type { RelaySignal, SignalEvent } from './contract/signals.ts'
-export { type OutboxEvent, type Ordering, type Serialize, wireNames } from './contract/event.ts'
+export { type EventKey, type OutboxEvent, type Ordering, type Serialize, wireNames } from './contract/event.ts'
 export type {
   Answering,
   Failure,
@@ -222,4 +227,5 @@ export type {
   SqlConnector,
   SqlSession,
   Statement,
+  TransactionFor,
 } from './contract/sql-client.ts'

@@ -304,7 +304,7 @@ export interface RelaySettings
   readonly onSignal: RelayOptions['onSignal'] | undefined
 }
 
-export function readRelayOptions(options: RelayOptions, owner = 'createRelay'): RelaySettings {
+export function readRelayOptions(options: RelayOptions, owner = 'outbox.relay'): RelaySettings {
   const problems: Problem[] = optionProblems(options, relayTable)
   if (problems.length === 0) problems.push(...capabilityProblems(options.publisher))
   // A copy, because a value that is not an object has no members to read and is refused with the rest below.

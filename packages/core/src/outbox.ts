@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { keepOpenFor, transactionInTurn } from './connection/open-transactions.ts'
-import type { EventSchemas } from './contract/event-registry.ts'
+import { OutboxError } from './contract/errors.ts'
+import type { EventSchemas, SchemasOf } from './contract/event-registry.ts'
+import type { SqlClient } from './contract/sql-client.ts'
 import { withoutPromise } from './contract/user-functions.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from './migrations/migrate.ts'
 import { type OutboxOptions, readOutboxOptions, readRelayOptions, type RelayOptions } from './options.ts'
@@ -15,7 +17,7 @@ import type { InputFor } from './write/typed-event.ts'
 import type { EventInput } from './write/validate-event.ts'
 
 /** One outbox: a schema, the client that reaches it, and the relays of this process. */
-export interface Outbox<Tx, Db, Given extends Tx = Tx, Input = EventInput> extends AsyncDisposable {
+export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input = EventInput> extends AsyncDisposable {
   /**
    * Brings the schema up to date. Safe at every start and from many processes at the same time. Stores
    * `serializeWrites` if it is set, so that the SQL function `enqueue` follows it.
@@ -42,6 +44,8 @@ export interface Outbox<Tx, Db, Given extends Tx = Tx, Input = EventInput> exten
    * Runs `work` in a transaction and wakes the relays once it has committed. `tx` fails every statement after that. If `work`
    * returns an array of queries, they run in the transaction.
    */
+  transaction<T>(work: (tx: Given) => Promise<T>): Promise<T>
+  /** The same on another pool or ORM than that of the client, or as a savepoint of a transaction. */
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /** Notifies relays of a commit, those of this process immediately and others by one coalesced NOTIFY. */
   wake(): void
@@ -56,10 +60,16 @@ export interface Outbox<Tx, Db, Given extends Tx = Tx, Input = EventInput> exten
   close(): Promise<void>
 }
 
+/** The type of an outbox as a parameter: `OutboxFor<typeof client, typeof events>`. */
+export type OutboxFor<Client, Events = never> =
+  Client extends SqlClient<infer Tx, infer Db, infer Given> ? Outbox<Tx, Db, Given, InputFor<SchemasOf<Events>>> : never
+
+type Work<Tx, T> = (tx: Tx) => Promise<T>
+
 /**
  * @example
  * const outbox = createOutbox({ client: fromPg(pool) })
- * await outbox.transaction(pool, async (tx) => {
+ * await outbox.transaction(async (tx) => {
  *   await tx.query("insert into orders (id, status) values (1, 'placed')")
  *   await outbox.enqueue(tx, { topic: 'orders', key: 'order-1', payload: { total: 10 } })
  * })
@@ -134,7 +144,13 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
         ? migrationSql(names)
         : `${migrationSql(names)}\n${storeSerializeWritesSql(names, serializeWrites)};\n`,
     enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
-    async transaction(db, work) {
+    async transaction<T>(...given: [Work<Given, T>] | [Db, Work<Given, T>]) {
+      const [db, work] = given.length === 1 ? [client.db as Db, given[0]] : given
+      if (db === undefined)
+        throw new OutboxError(
+          'OPTIONS_INVALID',
+          'outbox.transaction has no database. Pass your pool or ORM before the function.',
+        )
       let written: ReturnType<WrittenSlots['watch']> | undefined
       const result = await transactionInTurn(client, db, (tx) => {
         written = writtenSlots.watch(tx)

@@ -29,7 +29,8 @@ export function openConsumer(
   if ((given.name ?? name) !== name)
     throw refusal(name, `useFactory returns the name ${String(given.name)}. Leave it out.`)
   let joining: readonly OpenOutbox[] | undefined
-  const find = (): readonly OpenOutbox[] => (joining ??= joiningOutboxes(name, outboxes, options.db, all()))
+  const find = (): readonly OpenOutbox[] =>
+    (joining ??= joiningOutboxes(name, outboxes, options.db ?? options.client.db, all()))
 
   /** `createConsumer` refuses what is not a function. */
   function sharing(handler: ConsumerHandler<unknown>): ConsumerHandler<unknown> {

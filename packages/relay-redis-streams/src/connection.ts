@@ -289,7 +289,10 @@ function optionsOfClient({ options }: Redis, refuse: Refuse): Sorted {
     )
       continue
     if (notOnClient.includes(name) && Boolean(value))
-      refuse(`connection.${name}`, `must not be set on the client, got ${show(value)}`)
+      refuse(
+        `connection.${name}`,
+        `must not be set on the client, got ${show(value)}${name === 'keyPrefix' ? '. Give url instead, and put the prefix into the option stream' : ''}`,
+      )
     else ignored.push(`connection.${name}`)
   }
   return { options: pick(options), ignored }

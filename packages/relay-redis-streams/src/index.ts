@@ -1,3 +1,4 @@
+export type { WithUrl } from './address.ts'
 export type { Address, ClusterConnection, Connection } from './connection.ts'
 export type { RedisStreamsOptions } from './options.ts'
 export { redisStreamsPublisher } from './publisher.ts'

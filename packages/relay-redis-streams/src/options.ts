@@ -12,11 +12,12 @@ import {
   required,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
-import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
+import { addressTable, whereOf, type WithUrl } from './address.ts'
+import type { Connection, Where } from './connection.ts'
 import type { Trim } from './record.ts'
 
 export interface RedisStreamsOptions {
-  /** Address of Redis. Required. Options that change order or delivery are set by the publisher and refused here. */
+  /** Address of Redis. Required, unless you give `url`. Options that change order or delivery are set by the publisher and refused here. */
   readonly connection: Connection
   /** Name of the publisher in logs and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
   readonly name?: string
@@ -101,9 +102,9 @@ export interface Settings {
  *
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
-export function settingsOf(options: RedisStreamsOptions): Settings {
+export function settingsOf(options: RedisStreamsOptions | WithUrl<RedisStreamsOptions>): Settings {
   const problems = optionProblems(options, table)
-  const where = checkedConnection(options.connection, problems)
+  const where = whereOf(options, problems, 'connection')
   if (options.waitReplicas !== undefined && options.waitAof !== undefined)
     problems.push({ path: 'waitAof', message: 'waits for replicas too: leave out waitReplicas' })
   refuseProblems('redisStreamsPublisher', problems)
@@ -124,7 +125,7 @@ export function settingsOf(options: RedisStreamsOptions): Settings {
   }
 }
 
-function waitOf({ waitReplicas, waitAof }: RedisStreamsOptions): Wait | undefined {
+function waitOf({ waitReplicas, waitAof }: Partial<RedisStreamsOptions>): Wait | undefined {
   if (waitAof !== undefined) return { option: 'waitAof', ...waitAof }
   return waitReplicas === undefined ? undefined : { option: 'waitReplicas', ...waitReplicas }
 }
@@ -135,7 +136,7 @@ export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs }
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
 
 const table: OptionTable = {
-  connection: anyConnection,
+  ...addressTable,
   name: nameOption(),
   stream: syncFunctionOption(),
   shards: shardCount,

@@ -13,6 +13,7 @@ import type {
 import { cloudEventHeaders } from '@inorder/core/cloudevents'
 import { ReplyError } from 'ioredis'
 import { coalesce, firstAbort, orAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
+import type { WithUrl } from './address.ts'
 import { clusterServers } from './cluster.ts'
 import { failureOf, findingsOf, replyCode } from './failure.ts'
 import type { Node } from './node.ts'
@@ -46,9 +47,9 @@ const callsAtOnce = 2
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const publisher = redisStreamsPublisher({ connection: 'redis://localhost:6379', shards: 8 })
+ * const publisher = redisStreamsPublisher({ url: 'redis://localhost:6379', shards: 8 })
  */
-export function redisStreamsPublisher(options: RedisStreamsOptions): Publisher {
+export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<RedisStreamsOptions>): Publisher {
   const settings: Settings = settingsOf(options)
   const { cluster } = settings.where
   const lanes = new Map<string, Submit<Piece, RunResult>>()

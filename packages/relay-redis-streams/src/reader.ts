@@ -11,21 +11,14 @@ import {
   textOption,
 } from '@inorder/core/adapter'
 import { Cluster, type Redis, ReplyError } from 'ioredis'
-import {
-  anyConnection,
-  checkedConnection,
-  clientOf,
-  type Connection,
-  describe,
-  optionsNow,
-  type Where,
-} from './connection.ts'
+import { addressTable, whereOf, type WithUrl } from './address.ts'
+import { clientOf, type Connection, describe, optionsNow, type Where } from './connection.ts'
 import { shardCount } from './options.ts'
 import { decodeEntry, shardsOf } from './record.ts'
 import { destroy, mustHaveDatabase } from './session.ts'
 
 export interface RedisStreamsReaderOptions {
-  /** Address of Redis, as for the publisher. Required. */
+  /** Address of Redis, as for the publisher. Required, unless you give `url`. */
   readonly connection: Connection
   /** The streams to read, as returned by the publisher's option `stream`: by default the topics. Required. */
   readonly streams: readonly string[]
@@ -36,7 +29,7 @@ export interface RedisStreamsReaderOptions {
 }
 
 const table: OptionTable = {
-  connection: anyConnection,
+  ...addressTable,
   streams: required(listOption(textOption({ maxBytes: 1024 }))),
   shards: shardCount,
   name: nameOption(),
@@ -48,11 +41,13 @@ const table: OptionTable = {
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const reader = redisStreamsReader({ connection: 'redis://localhost:6379', streams: ['orders'], shards: 8 })
+ * const reader = redisStreamsReader({ url: 'redis://localhost:6379', streams: ['orders'], shards: 8 })
  */
-export function redisStreamsReader(options: RedisStreamsReaderOptions): DestinationReader {
+export function redisStreamsReader(
+  options: RedisStreamsReaderOptions | WithUrl<RedisStreamsReaderOptions>,
+): DestinationReader {
   const problems = optionProblems(options, table)
-  const where = checkedConnection(options.connection, problems)
+  const where = whereOf(options, problems, 'connection')
   refuseProblems('redisStreamsReader', problems)
   warnOfIgnored('redisStreamsReader', where.ignored)
   const { streams, shards = 1, name = 'redis-streams' } = options

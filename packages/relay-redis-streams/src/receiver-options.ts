@@ -1,4 +1,4 @@
-import { type Problem, warnOfIgnored } from '@inorder/core'
+import { warnOfIgnored } from '@inorder/core'
 import {
   acceptOption,
   flagOption,
@@ -11,7 +11,8 @@ import {
   type Risks,
   textOption,
 } from '@inorder/core/adapter'
-import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
+import { addressTable, whereOf } from './address.ts'
+import type { Connection, Where } from './connection.ts'
 import { duration, shardCount } from './options.ts'
 import { shardsOf } from './record.ts'
 
@@ -62,11 +63,9 @@ export interface ReceiverSettings {
 }
 
 const streamName = textOption({ maxBytes: 1024 })
-const address = { ...anyConnection, required: false }
 
 const table: OptionTable = {
-  url: address,
-  connection: address,
+  ...addressTable,
   stream: required({
     check: (value) => (Array.isArray(value) ? listOption(streamName) : streamName).check(value),
     example: "'orders'",
@@ -81,23 +80,10 @@ const table: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID with one problem per option. */
 export function receiverSettingsOf(options: RedisStreamsReceiverOptions): ReceiverSettings {
   const problems = optionProblems(options, table)
-  const where = whereOf(Object(options) as RedisStreamsReceiverOptions, problems)
+  const where = whereOf(options, problems, 'url')
   refuseProblems('redisStreamsReceiver', problems)
   warnOfIgnored('redisStreamsReceiver', where.ignored)
   const { stream, shards = 1, name = 'redis-streams', connectTimeoutMs = 5000 } = options
   const bases = [...new Set([stream].flat())]
   return { where, name, bases, shards, streams: bases.flatMap((base) => shardsOf(base, shards)), connectTimeoutMs }
-}
-
-function whereOf({ url, connection }: RedisStreamsReceiverOptions, problems: Problem[]): Where {
-  if ((url === undefined) === (connection === undefined)) {
-    const message = url === undefined ? 'is required, unless connection is set' : 'must be left out with connection'
-    problems.push({ path: 'url', message })
-  }
-  if (connection !== undefined) return checkedConnection(connection, problems)
-  const renamed = (text: string): string => text.replace('connection', 'url')
-  const own: Problem[] = []
-  const where = checkedConnection(url, own)
-  problems.push(...own.map(({ path, message }) => ({ path: renamed(path), message })))
-  return { ...where, option: 'url', ignored: where.ignored.map(renamed) }
 }

@@ -1,4 +1,9 @@
-export type { SqsFifoPublisherOptions, SqsFifoReaderOptions, SqsFifoReceiverOptions } from './options.ts'
+export type {
+  SqsFifoPublisherOptions,
+  SqsFifoQueueOptions,
+  SqsFifoReaderOptions,
+  SqsFifoReceiverOptions,
+} from './options.ts'
 export { sqsFifoPublisher } from './sqs-publisher.ts'
 export { sqsFifoReader } from './reader.ts'
 export { sqsFifoReceiver } from './receiver.ts'

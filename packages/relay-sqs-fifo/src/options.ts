@@ -77,7 +77,7 @@ export interface SqsFifoReceiverOptions {
   readonly client?: SQSClient
   /** The configuration of a client that the receiver creates, with finite timeouts. */
   readonly config?: SQSClientConfig
-  /** The URL of a FIFO queue that no other consumer reads. Its name or ARN works too. Required. */
+  /** The URL of a FIFO queue that no other consumer reads. Its name or ARN works too. Required, unless you give it as `queue`. */
   readonly queueUrl: string
   /** Name of the receiver in logs. Default `sqs-fifo`. */
   readonly name?: string
@@ -95,6 +95,9 @@ export interface SqsFifoReceiverOptions {
   /** Settings of the queue that can lose events, and that you cannot change. Default: the consumer refuses them. */
   readonly accept?: readonly 'redrive-policy'[]
 }
+
+/** The options of a receiver with `queue`, as the publisher calls it. */
+export type SqsFifoQueueOptions = Omit<SqsFifoReceiverOptions, 'queueUrl'> & { readonly queue: string }
 
 export const risks: Risks<'redrive-policy'> = {
   'redrive-policy': 'what moves to the dead-letter queue is missing, and is out of order if you move it back',
@@ -141,7 +144,6 @@ const readerTable: OptionTable = {
 
 const receiverTable: OptionTable = {
   ...clientTable,
-  queueUrl: required(textOption({ maxBytes: 2048 })),
   name: nameOption(),
   concurrency: numberOption({ min: 1, max: 1000 }),
   visibilityTimeoutMs: numberOption({ min: 1000, max: 43_200_000 }),
@@ -227,9 +229,11 @@ export interface ReceiverSettings {
  *
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
-export function receiverSettingsOf(options: SqsFifoReceiverOptions): ReceiverSettings {
-  checkOptions('sqsFifoReceiver', options, receiverTable)
-  const { name = 'sqs-fifo', queueUrl: queue, concurrency = 8, visibilityTimeoutMs = 10_000 } = options
+export function receiverSettingsOf(options: SqsFifoReceiverOptions | SqsFifoQueueOptions): ReceiverSettings {
+  const named = 'queue' in Object(options) ? 'queue' : 'queueUrl'
+  checkOptions('sqsFifoReceiver', options, { [named]: required(textOption({ maxBytes: 2048 })), ...receiverTable })
+  const queue = 'queue' in options ? options.queue : options.queueUrl
+  const { name = 'sqs-fifo', concurrency = 8, visibilityTimeoutMs = 10_000 } = options
   return { open: openerOf(options), name, queue, concurrency, visibilityS: Math.ceil(visibilityTimeoutMs / 1000) }
 }
 

@@ -4,7 +4,14 @@ import { GetQueueAttributesCommand, type Message, type QueueAttributeName, type 
 import { OutboxError, type Receiver, type ReceiverContext } from '@inorder/core'
 import { acceptAdvice, withDeadline } from '@inorder/core/adapter'
 import { failureOf, isDenied } from './failure.ts'
-import { isFifo, type ReceiverSettings, receiverSettingsOf, risks, type SqsFifoReceiverOptions } from './options.ts'
+import {
+  isFifo,
+  type ReceiverSettings,
+  receiverSettingsOf,
+  risks,
+  type SqsFifoQueueOptions,
+  type SqsFifoReceiverOptions,
+} from './options.ts'
 import { deletePage, type Page, putBack, receivePage } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { messageOf, receivedOf } from './received-message.ts'
@@ -30,7 +37,7 @@ const expiredCodes: ReadonlySet<string> = new Set(['ReceiptHandleIsInvalid', 'In
  * const queueUrl = 'https://sqs.eu-central-1.amazonaws.com/123456789012/billing.fifo'
  * const receiver = sqsFifoReceiver({ config: { region: 'eu-central-1' }, queueUrl })
  */
-export function sqsFifoReceiver(options: SqsFifoReceiverOptions): Receiver {
+export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOptions): Receiver {
   const settings = receiverSettingsOf(options)
   const { queue } = settings
 

@@ -89,7 +89,7 @@ describe.each(['true', 'false'])('with RawMessageDelivery %s', (raw) => {
     })
     await using fixture = await consumerFixture()
     await fixture.started({
-      receiver: sqsFifoReceiver({ config: configFor(server.endpoint), queueUrl: `${topic}.fifo` }),
+      receiver: sqsFifoReceiver({ config: configFor(server.endpoint), queue: `${topic}.fifo` }),
       decode: ({ headers }) => ({ type: headers['kind'] }),
       handlers: { paid: effect },
     })

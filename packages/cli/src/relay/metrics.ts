@@ -1,8 +1,7 @@
 import type { Publisher, SqlConnector } from '@inorder/core'
 import type { ManyRelays } from '@inorder/core/many'
-import { createTelemetry } from '@inorder/telemetry'
+import * as prometheus from '@inorder/telemetry/prometheus'
 import { messageOf } from '../message-of.ts'
-import { createPrometheusText, prometheusContentType } from '../prometheus-text.ts'
 import type { Answer } from './http-routes.ts'
 
 /** The Prometheus metrics of a relay process. Load it only on demand: the SDK of OpenTelemetry takes time to load. */
@@ -23,11 +22,9 @@ export function createMetrics(
   schema: string,
   onSampleError: (error: unknown) => void,
 ): Metrics {
-  const prometheus = createPrometheusText()
   let many: ManyRelays | undefined
-  const telemetry = createTelemetry({
+  const telemetry = prometheus.createMetrics({
     ...(client === undefined ? { outboxes: () => many?.outboxes() ?? [] } : { client, schema }),
-    meterProvider: prometheus.meterProvider,
     onSampleError(error, outbox) {
       onSampleError(client === undefined ? new Error(`${outbox}: ${messageOf(error)}`) : error)
     },
@@ -37,10 +34,7 @@ export function createMetrics(
     observe(relays) {
       many = relays
     },
-    answer: async () => ({ status: 200, contentType: prometheusContentType, body: await prometheus.text() }),
-    async [Symbol.asyncDispose]() {
-      await telemetry.close()
-      await prometheus.close()
-    },
+    answer: async () => ({ status: 200, contentType: telemetry.contentType, body: await telemetry.text() }),
+    [Symbol.asyncDispose]: () => telemetry.close(),
   }
 }

@@ -49,6 +49,7 @@ export function fromDrizzle<D extends DrizzleDb>(
 
   return {
     name: 'drizzle',
+    db,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,
     session(tx) {

@@ -37,6 +37,7 @@ const calls: Calls = {
 export function fromKnex<K extends KnexDb>(knex: K): SqlClient<KnexTransaction, KnexDb, KnexTransactionOf<K>> {
   return {
     name: 'knex',
+    db: knex,
     pool: knex,
     maxSessions: knexSessions(knex),
     session(tx) {

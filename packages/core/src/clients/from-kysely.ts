@@ -37,11 +37,12 @@ const calls: Calls = {
  * with the pool of the dialect. Kysely returns only parsed rows, which lose columns of the same name.
  */
 export function fromKysely<K extends KyselyDb>(
-  _db: K,
+  root: K,
   connector?: SqlConnector,
 ): SqlClient<KyselyTransaction, KyselyDb, KyselyTransactionOf<K>> {
   return {
     name: 'kysely',
+    db: root,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,
     session(tx) {

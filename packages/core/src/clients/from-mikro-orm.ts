@@ -66,6 +66,7 @@ export function fromMikroOrm<E extends Omit<MikroOrmEntityManager, 'getKnex'>>(
   const own = internalsOf(em)
   return {
     name: 'mikro-orm',
+    db: em,
     get maxSessions() {
       if (own.getKnex !== undefined) return knexSessions(own.getKnex())
       return own.config.get('driverOptions')?.max ?? own.config.get('pool')?.max ?? defaultPoolMax

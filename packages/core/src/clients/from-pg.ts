@@ -47,6 +47,7 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
 
   return {
     name: 'pg',
+    db: pool,
     pool,
     ...(pool.options.max === undefined ? {} : { maxSessions: pool.options.max }),
     isEnding: () => pool.ending === true,

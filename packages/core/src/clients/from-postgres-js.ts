@@ -50,6 +50,7 @@ export function fromPostgresJs<S extends PostgresJs>(
 ): SqlClient<PostgresJsTransaction, PostgresJs | PostgresJsTransaction, PostgresJsTransactionOf<S>> {
   return {
     name: 'postgres.js',
+    db: sql,
     session,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,

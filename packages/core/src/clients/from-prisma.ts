@@ -37,11 +37,12 @@ const calls: Calls = {
  * wake-ups and relays, which Prisma cannot open: `fromPg(pool)`, with the pool of the adapter or another one.
  */
 export function fromPrisma<P extends PrismaDb>(
-  _prisma: P,
+  prisma: P,
   connector?: SqlConnector,
 ): SqlClient<PrismaTransaction, PrismaDb, PrismaTransactionOf<P>> {
   return {
     name: 'prisma',
+    db: prisma,
     session(tx) {
       const { $queryRawUnsafe, $connect } = (tx as Partial<Record<keyof PrismaTransaction, unknown>> | null) ?? {}
       if (typeof $queryRawUnsafe !== 'function') throw notATransaction(calls, 'something without $queryRawUnsafe')

@@ -68,6 +68,7 @@ export function fromSequelize<S extends SequelizeDb>(
 
   return {
     name: 'sequelize',
+    db: sequelize,
     maxSessions: sequelize.config.pool?.max ?? defaultPoolMax,
     saysConnectionLost,
     session(tx) {

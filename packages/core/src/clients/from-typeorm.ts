@@ -56,6 +56,7 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
 ): SqlClient<TypeOrmEntityManager | TypeOrmQueryRunner, TypeOrmDb, TypeOrmManagerOf<D>> {
   return {
     name: 'typeorm',
+    db: dataSource,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,
     get maxSessions() {

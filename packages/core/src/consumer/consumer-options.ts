@@ -2,7 +2,7 @@ import { isDate } from 'node:util/types'
 import { sessionsOfAConsumer } from '../connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
-import type { DecodedEvent, EventRegistry, EventSchemas } from '../contract/event-registry.ts'
+import type { EventRegistry, EventSchemas, NamedEvent, SchemasOf } from '../contract/event-registry.ts'
 import type { HandlerSet } from '../contract/handler-set.ts'
 import type { Logger } from '../contract/logger.ts'
 import {
@@ -21,7 +21,7 @@ import {
 import type { Receiver } from '../contract/receiver.ts'
 import { retainOption } from '../contract/retention.ts'
 import type { SignalEvent } from '../contract/signals.ts'
-import type { SqlClient } from '../contract/sql-client.ts'
+import type { SqlClient, TransactionFor } from '../contract/sql-client.ts'
 import { syncFunctionOption } from '../contract/user-functions.ts'
 import { handlerProblems } from '../handlers/named-handlers.ts'
 import { relayTable } from '../options.ts'
@@ -48,11 +48,11 @@ export type ConsumerHandler<Tx, Event = OutboxEvent> = (event: Event, context: C
 export type ConsumerHandlers<Tx, Schemas extends EventSchemas = never> = [Schemas] extends [never]
   ? Readonly<Record<string, ConsumerHandler<Tx>>>
   : {
-      readonly [Name in keyof Schemas & string]?: ConsumerHandler<
-        Tx,
-        Extract<DecodedEvent<Schemas, OutboxEvent>, { readonly name: Name }>
-      >
+      readonly [Name in keyof Schemas & string]?: ConsumerHandler<Tx, NamedEvent<Schemas, Name>>
     }
+
+/** The type of handlers in their own file: `HandlersFor<typeof client, typeof events>`. */
+export type HandlersFor<Client, Events = never> = ConsumerHandlers<TransactionFor<Client>, SchemasOf<Events>>
 
 export interface HandlerCall {
   readonly consumer: string
@@ -75,8 +75,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly name: string
   /** The PostgreSQL client: `fromPg(pool)`. */
   readonly client: SqlClient<Tx, Db, Given>
-  /** What begins the transactions of handlers: the pool, or your ORM. It must reach the same database as `client`. */
-  readonly db: NoInfer<Db>
+  /** What begins the transactions of handlers, in the same database as `client`. Default: the pool or ORM of `client`. */
+  readonly db?: NoInfer<Db>
   /** The broker side: a receiver of an adapter, or a list of them for several queues. */
   readonly receiver: Receiver | readonly Receiver[]
   /** The consumer group on Kafka and Redis, which no other consumer may use. Default: `name`. */
@@ -252,12 +252,13 @@ const table: OptionTable = {
 }
 
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
-export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings {
+export function readConsumerOptions(options: AnyConsumerOptions, owner = 'createConsumer'): ConsumerSettings {
+  const given = withDb(options)
   const problems: Problem[] = optionProblems(given, table)
   const isValid = (name: string): boolean => !problems.some(({ path }) => path === name || path === 'options')
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
   if (isValid('receiver')) problems.push(...receiverProblems(given))
-  refuseProblems('createConsumer', problems)
+  refuseProblems(owner, problems)
   // One is for the application.
   const free = (given.client.maxSessions ?? Infinity) - sessionsOfAConsumer - 1
   return {
@@ -271,6 +272,12 @@ export function readConsumerOptions(given: AnyConsumerOptions): ConsumerSettings
     retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,
     onExhausted: given.onExhausted ?? 'block',
   }
+}
+
+/** An undefined `db` stays, and is refused: it is usually one that is not ready yet. */
+function withDb(options: AnyConsumerOptions): AnyConsumerOptions {
+  const { client } = Object(options) as Partial<AnyConsumerOptions>
+  return client?.db === undefined ? options : { db: client.db, ...options }
 }
 
 function receiverProblems({ receiver, decode, startAt }: AnyConsumerOptions): Problem[] {

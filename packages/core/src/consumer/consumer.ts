@@ -115,7 +115,6 @@ const silentMs = 1000
  * const billing = createConsumer({
  *   name: 'billing',
  *   client: fromPg(pool),
- *   db: pool,
  *   receiver,
  *   handlers: {
  *     'order.placed': (event, { tx }) => tx.query('insert into invoices values ($1)', [event.key]),
@@ -123,7 +122,7 @@ const silentMs = 1000
  * })
  * await billing.migrate()
  * await billing.start()
- * process.once('SIGTERM', () => void billing.stop())
+ * closeOnSignal(billing, pool)
  *
  * @throws OutboxError OPTIONS_INVALID with every problem in one error.
  */
@@ -321,6 +320,11 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       requireSessions(client, leastSessions)
       const current = running
       if (current !== undefined) await current.started
+      else if (own.received === 0)
+        notices.ofUsual(
+          `The consumer ${name} has not started, so drain() receives nothing and only handles its inbox.`,
+          'To receive, call start() first.',
+        )
       if (current?.halt.signal.aborted !== true) await relay.drain(given)
       if (running === undefined) await stop()
       return counts()

@@ -7,6 +7,7 @@ export type {
   ConsumerHandlers,
   ConsumerOptions,
   HandlerCall,
+  HandlersFor,
   TraceHandler,
 } from './consumer-options.ts'
 export type { DecodedMessage, Decoder, ForeignMessage } from './decode/decoder.ts'

@@ -1,4 +1,5 @@
 import { OutboxError, type Problem } from './errors.ts'
+import { type EventKey, keyText, type OutboxEvent } from './event.ts'
 import {
   functionOption,
   objectOption,
@@ -16,7 +17,7 @@ import { awaited, syncFunctionOption } from './user-functions.ts'
 export type EventSchemas = Readonly<Record<string, StandardSchema>>
 
 /** The definition of the events with one name. */
-export interface EventDefinition<Schema extends StandardSchema = StandardSchema> {
+export interface EventDefinition<Schema extends StandardSchema = StandardSchema, Key = string | null> {
   /**
    * Their topic. The name is then their type. Default: the name itself, for events that are named by their topic, or
    * that use one name for both.
@@ -24,8 +25,8 @@ export interface EventDefinition<Schema extends StandardSchema = StandardSchema>
   readonly topic?: string
   /** The schema of their payload: any Standard Schema (zod, valibot, arktype), also an asynchronous one. */
   readonly schema: Schema
-  /** Their ordering key, from the payload that the schema returns; null is unordered. Not called for a tombstone. */
-  readonly key: (payload: NonNullable<OutputOf<Schema>>) => string | null
+  /** Their ordering key, from the payload that the schema returns: text or a whole number. Null is unordered. Not called for a tombstone. */
+  readonly key: (payload: NonNullable<OutputOf<Schema>>) => Key
 }
 
 /** An event to decode: an `OutboxEvent`, or one that a consumer received. */
@@ -62,9 +63,28 @@ export interface EventRegistry<Schemas extends EventSchemas = EventSchemas> {
   decode<Event extends EncodedEvent>(event: Event): Promise<DecodedEvent<Schemas, Event>>
 }
 
-export type DefinitionsOf<Schemas extends EventSchemas> = {
-  readonly [Name in keyof Schemas]: EventDefinition<Schemas[Name]>
+export type DefinitionsOf<Schemas extends EventSchemas, Key = string | null> = {
+  readonly [Name in keyof Schemas]: EventDefinition<Schemas[Name], Key>
 }
+
+/** For the compiler: no key function of these events returns null. */
+export type Keyed<Schemas extends EventSchemas> = {
+  [Name in keyof Schemas]: Schemas[Name] & { readonly '~keyed'?: true }
+}
+
+/** The schemas of `typeof events`. */
+export type SchemasOf<Events> = Events extends EventRegistry<infer Schemas> ? Schemas : never
+
+/** What the handler of a name gets. The key of a tombstone does not come from the registry. */
+export type NamedEvent<Schemas extends EventSchemas, Name extends keyof Schemas> = Extract<
+  DecodedEvent<Schemas, OutboxEvent>,
+  { readonly name: Name }
+> &
+  (null extends OutputOf<Schemas[Name]>
+    ? unknown
+    : '~keyed' extends keyof Schemas[Name]
+      ? { readonly key: string }
+      : unknown)
 
 const definitionTable: OptionTable = {
   topic: textOption({ maxBytes: 255 }),
@@ -86,13 +106,22 @@ const definitionTable: OptionTable = {
  * @throws OutboxError OPTIONS_INVALID with every problem in one error.
  */
 export function defineEvents<Schemas extends EventSchemas>(
-  definitions: DefinitionsOf<Schemas>,
+  definitions: DefinitionsOf<Schemas, EventKey>,
+  options?: { readonly parse?: Parse },
+): EventRegistry<Keyed<Schemas>>
+export function defineEvents<Schemas extends EventSchemas>(
+  definitions: DefinitionsOf<Schemas, EventKey | null>,
+  options?: { readonly parse?: Parse },
+): EventRegistry<Schemas>
+export function defineEvents<Schemas extends EventSchemas>(
+  definitions: DefinitionsOf<Schemas, EventKey | null>,
   options: { readonly parse?: Parse } = {},
 ): EventRegistry<Schemas> {
   const problems: Problem[] = optionProblems(options, { parse: functionOption() })
   const wrong = objectOption().check(definitions)
   if (wrong !== undefined) problems.push({ path: 'definitions', message: wrong })
-  for (const [name, definition] of Object.entries({ ...definitions }) as [string, EventDefinition][]) {
+  const named = Object.entries({ ...definitions }) as [string, EventDefinition][]
+  for (const [name, definition] of named) {
     const wrongName = textOption({ maxBytes: 255 }).check(name)
     if (wrongName !== undefined) problems.push({ path: name, message: `is a name that ${wrongName}` })
     for (const { path, message } of optionProblems(definition, definitionTable))
@@ -100,7 +129,12 @@ export function defineEvents<Schemas extends EventSchemas>(
   }
   refuseProblems('defineEvents', problems)
   const registry: EventRegistry = {
-    definitions: { ...definitions },
+    definitions: Object.fromEntries(
+      named.map(([name, each]): [string, EventDefinition] => [
+        name,
+        { ...each, key: (payload) => keyText(each.key(payload)) },
+      ]),
+    ),
     parse: options.parse ?? parseUsual,
     async decode(event) {
       const read = await readPayload(registry, event)
@@ -143,7 +177,11 @@ export async function readPayload(registry: EventRegistry, event: EncodedEvent):
   }
   const validation = await validate(definition.schema, value)
   if (validation.kind === 'valid') return { name, payload: validation.value }
-  if (validation.kind === 'invalid') return { problems: validation.problems }
+  if (validation.kind === 'invalid') {
+    const message = `reached the schema as bytes, because its content type is ${String(event.contentType)}. Send JSON as application/json`
+    const isUnparsed = value !== null && value === event.payload
+    return { problems: [...(isUnparsed ? [{ path: '/payload', message }] : []), ...validation.problems] }
+  }
   const { cause } = validation
   return { problems: [{ path: '/payload', message: `made the schema of ${name} throw: ${textOf(cause)}` }], cause }
 }
@@ -152,6 +190,28 @@ export async function readPayload(registry: EventRegistry, event: EncodedEvent):
 function parseUsual(bytes: Uint8Array, contentType: string): unknown {
   if (!/[/+]json\b/i.test(contentType)) return bytes
   return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
+}
+
+/**
+ * The payload of an event as JSON, whatever its content type is. A tombstone is null. Nothing checks `Payload`: `defineEvents` does that.
+ *
+ * @throws OutboxError EVENT_INVALID if it is not JSON in UTF-8.
+ */
+// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the caller names the type, as for a query
+export function readJson<Payload = unknown>({
+  payload,
+  contentType = 'unknown',
+}: Pick<EncodedEvent, 'payload' | 'contentType'>): Payload {
+  if (payload !== null && !ArrayBuffer.isView(payload))
+    throw new TypeError('readJson needs an event whose payload is bytes. With the option events, read event.payload')
+  try {
+    return (payload && parseUsual(payload, 'application/json')) as Payload
+  } catch (cause) {
+    throw new OutboxError(
+      'EVENT_INVALID',
+      `The payload is not JSON: ${textOf(cause)}. Its content type is ${contentType}.`,
+    )
+  }
 }
 
 export function textOf(cause: unknown): string {

@@ -50,3 +50,11 @@ export const wireNames = {
   traceparent: 'traceparent',
   tracestate: 'tracestate',
 } as const
+
+/** What an application may give as a key. A whole number becomes its digits. */
+export type EventKey = string | number | bigint
+
+/** Any other value stays, to be refused: a number above 2^53 has lost digits. */
+export function keyText<Other>(key: EventKey | Other): string | Other {
+  return typeof key === 'bigint' || Number.isSafeInteger(key) ? String(key) : (key as string | Other)
+}

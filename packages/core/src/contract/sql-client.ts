@@ -58,6 +58,8 @@ export interface SqlConnector {
  */
 export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnector {
   readonly name: string
+  /** The pool or ORM that it was made from. It begins transactions unless the user names another. */
+  readonly db?: unknown
   /**
    * The user's transaction as a session. Sends nothing, and returns without waiting where it can, so that a statement
    * that the caller did not await is still sent before the following COMMIT or ROLLBACK.
@@ -87,3 +89,10 @@ export interface SqlClient<Tx, Db = Tx, Given extends Tx = Tx> extends SqlConnec
   /** Whether an error of `session` or of a statement in it means that the transaction was already rolled back. */
   saysRolledBack?(error: unknown): boolean
 }
+
+/** The type of `tx` for a client: `TransactionFor<typeof client>`. */
+export type TransactionFor<Client> = Client extends {
+  transaction(db: never, work: (tx: infer Given) => Promise<never>): unknown
+}
+  ? Given
+  : never

@@ -1,5 +1,5 @@
 import type { OutboxEvent } from '../contract/event.ts'
-import { type DecodedEvent, type EventRegistry, type EventSchemas, readPayload } from '../contract/event-registry.ts'
+import { type EventRegistry, type EventSchemas, type NamedEvent, readPayload } from '../contract/event-registry.ts'
 import { functionOption, objectOption, optionProblems, refuseProblems, textOption } from '../contract/option-table.ts'
 import type { Failure, Finding, Publisher, PublisherCapabilities, Rejection, RunResult } from '../contract/publisher.ts'
 import { answerOf, failureOf } from './handler-answer.ts'
@@ -26,9 +26,7 @@ type AnyHandlers = Readonly<Record<string, Handler<never> | undefined>>
 
 /** Handlers for the names of a registry; each receives its own payload, decoded. */
 export type HandlersOf<Schemas extends EventSchemas> = {
-  readonly [Name in keyof Schemas & string]?: Handler<
-    Extract<DecodedEvent<Schemas, OutboxEvent>, { readonly name: Name }>
-  >
+  readonly [Name in keyof Schemas & string]?: Handler<NamedEvent<Schemas, Name>>
 }
 
 export interface HandlerPublisherOptions<Schemas extends EventSchemas = never> {

@@ -1,4 +1,5 @@
 import type { Problem } from '../contract/errors.ts'
+import type { EventKey } from '../contract/event.ts'
 import {
   type EventDefinition,
   type EventRegistry,
@@ -28,10 +29,12 @@ type TypedName<Name extends string> =
 /** A tombstone, if the schema accepts null, has no payload to take its key from. */
 type TypedPayload<Schema extends StandardSchema> =
   | { readonly payload: NonNullable<InputOf<Schema>>; readonly key?: undefined }
-  | (null extends InputOf<Schema> ? { readonly payload: null; readonly key: string | null } : never)
+  | (null extends InputOf<Schema> ? { readonly payload: null; readonly key: EventKey | null } : never)
 
 /** What `enqueue` accepts, with and without a registry. */
-export type InputFor<Schemas extends EventSchemas> = [Schemas] extends [never] ? EventInput : TypedInput<Schemas>
+export type InputFor<Schemas extends EventSchemas> = [Schemas] extends [never]
+  ? EventInput<EventKey>
+  : TypedInput<Schemas>
 
 interface Refusal {
   readonly problems: readonly Problem[]
@@ -77,7 +80,10 @@ function keyOf(
   try {
     const key: unknown = syncResult('key', definition.key(payload))
     if (key === null || typeof key === 'string') return { key }
-    return refused('/key', `of ${name} must be a string or null, got ${typeof key}`)
+    return refused(
+      '/key',
+      `of ${name} must be a string or null, got ${typeof key}${typeof key === 'number' ? ' that is not whole, or not below 2^53' : ''}`,
+    )
   } catch (cause) {
     return threw('/key', `the key function of ${name}`, cause)
   }
@@ -90,6 +96,8 @@ function refused(path: string, message: string): Refusal {
 function threw(path: string, what: string, cause: unknown): Refusal {
   return { ...refused(path, `made ${what} throw: ${textOf(cause)}`), cause }
 }
+
+const dateAdvice = '. JSON has no dates, so the schema must also accept their ISO text, as z.coerce.date() does'
 
 /**
  * Checks that consumers will get the enqueued payload: reads the stored bytes back through the schema, and compares. A
@@ -105,7 +113,7 @@ export async function readBack(
   if ('problems' in read) {
     const problems = read.problems.map(({ path, message }) => ({
       path,
-      message: `cannot be read back by its own schema once it is stored: ${message}`,
+      message: `cannot be read back by its own schema once it is stored: ${message}${/\bdate\b/i.test(message) ? dateAdvice : ''}`,
     }))
     return { ...read, problems }
   }

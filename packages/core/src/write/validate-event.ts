@@ -1,16 +1,16 @@
 import { pointerStep, type Problem } from '../contract/errors.ts'
-import type { Ordering, Serialize } from '../contract/event.ts'
+import { keyText, type Ordering, type Serialize } from '../contract/event.ts'
 import { isUuid } from '../contract/uuid.ts'
 import type { NewEvent } from '../storage/write/insert-events.ts'
 import { newEventId } from './event-id.ts'
 import { encodePayload } from './payload.ts'
 
 /** What an application enqueues. */
-export interface EventInput {
+export interface EventInput<Key = string> {
   /** Its topic: 1 to 255 bytes of UTF-8. */
   readonly topic: string
-  /** Its ordering key, at most 1,024 bytes of UTF-8. Null is unordered, on purpose; '' is a valid key. */
-  readonly key: string | null
+  /** Its ordering key: at most 1,024 bytes of UTF-8, or a whole number. Null is unordered, on purpose; '' is a valid key. */
+  readonly key: Key | null
   /**
    * A `Uint8Array` is stored unchanged. Null is a tombstone. Everything else, including a string, becomes the UTF-8
    * text of its JSON. Pass text that is already JSON as `Buffer.from(text)`.
@@ -69,9 +69,11 @@ export function checkEvent(input: EventInput, limits: EventLimits): Checked {
     return { problems: [{ path: '', message: 'must be an object' }] }
   for (const name of Object.keys(input)) if (!known.has(name)) refuse(`/${name}`, 'is not a field of an event')
 
-  const { topic, key, type, contentType, ordering, eventId, delayMs, availableAt } = input
+  const { topic, type, contentType, ordering, eventId, delayMs, availableAt } = input
+  const key = keyText(input.key)
   checkText('/topic', topic, 1, 255, refuse)
   if ((key as unknown) === undefined) refuse('/key', 'is missing; pass null for an event that need not stay in order')
+  else if (typeof key === 'number') refuse('/key', 'must be a string, or a whole number below 2^53')
   else if (key !== null) checkText('/key', key, 0, 1024, refuse)
   if (type !== undefined) checkText('/type', type, 1, 255, refuse)
   if (contentType !== undefined) checkText('/contentType', contentType, 1, 255, refuse)

@@ -1,6 +1,7 @@
 import { startProxy } from '@inorder/harness'
 import { expect, it } from 'vitest'
 import type { SqlConnector } from '../../src/contract/sql-client.ts'
+import { deliver } from '../../src/testing.ts'
 import { labelOf } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
 import { consume, event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'
@@ -63,6 +64,15 @@ export function handlerPromises(
       ])
     },
   )
+
+  it('begins transactions on what its client was made from', async () => {
+    await using shop = await openShop(open, 8)
+    const { library, outbox } = shop
+    const handlers = { orders: (_: unknown, { tx }: { tx: unknown }) => library.insertOrder(tx, 2) }
+    await outbox.transaction(async (tx) => library.insertOrder(tx, 1))
+    await deliver({ client: library.client, handlers }, { topic: 'orders', key: 2, payload: null })
+    expect(await orderIds(shop)).toEqual([1, 2])
+  })
 
   it('enqueues nothing later, although its connection is in the next transaction', async () => {
     await using shop = await openShop(open, 8)

@@ -114,7 +114,6 @@ it.each<[string, Decode, Sent?]>([
   ['returned a promise', () => Promise.reject(new Error('late')) as never],
   ['no key at the broker', () => ({}), { key: null }],
   ['no id at the broker', () => ({}), { position: null }],
-  ['decode threw a SyntaxError', ({ text }) => JSON.parse(text) as object, { body: 'secret' }],
 ])('a message is unreadable: %s', (reason, decode, sent) => {
   expect(() => read(decode, sent)).toThrow(reason)
 })

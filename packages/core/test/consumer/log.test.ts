@@ -148,3 +148,9 @@ describe('the error of a handler', () => {
     expect(texts).toEqual([expect.stringContaining('the disk is full')])
   })
 })
+
+it('a drain before the start says that it receives nothing', async () => {
+  await using fixture = await consumerFixture()
+  await fixture.replica().drain()
+  expect(JSON.stringify(fixture.signals)).toContain('call start() first')
+})

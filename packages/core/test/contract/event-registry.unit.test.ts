@@ -123,8 +123,8 @@ describe('defineEvents', () => {
     expectTypeOf<keyof (typeof registry)['definitions']>().toEqualTypeOf<'a' | 'b'>()
     // @ts-expect-error a member that the payload does not have
     defineEvents({ a: { schema: z.object({ x: z.string() }), key: ({ y }) => String(y) } })
-    // @ts-expect-error a key that is neither text nor null
-    defineEvents({ a: { schema: z.object({ x: z.number() }), key: ({ x }) => x } })
+    // @ts-expect-error a key that is no text, number or null
+    defineEvents({ a: { schema: z.object({ x: z.boolean() }), key: ({ x }) => x } })
     // @ts-expect-error a key that comes later
     defineEvents({ a: { schema: z.string(), key: () => Promise.resolve('x') } })
   })

@@ -69,7 +69,7 @@ describe('an event', () => {
   it('is refused with all its mistakes, not only the first', () => {
     const paths = pathsOf({
       topic: '',
-      key: 1,
+      key: 1.5,
       payload: 1n,
       type: '',
       contentType: '',

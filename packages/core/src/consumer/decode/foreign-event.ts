@@ -62,15 +62,7 @@ const table: OptionTable = {
 }
 
 function checked(decode: Decoder, message: ForeignMessage): DecodedMessage {
-  let result: unknown
-  try {
-    result = syncResult('decode', decode(message))
-  } catch (error) {
-    // The error of JSON.parse quotes the body, which must not reach a log.
-    throw (error as Error | undefined)?.name === 'SyntaxError'
-      ? new Error('decode threw a SyntaxError, as for a body that is not JSON')
-      : error
-  }
+  const result: unknown = syncResult('decode', decode(message))
   if (typeof result !== 'object' || result === null)
     throw new Error('decode must return an object, as in ({ id, key, type })')
   const problems = [

@@ -1,26 +1,26 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
-import { createTelemetry, metricNames } from '@inorder/telemetry'
 import pg from 'pg'
 import { expect, it } from 'vitest'
+import { consumerFixture, message } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
-import { createPrometheusText, prometheusContentType } from '../src/prometheus-text.ts'
+import { metricNames } from '../src/index.ts'
+import { createMetrics, serveMetrics } from '../src/prometheus.ts'
 
 it('the metrics of a relay are Prometheus text with the documented names, and its gauges disappear with it', async () => {
   const pool = new pg.Pool({ connectionString: await freshOutbox() })
   const client = fromPg(pool)
-  const prometheus = createPrometheusText()
-  const telemetry = createTelemetry({ client, meterProvider: prometheus.meterProvider, sampleMs: 100 })
+  const prometheus = createMetrics({ client, sampleMs: 100 })
   const outbox = createOutbox({ client })
   try {
     await outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: 1 }))
-    const relay = outbox.relay({ publisher: telemetry.publisher(memoryPublisher(memoryBroker())) })
+    const relay = outbox.relay({ publisher: prometheus.publisher(memoryPublisher(memoryBroker())) })
     await relay.start()
     await expect.poll(() => prometheus.text()).toContain('outbox_relays_alive{outbox="outbox"} 1\n')
     await expect
       .poll(() => prometheus.text())
       .toContain('outbox_publish_attempts_total{outbox="outbox",outcome="acknowledged"} 1\n')
-    expect(prometheusContentType).toMatch(/^text\/plain; version=0\.0\.4/)
+    expect(prometheus.contentType).toMatch(/^text\/plain; version=0\.0\.4/)
     const text = await prometheus.text()
     const names = Object.values(metricNames).map(({ prometheus: name }) => name)
     const given = [...text.matchAll(/^# TYPE (\S+) /gm)].map(([, name]) => name)
@@ -30,8 +30,25 @@ it('the metrics of a relay are Prometheus text with the documented names, and it
     expect(await prometheus.text()).not.toContain('outbox_relays_alive{')
   } finally {
     await outbox.close()
-    await telemetry.close()
     await prometheus.close()
     await pool.end()
   }
+})
+
+it('one server has the metrics of an outbox and a consumer, and a taken port is named', async () => {
+  await using fixture = await consumerFixture()
+  const [client, host] = [fromPg(fixture.pool), '127.0.0.1']
+  await using metrics = await serveMetrics({ port: 0, host, client }, { client, schema: 'inbox_billing' })
+  await using outbox = createOutbox({ client })
+  await outbox.migrate()
+  await outbox.relay({ publisher: memoryPublisher(memoryBroker()) }).start()
+  await (await fixture.started()).store([message('a1')])
+  const text = async (): Promise<string> => (await fetch(`http://${host}:${metrics.port}/metrics`)).text()
+  for (const line of [
+    'outbox_relays_alive{outbox="outbox"} 1',
+    'outbox_relays_alive{outbox="inbox_billing"} 1',
+    'outbox_inbox_received_total{outbox="inbox_billing"} 1',
+  ])
+    await expect.poll(text).toContain(line)
+  await expect(serveMetrics({ port: metrics.port, host })).rejects.toThrow('Choose another port')
 })

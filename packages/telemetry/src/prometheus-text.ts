@@ -7,7 +7,7 @@ import {
   MetricReader,
 } from '@opentelemetry/sdk-metrics'
 
-/** The metrics of this process for Prometheus. Load it only on demand: the SDK takes time to load. */
+/** The metrics of this process for Prometheus. */
 export interface PrometheusText {
   /** For `createTelemetry({ meterProvider })`. */
   readonly meterProvider: MeterProvider

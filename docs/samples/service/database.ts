@@ -1,0 +1,11 @@
+import { fromDrizzle } from '@inorder/core'
+import { drizzle } from 'drizzle-orm/node-postgres'
+import { integer, pgTable, serial } from 'drizzle-orm/pg-core'
+import pg from 'pg'
+
+export const orders = pgTable('orders', { id: serial(), total: integer().notNull() })
+export const invoices = pgTable('invoices', { order: integer(), total: integer() })
+
+export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+export const db = drizzle(pool)
+export const client = fromDrizzle(db)

@@ -1,0 +1,66 @@
+import { OutboxError } from './contract/errors.ts'
+import { reasonOf } from './contract/reason-of.ts'
+
+/** An outbox, a relay, a consumer, a server, a pool or an ORM. For anything else, a function that closes it. */
+export type Closable =
+  | AsyncDisposable
+  | { end(): unknown }
+  | { close(): unknown }
+  | { destroy(): unknown }
+  | { $disconnect(): unknown }
+  | (() => unknown)
+
+const signals = ['SIGTERM', 'SIGINT'] as const
+/** Kubernetes kills a process after 30 s, without a reason in its log. */
+const deadlineMs = 25_000
+
+/**
+ * At SIGTERM or Ctrl-C, closes these things in their order, so that the process ends. Name the pool last. After a failure it closes
+ * the others, and the exit code is 1. After 25 s it ends the process with that code.
+ *
+ * @example
+ * closeOnSignal(server, billing, outbox, pool)
+ *
+ * @throws OutboxError OPTIONS_INVALID for something that cannot be closed.
+ */
+export function closeOnSignal(...things: readonly Closable[]): void {
+  const steps = things.map(closerOf)
+  let closing: Promise<void> | undefined
+  // A second signal changes nothing: npm passes on a Ctrl-C that its child has got already.
+  for (const signal of signals) process.on(signal, () => void (closing ??= closeAll(steps)))
+}
+
+async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
+  let open = ''
+  function fail(what: string): void {
+    process.stderr.write(`closeOnSignal: ${open} ${what}\n`)
+    process.exitCode = 1
+  }
+  const deadline = setTimeout(() => {
+    fail(`is still open after ${String(deadlineMs / 1000)} s. Pass everything that is open, and the pool last.`)
+    process.exit()
+  }, deadlineMs)
+  for (const [index, close] of steps.entries()) {
+    open = `argument ${String(index + 1)}`
+    try {
+      await close()
+    } catch (error) {
+      fail(`could not be closed: ${reasonOf(error)}`)
+    }
+  }
+  open = 'something else'
+  deadline.unref()
+}
+
+/** Methods come first, because Knex and postgres.js are functions. */
+function closerOf(thing: Closable, index: number): () => unknown {
+  const members = Object(thing) as Record<PropertyKey, unknown>
+  const methods = [Symbol.asyncDispose, '$disconnect', 'end', 'close', 'destroy'].map((name) => members[name])
+  const close = [...methods, thing].find((each) => typeof each === 'function')
+  if (close === undefined)
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      `closeOnSignal cannot close argument ${String(index + 1)}. Await it if it is a promise, or pass a function, as in () => db.$client.end().`,
+    )
+  return (): unknown => close.call(thing)
+}

@@ -1,0 +1,83 @@
+// The entry point `@inorder/telemetry/prometheus`. Only it needs the SDK and the exporter of OpenTelemetry.
+
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { checkOptions, numberOption, reasonOf, required, textOption } from '@inorder/core/adapter'
+import type { TelemetryOptions } from './options.ts'
+import { createPrometheusText, prometheusContentType } from './prometheus-text.ts'
+import { createTelemetry, type Telemetry } from './telemetry.ts'
+
+/** One outbox, the inbox of a consumer, or the outboxes of `relayMany`. */
+export type MetricsSource = Omit<TelemetryOptions, 'meterProvider'>
+
+/** The telemetry of the first source, and the metrics of all. */
+export interface Metrics extends Telemetry {
+  /** The answer to `GET /metrics`. */
+  text(): Promise<string>
+  readonly contentType: string
+}
+
+/**
+ * The metrics of `inorder relay run`, for a route of your own server. Create it before relays and consumers start.
+ *
+ * @throws OutboxError OPTIONS_INVALID
+ */
+export function createMetrics(source: MetricsSource = {}, ...more: readonly MetricsSource[]): Metrics {
+  const prometheus = createPrometheusText()
+  const observe = (each: MetricsSource): Telemetry =>
+    createTelemetry({ onSampleError, ...each, meterProvider: prometheus.meterProvider })
+  const [first, others] = [observe(source), more.map(observe)]
+  async function close(): Promise<void> {
+    await Promise.all([first, ...others].map((each) => each.close()))
+    await prometheus.close()
+  }
+  return {
+    ...first,
+    text: () => prometheus.text(),
+    contentType: prometheusContentType,
+    close,
+    [Symbol.asyncDispose]: close,
+  }
+}
+
+function onSampleError(error: unknown, outbox: string): void {
+  process.emitWarning(`Cannot read the backlog of ${outbox} for the metrics: ${reasonOf(error)}`, 'InorderWarning')
+}
+
+/**
+ * The same with a server that answers `/metrics`. Without `host` it listens on all addresses.
+ *
+ * @example
+ * const metrics = await serveMetrics({ port: 9464, client, schema: billing.schema })
+ */
+export async function serveMetrics(
+  { port, host, ...source }: MetricsSource & { readonly port: number; readonly host?: string },
+  ...more: readonly MetricsSource[]
+): Promise<Metrics & { readonly port: number }> {
+  checkOptions(
+    'serveMetrics',
+    { port, host },
+    { port: required(numberOption({ min: 0, max: 65_535 })), host: textOption({ maxBytes: 255 }) },
+  )
+  const metrics = createMetrics(source, ...more)
+  const server = createServer(({ url = '' }, response) => {
+    const answer = (status: number, text: string): void =>
+      void response.writeHead(status, { 'content-type': metrics.contentType }).end(text)
+    if (url.split('?')[0] !== '/metrics') answer(404, 'Not found. Use /metrics.\n')
+    else
+      metrics.text().then(
+        (text) => answer(200, text),
+        (error: unknown) => answer(500, reasonOf(error)),
+      )
+  })
+  async function close(): Promise<void> {
+    server.close().closeAllConnections()
+    await metrics.close()
+  }
+  await once(server.listen(port, host), 'listening').catch(async (cause: unknown) => {
+    await close()
+    throw new Error(`serveMetrics cannot listen: ${reasonOf(cause)}. Choose another port or host.`, { cause })
+  })
+  return { ...metrics, port: (server.address() as AddressInfo).port, close, [Symbol.asyncDispose]: close }
+}
