@@ -1,4 +1,5 @@
-import { type DeliveredEvent, type OutboxEvent, readWireHeaders, type Rejection, wireHeaders } from '@inorder/core'
+import { type DeliveredEvent, type OutboxEvent, readWireHeaders, type Rejection } from '@inorder/core'
+import { wireHeaders } from '@inorder/core/adapter'
 import { headers, type MsgHdrs } from 'nats'
 
 /** The default size limit of a message, less room for headers. */

@@ -26,6 +26,7 @@ import { addWhyCommand } from './commands/why.ts'
 import { loadDotenv } from './dotenv.ts'
 import { cleaned } from './environment.ts'
 import { explainError } from './explain-error.ts'
+import { groupedHelp } from './help-groups.ts'
 import { CliError, exitCodes, type Io } from './io.ts'
 import { printable } from './output.ts'
 import { parseTimeout } from './times.ts'
@@ -66,7 +67,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
     .option('--statement-timeout <ms>', 'how long one statement may take', parseTimeout)
     .option('--no-color', 'no colours')
     .exitOverride()
-    .configureHelp({ showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
+    .configureHelp({ ...groupedHelp, showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(redact(text)) })
     .showHelpAfterError('(inorder --help lists the commands)')
   const runner = createRunner(io, words, ended)

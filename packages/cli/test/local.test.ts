@@ -138,6 +138,7 @@ describe('completion', () => {
     const { stdout } = await inorder(['--help'])
     const commands = [...(stdout.split('Commands:')[1] ?? '').matchAll(/^ {2}([a-z]+)/gm)].map(([, name]) => name ?? '')
     expect(commands.length).toBeGreaterThan(15)
+    expect(commands.slice(0, 5)).toEqual(['status', 'why', 'requeue', 'doctor', 'dashboard'])
     for (const shell of ['bash', 'zsh', 'fish']) {
       const script = await inorder(['completion', shell])
       for (const command of commands.filter((name) => name !== 'help')) expect(script.stdout).toContain(command)

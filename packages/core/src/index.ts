@@ -168,20 +168,8 @@ export type { PauseTarget } from './storage/operate/hold-lane.ts'
 export type * from './operate/old-names.ts'
 export type { DuplicateRisk } from './operate/consequence.ts'
 export type { LaterPublished, Released } from './storage/operate/consequences.ts'
-export { innermostCause } from './contract/innermost-cause.ts'
 
-// Writing an adapter
-export {
-  type ClientOptionRule,
-  type ClientOptionTable,
-  credentialsError,
-  sortClientOptions,
-  type SortedClientOptions,
-  warnOfIgnored,
-} from './contract/client-options.ts'
-export { coalesce, type CoalesceOptions, type Submit } from './contract/coalesce.ts'
-export { type FirstAbort, firstAbort, orAbort } from './contract/waits.ts'
-export { reconnectPauseMs } from './contract/reconnect.ts'
+// What adapters and clients of databases give to an application. Their tools are in `@inorder/core/adapter`.
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
 export type {
   BrokerMessage,
@@ -191,34 +179,7 @@ export type {
   ReceiverContext,
   WaitingMessages,
 } from './contract/receiver.ts'
-export { urlProblem } from './contract/url-problem.ts'
-export {
-  awaited,
-  notify,
-  routing,
-  syncFunctionOption,
-  syncResult,
-  warnOnce,
-  withFallback,
-  withoutPromise,
-} from './contract/user-functions.ts'
-export { readWireHeaders, wireHeaders, type WireEvent } from './contract/wire.ts'
-export {
-  checkOptions,
-  choiceOption,
-  flagOption,
-  functionOption,
-  listOption,
-  nameOption,
-  numberOption,
-  objectOption,
-  optionProblems,
-  type OptionRule,
-  type OptionTable,
-  refuseProblems,
-  required,
-  textOption,
-} from './contract/option-table.ts'
+export { readWireHeaders, type WireEvent } from './contract/wire.ts'
 export type {
   Row,
   RowSet,
@@ -229,3 +190,4 @@ export type {
   Statement,
   TransactionFor,
 } from './contract/sql-client.ts'
+export * from './contract/moved-to-the-kit.ts'

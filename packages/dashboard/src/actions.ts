@@ -1,13 +1,6 @@
-import {
-  type EventFacts,
-  innermostCause,
-  type Operator,
-  type RecoverEnd,
-  type VerbOptions,
-  type VerbReport,
-} from '@inorder/core'
+import type { EventFacts, Operator, RecoverEnd, VerbOptions, VerbReport } from '@inorder/core'
+import { innermostCause, reasonOf } from '@inorder/core/adapter'
 import type { Vocabulary } from '@inorder/core/watch'
-import { reasonOf } from '@inorder/core/adapter'
 import { address } from './links.ts'
 import { capital, consequence, type Effect, many, nameOf } from './words.ts'
 

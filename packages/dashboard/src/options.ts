@@ -1,15 +1,13 @@
+import type { EventContent, EventFacts, SqlConnector } from '@inorder/core'
 import {
   checkOptions,
-  type EventContent,
-  type EventFacts,
   flagOption,
   functionOption,
   listOption,
   objectOption,
   required,
-  type SqlConnector,
   textOption,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 
 /** A consumer of the outbox. */
 export interface DashboardConsumer {

@@ -1,13 +1,6 @@
-import {
-  createOutbox,
-  type EventContent,
-  type EventFacts,
-  type Operator,
-  type SqlClient,
-  syncResult,
-} from '@inorder/core'
+import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
+import { reasonOf, syncResult } from '@inorder/core/adapter'
 import { unreadableTopic, vocabulary, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
-import { reasonOf } from '@inorder/core/adapter'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { findKey, findPath } from './find-key.ts'
 import { given, html } from './html.ts'

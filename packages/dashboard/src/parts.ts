@@ -1,4 +1,4 @@
-import { innermostCause } from '@inorder/core'
+import { innermostCause } from '@inorder/core/adapter'
 import { fineSpan } from '@inorder/core/wording'
 import { given, type Html, html, type Part } from './html.ts'
 import { time } from './words.ts'

@@ -1,16 +1,15 @@
+import type { Outbox, RelayOptions } from '@inorder/core'
 import {
   checkOptions,
   flagOption,
   functionOption,
+  longestTimerMs,
   numberOption,
   objectOption,
   type OptionTable,
-  type Outbox,
-  type RelayOptions,
   required,
   textOption,
-} from '@inorder/core'
-import { longestTimerMs } from '@inorder/core/adapter'
+} from '@inorder/core/adapter'
 import type { Abstract } from '@nestjs/common'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */

@@ -1,7 +1,15 @@
 import { createHash } from 'node:crypto'
 import { isIP } from 'node:net'
-import { type Problem, urlProblem } from '@inorder/core'
-import { listOption, nameOption, objectOption, optionProblems, type OptionTable, required } from '@inorder/core/adapter'
+import type { Problem } from '@inorder/core'
+import {
+  listOption,
+  nameOption,
+  objectOption,
+  optionProblems,
+  type OptionTable,
+  required,
+  urlProblem,
+} from '@inorder/core/adapter'
 import { type Admits, refusal } from './addresses.ts'
 
 /** Where an event is delivered, and what its signature is made with. */

@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto'
-import { type OutboxEvent, readWireHeaders, wireHeaders, type WireEvent, wireNames } from '@inorder/core'
+import { type OutboxEvent, readWireHeaders, type WireEvent, wireNames } from '@inorder/core'
+import { wireHeaders } from '@inorder/core/adapter'
 
 /** What the headers of a request contain: only what a receiver needs, or everything that is known of the event. */
 export type HeaderChoice = 'standard' | 'all'

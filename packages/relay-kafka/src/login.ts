@@ -1,7 +1,8 @@
 /** The settings for TLS and SASL that both clients have: what is refused at creation, and the functions in them. */
 import type { LookupFunction } from 'node:net'
 import { type ConnectionOptions, createSecureContext } from 'node:tls'
-import { credentialsError, notify, type Problem, sortClientOptions, syncResult, withFallback } from '@inorder/core'
+import type { Problem } from '@inorder/core'
+import { credentialsError, notify, sortClientOptions, syncResult, withFallback } from '@inorder/core/adapter'
 import { functionFailed, isAboutCertificate } from './failure.ts'
 
 type Values = Readonly<Record<string, unknown>>

@@ -1,6 +1,7 @@
-import { type ClientOptionRule, type OutboxEvent, type Problem, routing, syncFunctionOption } from '@inorder/core'
+import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
+  type ClientOptionRule,
   flagOption,
   longestTimerMs,
   nameOption,
@@ -10,6 +11,8 @@ import {
   type OptionTable,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 

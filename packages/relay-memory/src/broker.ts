@@ -1,13 +1,16 @@
-import { type BrokerMessage, notify, type OutboxEvent, syncResult, warnOnce } from '@inorder/core'
+import type { BrokerMessage, OutboxEvent } from '@inorder/core'
 import {
   checkOptions,
   choiceOption,
   functionOption,
+  notify,
   numberOption,
   objectOption,
   orAbort,
   required,
+  syncResult,
   textOption,
+  warnOnce,
 } from '@inorder/core/adapter'
 import type { Delivery, Match } from './delivery.ts'
 import { type Fault, type FaultList, faultList } from './faults.ts'

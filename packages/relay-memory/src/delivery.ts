@@ -1,4 +1,5 @@
-import { type OutboxEvent, syncResult } from '@inorder/core'
+import type { OutboxEvent } from '@inorder/core'
+import { syncResult } from '@inorder/core/adapter'
 
 /** One event as the broker received it, with its destination, time and publisher. */
 export interface Delivery extends OutboxEvent {

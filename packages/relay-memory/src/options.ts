@@ -1,5 +1,4 @@
-import { syncFunctionOption } from '@inorder/core'
-import { longestTimerMs, numberOption, type OptionRule, textOption } from '@inorder/core/adapter'
+import { longestTimerMs, numberOption, type OptionRule, syncFunctionOption, textOption } from '@inorder/core/adapter'
 
 const matchNames: ReadonlySet<string> = new Set(['key', 'topic', 'eventId'])
 

@@ -1,16 +1,23 @@
-import {
-  type Failure,
-  type OutboxEvent,
-  type Publisher,
-  type PublisherCapabilities,
-  type Receipt,
-  type Rejection,
-  routing,
-  type RunResult,
-  syncFunctionOption,
-  warnOnce,
+import type {
+  Failure,
+  OutboxEvent,
+  Publisher,
+  PublisherCapabilities,
+  Receipt,
+  Rejection,
+  RunResult,
 } from '@inorder/core'
-import { checkOptions, numberOption, orAbort, publishMany, sleep, textOption } from '@inorder/core/adapter'
+import {
+  checkOptions,
+  numberOption,
+  orAbort,
+  publishMany,
+  routing,
+  sleep,
+  syncFunctionOption,
+  textOption,
+  warnOnce,
+} from '@inorder/core/adapter'
 import { inside, type MemoryBroker } from './broker.ts'
 
 export interface MemoryPublisherOptions {

@@ -1,11 +1,4 @@
-import {
-  type OutboxEvent,
-  type Problem,
-  routing,
-  syncFunctionOption,
-  warnOfIgnored,
-  withoutPromise,
-} from '@inorder/core'
+import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
   flagOption,
@@ -19,7 +12,11 @@ import {
   type OptionTable,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
   textOption,
+  warnOfIgnored,
+  withoutPromise,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import type { Options } from 'amqplib'

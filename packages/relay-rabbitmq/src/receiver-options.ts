@@ -1,4 +1,3 @@
-import { warnOfIgnored } from '@inorder/core'
 import {
   acceptOption,
   flagOption,
@@ -10,6 +9,7 @@ import {
   refuseProblems,
   required,
   textOption,
+  warnOfIgnored,
 } from '@inorder/core/adapter'
 import { heartbeatOf, ignoredOf } from './client-options.ts'
 import type { ConnectionSettings } from './connection.ts'

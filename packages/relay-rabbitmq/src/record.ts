@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib'
-import { type OutboxEvent, readWireHeaders, type Rejection, wireHeaders, type WireEvent } from '@inorder/core'
+import { type OutboxEvent, readWireHeaders, type Rejection, type WireEvent } from '@inorder/core'
+import { wireHeaders } from '@inorder/core/adapter'
 import type { Message, Options } from 'amqplib'
 
 /** A decoded message, with the field names of the event. */

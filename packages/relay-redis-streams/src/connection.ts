@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { Problem } from '@inorder/core'
 import {
   type ClientOptionRule,
   type ClientOptionTable,
   credentialsError,
-  type Problem,
+  type OptionRule,
   sortClientOptions,
-} from '@inorder/core'
-import type { OptionRule } from '@inorder/core/adapter'
+} from '@inorder/core/adapter'
 import { Redis, type RedisOptions } from 'ioredis'
 
 /** A server's address. */

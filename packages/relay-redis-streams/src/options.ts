@@ -1,4 +1,4 @@
-import { type OutboxEvent, routing, syncFunctionOption, warnOfIgnored } from '@inorder/core'
+import type { OutboxEvent } from '@inorder/core'
 import {
   choiceOption,
   flagOption,
@@ -10,6 +10,9 @@ import {
   type OptionTable,
   refuseProblems,
   required,
+  routing,
+  syncFunctionOption,
+  warnOfIgnored,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 import { addressTable, whereOf, type WithUrl } from './address.ts'

@@ -1,5 +1,6 @@
-import { type Arrival, awaited, type DeliveredEvent, type DestinationReader, warnOfIgnored } from '@inorder/core'
+import type { Arrival, DeliveredEvent, DestinationReader } from '@inorder/core'
 import {
+  awaited,
   listOption,
   nameOption,
   optionProblems,
@@ -9,6 +10,7 @@ import {
   refuseProblems,
   required,
   textOption,
+  warnOfIgnored,
 } from '@inorder/core/adapter'
 import { Cluster, type Redis, ReplyError } from 'ioredis'
 import { addressTable, whereOf, type WithUrl } from './address.ts'

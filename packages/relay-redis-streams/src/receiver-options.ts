@@ -1,4 +1,3 @@
-import { warnOfIgnored } from '@inorder/core'
 import {
   acceptOption,
   flagOption,
@@ -10,6 +9,7 @@ import {
   required,
   type Risks,
   textOption,
+  warnOfIgnored,
 } from '@inorder/core/adapter'
 import { addressTable, whereOf } from './address.ts'
 import type { Connection, Where } from './connection.ts'

@@ -1,4 +1,4 @@
-import { credentialsError, sortClientOptions } from '@inorder/core'
+import { credentialsError, sortClientOptions } from '@inorder/core/adapter'
 import type { SQSClientConfig } from '@aws-sdk/client-sqs'
 
 /**

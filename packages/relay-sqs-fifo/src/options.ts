@@ -1,4 +1,4 @@
-import { type OutboxEvent, type Problem, routing, syncFunctionOption } from '@inorder/core'
+import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   acceptOption,
   choiceOption,
@@ -11,6 +11,8 @@ import {
   refuseProblems,
   required,
   type Risks,
+  routing,
+  syncFunctionOption,
   textOption,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'

@@ -1,12 +1,6 @@
 import { createHash } from 'node:crypto'
-import {
-  type OutboxEvent,
-  readWireHeaders,
-  type Rejection,
-  wireHeaders,
-  type WireEvent,
-  wireNames,
-} from '@inorder/core'
+import { type OutboxEvent, readWireHeaders, type Rejection, type WireEvent, wireNames } from '@inorder/core'
+import { wireHeaders } from '@inorder/core/adapter'
 import type { Envelope } from '@inorder/core/cloudevents'
 import { cloudEventBody, parsed, payloadOfCloudEvent } from './cloud-event.ts'
 import { type Content, unwrapped } from './notification.ts'

@@ -1,15 +1,15 @@
+import type { SqlConnector } from '@inorder/core'
 import {
   checkOptions,
   functionOption,
   numberOption,
   objectOption,
   type OptionTable,
-  type SqlConnector,
   syncFunctionOption,
   syncResult,
   textOption,
   withFallback,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import type { ListedOutbox } from '@inorder/core/many'
 import { diag, metrics, type MeterProvider, trace, type TracerProvider } from '@opentelemetry/api'
 

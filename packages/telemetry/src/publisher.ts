@@ -1,5 +1,6 @@
 import { guarded } from './guarded.ts'
-import { checkOptions, type OutboxEvent, type Publisher, type RunResult, textOption } from '@inorder/core'
+import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
+import { checkOptions, textOption } from '@inorder/core/adapter'
 import {
   type Attributes,
   context,

@@ -1,4 +1,5 @@
-import { notify, type SqlConnector, warnOnce } from '@inorder/core'
+import type { SqlConnector } from '@inorder/core'
+import { notify, warnOnce } from '@inorder/core/adapter'
 import { type Backlog, readBacklog } from '@inorder/core/watch'
 
 /** An outbox whose backlog is to be read. */

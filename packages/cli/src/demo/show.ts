@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { createOutbox, fromPg, urlProblem } from '@inorder/core'
-import { orAbort } from '@inorder/core/adapter'
+import { createOutbox, fromPg } from '@inorder/core'
+import { orAbort, urlProblem } from '@inorder/core/adapter'
 import { readMigrationStatus } from '@inorder/core/doctor'
 import { type Delivery, type MemoryBroker, memoryBroker } from '@inorder/relay-memory'
 import pg from 'pg'

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { firstAbort, type RelayOptions, type RelaySignal } from '@inorder/core'
+import type { RelayOptions, RelaySignal } from '@inorder/core'
+import { firstAbort } from '@inorder/core/adapter'
 import type { ManyRelays, OutboxChange, RelayManyOptions } from '@inorder/core/many'
 import type { Context } from '../command.ts'
 import { explainError } from '../explain-error.ts'

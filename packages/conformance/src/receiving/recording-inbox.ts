@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { type DeliveredEvent, orAbort, type ReceivedMessage } from '@inorder/core'
+import type { DeliveredEvent, ReceivedMessage } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
 
 /** A message as `store` received it. */
 export interface Offered {

@@ -36,3 +36,24 @@ export {
   withDeadline,
   within,
 } from './waits.ts'
+export { innermostCause } from './innermost-cause.ts'
+export {
+  type ClientOptionRule,
+  type ClientOptionTable,
+  credentialsError,
+  sortClientOptions,
+  type SortedClientOptions,
+  warnOfIgnored,
+} from './client-options.ts'
+export { urlProblem } from './url-problem.ts'
+export {
+  awaited,
+  notify,
+  routing,
+  syncFunctionOption,
+  syncResult,
+  warnOnce,
+  withFallback,
+  withoutPromise,
+} from './user-functions.ts'
+export { wireHeaders } from './wire.ts'

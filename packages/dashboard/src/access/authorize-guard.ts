@@ -1,6 +1,5 @@
 import { inspect } from 'node:util'
-import { textOption } from '@inorder/core'
-import { within } from '@inorder/core/adapter'
+import { textOption, within } from '@inorder/core/adapter'
 import { redactForeign } from '@inorder/core/redact'
 import type { Guard } from './access.ts'
 import type { DashboardOptions } from '../options.ts'

@@ -1,17 +1,17 @@
+import type { Problem } from '@inorder/core'
 import {
   type ClientOptionTable,
   credentialsError,
+  noop,
   notify,
-  type Problem,
   sortClientOptions,
   type SortedClientOptions,
   syncFunctionOption,
   syncResult,
   warnOnce,
   withFallback,
-} from '@inorder/core'
+} from '@inorder/core/adapter'
 import type { KafkaConfig, logCreator, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
-import { noop } from '@inorder/core/adapter'
 import type { Access } from '../failure.ts'
 import {
   brokerProblems,

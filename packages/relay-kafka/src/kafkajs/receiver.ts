@@ -1,4 +1,5 @@
-import { type Receiver, warnOfIgnored } from '@inorder/core'
+import type { Receiver } from '@inorder/core'
+import { warnOfIgnored } from '@inorder/core/adapter'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import { checkReceiverOptions, createReceiver, type ReceiverOptions } from '../receiver.ts'
 import { accessOf, configProblems, sortedConfig } from './config.ts'

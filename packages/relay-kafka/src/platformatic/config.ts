@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
-import { type ClientOptionTable, type Problem, sortClientOptions, type SortedClientOptions } from '@inorder/core'
+import type { Problem } from '@inorder/core'
+import { type ClientOptionTable, sortClientOptions, type SortedClientOptions } from '@inorder/core/adapter'
 // Our declarations are CommonJS, the client is an ES module.
 import type { BaseOptions } from '@platformatic/kafka' with { 'resolution-mode': 'import' }
 import type { Access } from '../failure.ts'

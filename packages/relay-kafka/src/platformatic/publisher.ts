@@ -1,4 +1,5 @@
-import { type Problem, type Publisher, warnOfIgnored } from '@inorder/core'
+import type { Problem, Publisher } from '@inorder/core'
+import { warnOfIgnored } from '@inorder/core/adapter'
 import { compressionsAlgorithms } from '@platformatic/kafka'
 import { type Compression, type PublisherOptions, settingsOf } from '../options.ts'
 import { createPublisher } from '../publisher.ts'

@@ -1,4 +1,5 @@
-import { type DestinationReader, warnOfIgnored } from '@inorder/core'
+import type { DestinationReader } from '@inorder/core'
+import { warnOfIgnored } from '@inorder/core/adapter'
 import { checkReaderOptions, createReader, type ReaderClient, type ReaderOptions } from '../reader.ts'
 import { openCluster } from './cluster.ts'
 import { accessOf, configProblems, type KafkaConfig, sortedConfig } from './config.ts'

@@ -1,4 +1,4 @@
-import { credentialsError, notify, warnOnce } from '@inorder/core'
+import { credentialsError, notify, warnOnce } from '@inorder/core/adapter'
 // Our declarations are CommonJS, the client is an ES module.
 import type { SASLOptions } from '@platformatic/kafka' with { 'resolution-mode': 'import' }
 import { copyOf } from '../login.ts'

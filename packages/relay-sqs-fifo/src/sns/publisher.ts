@@ -5,8 +5,8 @@ import {
   SNSClient,
   type SNSClientConfig,
 } from '@aws-sdk/client-sns'
-import { type OutboxEvent, type Publisher, syncFunctionOption } from '@inorder/core'
-import { listOption, type OptionRule, type OptionTable, required } from '@inorder/core/adapter'
+import type { OutboxEvent, Publisher } from '@inorder/core'
+import { listOption, type OptionRule, type OptionTable, required, syncFunctionOption } from '@inorder/core/adapter'
 import { eachAttempt, noteAttempt } from '../batch.ts'
 import { clientConfig } from '../client-options.ts'
 import { isDenied } from '../failure.ts'
