@@ -7,7 +7,7 @@ import { openEmptyProject } from './readme-install.ts'
 const published = { ok: true, events: 6, keys: 2 }
 
 describe.skipIf(!available('redis', { own: true }))('pnpm installs', { timeout: 900_000 }, () => {
-  test('from the git URL as the README says', async () => {
+  test('from the git URL as the docs say', async () => {
     await using project = await openEmptyProject()
     await writeFile(join(project.folder, 'pnpm-workspace.yaml'), project.block('allowBuilds'))
     await project.type(project.block('pnpm add'))

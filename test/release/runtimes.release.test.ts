@@ -14,7 +14,7 @@ test.skipIf(!canRun).each<[Runtime, string[]]>([
   ['node-26', []],
   ['bun-1.5', []],
   ['deno-2.9', ['run', '--allow-all', '--no-lock', '--no-config', '--node-modules-dir=manual']],
-])('the programs of the README work on %s', { timeout: 600_000 }, async (runtime, options) => {
+])('the sample of the README works on %s', { timeout: 600_000 }, async (runtime, options) => {
   const program = await runtimeProgram(runtime)
   await expectProgramsToWork((file, args, env) => startCommand([program, ...options, file, ...args], env))
 })

@@ -18,17 +18,17 @@ function compilerProblems(files: string[]): string[] {
   )
 }
 
-test('the three programs of the README fit on a page', () => {
-  expect(examples).toHaveLength(3)
-  expect(examples.flatMap((code) => code.split('\n')).filter((line) => line !== '').length).toBeLessThanOrEqual(45)
+test('the sample of the README fits on a screen', () => {
+  expect(examples).toHaveLength(1)
+  expect(examples.flatMap((code) => code.split('\n')).filter((line) => line !== '').length).toBeLessThanOrEqual(20)
 })
 
-test('they compile with the strict settings of the repository', { timeout: 300_000 }, () => {
+test('it compiles with the strict settings of the repository', { timeout: 300_000 }, () => {
   expect(compilerProblems(writeExamples('ts'))).toEqual([])
 })
 
 test.skipIf(!available('redis', { own: true }))(
-  'they bill an order once with two replicas, hold one above the limit, and end on SIGTERM',
+  'two copies bill each order once, hold an invalid one, and end on SIGTERM',
   { timeout: 300_000 },
   () => expectProgramsToWork(startProgram),
 )

@@ -13,7 +13,7 @@ export const examples = [...readme.matchAll(/```ts\n([^]*?)```/g)].map(([, code 
 /** Next to the packages that it imports, and outside the files that the repository checks. */
 export function writeExamples(extension: string): string[] {
   return examples.map((code, index) => {
-    const file = join(root, 'test/.cache', `readme-example-${process.pid}-${index}.${extension}`)
+    const file = join(root, 'docs/.cache', `readme-example-${process.pid}-${index}.${extension}`)
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, code)
     onTestFinished(() => {
@@ -23,39 +23,29 @@ export function writeExamples(extension: string): string[] {
   })
 }
 
-/** They bill an order once with two replicas, hold one above the limit, and end on SIGTERM. */
+/** Two copies bill each order once, hold an invalid one, and end on SIGTERM. */
 export async function expectProgramsToWork(
   start: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => Program,
 ): Promise<void> {
   await using redis = await startRedis()
-  const [write = '', relay = '', consume = ''] = writeExamples('mjs')
-  const env = { ...process.env, ORDERS_URL: await freshDatabase(), REDIS_URL: redis.url }
-  const BILLING_URL = await freshDatabase()
-  const running = [relay, consume, consume].map((file) => start(file, [], { ...env, BILLING_URL }))
-  const billing = new pg.Pool({ connectionString: BILLING_URL })
+  const [file = ''] = writeExamples('mjs')
+  const DATABASE_URL = await freshDatabase(
+    'create table orders (id int, total int); create table invoices (like orders)',
+  )
+  const running = [file, file].map((each) => start(each, [], { ...process.env, DATABASE_URL, REDIS_URL: redis.url }))
+  const billing = new pg.Pool({ connectionString: DATABASE_URL })
   onTestFinished(() => billing.end())
   const rows = async (sql: string): Promise<object[]> => (await billing.query<object>(sql)).rows
   const patience = { timeout: 120_000 }
 
-  for (const order of [
-    ['order-2', '5000'],
-    ['order-2', '20'],
-    ['order-1', '10'],
-  ])
-    expect(await start(write, order, env).end).toMatchObject({ how: 0 })
-  await expect.poll(() => rows('select from inbox_billing.relays'), patience).toHaveLength(2)
+  await expect.poll(() => rows('table invoices'), patience).toHaveLength(2)
+  await rows(
+    `insert into outbox.events (topic, key, payload) values ('orders', '7', '{}'), ('orders', '7', '{"id":7,"total":1}')`,
+  )
   await expect
-    .poll(() => rows('select key, status from inbox_billing.events order by key, id'), patience)
-    .toEqual([
-      { key: 'order-1', status: 'published' },
-      { key: 'order-2', status: 'held' },
-      { key: 'order-2', status: 'pending' },
-    ])
-  expect(await rows('select * from invoices')).toEqual([{ order_id: 'order-1', total: 10 }])
-  // A replica gets slots after its start has resolved, so it listens for the signal by then.
-  await expect
-    .poll(() => rows('select distinct owner from inbox_billing.slots where owner is not null'), patience)
-    .toHaveLength(2)
+    .poll(() => rows(`select status from inbox_billing.events where key = '7' order by id`), patience)
+    .toEqual([{ status: 'held' }, { status: 'pending' }])
+  expect(await rows('table invoices')).toEqual(await rows('table orders'))
   for (const program of running) program.process.kill('SIGTERM')
   for (const { end } of running) expect(await end).toMatchObject({ how: 0 })
 }

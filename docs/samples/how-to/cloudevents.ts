@@ -7,7 +7,7 @@ export const cloudEvents: CloudEventsOptions = {
   type: ({ type, topic }) => `example.shop.${type ?? topic}`,
 }
 
-export const publisher = redisStreamsPublisher({ connection: 'redis://localhost:6379', cloudEvents })
+export const publisher = redisStreamsPublisher({ url: 'redis://localhost:6379', cloudEvents })
 
 export interface Received {
   readonly key: Uint8Array | null

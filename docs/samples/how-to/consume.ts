@@ -13,7 +13,7 @@ export function openBilling(pool: pg.Pool) {
   return {
     inbox,
     async consume({ eventId, key }: Message): Promise<'done' | 'done before'> {
-      const { duplicate } = await outbox.transaction(pool, (tx) =>
+      const { duplicate } = await outbox.transaction((tx) =>
         inbox.processOnce(tx, { consumer: 'billing', eventId }, () =>
           tx.query('insert into invoices (order_id, about) values ($1, $2)', [key, 'order.placed']),
         ),

@@ -6,7 +6,6 @@ export function openConsumer(pool: pg.Pool, receiver: Receiver) {
   return createConsumer({
     name: 'billing',
     client: fromPg(pool),
-    db: pool,
     receiver,
     handlers: {
       async 'order.placed'({ key, type }, { tx }) {

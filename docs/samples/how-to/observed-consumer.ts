@@ -5,7 +5,7 @@ import type pg from 'pg'
 
 export function observedBilling(pool: pg.Pool, receiver: Receiver, handlers: ConsumerHandlers<pg.ClientBase>) {
   const client = fromPg(pool)
-  const billing = createConsumer({ name: 'billing', client, db: pool, receiver, handlers, traceHandler })
+  const billing = createConsumer({ name: 'billing', client, receiver, handlers, traceHandler })
   const telemetry = createTelemetry({ client, schema: billing.schema })
   return { billing, telemetry }
 }

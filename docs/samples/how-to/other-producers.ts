@@ -7,7 +7,6 @@ export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
 export const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  db: pool,
   receiver: kafkaReceiver({ config: { brokers: [process.env.KAFKA_BROKER ?? 'localhost:9092'] }, topic: 'payments' }),
   startAt: 'now',
   decode({ text }) {

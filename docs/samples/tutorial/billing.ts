@@ -1,4 +1,4 @@
-import { fromPg } from '@inorder/core'
+import { closeOnSignal, fromPg } from '@inorder/core'
 import { createConsumer, permanent } from '@inorder/core/consumer'
 import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import { pool } from './outbox.ts'
@@ -9,7 +9,6 @@ const broken = process.argv[2]
 const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  db: pool,
   receiver: redisStreamsReceiver({ url: process.env.REDIS_URL ?? 'redis://localhost:6379', stream: 'orders' }),
   handlers: {
     async orders({ key, type }, { tx }) {
@@ -22,6 +21,5 @@ const billing = createConsumer({
 })
 await billing.migrate()
 await billing.start()
+closeOnSignal(billing, pool)
 console.log('Billing runs.')
-
-for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => void billing.stop().then(() => pool.end()))

@@ -2,7 +2,7 @@ import { outbox, pool } from './outbox.ts'
 
 const id = process.argv[2] ?? 'order-1'
 
-await outbox.transaction(pool, async (tx) => {
+await outbox.transaction(async (tx) => {
   await tx.query('insert into orders (id, status) values ($1, $2)', [id, 'placed'])
   await outbox.enqueue(tx, [
     { topic: 'orders', key: id, type: 'order.placed', payload: { total: 10 } },

@@ -41,7 +41,7 @@ await relay.start()
 // The user and its two mails commit together.
 const eventIds: string[] = []
 for (const user of Object.keys(answers)) {
-  const enqueued = await outbox.transaction(pool, async (tx) => {
+  const enqueued = await outbox.transaction(async (tx) => {
     await tx.query('insert into users values ($1) on conflict do nothing', [user])
     return outbox.enqueue(tx, [
       { type: 'mail.welcome', payload: { user } },

@@ -23,7 +23,7 @@ await outbox.migrate()
 // The shop: the row and its event commit together, or neither does.
 const topic = 'drizzle-orders'
 const id = randomUUID()
-await outbox.transaction(db, async (tx) => {
+await outbox.transaction(async (tx) => {
   await tx.insert(orders).values({ id, status: 'placed' })
   await outbox.enqueue(tx, { topic, key: id, type: 'order.placed', payload: { id } })
 })
@@ -37,13 +37,12 @@ await db.transaction(async (tx) => {
 outbox.wake()
 
 const url = setting('REDIS_URL')
-await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+await outbox.relay({ publisher: redisStreamsPublisher({ url }) }).start()
 
 // The consumer: each handler gets a transaction of Drizzle, which commits once for each event.
 const consumer = createConsumer({
   name: 'drizzle',
   client,
-  db: db,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
     [topic]: ({ key, type }, { tx }) => tx.insert(notices).values({ orderId: key, about: type }),

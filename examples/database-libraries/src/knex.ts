@@ -26,7 +26,7 @@ await outbox.migrate()
 // The shop: the row and its event commit together, or neither does.
 const topic = 'knex-orders'
 const id = randomUUID()
-await outbox.transaction(knex, async (trx) => {
+await outbox.transaction(async (trx) => {
   await trx('orders').insert({ id, status: 'placed' })
   await outbox.enqueue(trx, { topic, key: id, type: 'order.placed', payload: { id } })
 })
@@ -40,13 +40,12 @@ await knex.transaction(async (trx) => {
 outbox.wake()
 
 const url = setting('REDIS_URL')
-await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+await outbox.relay({ publisher: redisStreamsPublisher({ url }) }).start()
 
 // The consumer: each handler gets a transaction of Knex, which commits once for each event.
 const consumer = createConsumer({
   name: 'knex',
   client,
-  db: knex,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
     [topic]: ({ key, type }, { tx }) => tx('notices').insert({ order_id: key, about: type }),

@@ -24,7 +24,7 @@ await outbox.migrate()
 // The shop: the row and its event commit together, or neither does.
 const topic = 'kysely-orders'
 const id = randomUUID()
-await outbox.transaction(db, async (trx) => {
+await outbox.transaction(async (trx) => {
   await trx.insertInto('orders').values({ id, status: 'placed' }).execute()
   await outbox.enqueue(trx, { topic, key: id, type: 'order.placed', payload: { id } })
 })
@@ -38,13 +38,12 @@ await db.transaction().execute(async (trx) => {
 outbox.wake()
 
 const url = setting('REDIS_URL')
-await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+await outbox.relay({ publisher: redisStreamsPublisher({ url }) }).start()
 
 // The consumer: each handler gets a transaction of Kysely, which commits once for each event.
 const consumer = createConsumer({
   name: 'kysely',
   client,
-  db: db,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
     [topic]: ({ key, type }, { tx }) => tx.insertInto('notices').values({ order_id: key, about: type }).execute(),

@@ -37,7 +37,7 @@ await outbox.migrate()
 // The shop: the row and its event commit together, or neither does.
 const topic = 'typeorm-orders'
 const id = randomUUID()
-await outbox.transaction(dataSource, async (manager) => {
+await outbox.transaction(async (manager) => {
   await manager.insert(Order, { id, status: 'placed' })
   await outbox.enqueue(manager, { topic, key: id, type: 'order.placed', payload: { id } })
 })
@@ -53,13 +53,12 @@ await dataSource.transaction(async (manager) => {
 outbox.wake()
 
 const url = setting('REDIS_URL')
-await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+await outbox.relay({ publisher: redisStreamsPublisher({ url }) }).start()
 
 // The consumer: each handler gets a transaction of TypeORM, which commits once for each event.
 const consumer = createConsumer({
   name: 'typeorm',
   client,
-  db: dataSource,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
     [topic]: ({ key, type }, { tx }) => tx.insert(Notice, { orderId: key, about: type }),

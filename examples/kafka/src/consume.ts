@@ -1,5 +1,5 @@
 // Billing: it books each event once, in the order of its key, in its own database. Run as many as you like.
-import { fromPg } from '@inorder/core'
+import { closeOnSignal, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { kafkaReceiver } from '@inorder/relay-kafka'
 import pg from 'pg'
@@ -13,7 +13,6 @@ const book = 'insert into ledger (order_id, entry, cents) values ($1, $2, $3)'
 const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  db: pool,
   receiver: kafkaReceiver({ config: { brokers: setting('KAFKA_BROKERS').split(',') }, topic: 'orders' }),
   events,
   // What a handler writes with tx commits once. If it throws, it is retried, and only its own order waits.
@@ -34,4 +33,4 @@ await billing.start()
 console.log('Billing runs.')
 
 // Lets running handlers finish, and hands its keys to the other replicas.
-process.once('SIGTERM', () => void billing.stop().then(() => pool.end()))
+closeOnSignal(billing, pool)

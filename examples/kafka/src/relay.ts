@@ -1,5 +1,5 @@
 // The relay: it publishes the shop's events to Kafka. Run as many as you like; they share the keys.
-import { createOutbox, fromPg } from '@inorder/core'
+import { closeOnSignal, createOutbox, fromPg } from '@inorder/core'
 import { kafkaPublisher } from '@inorder/relay-kafka'
 import pg from 'pg'
 import { setting } from './settings.ts'
@@ -16,4 +16,4 @@ await outbox.relay({ publisher }).start()
 console.log('The relay runs.')
 
 // Finishes what is in flight, and hands its keys to the other relays.
-process.once('SIGTERM', () => void outbox.close().then(() => pool.end()))
+closeOnSignal(outbox, pool)

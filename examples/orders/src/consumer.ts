@@ -20,7 +20,6 @@ export async function startConsumer(name: ConsumerName, handlers: Handlers): Pro
     ...consumerOptions,
     name,
     client: fromPg(pool),
-    db: pool,
     receiver,
     events,
     handlers,

@@ -20,7 +20,7 @@ await outbox.migrate()
 // The shop: the row and its event commit together, or neither does.
 const topic = 'prisma-orders'
 const id = randomUUID()
-await outbox.transaction(prisma, async (tx) => {
+await outbox.transaction(async (tx) => {
   await tx.order.create({ data: { id, status: 'placed' } })
   await outbox.enqueue(tx, { topic, key: id, type: 'order.placed', payload: { id } })
 })
@@ -38,13 +38,12 @@ await prisma.$transaction(
 outbox.wake()
 
 const url = setting('REDIS_URL')
-await outbox.relay({ publisher: redisStreamsPublisher({ connection: url }) }).start()
+await outbox.relay({ publisher: redisStreamsPublisher({ url }) }).start()
 
 // The consumer: each handler gets a transaction of Prisma, which commits once for each event.
 const consumer = createConsumer({
   name: 'prisma',
   client,
-  db: prisma,
   receiver: redisStreamsReceiver({ url, stream: topic }),
   handlers: {
     [topic]: ({ key, type }, { tx }) => tx.notice.create({ data: { orderId: key, about: type } }),

@@ -1,5 +1,5 @@
 // The relay: it publishes the shop's events to Redis Streams. Run as many as you like; they share the keys.
-import { createOutbox, fromPg } from '@inorder/core'
+import { closeOnSignal, createOutbox, fromPg } from '@inorder/core'
 import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { setting } from './settings.ts'
@@ -9,9 +9,9 @@ const outbox = createOutbox({ client: fromPg(pool) })
 await outbox.migrate()
 
 // Each topic is a stream, which Redis creates with its first entry.
-const publisher = redisStreamsPublisher({ connection: setting('REDIS_URL') })
+const publisher = redisStreamsPublisher({ url: setting('REDIS_URL') })
 await outbox.relay({ publisher }).start()
 console.log('The relay runs.')
 
 // Finishes what is in flight, and hands its keys to the other relays.
-process.once('SIGTERM', () => void outbox.close().then(() => pool.end()))
+closeOnSignal(outbox, pool)

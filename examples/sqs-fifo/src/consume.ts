@@ -1,5 +1,5 @@
 // Billing: it books each event once, in the order of its key, in its own database. Run as many as you like.
-import { fromPg } from '@inorder/core'
+import { closeOnSignal, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { sqsFifoReceiver } from '@inorder/relay-sqs-fifo'
 import pg from 'pg'
@@ -14,8 +14,7 @@ const book = 'insert into ledger (order_id, entry, cents) values ($1, $2, $3)'
 const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  db: pool,
-  receiver: sqsFifoReceiver({ config, queueUrl: queue }),
+  receiver: sqsFifoReceiver({ config, queue }),
   events,
   // What a handler writes with tx commits once. If it throws, it is retried, and only its own order waits.
   handlers: {
@@ -35,4 +34,4 @@ await billing.start()
 console.log('Billing runs.')
 
 // Lets running handlers finish, and hands its keys to the other replicas.
-process.once('SIGTERM', () => void billing.stop().then(() => pool.end()))
+closeOnSignal(billing, pool)

@@ -4,7 +4,7 @@ import pg from 'pg'
 import { setting } from './settings.ts'
 
 const interrupt = (): never => process.exit(143)
-process.once('SIGTERM', interrupt)
+process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
 const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })

@@ -23,7 +23,7 @@ for (const customer of customers) {
 // The customer is the key, so a slow or failing server delays only its own events.
 for (let number = 1; number <= 10; number++) {
   const events = customers.map((customer) => ({ topic: 'webhooks', key: customer, payload: { number } }))
-  await outbox.transaction(pool, (tx) => outbox.enqueue(tx, events))
+  await outbox.transaction((tx) => outbox.enqueue(tx, events))
 }
 
 const publisher = httpPublisher({

@@ -127,7 +127,7 @@ export async function claimGroup(link: Link, group: string, owner: string, strea
   if (other !== undefined)
     throw new OutboxError(
       'QUEUE_UNSAFE',
-      `The group ${group} belongs to a consumer with another name, so each would get only some messages. Give this one its own group. If the other has stopped for good, run XGROUP DELCONSUMER ${stream} ${JSON.stringify(group)} ${other}`,
+      `The group ${group} belongs to a consumer with another name, so each would get only some messages. Give this one its own group. If the other has stopped permanently, run XGROUP DELCONSUMER ${stream} ${JSON.stringify(group)} ${other}`,
     )
   if (owners.length > 0) return
   await link.call('XGROUP', ['CREATECONSUMER', stream, group, prefix + owner])

@@ -3,7 +3,7 @@ import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 
 export default defineConfig({
   relay: {
-    publisher: () => redisStreamsPublisher({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
+    publisher: () => redisStreamsPublisher({ url: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
   },
   http: { port: Number(process.env.PORT ?? 8080) },
 })

@@ -11,7 +11,7 @@ const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 8 })
 pool.on('error', (error) => console.error(error.message))
 const outbox = createOutbox({ client: fromPg(pool) })
 const relay = outbox.relay({
-  publisher: redisStreamsPublisher({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
+  publisher: redisStreamsPublisher({ url: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
   onFailed: ({ eventId }, cause) => console.error(`Event ${eventId} has failed:`, cause),
 })
 

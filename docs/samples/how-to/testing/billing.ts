@@ -7,7 +7,6 @@ export function createBilling(pool: pg.Pool, receiver: Receiver, name = 'billing
   return createConsumer({
     name,
     client: fromPg(pool),
-    db: pool,
     receiver,
     handlers: {
       'order.placed': (event, { tx }) => tx.query('insert into invoices (order_id) values ($1)', [event.key]),

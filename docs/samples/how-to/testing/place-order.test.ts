@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { readJson } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
 import { openOutbox, placeOrder } from './place-order.ts'
@@ -30,7 +31,7 @@ test('placing an order publishes one event', async () => {
   const [delivery] = broker.to('orders')
   assert.equal(delivery?.key, 'order-1')
   assert.equal(delivery.type, 'order.placed')
-  assert.deepEqual(JSON.parse(Buffer.from(delivery.payload ?? '').toString()), { id: 'order-1' })
+  assert.deepEqual(readJson(delivery), { id: 'order-1' })
 })
 
 test('a refused order publishes no event', async () => {

@@ -7,7 +7,7 @@ export function redisBroker(): Broker {
   const url = setting('REDIS_URL')
   const receiver = redisStreamsReceiver({ url, stream: topic })
   return {
-    publisher: () => redisStreamsPublisher({ connection: url }),
+    publisher: () => redisStreamsPublisher({ url }),
     receiver: () => receiver,
     async setUp() {
       // The check creates the group.

@@ -49,7 +49,7 @@ export function sqsBroker(): Broker {
 
   return {
     publisher: () => snsFifoPublisher({ config: configOf('SNS_ENDPOINT'), topic: topicArn() }),
-    receiver: (name) => sqsFifoReceiver({ config: configOf('SQS_ENDPOINT'), queueUrl: queueOf(name) }),
+    receiver: (name) => sqsFifoReceiver({ config: configOf('SQS_ENDPOINT'), queue: queueOf(name) }),
     async setUp() {
       const sqs = new SQS({ ...configOf('SQS_ENDPOINT'), maxAttempts: 1 })
       try {
