@@ -208,6 +208,13 @@ module.exports = {
       to: { path: `${core}(outbox|index)\\.ts$` },
     },
     {
+      name: 'testing-has-its-own-entry-point',
+      comment: 'Only the tests of users load it.',
+      severity: 'error',
+      from: { path: core },
+      to: { path: `${core}testing\\.ts$` },
+    },
+    {
       name: 'the-index-is-for-others',
       comment: 'An index is for other packages. Import the file that defines the name.',
       severity: 'error',

@@ -15,7 +15,7 @@ interface Entry {
 /** The pages of a folder: first those with a set place, then the others by name. */
 const sections: readonly (readonly [title: string, folder: string, first: readonly string[]])[] = [
   ['Tutorial', 'tutorial', ['first-event']],
-  ['How-to', 'how-to', ['install', 'a-real-service', 'choose-a-broker', 'consume', 'production-checklist']],
+  ['How-to', 'how-to', ['install', 'a-real-application', 'choose-a-broker', 'consume', 'production-checklist']],
   ['Reference', 'reference', ['options', 'errors', 'verdict', 'why', 'glossary']],
   ['Explanation', 'explanation', ['guarantees', 'ordering']],
   ['Decisions', 'explanation/decisions', []],

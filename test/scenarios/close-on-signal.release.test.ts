@@ -13,6 +13,7 @@ process.kill(process.pid, 'SIGTERM')`
 test.concurrent.each([
   ['closes each thing once, in order', "console.log('second')", 0, 'first second last', /^$/],
   ['closes the others after a failure', "Promise.reject(new Error('busy'))", 1, 'first last', /argument 2 .*: busy/],
+  ['ends a process that stays', 'void setInterval(() => {}, 1000)', 1, 'first last', /something else is still open/],
   ['ends a process that hangs', 'new Promise(() => {})', 1, 'first', /argument 2 is still open/],
 ])('closeOnSignal %s', { timeout: 90_000 }, async (_, second, code, closed, complaint) => {
   const node = [process.execPath, '--conditions=@inorder/source', '--import', 'tsx', '--input-type=module']

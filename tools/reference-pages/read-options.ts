@@ -24,7 +24,9 @@ export function readOptions(file: string, interfaceName: string): Option[] {
   const numbers = constantsOf(source)
   // Two interfaces of a file may have an option of the same name, so the functions that take this one win.
   const readers = source.statements.filter(
-    (statement) => ts.isFunctionDeclaration(statement) && statement.parameters[0]?.type?.getText() === interfaceName,
+    (statement) =>
+      ts.isFunctionDeclaration(statement) &&
+      statement.parameters[0]?.type?.getText().split(/\W/).includes(interfaceName) === true,
   )
   const defaults = new Map([source, ...readers].flatMap((node) => [...defaultsOf(node)]))
   // The page about upgrades lists deprecated names.

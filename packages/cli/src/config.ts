@@ -91,7 +91,9 @@ async function exportOf(file: string): Promise<unknown> {
 
 /** The problems of a configuration. The relay checks its own options. */
 async function problemsOf(config: object): Promise<string[]> {
-  const { listOption, numberOption, objectOption, optionProblems, required, textOption } = await import('@inorder/core')
+  const { listOption, numberOption, objectOption, optionProblems, required, textOption } = await import(
+    '@inorder/core/adapter'
+  )
   const problems = optionProblems(config, {
     url: textOption({ maxBytes: 8192 }),
     schema: textOption({ maxBytes: 63 }),
@@ -117,7 +119,7 @@ function isMade(value: unknown): boolean {
 
 /** The value, or the result of its function. @throws errors of that function, and CliError when it returns nothing. */
 export async function make<T extends object>(option: string, made: Made<T>): Promise<T> {
-  const { awaited } = await import('@inorder/core')
+  const { awaited } = await import('@inorder/core/adapter')
   const value: unknown = typeof made === 'function' ? await awaited(`${option} of the configuration`, made()) : made
   if (typeof value !== 'object' || value === null)
     throw new CliError(

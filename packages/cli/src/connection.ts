@@ -56,9 +56,10 @@ export async function connect(
   if (source === undefined || url === undefined) throw new CliError(noDatabase(cwd, options), exitCodes.usage)
   const named = namedSchema(options, env, config)
   const schema = named ?? 'outbox'
-  const [{ default: driver }, { createOutbox, fromPg, urlProblem }] = await Promise.all([
+  const [{ default: driver }, { createOutbox, fromPg }, { urlProblem }] = await Promise.all([
     import('pg'),
     import('@inorder/core'),
+    import('@inorder/core/adapter'),
   ])
   const problem = urlProblem(url, ['postgres', 'postgresql', 'socket'])
   if (problem !== undefined) throw new CliError(`The database address in ${source} ${problem}.`, exitCodes.usage)

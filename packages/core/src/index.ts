@@ -2,7 +2,7 @@
 
 // For every application
 export { createOutbox, type Outbox, type OutboxFor } from './outbox.ts'
-export { type Closable, closeOnSignal } from './close-on-signal.ts'
+export { type Closable, closeOnSignal } from './contract/close-on-signal.ts'
 export type { OutboxOptions, RelayOptions, RetryRules } from './options.ts'
 export {
   type ClientOf,

@@ -64,7 +64,7 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
 export type OutboxFor<Client, Events = never> =
   Client extends SqlClient<infer Tx, infer Db, infer Given> ? Outbox<Tx, Db, Given, InputFor<SchemasOf<Events>>> : never
 
-type Work<Tx, T> = (tx: Tx) => Promise<T>
+type InTransaction<Tx, T> = (tx: Tx) => Promise<T>
 
 /**
  * @example
@@ -144,7 +144,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
         ? migrationSql(names)
         : `${migrationSql(names)}\n${storeSerializeWritesSql(names, serializeWrites)};\n`,
     enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
-    async transaction<T>(...given: [Work<Given, T>] | [Db, Work<Given, T>]) {
+    async transaction<T>(...given: [InTransaction<Given, T>] | [Db, InTransaction<Given, T>]) {
       const [db, work] = given.length === 1 ? [client.db as Db, given[0]] : given
       if (db === undefined)
         throw new OutboxError(

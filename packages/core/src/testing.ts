@@ -12,7 +12,7 @@ import type { OutboxEvent } from './contract/event.ts'
 import type { EventRegistry, EventSchemas } from './contract/event-registry.ts'
 import { handlerIn, handlerNames, kindText } from './contract/handler-set.ts'
 import { mostBytes } from './contract/raw-message.ts'
-import { noop } from './contract/waits.ts'
+import { noop, within } from './contract/waits.ts'
 import { DeadlineError } from './relay/index.ts'
 import { probeStatement } from './storage/consumer/claim-for-handler.ts'
 import type { NewEvent } from './storage/write/insert-events.ts'
@@ -54,8 +54,7 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
   const given = name === undefined || registry === undefined ? event : ((await registry.decode(event)) as OutboxEvent)
   const limit = new AbortController()
   const { signal } = limit
-  const timer = setTimeout(() => limit.abort(new DeadlineError('handlerTimeoutMs has passed')), timeoutMs)
-  const failure = await runHandlers({
+  const running = runHandlers({
     client,
     db,
     isolationLevel,
@@ -66,7 +65,8 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
     isDatabaseAnswering: () => true,
     endStuck: noop,
   })
-  clearTimeout(timer)
+  if ((await within(running, timeoutMs)) === undefined) limit.abort(new DeadlineError('handlerTimeoutMs has passed'))
+  const failure = await running
   if (failure !== undefined) throw failure.cause
 }
 

@@ -61,7 +61,7 @@ export function openOutbox(
   options: InorderModuleOptions,
 ): { open: OpenOutbox; injectable: InorderOutbox } {
   checkModuleOptions(options)
-  const core = options.outbox as unknown as Outbox<unknown, unknown>
+  const core = options.outbox as unknown as Outbox
   const current = currentTransaction<unknown>((work) => core.transaction(options.db, work))
   // Not async: the transaction notices a failure that was not awaited by the promise of core.
   const enqueue = (input: EventInput, given?: EnqueueOptions): Promise<Enqueued> => {

@@ -222,7 +222,7 @@ export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
           headers: objectOption(),
         },
       )
-      log?.append({ destination, body, ...more })
+      log?.append({ destination, foreign: body, ...more })
       changed()
     },
     reject(which, given = {}) {

@@ -5,7 +5,7 @@ import type { Delivery } from './delivery.ts'
 /** A message of another producer. */
 interface ForeignMessage extends Partial<Pick<BrokerMessage, 'key' | 'headers'>> {
   readonly destination: string
-  readonly body: string | Uint8Array
+  readonly foreign: string | Uint8Array
 }
 
 /** The replicas of one consumer that read the same destinations. */
@@ -28,7 +28,7 @@ interface Batch {
 export interface MessageLog {
   append(message: Delivery | ForeignMessage): void
   /** A new group starts at the oldest message since `startAt`. Without destinations it reads all. */
-  join(name: string, destinations: readonly string[] | undefined, startAt: Date | undefined): Group
+  join(name: string, destinations: readonly string[] | undefined, startAt?: Date): Group
   /** False for a consumer that has not connected yet, because its destinations are unknown. */
   isReceivedBy(name: string): boolean
   clear(): void
@@ -97,9 +97,10 @@ export function messageLog(): MessageLog {
 }
 
 function received(position: number, message: Delivery | ForeignMessage): ReceivedMessage {
-  if (!('body' in message)) return { raw: message, decode: () => message }
+  if (!('foreign' in message)) return { raw: message, decode: () => message }
+  const { foreign: body, ...others } = message
   return {
-    raw: { ...message, position },
+    raw: { ...others, position, body },
     decode() {
       throw new Error('Not an event of an outbox: it was added with addForeign')
     },
@@ -108,6 +109,12 @@ function received(position: number, message: Delivery | ForeignMessage): Receive
 
 export function messageOf(raw: object): BrokerMessage | undefined {
   if (!('destination' in raw && 'body' in raw)) return undefined
-  const { destination, key = null, headers = {}, body, position } = raw as ForeignMessage & { position: number }
+  const {
+    destination,
+    key = null,
+    headers = {},
+    body,
+    position,
+  } = raw as ForeignMessage & { position: number; body: unknown }
   return { topic: destination, key, headers, body: rawBytes(body), position: String(position) }
 }

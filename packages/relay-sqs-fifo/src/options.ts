@@ -19,7 +19,7 @@ import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorde
 import { SQSClient, type SQSClientConfig } from '@aws-sdk/client-sqs'
 import { clientConfig } from './client-options.ts'
 import type { MessageForm } from './record.ts'
-import type { Service } from './service.ts'
+import type { Service } from './sqs-or-sns.ts'
 
 export interface SqsFifoPublisherOptions {
   /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
@@ -33,7 +33,7 @@ export interface SqsFifoPublisherOptions {
   readonly queue: string | ((event: OutboxEvent) => string)
   /** Queues that `check` reads before any message was sent to them. Default: `queue`, if it is a string. */
   readonly queues?: readonly string[]
-  /** Name of the publisher in logs. Default `sqs-fifo`. */
+  /** Name of the publisher in logs. Default `'sqs-fifo'`. */
   readonly name?: string
   /** One message group for each key, or one for all, in which everything is in one order. Default `key`. */
   readonly groupBy?: 'key' | 'queue'
@@ -55,7 +55,7 @@ export interface SqsFifoPublisherOptions {
    */
   readonly cloudEvents?: CloudEventsOptions
   /**
-   * Largest message in bytes, body and attributes. Default and maximum 1,048,576, the limit of SQS; a queue's own
+   * Largest message in bytes, body and attributes. Default 1,048,576, which is the limit of SQS; a queue's own
    * MaximumMessageSize may be lower. Minimum 1. A larger event fails immediately.
    */
   readonly maxEventBytes?: number
@@ -178,8 +178,8 @@ export interface Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(
-  { title, owner, noun, mostBytes }: Service,
   options: Omit<SqsFifoPublisherOptions, 'client' | 'config' | 'queue'>,
+  { title, owner, noun, mostBytes }: Service,
   ofService: OptionTable,
   [route, known]: readonly [route: SqsFifoPublisherOptions['queue'], known: readonly string[] | undefined],
 ): Settings {

@@ -14,7 +14,7 @@ import { type Attempts, changedField, type Pending, requestOf, type Sent, sentOf
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, isDenied } from './failure.ts'
 import { isFifo, type Settings } from './options.ts'
 import { type Entry, entryOf } from './record.ts'
-import type { Service, ServiceClient } from './service.ts'
+import type { Service, ServiceClient } from './sqs-or-sns.ts'
 
 const entriesOfABatch = 10
 /** How long AWS drops a message with a known deduplication id. */

@@ -45,8 +45,8 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     name: 'stored-in-the-order-of-arrival',
     breaks: 'Replicas that store the same events deadlock.',
     file: store,
-    text: 'order by topic collate "C", coalesce(key, event_id::text) collate "C", position',
-    becomes: 'order by position',
+    text: 'coalesce(key, event_id::text) end collate "C", position',
+    becomes: 'topic end, position',
     test: receiving('has no deadlock when replicas store the same keys in opposite orders'),
   },
   {

@@ -10,7 +10,7 @@ export interface EventInput<Key = string> {
   /** Its topic: 1 to 255 bytes of UTF-8. */
   readonly topic: string
   /** Its ordering key: at most 1,024 bytes of UTF-8, or a whole number. Null is unordered, on purpose; '' is a valid key. */
-  readonly key: Key | null
+  readonly key: string | Key | null
   /**
    * A `Uint8Array` is stored unchanged. Null is a tombstone. Everything else, including a string, becomes the UTF-8
    * text of its JSON. Pass text that is already JSON as `Buffer.from(text)`.

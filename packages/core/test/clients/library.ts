@@ -53,7 +53,7 @@ export type OpenLibrary = (url: string, max: number) => Promise<Library>
 export interface Shop extends AsyncDisposable {
   readonly url: string
   readonly library: Library
-  readonly outbox: Outbox<unknown, unknown>
+  readonly outbox: Outbox
   /** Looks from outside. */
   readonly admin: pg.Pool
   /** How many orders and events there are, and afterwards none. */

@@ -13,7 +13,7 @@ import { isDenied } from '../failure.ts'
 import { settingsOf, type SqsFifoPublisherOptions } from '../options.ts'
 import { createPublisher } from '../publisher.ts'
 import { addressOf } from '../queue-url.ts'
-import type { Attributes, Service, ServiceClient } from '../service.ts'
+import type { Attributes, Service, ServiceClient } from '../sqs-or-sns.ts'
 
 export interface SnsFifoPublisherOptions
   extends Pick<SqsFifoPublisherOptions, 'format' | 'binary' | 'cloudEvents' | 'maxRun' | 'concurrency'> {
@@ -75,7 +75,7 @@ const sns: Service = {
  * const publisher = snsFifoPublisher({ config: { region: 'eu-central-1' }, topic })
  */
 export function snsFifoPublisher(options: SnsFifoPublisherOptions): Publisher {
-  return createPublisher(sns, settingsOf(sns, options, table, [options.topic, options.topics]), () =>
+  return createPublisher(sns, settingsOf(options, sns, table, [options.topic, options.topics]), () =>
     openClient(options),
   )
 }

@@ -1,5 +1,6 @@
-import { OutboxError } from './contract/errors.ts'
-import { reasonOf } from './contract/reason-of.ts'
+import { OutboxError } from './errors.ts'
+import { reasonOf } from './reason-of.ts'
+import { within } from './waits.ts'
 
 /** An outbox, a relay, a consumer, a server, a pool or an ORM. For anything else, a function that closes it. */
 export type Closable =
@@ -31,25 +32,28 @@ export function closeOnSignal(...things: readonly Closable[]): void {
 }
 
 async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
-  let open = ''
-  function fail(what: string): void {
-    process.stderr.write(`closeOnSignal: ${open} ${what}\n`)
-    process.exitCode = 1
-  }
-  const deadline = setTimeout(() => {
-    fail(`is still open after ${String(deadlineMs / 1000)} s. Pass everything that is open, and the pool last.`)
-    process.exit()
-  }, deadlineMs)
+  const endsAt = performance.now() + deadlineMs
+  const leftMs = (): number => Math.max(1, Math.ceil(endsAt - performance.now()))
   for (const [index, close] of steps.entries()) {
-    open = `argument ${String(index + 1)}`
+    const name = `argument ${String(index + 1)}`
     try {
-      await close()
+      if ((await within(close(), leftMs())) === undefined) exitDespite(name)
     } catch (error) {
-      fail(`could not be closed: ${reasonOf(error)}`)
+      fail(`${name} could not be closed: ${reasonOf(error)}`)
     }
   }
-  open = 'something else'
-  deadline.unref()
+  // This timer does not keep the process alive.
+  AbortSignal.timeout(leftMs()).addEventListener('abort', () => exitDespite('something else'))
+}
+
+function fail(what: string): void {
+  process.stderr.write(`closeOnSignal: ${what}\n`)
+  process.exitCode = 1
+}
+
+function exitDespite(open: string): never {
+  fail(`${open} is still open after ${String(deadlineMs / 1000)} s. Pass everything that is open, and the pool last.`)
+  process.exit()
 }
 
 /** Methods come first, because Knex and postgres.js are functions. */

@@ -7,7 +7,12 @@ const tables = 'create table orders (id serial, total int); create table invoice
 
 async function start(file: string, RABBITMQ_URL = '') {
   const [DATABASE_URL, PORT] = [await freshDatabase(tables), String(await freePort())]
-  const program = startProgram(`docs/samples/service/${file}`, [], { ...process.env, DATABASE_URL, RABBITMQ_URL, PORT })
+  const program = startProgram(`docs/samples/application/${file}`, [], {
+    ...process.env,
+    DATABASE_URL,
+    RABBITMQ_URL,
+    PORT,
+  })
   onTestFinished(() => void program.process.kill('SIGKILL'))
   return { ...program, DATABASE_URL, metrics: async () => (await fetch(`http://127.0.0.1:${PORT}/metrics`)).text() }
 }
