@@ -46,9 +46,10 @@ async function pack(name, target) {
 
 function advice(tarballs) {
   const manifests = tarballs.map(({ name }) => manifestOf(name))
-  const clients = manifests.flatMap(({ peerDependencies = {} }) => Object.keys(peerDependencies))
-  // Kafka needs one of two clients, and its main entry uses kafkajs.
-  const needed = new Set(['pg', ...clients.filter((name) => !/^@(inorder|platformatic)\//.test(name))])
+  const clients = manifests.flatMap(({ peerDependencies = {}, peerDependenciesMeta = {} }) =>
+    Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta[name]?.optional),
+  )
+  const needed = new Set(['pg', ...clients.filter((name) => !name.startsWith('@inorder/'))])
   const words = [...tarballs.map(({ file }) => `./vendor/${file}`), ...needed]
   const dependedOn = manifests.flatMap(({ dependencies }) => ours(dependencies))
   const overrides = tarballs

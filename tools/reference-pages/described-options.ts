@@ -187,7 +187,7 @@ export const described: readonly Described[] = [
   },
   {
     title: 'snsFifoPublisher',
-    text: 'From `@inorder/relay-sqs-fifo/sns`.',
+    text: 'From `@inorder/relay-sqs-fifo/sns`. It also takes `format`, `binary`, `cloudEvents`, `maxRun` and `concurrency` of `sqsFifoPublisher`.',
     file: 'packages/relay-sqs-fifo/src/sns/publisher.ts',
     interface: 'SnsFifoPublisherOptions',
   },

@@ -146,7 +146,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
     async transaction<T>(...given: [InTransaction<Given, T>] | [Db, InTransaction<Given, T>]) {
       const [db, work] = given.length === 1 ? [client.db as Db, given[0]] : given
-      if (db === undefined)
+      if (given.length === 1 && db === undefined)
         throw new OutboxError(
           'OPTIONS_INVALID',
           'outbox.transaction has no database. Pass your pool or ORM before the function.',

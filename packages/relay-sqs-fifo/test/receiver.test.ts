@@ -256,6 +256,6 @@ describe('sqsFifoReceiver', async () => {
 })
 
 test('sqsFifoReceiver refuses wrong options in one error', () => {
-  const options = { queue: 'a.fifo', concurrency: 0, visibilityTimeoutMs: 10 } as unknown as SqsFifoReceiverOptions
+  const options = { url: 'a.fifo', concurrency: 0, visibilityTimeoutMs: 10 } as unknown as SqsFifoReceiverOptions
   expect(() => sqsFifoReceiver(options)).toThrow(/^(?=.*queueUrl)(?=.*concurrency)(?=.*visibilityTimeoutMs)/s)
 })

@@ -178,9 +178,10 @@ export async function readPayload(registry: EventRegistry, event: EncodedEvent):
   const validation = await validate(definition.schema, value)
   if (validation.kind === 'valid') return { name, payload: validation.value }
   if (validation.kind === 'invalid') {
-    const message = `reached the schema as bytes, because its content type is ${String(event.contentType)}. Send JSON as application/json`
-    const isUnparsed = value !== null && value === event.payload
-    return { problems: [...(isUnparsed ? [{ path: '/payload', message }] : []), ...validation.problems] }
+    const hint = ` (the schema got bytes, because its content type is ${String(event.contentType)}; send JSON as application/json)`
+    const [first, ...others] = validation.problems
+    const isUnparsed = first !== undefined && value !== null && value === event.payload
+    return { problems: isUnparsed ? [{ ...first, message: first.message + hint }, ...others] : validation.problems }
   }
   const { cause } = validation
   return { problems: [{ path: '/payload', message: `made the schema of ${name} throw: ${textOf(cause)}` }], cause }

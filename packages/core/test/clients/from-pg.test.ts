@@ -69,6 +69,7 @@ for (const guard of ['revocable', 'the server'])
       const { client: base } = library
       const client: Library['client'] = {
         name: 'own',
+        db: base.db,
         connect: () => base.connect(),
         session: (tx) => base.session(tx),
         // Without `revocable`, only its own handle can refuse the late statements of a handler that has failed.

@@ -229,14 +229,17 @@ describe('a key function', () => {
     expect(error.cause).toBeInstanceOf(RangeError)
   })
 
-  it.each([undefined, 5, {}, Promise.resolve('a')])('must return text or null, not %s', async (key) => {
-    expect(
-      await pathsOf(
-        { type: 't', payload: {} },
-        keyed(() => key),
-      ),
-    ).toEqual(['/key'])
-  })
+  it.each([undefined, 5.5, {}, Promise.resolve('a')])(
+    'must return text, a whole number or null, not %s',
+    async (key) => {
+      expect(
+        await pathsOf(
+          { type: 't', payload: {} },
+          keyed(() => key),
+        ),
+      ).toEqual(['/key'])
+    },
+  )
 
   it('may return an invalid key, which is refused as usual', async () => {
     expect(
