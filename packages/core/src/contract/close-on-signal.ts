@@ -1,6 +1,6 @@
 import { OutboxError } from './errors.ts'
 import { reasonOf } from './reason-of.ts'
-import { within } from './waits.ts'
+import { ifAliveAfter, within } from './waits.ts'
 
 /** An outbox, a relay, a consumer, a server, a pool or an ORM. For anything else, a function that closes it. */
 export type Closable =
@@ -42,8 +42,7 @@ async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
       fail(`${name} could not be closed: ${reasonOf(error)}`)
     }
   }
-  // This timer does not keep the process alive.
-  AbortSignal.timeout(leftMs()).addEventListener('abort', () => exitDespite('something else'))
+  ifAliveAfter(leftMs(), () => exitDespite('something else'))
 }
 
 function fail(what: string): void {

@@ -11,6 +11,11 @@ export function sleep(ms: number, signal: AbortSignal): Promise<boolean> {
   return delay(Math.min(ms, longestTimerMs), true, { signal }).catch(() => false)
 }
 
+/** Calls back after `ms`, unless the process has ended: the timer does not keep it alive. */
+export function ifAliveAfter(ms: number, call: () => void): void {
+  setTimeout(call, ms).unref()
+}
+
 /** The value of `work`, or undefined when it takes longer than `ms`. The work itself continues. */
 export function within<T>(work: T | PromiseLike<T>, ms: number): Promise<{ readonly value: T } | undefined> {
   let timer: NodeJS.Timeout | undefined
