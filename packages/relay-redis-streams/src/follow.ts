@@ -96,7 +96,7 @@ export function messageOf(raw: object): BrokerMessage | undefined {
     key: headers['key'] ?? null,
     headers,
     body: rawBytes(body?.[1] ?? JSON.stringify(headers)),
-    position: id,
+    position: stream === baseOf(stream) ? id : `${stream} ${id}`,
   }
 }
 

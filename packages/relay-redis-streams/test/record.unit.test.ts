@@ -1,5 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import { expect, test } from 'vitest'
+import { messageOf } from '../src/follow.ts'
 import { appendArguments, decodeEntry, entryFields, entryValues, streamOf } from '../src/record.ts'
 
 test('a value is a string, a Buffer or absent, whatever the event holds', () => {
@@ -62,4 +63,12 @@ test('the shard of a key never changes', () => {
   expect(streamOf(event({ key: '' }), 'orders', 8)).toBe('{orders:0}')
   // Another number of shards moves it.
   expect(streamOf(event({ key: 'customer-9' }), 'orders', 4)).toBe('{orders:3}')
+})
+
+test.each([
+  ['orders', '5-0'],
+  ['{orders:0}', '{orders:0} 5-0'],
+  ['{orders:1}', '{orders:1} 5-0'],
+])('an entry of %s has the position %s, because shards repeat ids', (stream, position) => {
+  expect(messageOf({ stream, id: '5-0', fields: ['body', '{}'] })).toMatchObject({ topic: 'orders', position })
 })
