@@ -4,8 +4,8 @@ import { type Option, readOptions } from './read-options.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
-export function optionsOf({ file, interface: name }: Described): Option[] {
-  return readOptions(`${root}${file}`, name)
+export function optionsOf({ file, interface: name, table }: Described): Option[] {
+  return readOptions(`${root}${file}`, name, table)
 }
 
 /** The whole page. The same sources always give the same text. */

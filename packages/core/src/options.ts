@@ -1,21 +1,24 @@
 import { type Logger, loggerOption } from './contract/logger.ts'
 import {
   checkOptions,
-  clientOption,
   choiceOption,
+  clientOption,
+  fillDefaults,
+  type Filled,
   flagOption,
   functionOption,
   listOption,
   numberOption,
   objectOption,
+  optionProblems,
   type OptionRule,
   type OptionTable,
-  optionProblems,
   refuseProblems,
   required,
+  rulesOf,
   schemaOption,
+  type TableOf,
   textOption,
-  underCurrentNames,
 } from './contract/option-table.ts'
 import type { Problem } from './contract/errors.ts'
 import type { EventRegistry, EventSchemas } from './contract/event-registry.ts'
@@ -194,21 +197,15 @@ type OldName = 'findLimit' | 'maxRun' | 'maxRunBytes' | 'backoffBaseMs' | 'backo
 const mebibyte = 1024 * 1024
 const ms = (min: number): ReturnType<typeof numberOption> => numberOption({ min, max: longestTimerMs, integer: false })
 
-const outboxTable: OptionTable = {
+export const outboxTable: TableOf<OutboxOptions<unknown, unknown>, 'serializeWrites'> = {
   client: required(clientOption()),
-  schema: schemaOption(),
-  maxPayloadBytes: numberOption({ min: 1, max: 64 * mebibyte }),
+  schema: { ...schemaOption(), default: 'outbox' },
+  maxPayloadBytes: { ...numberOption({ min: 1, max: 64 * mebibyte }), default: mebibyte },
   serialize: syncFunctionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
   serializeWrites: flagOption(),
   traceContext: functionOption(),
   logger: loggerOption(),
-}
-
-const retryTable: OptionTable = {
-  backoffMinMs: { ...ms(0), oldName: 'backoffBaseMs' },
-  backoffMaxMs: { ...ms(0), oldName: 'backoffCapMs' },
-  maxAttempts: numberOption({ min: 1, max: 2147483647, infinite: true }),
 }
 
 /** The values of `onExhausted`, with the names of earlier versions. */
@@ -226,41 +223,71 @@ const rateRule: OptionRule = {
   },
 }
 
-const inFlightRule = numberOption({ min: 1, max: 1_000_000 })
+const longestBackoffMs = 60_000
 
-export const relayTable: OptionTable = {
+export const relayTable: TableOf<Omit<RelayOptions, OldName>, 'maxPerSecond'> = {
   publisher: required(objectOption('name', 'capabilities', 'connect', 'destination', 'publish', 'check', 'close')),
-  group: textOption({ maxBytes: 255 }),
+  group: { ...textOption({ maxBytes: 255 }), default: 'default' },
   topics: listOption(textOption({ maxBytes: 255 })),
-  pollMinMs: ms(1),
-  pollMaxMs: ms(1),
-  pollLimit: { ...numberOption({ min: 1, max: 1000 }), oldName: 'findLimit' },
-  batchSize: { ...numberOption({ min: 1, max: 100 }), oldName: 'maxRun' },
-  batchBytes: { ...numberOption({ min: 1 }), oldName: 'maxRunBytes' },
-  maxInFlight: inFlightRule,
-  maxInFlightBytes: numberOption({ min: 1 }),
-  maxInFlightPerDestination: numberOption({ min: 1 }),
+  pollMinMs: { ...ms(1), default: 10 },
+  pollMaxMs: { ...ms(1), default: ({ pollMinMs }) => atLeast(200, pollMinMs) },
+  pollLimit: { ...numberOption({ min: 1, max: 1000 }), oldName: 'findLimit', default: 1000 },
+  batchSize: { ...numberOption({ min: 1, max: 100 }), oldName: 'maxRun', default: 100 },
+  batchBytes: { ...numberOption({ min: 1 }), oldName: 'maxRunBytes', default: mebibyte },
+  maxInFlight: {
+    ...numberOption({ min: 1, max: 1_000_000 }),
+    default: (options) =>
+      (options.maxInFlightPerDestination === undefined ? suggestions(options).maxInFlight : undefined) ?? 10_000,
+  },
+  maxInFlightBytes: { ...numberOption({ min: 1 }), default: 64 * mebibyte },
+  maxInFlightPerDestination: {
+    ...numberOption({ min: 1 }),
+    default: ({ maxInFlight }) => Math.ceil(atLeast(1, maxInFlight) / 4),
+  },
   maxPerSecond: rateRule,
-  publishTimeoutMs: ms(1),
-  publishGraceMs: ms(0),
-  leaseMs: ms(300),
-  ...retryTable,
+  publishTimeoutMs: { ...ms(1), default: (options) => atLeast(5000, capabilitiesOf(options).publishTimeoutMs) },
+  publishGraceMs: { ...ms(0), default: 1000 },
+  leaseMs: { ...ms(300), default: 10_000 },
+  // A suggestion of the publisher never contradicts what the user has set.
+  backoffMinMs: {
+    ...ms(0),
+    oldName: 'backoffBaseMs',
+    default(options) {
+      const { backoffMinMs: first, backoffMaxMs: longest = longestBackoffMs } = suggestions(options)
+      const most = typeof options.backoffMaxMs === 'number' ? options.backoffMaxMs : longest
+      return typeof first === 'number' ? Math.min(first, most) : 1000
+    },
+  },
+  backoffMaxMs: {
+    ...ms(0),
+    oldName: 'backoffCapMs',
+    default: (options) => atLeast(suggestions(options).backoffMaxMs ?? longestBackoffMs, options.backoffMinMs),
+  },
+  maxAttempts: {
+    ...numberOption({ min: 1, max: 2147483647, infinite: true }),
+    default: (options) => suggestions(options).maxAttempts ?? 10,
+  },
   onExhausted: {
     check: (value) => (value === 'continue' || value === 'hold' ? undefined : currentChoice.check(value)),
+    default: 'skip',
   },
-  breakerMinMs: ms(1),
-  breakerMaxMs: ms(1),
-  retainPublishedMs: retainOption(),
-  sweepIntervalMs: ms(10),
-  statementTimeoutMs: ms(100),
-  listen: flagOption(),
+  breakerMinMs: { ...ms(1), default: 100 },
+  breakerMaxMs: {
+    ...ms(1),
+    default: (options) => atLeast(suggestions(options).breakerMaxMs ?? 1000, options.breakerMinMs),
+  },
+  retainPublishedMs: { ...retainOption(), default: defaultRetainMs },
+  sweepIntervalMs: { ...ms(10), default: 1000 },
+  statementTimeoutMs: { ...ms(100), default: 30_000 },
+  listen: { ...flagOption(), default: true },
   onFailed: functionOption(),
   logger: loggerOption(),
   onSignal: functionOption(),
   random: functionOption(),
 }
 
-const suggestionTable: OptionTable = { ...retryTable, breakerMaxMs: ms(1), maxInFlight: inFlightRule }
+const retryTable = rulesOf(relayTable, ['backoffMinMs', 'backoffMaxMs', 'maxAttempts'])
+const suggestionTable = { ...retryTable, ...rulesOf(relayTable, ['breakerMaxMs', 'maxInFlight']) }
 
 /** Capabilities that a relay calculates with: invalid values would stop it silently. */
 const capabilityTable: OptionTable = {
@@ -274,86 +301,55 @@ const capabilityTable: OptionTable = {
   },
 }
 
-export type OutboxSettings<Tx, Db, Given extends Tx, Schemas extends EventSchemas> = OutboxOptions<
-  Tx,
-  Db,
-  Given,
-  Schemas
-> & {
-  readonly schema: string
-  readonly maxPayloadBytes: number
-}
+export type OutboxSettings<Tx, Db, Given extends Tx, Schemas extends EventSchemas> = Filled<
+  OutboxOptions<Tx, Db, Given, Schemas>,
+  typeof outboxTable
+>
 
 export function readOutboxOptions<Tx, Db, Given extends Tx, Schemas extends EventSchemas = never>(
   given: OutboxOptions<Tx, Db, Given, Schemas>,
 ): OutboxSettings<Tx, Db, Given, Schemas> {
   checkOptions('createOutbox', given, outboxTable)
-  return { ...given, schema: given.schema ?? 'outbox', maxPayloadBytes: given.maxPayloadBytes ?? mebibyte }
+  return fillDefaults(given, outboxTable)
 }
 
 export interface RelaySettings
-  extends Required<
-    Omit<RelayOptions, 'topics' | 'maxPerSecond' | 'onExhausted' | 'onFailed' | 'logger' | 'onSignal' | OldName>
-  > {
+  extends Omit<Filled<RelayOptions, typeof relayTable>, 'topics' | 'logger' | 'onFailed' | 'onSignal' | OldName> {
   readonly onExhausted: 'skip' | 'block'
   readonly topics: readonly string[] | null
   readonly isRetentionExplicit: boolean
-  readonly maxPerSecond: RelayOptions['maxPerSecond'] | undefined
-  readonly onFailed: RelayOptions['onFailed'] | undefined
-  readonly logger: Logger | undefined
-  readonly onSignal: RelayOptions['onSignal'] | undefined
+  readonly random: () => number
+  readonly logger?: Logger | undefined
+  readonly onFailed?: RelayOptions['onFailed'] | undefined
+  readonly onSignal?: RelayOptions['onSignal'] | undefined
 }
 
 export function readRelayOptions(options: RelayOptions, owner = 'outbox.relay'): RelaySettings {
   const problems: Problem[] = optionProblems(options, relayTable)
-  if (problems.length === 0) problems.push(...capabilityProblems(options.publisher))
-  // A copy, because a value that is not an object has no members to read and is refused with the rest below.
-  const given = underCurrentNames(options, relayTable)
-  const needed = (given.publisher as Partial<Publisher> | undefined)?.capabilities
-  const settings: RelaySettings = {
-    publisher: given.publisher,
-    group: given.group ?? 'default',
-    topics: given.topics ?? null,
-    pollMinMs: given.pollMinMs ?? 10,
-    pollMaxMs: given.pollMaxMs ?? atLeast(200, given.pollMinMs),
-    pollLimit: given.pollLimit ?? 1000,
-    batchSize: given.batchSize ?? 100,
-    batchBytes: given.batchBytes ?? mebibyte,
-    ...inFlightSettings(given, needed?.defaults?.maxInFlight),
-    maxInFlightBytes: given.maxInFlightBytes ?? 64 * mebibyte,
-    maxPerSecond: given.maxPerSecond,
-    publishTimeoutMs: given.publishTimeoutMs ?? atLeast(5000, needed?.publishTimeoutMs),
-    publishGraceMs: given.publishGraceMs ?? 1000,
-    leaseMs: given.leaseMs ?? 10_000,
-    ...retrySettings(given, needed?.defaults),
-    onExhausted: exhaustedChoices[given.onExhausted ?? 'skip'],
-    breakerMinMs: given.breakerMinMs ?? 100,
-    breakerMaxMs: given.breakerMaxMs ?? atLeast(needed?.defaults?.breakerMaxMs ?? 1000, given.breakerMinMs),
-    retainPublishedMs: given.retainPublishedMs ?? defaultRetainMs,
-    isRetentionExplicit: given.retainPublishedMs !== undefined,
-    sweepIntervalMs: given.sweepIntervalMs ?? 1000,
-    statementTimeoutMs: given.statementTimeoutMs ?? 30_000,
-    listen: given.listen ?? true,
-    onFailed: given.onFailed,
-    logger: given.logger,
-    onSignal: given.onSignal,
-    random: given.random ?? Math.random,
-  }
+  if (problems.length === 0) problems.push(...capabilityProblems(options))
+  const settings = fillDefaults(options, relayTable)
   problems.push(
     ...tooSmall('pollMaxMs', settings.pollMaxMs, 'pollMinMs', settings.pollMinMs),
-    ...backoffProblems(settings, given),
+    ...backoffProblems(settings),
     ...tooSmall('breakerMaxMs', settings.breakerMaxMs, 'breakerMinMs', settings.breakerMinMs),
   )
   refuseProblems(owner, problems)
-  return settings
+  return {
+    ...settings,
+    topics: settings.topics ?? null,
+    onExhausted: exhaustedChoices[settings.onExhausted],
+    isRetentionExplicit: options.retainPublishedMs !== undefined,
+    random: settings.random ?? Math.random,
+  }
 }
 
-function inFlightSettings(
-  { maxInFlight: all, maxInFlightPerDestination: each }: RelayOptions,
-  suggested: number | undefined,
-): Pick<RelaySettings, 'maxInFlight' | 'maxInFlightPerDestination'> {
-  const maxInFlight = all ?? (each === undefined ? suggested : undefined) ?? 10_000
-  return { maxInFlight, maxInFlightPerDestination: each ?? Math.ceil(atLeast(1, maxInFlight) / 4) }
+/**
+ * How long a healthy relay with these options may go without a poll, in ms: it may run a statement, wait while idle, wait for
+ * its slowest publish call when full, and pause after an error.
+ */
+export function longestPollGapMs(options: Omit<RelayOptions, 'onFailed' | 'onSignal'>): number {
+  const { statementTimeoutMs, pollMaxMs, publishTimeoutMs, publishGraceMs } = fillDefaults(options, relayTable)
+  return statementTimeoutMs + pollMaxMs + publishTimeoutMs + publishGraceMs + 15_000
 }
 
 /** Options of a relay that decide when a rejected event is retried. */
@@ -366,25 +362,27 @@ export type RetrySettings = Required<Omit<RetryRules, OldName>>
 
 export function readRetryRules(given: RetryRules, suggested?: PublisherDefaults): RetrySettings {
   refuseProblems('retrySchedule', optionProblems(given, retryTable))
-  const settings = retrySettings(underCurrentNames(given, retryTable), suggested)
-  refuseProblems('retrySchedule', backoffProblems(settings, given))
+  const settings = fillDefaults({ ...given, publisher: { capabilities: { defaults: suggested } } }, relayTable)
+  refuseProblems('retrySchedule', backoffProblems(settings))
   return settings
 }
 
-/** A suggestion of the publisher never contradicts what the user has set. */
-function retrySettings(given: RetryRules, suggested: PublisherDefaults | undefined): RetrySettings {
-  const { backoffMinMs: first, backoffMaxMs: longest = 60_000, maxAttempts = 10 } = suggested ?? {}
-  const most = typeof given.backoffMaxMs === 'number' ? given.backoffMaxMs : longest
-  return {
-    backoffMinMs: given.backoffMinMs ?? (typeof first === 'number' ? Math.min(first, most) : 1000),
-    backoffMaxMs: given.backoffMaxMs ?? atLeast(longest, given.backoffMinMs),
-    maxAttempts: given.maxAttempts ?? maxAttempts,
-  }
+/** Defaults are filled in before a wrong publisher is refused. */
+function capabilitiesOf({
+  publisher,
+}: {
+  readonly publisher?: Partial<Publisher>
+}): Partial<Publisher['capabilities']> {
+  return publisher?.capabilities ?? {}
 }
 
-function backoffProblems({ backoffMaxMs, backoffMinMs }: RetrySettings, given: RetryRules): Problem[] {
-  const name = 'backoffCapMs' in given ? 'backoffCapMs' : 'backoffMaxMs'
-  return tooSmall(name, backoffMaxMs, 'backoffMinMs', backoffMinMs)
+function suggestions(options: RelayOptions): PublisherDefaults {
+  return capabilitiesOf(options).defaults ?? {}
+}
+
+function backoffProblems(settings: RetrySettings): Problem[] {
+  const name = 'backoffCapMs' in settings ? 'backoffCapMs' : 'backoffMaxMs'
+  return tooSmall(name, settings.backoffMaxMs, 'backoffMinMs', settings.backoffMinMs)
 }
 
 /** A value that is not a number is refused by its own rule, and must not throw before that. */
@@ -392,9 +390,8 @@ function atLeast(usual: number, least: unknown): number {
   return typeof least === 'number' ? Math.max(usual, least) : usual
 }
 
-function capabilityProblems({ capabilities }: Publisher): Problem[] {
-  const given = (capabilities as Partial<Publisher['capabilities']> | undefined) ?? {}
-  const { maxEventBytes, maxRun, dedupe, publishTimeoutMs, defaults } = given
+function capabilityProblems(options: RelayOptions): Problem[] {
+  const { maxEventBytes, maxRun, dedupe, publishTimeoutMs, defaults } = capabilitiesOf(options)
   return optionProblems(
     { maxEventBytes, maxRun, dedupeWindowMs: dedupe?.windowMs, publishTimeoutMs, defaults },
     capabilityTable,

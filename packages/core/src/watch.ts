@@ -39,6 +39,7 @@ export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
 export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
 export type { DeliveryReport, KeyPath, KeyPathOptions, ScanOptions, VerifyConsumerOptions }
+export { longestPollGapMs } from './options.ts'
 export type { DeliveryDisorder, DeliveryFinding, DeliveryOutcome } from './operate/delivery/report.ts'
 export type { PathStop } from './operate/path/find-stop.ts'
 export type { PathPlace } from './operate/path/key-path.ts'

@@ -2,14 +2,16 @@ import type { SecureContextOptions } from 'node:tls'
 import type { OutboxEvent } from '@inorder/core'
 import {
   choiceOption,
+  fillDefaults,
+  type Filled,
   functionOption,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
 } from '@inorder/core/adapter'
 import { type Admits, admitting } from './addresses.ts'
 import { endpointProblems, type HttpEndpoint } from './endpoint.ts'
@@ -62,16 +64,16 @@ export interface HttpPublisherOptions {
 
 const mebibyte = 1024 * 1024
 
-const table: OptionTable = {
+export const httpPublisherTable: TableOf<HttpPublisherOptions> = {
   // Checked apart, because the error of a rule shows the value, which may have a password.
   endpoint: required({ check: () => undefined }),
   destination: functionOption(),
-  name: nameOption(),
-  headers: choiceOption('standard', 'all'),
+  name: { ...nameOption(), default: 'http' },
+  headers: { ...choiceOption('standard', 'all'), default: 'standard' },
   // Twice this time must fit the timer of a relay.
-  timeoutMs: numberOption({ min: 1, max: 24 * 3600 * 1000 }),
-  concurrency: numberOption({ min: 1, max: 1000 }),
-  maxEventBytes: numberOption({ min: 1, max: 64 * mebibyte }),
+  timeoutMs: { ...numberOption({ min: 1, max: 24 * 3600 * 1000 }), default: 15_000 },
+  concurrency: { ...numberOption({ min: 1, max: 1000 }), default: 16 },
+  maxEventBytes: { ...numberOption({ min: 1, max: 64 * mebibyte }), default: mebibyte },
   allowAddresses: {
     check: (value) =>
       Array.isArray(value) && value.every(isNetwork) ? undefined : 'must be a list of IP addresses and networks',
@@ -80,14 +82,7 @@ const table: OptionTable = {
 }
 
 /** The options with their defaults. */
-export interface Settings {
-  readonly name: string
-  readonly endpoint: HttpPublisherOptions['endpoint']
-  readonly destination: HttpPublisherOptions['destination']
-  readonly headers: HeaderChoice
-  readonly timeoutMs: number
-  readonly concurrency: number
-  readonly maxEventBytes: number
+export interface Settings extends Filled<HttpPublisherOptions, typeof httpPublisherTable> {
   readonly admits: Admits
   readonly tls: SecureContextOptions
 }
@@ -98,7 +93,7 @@ export interface Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(options: HttpPublisherOptions): Settings {
-  const problems = optionProblems(options, table)
+  const problems = optionProblems(options, httpPublisherTable)
   const { endpoint, destination, allowAddresses = [] } = options
   const admits = admitting(problems.some(({ path }) => path === 'allowAddresses') ? [] : allowAddresses)
   if (typeof endpoint !== 'function' && (endpoint as unknown) !== undefined)
@@ -110,13 +105,7 @@ export function settingsOf(options: HttpPublisherOptions): Settings {
     })
   refuseProblems('httpPublisher', problems)
   return {
-    name: options.name ?? 'http',
-    endpoint,
-    destination,
-    headers: options.headers ?? 'standard',
-    timeoutMs: options.timeoutMs ?? 15_000,
-    concurrency: options.concurrency ?? 16,
-    maxEventBytes: options.maxEventBytes ?? mebibyte,
+    ...fillDefaults(options, httpPublisherTable),
     admits,
     tls: options.tls ?? {},
   }

@@ -45,7 +45,7 @@ export async function readTopic(
 /** Options of the publisher that a topic has to fit. */
 export interface FittingOptions {
   readonly maxEventBytes: number
-  readonly partitions: number | undefined
+  readonly partitions?: number | undefined
 }
 
 /** A consumer that is down overnight must find its events in the morning. */

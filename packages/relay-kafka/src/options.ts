@@ -2,17 +2,19 @@ import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
   type ClientOptionRule,
+  fillDefaults,
+  type Filled,
   flagOption,
   longestTimerMs,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
   routing,
   syncFunctionOption,
+  type TableOf,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 
@@ -74,9 +76,9 @@ export interface PublisherOptions<Config> {
 
 const maxBytes = 64 * 1024 * 1024
 
-const table: OptionTable = {
+export const kafkaPublisherTable: TableOf<PublisherOptions<unknown>, 'partitions'> = {
   config: required(objectOption()),
-  name: nameOption(),
+  name: { ...nameOption(), default: 'kafka' },
   topic: syncFunctionOption(),
   partitions: numberOption({ min: 1, max: 1_000_000 }),
   topics: {
@@ -85,32 +87,22 @@ const table: OptionTable = {
       return fits ? undefined : 'must be a list of topic names'
     },
   },
-  maxEventBytes: numberOption({ min: 1, max: maxBytes }),
-  maxBatchBytes: numberOption({ min: 1, max: maxBytes }),
-  maxRun: numberOption({ min: 1, max: 100_000 }),
-  compression: choiceOption(...compressions),
-  idempotent: flagOption(),
+  maxEventBytes: { ...numberOption({ min: 1, max: maxBytes }), default: 1_000_000 },
+  maxBatchBytes: { ...numberOption({ min: 1, max: maxBytes }), default: 1_000_000 },
+  maxRun: { ...numberOption({ min: 1, max: 100_000 }), default: 1000 },
+  compression: { ...choiceOption(...compressions), default: 'none' },
+  idempotent: { ...flagOption(), default: true },
   cloudEvents: cloudEventsOption(),
-  connectTimeoutMs: numberOption({ min: 1, max: longestTimerMs }),
-  requestTimeoutMs: numberOption({ min: 100, max: longestTimerMs }),
-  metadataMaxAgeMs: numberOption({ min: 1, max: longestTimerMs }),
+  connectTimeoutMs: { ...numberOption({ min: 1, max: longestTimerMs }), default: 8000 },
+  requestTimeoutMs: { ...numberOption({ min: 100, max: longestTimerMs }), default: 5000 },
+  metadataMaxAgeMs: { ...numberOption({ min: 1, max: longestTimerMs }), default: 60_000 },
 }
 
 /** The options with their defaults. */
-export interface Settings {
-  readonly name: string
+export interface Settings extends Filled<Omit<PublisherOptions<unknown>, 'config'>, typeof kafkaPublisherTable> {
   readonly topic: (event: OutboxEvent) => string
-  readonly partitions: number | undefined
   readonly topics: readonly string[]
   readonly envelope: Envelope
-  readonly maxEventBytes: number
-  readonly maxBatchBytes: number
-  readonly maxRun: number
-  readonly compression: Compression
-  readonly idempotent: boolean
-  readonly connectTimeoutMs: number
-  readonly requestTimeoutMs: number
-  readonly metadataMaxAgeMs: number
 }
 
 /**
@@ -119,22 +111,13 @@ export interface Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(options: PublisherOptions<unknown>, clientProblems: readonly Problem[]): Settings {
-  refuseProblems('kafkaPublisher', [...optionProblems(options, table), ...clientProblems])
-  const { topic, partitions, topics = [] } = options
+  refuseProblems('kafkaPublisher', [...optionProblems(options, kafkaPublisherTable), ...clientProblems])
+  const { topic, topics = [] } = options
   return {
-    name: options.name ?? 'kafka',
+    ...fillDefaults(options, kafkaPublisherTable),
     topic: topic === undefined ? (event) => event.topic : routing('The option topic', topic),
-    partitions,
     topics,
     envelope: envelopeFor(options.cloudEvents),
-    maxEventBytes: options.maxEventBytes ?? 1_000_000,
-    maxBatchBytes: options.maxBatchBytes ?? 1_000_000,
-    maxRun: options.maxRun ?? 1000,
-    compression: options.compression ?? 'none',
-    idempotent: options.idempotent ?? true,
-    connectTimeoutMs: options.connectTimeoutMs ?? 8000,
-    requestTimeoutMs: options.requestTimeoutMs ?? 5000,
-    metadataMaxAgeMs: options.metadataMaxAgeMs ?? 60_000,
   }
 }
 

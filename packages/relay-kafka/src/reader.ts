@@ -2,16 +2,17 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Arrival, DestinationReader, Problem } from '@inorder/core'
 import {
   backoff,
+  fillDefaults,
   listOption,
   nameOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   orAbort,
   reasonOf,
   refuseProblems,
   required,
   sleep,
+  type TableOf,
   textOption,
 } from '@inorder/core/adapter'
 import { type Access, connectProblem, saysNoTopic, topicProblem, verdictOf } from './failure.ts'
@@ -75,10 +76,10 @@ export interface ReadRecord {
   readonly headers: RecordHeaders
 }
 
-const table: OptionTable = {
+export const kafkaReaderTable: TableOf<ReaderOptions<unknown>> = {
   config: required(objectOption()),
   topics: required(listOption(textOption({ maxBytes: 249 }))),
-  name: nameOption(),
+  name: { ...nameOption(), default: 'kafka' },
 }
 
 /** With pauses of at most a second these attempts outlast the election of a leader. */
@@ -92,14 +93,15 @@ const mostEmptyAnswers = 2000
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function checkReaderOptions(options: ReaderOptions<unknown>, clientProblems: readonly Problem[]): void {
-  refuseProblems('kafkaReader', [...optionProblems(options, table), ...clientProblems])
+  refuseProblems('kafkaReader', [...optionProblems(options, kafkaReaderTable), ...clientProblems])
 }
 
 /** A reader over any client library. */
 export function createReader(
-  { topics, name = 'kafka' }: Omit<ReaderOptions<unknown>, 'config'>,
+  options: Omit<ReaderOptions<unknown>, 'config'>,
   cluster: ReadableCluster,
 ): DestinationReader {
+  const { topics, name } = fillDefaults(options, kafkaReaderTable)
   return { name, empties: false, read: (signal) => read(cluster, new Set(topics), signal) }
 }
 

@@ -1,14 +1,15 @@
 import type { Problem, Receiver, ReceiverContext } from '@inorder/core'
 import {
   acceptOption,
+  fillDefaults,
   listOption,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
 } from '@inorder/core/adapter'
 import type { Access } from './failure.ts'
@@ -47,12 +48,12 @@ export interface ReceivableCluster {
 
 const topicOption = textOption({ maxBytes: 249 })
 
-const table: OptionTable = {
+export const kafkaReceiverTable: TableOf<ReceiverOptions<unknown>> = {
   config: required(objectOption()),
   topic: required({ check: (value) => (Array.isArray(value) ? listOption(topicOption) : topicOption).check(value) }),
-  name: nameOption(),
+  name: { ...nameOption(), default: 'kafka' },
   accept: acceptOption(risks),
-  sessionTimeoutMs: numberOption({ min: 3000, max: 3_600_000 }),
+  sessionTimeoutMs: { ...numberOption({ min: 3000, max: 3_600_000 }), default: 10_000 },
 }
 
 /**
@@ -61,12 +62,12 @@ const table: OptionTable = {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function checkReceiverOptions(options: ReceiverOptions<unknown>, clientProblems: readonly Problem[]): void {
-  refuseProblems('kafkaReceiver', [...optionProblems(options, table), ...clientProblems])
+  refuseProblems('kafkaReceiver', [...optionProblems(options, kafkaReceiverTable), ...clientProblems])
 }
 
 /** A receiver over any client library. */
 export function createReceiver(options: ReceiverOptions<unknown>, cluster: ReceivableCluster): Receiver {
-  const { name = 'kafka', sessionTimeoutMs = 10_000 } = options
+  const { name, sessionTimeoutMs } = fillDefaults(options, kafkaReceiverTable)
   const topics = [...new Set([options.topic].flat())]
   /** By the time of `startAt`. */
   const starts = new Map<number, readonly Place[]>()

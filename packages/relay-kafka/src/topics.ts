@@ -31,7 +31,7 @@ interface KnownTopic {
 }
 
 export interface TopicsSettings {
-  readonly partitions: number | undefined
+  readonly partitions?: number | undefined
   readonly metadataMaxAgeMs: number
 }
 

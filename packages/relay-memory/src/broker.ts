@@ -2,6 +2,7 @@ import type { BrokerMessage, OutboxEvent } from '@inorder/core'
 import {
   checkOptions,
   choiceOption,
+  fillDefaults,
   functionOption,
   notify,
   numberOption,
@@ -9,6 +10,7 @@ import {
   orAbort,
   required,
   syncResult,
+  type TableOf,
   textOption,
   warnOnce,
 } from '@inorder/core/adapter'
@@ -123,6 +125,11 @@ interface Waiter {
   readonly reject: (reason: unknown) => void
 }
 
+export const memoryBrokerTable: TableOf<MemoryBrokerOptions> = {
+  recording: { ...choiceOption('all', 'count'), default: 'all' },
+  onDelivery: functionOption(),
+}
+
 /**
  * Creates a broker inside this process. Several publishers can share it, as several relays share a real one.
  *
@@ -133,8 +140,8 @@ interface Waiter {
  * const publisher = memoryPublisher(broker)
  */
 export function memoryBroker(options: MemoryBrokerOptions = {}): MemoryBroker {
-  checkOptions('memoryBroker', options, { recording: choiceOption('all', 'count'), onDelivery: functionOption() })
-  const { recording = 'all', onDelivery } = options
+  checkOptions('memoryBroker', options, memoryBrokerTable)
+  const { recording, onDelivery } = fillDefaults(options, memoryBrokerTable)
   const warnOfOnDelivery = warnOnce('onDelivery')
   const faults = faultList()
   const log = recording === 'all' ? messageLog() : undefined

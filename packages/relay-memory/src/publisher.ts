@@ -9,12 +9,14 @@ import type {
 } from '@inorder/core'
 import {
   checkOptions,
+  fillDefaults,
   numberOption,
   orAbort,
   publishMany,
   routing,
   sleep,
   syncFunctionOption,
+  type TableOf,
   textOption,
   warnOnce,
 } from '@inorder/core/adapter'
@@ -31,19 +33,21 @@ export interface MemoryPublisherOptions {
   readonly maxEventBytes?: number
 }
 
+export const memoryPublisherTable: TableOf<MemoryPublisherOptions> = {
+  name: { ...textOption({ maxBytes: 255 }), default: 'memory' },
+  destination: syncFunctionOption(),
+  maxRun: { ...numberOption({ min: 1 }), default: 1000 },
+  maxEventBytes: { ...numberOption({ min: 1 }), default: 64 * 1024 * 1024 },
+}
+
 /**
  * A publisher for a broker inside this process. An acknowledgement means that the broker recorded the event in memory.
  *
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  */
 export function memoryPublisher(broker: MemoryBroker, options: MemoryPublisherOptions = {}): Publisher {
-  checkOptions('memoryPublisher', options, {
-    name: textOption({ maxBytes: 255 }),
-    destination: syncFunctionOption(),
-    maxRun: numberOption({ min: 1 }),
-    maxEventBytes: numberOption({ min: 1 }),
-  })
-  const { name = 'memory', maxRun = 1000, maxEventBytes = 64 * 1024 * 1024 } = options
+  checkOptions('memoryPublisher', options, memoryPublisherTable)
+  const { name, maxRun, maxEventBytes } = fillDefaults(options, memoryPublisherTable)
   const destination = routing('The option destination', options.destination ?? ((event: OutboxEvent) => event.topic))
   const { faults, take, changed } = broker[inside]
   // The publish calls in flight; undefined without a connection. Not one signal for all: Node warns of more than ten

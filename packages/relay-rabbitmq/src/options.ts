@@ -1,6 +1,7 @@
 import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   choiceOption,
+  fillDefaults,
   flagOption,
   listOption,
   longestTimerMs,
@@ -9,11 +10,11 @@ import {
   objectOption,
   optionProblems,
   type OptionRule,
-  type OptionTable,
   refuseProblems,
   required,
   routing,
   syncFunctionOption,
+  type TableOf,
   textOption,
   warnOfIgnored,
   withoutPromise,
@@ -103,7 +104,7 @@ export const address: OptionRule = required({ check: () => undefined })
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
 export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs })
 
-const table: OptionTable = {
+export const rabbitMqPublisherTable: TableOf<RabbitMqPublisherOptions> = {
   url: address,
   socket: objectOption(),
   exchange: required({
@@ -113,29 +114,30 @@ const table: OptionTable = {
     },
   }),
   routingKey: syncFunctionOption(),
-  shards: shardCount,
-  oneQueue: flagOption(),
+  shards: { ...shardCount, default: 1 },
+  oneQueue: { ...flagOption(), default: false },
   exchanges: {
     check: (value) => (Array.isArray(value) && value.every(isShortText) ? undefined : 'must be a list of names'),
   },
   mandatory: {
     check: (value) =>
       typeof value === 'boolean' || typeof value === 'function' ? undefined : 'must be true, false or a function',
+    default: true,
   },
-  name: nameOption(),
-  maxEventBytes: numberOption({ min: 1, max: 128 * mebibyte }),
-  maxRun: numberOption({ min: 1, max: 10_000 }),
-  maxRunInFlight: numberOption({ min: 1, max: 10_000 }),
+  name: { ...nameOption(), default: 'inorder' },
+  maxEventBytes: { ...numberOption({ min: 1, max: 128 * mebibyte }), default: 16 * mebibyte - 65_536 },
+  maxRun: { ...numberOption({ min: 1, max: 10_000 }), default: 100 },
+  maxRunInFlight: { ...numberOption({ min: 1, max: 10_000 }), default: 1 },
   cloudEvents: cloudEventsOption(),
-  connectTimeoutMs: duration,
-  fence: choiceOption('same-relay', 'none'),
+  connectTimeoutMs: { ...duration, default: connectTimeoutMs },
+  fence: { ...choiceOption('same-relay', 'none'), default: 'same-relay' },
 }
 
-const readerTable: OptionTable = {
+export const rabbitMqReaderTable: TableOf<RabbitMqReaderOptions> = {
   url: address,
   socket: objectOption(),
   queues: required(listOption(textOption({ maxBytes: 255 }))),
-  remove: flagOption(),
+  remove: { ...flagOption(), default: false },
 }
 
 export function isShortText(value: unknown): boolean {
@@ -162,13 +164,14 @@ export interface Settings extends SessionSettings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(options: RabbitMqPublisherOptions): Settings {
-  const problems = optionProblems(options, table)
-  const { url, exchange, shards = 1, mandatory = true } = options
+  const problems = optionProblems(options, rabbitMqPublisherTable)
+  const { url, exchange, shards, mandatory, ...rest } = fillDefaults(options, rabbitMqPublisherTable)
   const routingKey = options.routingKey === undefined ? topicOf : routing('The option routingKey', options.routingKey)
   const urls = urlsOf(url, problems)
   refuseProblems('rabbitMqPublisher', problems)
   warnOfIgnored('rabbitMqPublisher', ignoredOf(urls, options.socket ?? {}))
   return {
+    ...rest,
     urls,
     socket: options.socket ?? {},
     exchange: typeof exchange === 'function' ? routing('The option exchange', exchange) : () => exchange,
@@ -177,13 +180,6 @@ export function settingsOf(options: RabbitMqPublisherOptions): Settings {
     mandatory: typeof mandatory === 'function' ? withoutPromise('mandatory', mandatory, true) : () => mandatory,
     envelope: envelopeFor(options.cloudEvents),
     alwaysMandatory: mandatory === true,
-    oneQueue: options.oneQueue ?? false,
-    name: options.name ?? 'inorder',
-    maxEventBytes: options.maxEventBytes ?? 16 * mebibyte - 65_536,
-    maxRun: options.maxRun ?? 100,
-    maxRunInFlight: options.maxRunInFlight ?? 1,
-    connectTimeoutMs: options.connectTimeoutMs ?? connectTimeoutMs,
-    fence: options.fence ?? 'same-relay',
   }
 }
 
@@ -194,10 +190,10 @@ export interface ReaderSettings extends ConnectionSettings {
 
 /** @throws OutboxError OPTIONS_INVALID with one problem per option. */
 export function readerSettingsOf(options: RabbitMqReaderOptions): ReaderSettings {
-  const problems = optionProblems(options, readerTable)
+  const problems = optionProblems(options, rabbitMqReaderTable)
   const urls = urlsOf(options.url, problems)
   refuseProblems('rabbitMqReader', problems)
-  const { socket = {}, queues, remove = false } = options
+  const { socket = {}, queues, remove } = fillDefaults(options, rabbitMqReaderTable)
   warnOfIgnored('rabbitMqReader', ignoredOf(urls, socket))
   return { urls, socket, queues: [...new Set(queues)], remove, name: 'inorder-reader', connectTimeoutMs }
 }

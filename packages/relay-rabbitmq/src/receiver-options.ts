@@ -1,13 +1,14 @@
 import {
   acceptOption,
+  fillDefaults,
   flagOption,
   listOption,
   nameOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
   warnOfIgnored,
 } from '@inorder/core/adapter'
@@ -78,7 +79,7 @@ export interface ReceiverSettings extends ConnectionSettings {
 /** 255 bytes, less the suffix of a shard. */
 const shortName = textOption({ maxBytes: 249 })
 
-const table: OptionTable = {
+export const rabbitMqReceiverTable: TableOf<RabbitMqReceiverOptions> = {
   url: address,
   socket: objectOption(),
   queue: required({ ...shortName, example: "'billing'" }),
@@ -91,17 +92,17 @@ const table: OptionTable = {
     },
   }),
   queueArguments: objectOption(),
-  shards: shardCount,
-  hasDeliveryLimitPolicy: flagOption(),
+  shards: { ...shardCount, default: 1 },
+  hasDeliveryLimitPolicy: { ...flagOption(), default: false },
   accept: acceptOption(risks),
-  name: nameOption(),
-  connectTimeoutMs: duration,
+  name: { ...nameOption(), default: 'rabbitmq' },
+  connectTimeoutMs: { ...duration, default: connectTimeoutMs },
 }
 
 /** @throws OutboxError OPTIONS_INVALID with one problem per option. */
 export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSettings {
-  const problems = optionProblems(options, table)
-  const { url, socket = {}, queue, bindings = [], shards = 1, ...rest } = Object(options) as RabbitMqReceiverOptions
+  const problems = optionProblems(options, rabbitMqReceiverTable)
+  const { url, socket = {}, queue, bindings = [], shards, ...rest } = fillDefaults(options, rabbitMqReceiverTable)
   const urls = urlsOf(url, problems)
   const isValid = problems.every(({ path }) => path !== 'url' && path !== 'options')
   if (isValid && urls.some((each) => heartbeatOf(each) === 0))
@@ -116,6 +117,7 @@ export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSe
   warnOfIgnored('rabbitMqReceiver', ignoredOf(urls, socket))
   const suffixes = shards === 1 ? [''] : Array.from({ length: shards }, (_, shard) => `.${shard}`)
   return {
+    ...rest,
     urls,
     socket,
     queues: suffixes.map((suffix) => ({
@@ -123,9 +125,6 @@ export function receiverSettingsOf(options: RabbitMqReceiverOptions): ReceiverSe
       bindings: bindings.map(({ exchange, routingKey }) => ({ exchange, routingKey: routingKey + suffix })),
     })),
     queueArguments,
-    hasDeliveryLimitPolicy: rest.hasDeliveryLimitPolicy ?? false,
     accept,
-    name: rest.name ?? 'rabbitmq',
-    connectTimeoutMs: rest.connectTimeoutMs ?? connectTimeoutMs,
   }
 }

@@ -1,5 +1,5 @@
 import type { Problem } from '@inorder/core'
-import type { OptionTable } from '@inorder/core/adapter'
+import type { OptionRule } from '@inorder/core/adapter'
 import { anyConnection, checkedConnection, type Connection, type Where } from './connection.ts'
 
 /** The same options with `url` in place of `connection`. */
@@ -7,7 +7,7 @@ export type WithUrl<Options> = Omit<Options, 'connection'> & { readonly url: str
 
 const address = { ...anyConnection, required: false }
 
-export const addressTable: OptionTable = { url: address, connection: address }
+export const addressTable: Record<'url' | 'connection', OptionRule> = { url: address, connection: address }
 
 /** Reads `url` or `connection`. Without either, the problem has the path `asked`. */
 export function whereOf(options: object, problems: Problem[], asked: 'url' | 'connection'): Where {

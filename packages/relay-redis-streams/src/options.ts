@@ -1,6 +1,8 @@
 import type { OutboxEvent } from '@inorder/core'
 import {
   choiceOption,
+  fillDefaults,
+  type Filled,
   flagOption,
   longestTimerMs,
   nameOption,
@@ -12,6 +14,7 @@ import {
   required,
   routing,
   syncFunctionOption,
+  type TableOf,
   warnOfIgnored,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, type Envelope, envelopeFor } from '@inorder/core/cloudevents'
@@ -85,19 +88,11 @@ export type Wait =
   | ({ readonly option: 'waitAof' } & NonNullable<RedisStreamsOptions['waitAof']>)
 
 /** The options with their defaults. */
-export interface Settings {
+export interface Settings extends Filled<Omit<RedisStreamsOptions, 'connection'>, typeof redisPublisherTable> {
   readonly where: Where
-  readonly name: string
   readonly stream: (event: OutboxEvent) => string
-  readonly shards: number
-  readonly trim: Trim | undefined
   readonly wait: Wait | undefined
   readonly envelope: Envelope
-  readonly maxEventBytes: number
-  readonly maxRun: number
-  readonly connectTimeoutMs: number
-  readonly fence: 'same-relay' | 'none'
-  readonly fenceTimeoutMs: number
 }
 
 /**
@@ -106,25 +101,18 @@ export interface Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(options: RedisStreamsOptions | WithUrl<RedisStreamsOptions>): Settings {
-  const problems = optionProblems(options, table)
+  const problems = optionProblems(options, redisPublisherTable)
   const where = whereOf(options, problems, 'connection')
   if (options.waitReplicas !== undefined && options.waitAof !== undefined)
     problems.push({ path: 'waitAof', message: 'waits for replicas too: leave out waitReplicas' })
   refuseProblems('redisStreamsPublisher', problems)
   warnOfIgnored('redisStreamsPublisher', where.ignored)
   return {
+    ...fillDefaults(options, redisPublisherTable),
     where,
-    name: options.name ?? 'redis-streams',
     stream: options.stream === undefined ? (event) => event.topic : routing('The option stream', options.stream),
-    shards: options.shards ?? 1,
-    trim: options.trim,
     wait: waitOf(options),
     envelope: envelopeFor(options.cloudEvents),
-    maxEventBytes: options.maxEventBytes ?? 64 * 1024 * 1024,
-    maxRun: options.maxRun ?? 1000,
-    connectTimeoutMs: options.connectTimeoutMs ?? 5000,
-    fence: options.fence ?? 'same-relay',
-    fenceTimeoutMs: options.fenceTimeoutMs ?? 500,
   }
 }
 
@@ -138,11 +126,11 @@ export const duration: OptionRule = numberOption({ min: 1, max: longestTimerMs }
 /** At most the number of slots in a cluster. */
 export const shardCount: OptionRule = numberOption({ min: 1, max: 16_384 })
 
-const table: OptionTable = {
+export const redisPublisherTable: TableOf<RedisStreamsOptions> = {
   ...addressTable,
-  name: nameOption(),
+  name: { ...nameOption(), default: 'redis-streams' },
   stream: syncFunctionOption(),
-  shards: shardCount,
+  shards: { ...shardCount, default: 1 },
   trim: {
     check(value) {
       const wrong = partsOf(
@@ -167,12 +155,12 @@ const table: OptionTable = {
       return wrong === undefined ? undefined : `must be { local, replicas, timeoutMs }: ${wrong}`
     },
   },
-  maxEventBytes: numberOption({ min: 1, max: 512 * 1024 * 1024 }),
-  maxRun: numberOption({ min: 1, max: 1000 }),
+  maxEventBytes: { ...numberOption({ min: 1, max: 512 * 1024 * 1024 }), default: 64 * 1024 * 1024 },
+  maxRun: { ...numberOption({ min: 1, max: 1000 }), default: 1000 },
   cloudEvents: cloudEventsOption(),
-  connectTimeoutMs: duration,
-  fence: choiceOption('same-relay', 'none'),
-  fenceTimeoutMs: duration,
+  connectTimeoutMs: { ...duration, default: 5000 },
+  fence: { ...choiceOption('same-relay', 'none'), default: 'same-relay' },
+  fenceTimeoutMs: { ...duration, default: 500 },
 }
 
 /** The problems of an option with parts, all of which are required unless they are optional. */

@@ -1,14 +1,15 @@
 import type { Arrival, DeliveredEvent, DestinationReader } from '@inorder/core'
 import {
   awaited,
+  fillDefaults,
   listOption,
   nameOption,
   optionProblems,
-  type OptionTable,
   orAbort,
   reasonOf,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
   warnOfIgnored,
 } from '@inorder/core/adapter'
@@ -30,11 +31,11 @@ export interface RedisStreamsReaderOptions {
   readonly name?: string
 }
 
-const table: OptionTable = {
+export const redisReaderTable: TableOf<RedisStreamsReaderOptions> = {
   ...addressTable,
   streams: required(listOption(textOption({ maxBytes: 1024 }))),
-  shards: shardCount,
-  name: nameOption(),
+  shards: { ...shardCount, default: 1 },
+  name: { ...nameOption(), default: 'redis-streams' },
 }
 
 /**
@@ -48,11 +49,11 @@ const table: OptionTable = {
 export function redisStreamsReader(
   options: RedisStreamsReaderOptions | WithUrl<RedisStreamsReaderOptions>,
 ): DestinationReader {
-  const problems = optionProblems(options, table)
+  const problems = optionProblems(options, redisReaderTable)
   const where = whereOf(options, problems, 'connection')
   refuseProblems('redisStreamsReader', problems)
   warnOfIgnored('redisStreamsReader', where.ignored)
-  const { streams, shards = 1, name = 'redis-streams' } = options
+  const { streams, shards, name } = fillDefaults(options, redisReaderTable)
   return {
     name,
     empties: false,

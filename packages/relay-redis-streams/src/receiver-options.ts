@@ -1,13 +1,14 @@
 import {
   acceptOption,
+  fillDefaults,
   flagOption,
   listOption,
   nameOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
   type Risks,
+  type TableOf,
   textOption,
   warnOfIgnored,
 } from '@inorder/core/adapter'
@@ -64,26 +65,26 @@ export interface ReceiverSettings {
 
 const streamName = textOption({ maxBytes: 1024 })
 
-const table: OptionTable = {
+export const redisReceiverTable: TableOf<RedisStreamsReceiverOptions, 'url' | 'connection' | 'trimRead'> = {
   ...addressTable,
   stream: required({
     check: (value) => (Array.isArray(value) ? listOption(streamName) : streamName).check(value),
     example: "'orders'",
   }),
-  shards: shardCount,
+  shards: { ...shardCount, default: 1 },
   trimRead: flagOption(),
   accept: acceptOption(risks),
-  name: nameOption(),
-  connectTimeoutMs: duration,
+  name: { ...nameOption(), default: 'redis-streams' },
+  connectTimeoutMs: { ...duration, default: 5000 },
 }
 
 /** @throws OutboxError OPTIONS_INVALID with one problem per option. */
 export function receiverSettingsOf(options: RedisStreamsReceiverOptions): ReceiverSettings {
-  const problems = optionProblems(options, table)
+  const problems = optionProblems(options, redisReceiverTable)
   const where = whereOf(options, problems, 'url')
   refuseProblems('redisStreamsReceiver', problems)
   warnOfIgnored('redisStreamsReceiver', where.ignored)
-  const { stream, shards = 1, name = 'redis-streams', connectTimeoutMs = 5000 } = options
+  const { stream, shards, name, connectTimeoutMs } = fillDefaults(options, redisReceiverTable)
   const bases = [...new Set([stream].flat())]
   return { where, name, bases, shards, streams: bases.flatMap((base) => shardsOf(base, shards)), connectTimeoutMs }
 }

@@ -2,17 +2,20 @@ import type { OutboxEvent, Problem } from '@inorder/core'
 import {
   acceptOption,
   choiceOption,
+  fillDefaults,
   listOption,
   nameOption,
   numberOption,
   objectOption,
   optionProblems,
+  type OptionRule,
   type OptionTable,
   refuseProblems,
   required,
   type Risks,
   routing,
   syncFunctionOption,
+  type TableOf,
   textOption,
 } from '@inorder/core/adapter'
 import { cloudEventsOption, type CloudEventsOptions, envelopeFor } from '@inorder/core/cloudevents'
@@ -105,12 +108,27 @@ export const risks: Risks<'redrive-policy'> = {
   'redrive-policy': 'what moves to the dead-letter queue is missing, and is out of order if you move it back',
 }
 
-const clientTable: OptionTable = {
+const clientTable = {
   client: objectOption('send', 'config'),
   config: objectOption(),
 }
 
-export const queueTable: OptionTable = {
+type SharedOptions = Omit<SqsFifoPublisherOptions, 'client' | 'config' | 'queue'> & { client?: object; config?: object }
+
+/** Of the publishers of both services. */
+export const publisherTable: TableOf<Omit<SharedOptions, 'name' | 'queues' | 'groupBy'>, 'maxEventBytes'> = {
+  ...clientTable,
+  format: { ...choiceOption('attributes', 'structured'), default: 'attributes' },
+  binary: { ...choiceOption('refuse', 'base64'), default: 'refuse' },
+  cloudEvents: cloudEventsOption(),
+  maxEventBytes: numberOption({ min: 1, max: 1_048_576 }),
+  maxRun: { ...numberOption({ min: 1, max: 1000 }), default: 10 },
+  concurrency: { ...numberOption({ min: 1, max: 1000 }), default: 16 },
+}
+
+export const sqsPublisherTable: TableOf<SqsFifoPublisherOptions, 'maxEventBytes' | 'groupBy'> = {
+  ...publisherTable,
+  name: { ...nameOption(), default: 'sqs-fifo' },
   queue: required({
     check(value) {
       if (typeof value === 'function') return syncFunctionOption().check(value)
@@ -124,17 +142,6 @@ export const queueTable: OptionTable = {
   groupBy: choiceOption('key', 'queue'),
 }
 
-/** Of the publishers of both services. */
-const publisherTable: OptionTable = {
-  name: nameOption(),
-  format: choiceOption('attributes', 'structured'),
-  binary: choiceOption('refuse', 'base64'),
-  cloudEvents: cloudEventsOption(),
-  maxEventBytes: numberOption({ min: 1, max: 1_048_576 }),
-  maxRun: numberOption({ min: 1, max: 1000 }),
-  concurrency: numberOption({ min: 1, max: 1000 }),
-}
-
 const readerTable: OptionTable = {
   ...clientTable,
   queues: required(
@@ -144,11 +151,11 @@ const readerTable: OptionTable = {
   ),
 }
 
-const receiverTable: OptionTable = {
+export const sqsReceiverTable: TableOf<Omit<SqsFifoReceiverOptions, 'queueUrl'>> = {
   ...clientTable,
-  name: nameOption(),
-  concurrency: numberOption({ min: 1, max: 1000 }),
-  visibilityTimeoutMs: numberOption({ min: 1000, max: 43_200_000 }),
+  name: { ...nameOption(), default: 'sqs-fifo' },
+  concurrency: { ...numberOption({ min: 1, max: 1000 }), default: 8 },
+  visibilityTimeoutMs: { ...numberOption({ min: 1000, max: 43_200_000 }), default: 10_000 },
   accept: acceptOption(risks),
 }
 
@@ -178,9 +185,9 @@ export interface Settings {
  * @throws OutboxError OPTIONS_INVALID with one problem per option.
  */
 export function settingsOf(
-  options: Omit<SqsFifoPublisherOptions, 'client' | 'config' | 'queue'>,
-  { title, owner, noun, mostBytes }: Service,
-  ofService: OptionTable,
+  options: SharedOptions,
+  { owner, noun, mostBytes }: Service,
+  table: Record<'name' | 'format' | 'binary' | 'maxRun' | 'concurrency', OptionRule & { default: unknown }>,
   [route, known]: readonly [route: SqsFifoPublisherOptions['queue'], known: readonly string[] | undefined],
 ): Settings {
   const { cloudEvents } = options
@@ -188,21 +195,22 @@ export function settingsOf(
   for (const name of ['format', 'binary'] as const)
     if (cloudEvents !== undefined && options[name] !== undefined)
       problems.push({ path: name, message: 'cannot be given together with cloudEvents, which decides it' })
-  checkOptions(owner, options, { ...clientTable, ...ofService, ...publisherTable }, problems)
+  checkOptions(owner, options, table, problems)
+  const { name, format, binary, maxRun, concurrency } = fillDefaults(options, table)
   return {
-    name: options.name ?? `${title.toLowerCase()}-fifo`,
+    name,
     destination: typeof route === 'function' ? routing(`The option ${noun}`, route) : () => route,
     destinations: known ?? (typeof route === 'string' ? [route] : []),
     form: {
-      format: options.format ?? 'attributes',
-      binary: options.binary ?? 'refuse',
+      format,
+      binary,
       envelope: envelopeFor(cloudEvents),
       oneGroup: options.groupBy === 'queue',
     },
     tombstones: cloudEvents !== undefined || options.binary === 'base64',
     maxEventBytes: options.maxEventBytes ?? mostBytes,
-    maxRun: options.maxRun ?? 10,
-    concurrency: options.concurrency ?? 16,
+    maxRun,
+    concurrency,
   }
 }
 
@@ -233,9 +241,9 @@ export interface ReceiverSettings {
  */
 export function receiverSettingsOf(options: SqsFifoReceiverOptions | SqsFifoQueueOptions): ReceiverSettings {
   const named = 'queue' in Object(options) ? 'queue' : 'queueUrl'
-  checkOptions('sqsFifoReceiver', options, { [named]: required(textOption({ maxBytes: 2048 })), ...receiverTable })
+  checkOptions('sqsFifoReceiver', options, { [named]: required(textOption({ maxBytes: 2048 })), ...sqsReceiverTable })
   const queue = 'queue' in options ? options.queue : options.queueUrl
-  const { name = 'sqs-fifo', concurrency = 8, visibilityTimeoutMs = 10_000 } = options
+  const { name, concurrency, visibilityTimeoutMs } = fillDefaults(options, sqsReceiverTable)
   return { open: openerOf(options), name, queue, concurrency, visibilityS: Math.ceil(visibilityTimeoutMs / 1000) }
 }
 

@@ -2,7 +2,7 @@ import { GetQueueAttributesCommand, ListQueuesCommand, SendMessageBatchCommand }
 import type { Publisher } from '@inorder/core'
 import { eachAttempt, noteAttempt } from './batch.ts'
 import { findingsOf } from './failure.ts'
-import { openerOf, queueTable, settingsOf, type SqsFifoPublisherOptions } from './options.ts'
+import { openerOf, sqsPublisherTable, settingsOf, type SqsFifoPublisherOptions } from './options.ts'
 import { createPublisher } from './publisher.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import type { Service } from './sqs-or-sns.ts'
@@ -27,7 +27,7 @@ const sqs: Service = {
  */
 export function sqsFifoPublisher(options: SqsFifoPublisherOptions): Publisher {
   const open = openerOf(options)
-  return createPublisher(sqs, settingsOf(options, sqs, queueTable, [options.queue, options.queues]), () => {
+  return createPublisher(sqs, settingsOf(options, sqs, sqsPublisherTable, [options.queue, options.queues]), () => {
     const { client, end } = open()
     return {
       end,

@@ -1,12 +1,14 @@
 import type { SqlConnector } from '@inorder/core'
 import {
   checkOptions,
+  fillDefaults,
   functionOption,
   numberOption,
   objectOption,
   type OptionTable,
   syncFunctionOption,
   syncResult,
+  type TableOf,
   textOption,
   withFallback,
 } from '@inorder/core/adapter'
@@ -45,12 +47,12 @@ export interface TelemetryOptions {
   readonly tracerProvider?: TracerProvider
 }
 
-const telemetryTable: OptionTable = {
+export const telemetryTable: TableOf<TelemetryOptions, 'outbox'> = {
   client: objectOption('connect'),
-  schema: textOption({ maxBytes: 63 }),
+  schema: { ...textOption({ maxBytes: 63 }), default: 'outbox' },
   outbox: textOption({ maxBytes: 255 }),
   outboxes: syncFunctionOption(),
-  sampleMs: numberOption({ min: 100, max: 3_600_000 }),
+  sampleMs: { ...numberOption({ min: 100, max: 3_600_000 }), default: 10_000 },
   onSampleError: functionOption(),
   meterProvider: objectOption('getMeter'),
   tracerProvider: objectOption('getTracer'),
@@ -66,13 +68,13 @@ export type TelemetrySettings = Required<Omit<TelemetryOptions, 'client' | 'outb
 export function readTelemetryOptions(given: TelemetryOptions): TelemetrySettings {
   checkOptions('createTelemetry', given, telemetryTable)
   if (given.outboxes !== undefined) checkOptions('createTelemetry', given, manyTable)
-  const { schema = 'outbox', outboxes } = given
+  const { schema, sampleMs, outboxes } = fillDefaults(given, telemetryTable)
   return {
     ...given,
     ...(outboxes && { outboxes: withFallback('outboxes', () => listOf(outboxes()), []) }),
     schema,
     outbox: given.outbox ?? schema,
-    sampleMs: given.sampleMs ?? 10_000,
+    sampleMs,
     onSampleError:
       given.onSampleError ??
       ((error, outbox) =>

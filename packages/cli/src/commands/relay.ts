@@ -1,6 +1,7 @@
 import type { Publisher, Relay, RelayOptions, RelaySignal } from '@inorder/core'
 import type { Telemetry } from '@inorder/telemetry'
 import type { Command } from 'commander'
+import { longestPollGapMs } from '@inorder/core/watch'
 import type { Context, Runner } from '../command.ts'
 import type { InorderConfig } from '../config.ts'
 import { refuseInbox } from '../inboxes.ts'
@@ -9,7 +10,7 @@ import { messageOf } from '../message-of.ts'
 import { configuredRelay } from '../relay/configured-relay.ts'
 import type { HttpServer } from '../relay/http-routes.ts'
 import type { Metrics } from '../relay/metrics.ts'
-import { liveness, longestFindMs, readiness } from '../relay/probes.ts'
+import { liveness, readiness } from '../relay/probes.ts'
 import { createRelayLog, entry, type RelayLog } from '../relay/relay-log.ts'
 import { type RelayWatch, watchRelay } from '../relay/watch-relay.ts'
 import { parseGrace } from '../times.ts'
@@ -107,7 +108,7 @@ async function serve(
 ): Promise<HttpServer | undefined> {
   if (http === undefined) return undefined
   const { listen, probeAnswer } = await import('../relay/http-routes.ts')
-  const findMs = longestFindMs(options)
+  const findMs = longestPollGapMs(options)
   return listen(http, {
     '/livez': () => probeAnswer(liveness(relay.health(), findMs)),
     '/readyz': () => probeAnswer(readiness(relay.health(), findMs)),

@@ -1,29 +1,9 @@
-import type { RelayHealth, RelayOptions } from '@inorder/core'
+import type { RelayHealth } from '@inorder/core'
 
 /** The answer to a liveness or a readiness probe. */
 export interface Probe {
   readonly ok: boolean
   readonly checks: Readonly<Record<string, { readonly ok: boolean; readonly why?: string }>>
-}
-
-/** Options of a relay that determine how long it may go without a poll. */
-export type FindTimes = Pick<
-  RelayOptions,
-  'publisher' | 'statementTimeoutMs' | 'pollMaxMs' | 'publishTimeoutMs' | 'publishGraceMs'
->
-
-/**
- * How long a healthy relay may go without a poll, in ms: it may run a statement, wait while idle, wait for its slowest
- * publish call when full, and pause after an error.
- */
-export function longestFindMs({
-  publisher,
-  statementTimeoutMs = 30_000,
-  pollMaxMs = 200,
-  publishTimeoutMs = Math.max(5000, publisher.capabilities.publishTimeoutMs ?? 0),
-  publishGraceMs = 1000,
-}: FindTimes): number {
-  return statementTimeoutMs + pollMaxMs + publishTimeoutMs + publishGraceMs + 15_000
 }
 
 /**

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import type { RelayOptions, RelaySignal } from '@inorder/core'
 import { firstAbort } from '@inorder/core/adapter'
 import type { ManyRelays, OutboxChange, RelayManyOptions } from '@inorder/core/many'
+import { longestPollGapMs } from '@inorder/core/watch'
 import type { Context } from '../command.ts'
 import { explainError } from '../explain-error.ts'
 import { exitCodes } from '../io.ts'
@@ -9,7 +10,6 @@ import { messageOf } from '../message-of.ts'
 import type { HttpServer } from './http-routes.ts'
 import { manyLiveness, manyReadiness } from './many-probes.ts'
 import type { Metrics } from './metrics.ts'
-import { longestFindMs } from './probes.ts'
 import { entry, type LogEntry, type RelayLog } from './relay-log.ts'
 import { entryOf } from './signal-entry.ts'
 
@@ -84,7 +84,7 @@ async function serve(
   const { http } = await context.config()
   if (http === undefined) return undefined
   const { listen, probeAnswer } = await import('./http-routes.ts')
-  const findMs = longestFindMs(relay)
+  const findMs = longestPollGapMs(relay)
   return listen(http, {
     '/livez': () => probeAnswer(manyLiveness(relays.health(), findMs)),
     '/readyz': () => probeAnswer(manyReadiness(relays.health())),

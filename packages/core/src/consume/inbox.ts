@@ -5,11 +5,13 @@ import { resultOf } from '../contract/handle.ts'
 import {
   checkOptions,
   clientOption,
+  fillDefaults,
   numberOption,
   objectOption,
   type OptionTable,
   required,
   schemaOption,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import { explainSchema } from '../contract/schema-fault.ts'
@@ -90,14 +92,14 @@ const purgeBatch = 10_000
 const purgeTimeoutMs = 30_000
 
 const consumerOption = required(textOption({ maxBytes: 255 }))
-const inboxTable: OptionTable = {
+export const inboxTable: TableOf<InboxOptions<unknown, unknown>> = {
   client: required(clientOption()),
-  schema: schemaOption(),
+  schema: { ...schemaOption(), default: 'outbox' },
 }
 const claimTable: OptionTable = { consumer: consumerOption, eventId: required({ check: () => undefined }) }
-const purgeTable: OptionTable = {
+export const inboxPurgeTable: TableOf<InboxPurgeOptions> = {
   consumer: consumerOption,
-  retentionMs: numberOption({ min: 0, max: longestRetentionMs, integer: false }),
+  retentionMs: { ...numberOption({ min: 0, max: longestRetentionMs, integer: false }), default: weekMs },
   signal: objectOption('aborted', 'addEventListener'),
 }
 
@@ -114,7 +116,7 @@ const purgeTable: OptionTable = {
  */
 export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions<Tx, Db, Given>): Inbox<Tx> {
   checkOptions('createInbox', options, inboxTable)
-  const { client, schema = 'outbox' } = options
+  const { client, schema } = fillDefaults(options, inboxTable)
   const names = namesOf(schema)
 
   return {
@@ -139,8 +141,8 @@ export function createInbox<Tx, Db, Given extends Tx = Tx>(options: InboxOptions
       }
     },
     async purge(given) {
-      checkOptions('purge', given, purgeTable)
-      const { consumer, retentionMs = weekMs, signal } = given
+      checkOptions('purge', given, inboxPurgeTable)
+      const { consumer, retentionMs, signal } = fillDefaults(given, inboxPurgeTable)
       const statement = purgeInboxStatement(names)({ consumer, retentionMs, limit: purgeBatch })
       let purged = 0
       try {

@@ -8,14 +8,17 @@ import type { Logger } from '../contract/logger.ts'
 import {
   choiceOption,
   clientOption,
+  fillDefaults,
+  type Filled,
   functionOption,
   listOption,
   numberOption,
   objectOption,
-  type OptionTable,
   optionProblems,
   refuseProblems,
   required,
+  rulesOf,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { Receiver } from '../contract/receiver.ts'
@@ -165,18 +168,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
 /** Only the compiler knows the types of the transaction and of each event. */
 export type AnyConsumerOptions = ConsumerOptions<unknown, unknown>
 
-export type ConsumerSettings = AnyConsumerOptions & { readonly receivers: readonly Receiver[] } & Required<
-    Pick<
-      AnyConsumerOptions,
-      | 'concurrency'
-      | 'eventsPerTransaction'
-      | 'keysPerTransaction'
-      | 'handlerTimeoutMs'
-      | 'maxBacklog'
-      | 'retainPublishedMs'
-      | 'onExhausted'
-    >
-  >
+export type ConsumerSettings = Filled<AnyConsumerOptions, typeof consumerTable> & {
+  readonly receivers: readonly Receiver[]
+}
 
 /** Options that a consumer passes to its relay. */
 export const relayOptionNames = [
@@ -196,8 +190,16 @@ export const relayOptionNames = [
 
 const dayMs = 24 * 3600 * 1000
 
-const table: OptionTable = {
-  ...Object.fromEntries(Object.entries(relayTable).filter(([name]) => relayOptionNames.some((each) => each === name))),
+export const consumerTable: TableOf<
+  AnyConsumerOptions,
+  | 'group'
+  | 'startAt'
+  | 'decode'
+  | 'isolationLevel'
+  | Exclude<(typeof relayOptionNames)[number], 'onExhausted' | 'retainPublishedMs'>
+> = {
+  ...rulesOf(relayTable, relayOptionNames),
+  onExhausted: { ...relayTable.onExhausted, default: 'block' },
   name: required({
     // Lower case, so that the schema has the same name in SQL without quotes as on the command line.
     check: (value) =>
@@ -237,14 +239,19 @@ const table: OptionTable = {
   handlers: required(objectOption()),
   otherwise: functionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
-  concurrency: numberOption({ min: 1, max: 1000 }),
-  eventsPerTransaction: numberOption({ min: 1, max: 100 }),
-  keysPerTransaction: numberOption({ min: 1, max: 100 }),
-  handlerTimeoutMs: numberOption({ min: 1, max: dayMs, integer: false }),
-  maxBacklog: numberOption({ min: 1, max: 100_000_000 }),
+  // One connection is left for the application.
+  concurrency: {
+    ...numberOption({ min: 1, max: 1000 }),
+    default: ({ client }) => Math.max(1, Math.min(10, (client.maxSessions ?? Infinity) - sessionsOfAConsumer - 1)),
+  },
+  eventsPerTransaction: { ...numberOption({ min: 1, max: 100 }), default: 1 },
+  keysPerTransaction: { ...numberOption({ min: 1, max: 100 }), default: 1 },
+  handlerTimeoutMs: { ...numberOption({ min: 1, max: dayMs, integer: false }), default: 5000 },
+  maxBacklog: { ...numberOption({ min: 1, max: 100_000_000 }), default: 100_000 },
   retainPublishedMs: {
     check: (value) =>
       value === 0 ? 'must be above 0, because the inbox recognises duplicates that long' : retainOption().check(value),
+    default: 14 * dayMs,
   },
   pollMaxMs: numberOption({ min: 10, max: dayMs, integer: false }),
   traceHandler: functionOption(),
@@ -254,24 +261,12 @@ const table: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readConsumerOptions(options: AnyConsumerOptions, owner = 'createConsumer'): ConsumerSettings {
   const given = withDb(options)
-  const problems: Problem[] = optionProblems(given, table)
+  const problems: Problem[] = optionProblems(given, consumerTable)
   const isValid = (name: string): boolean => !problems.some(({ path }) => path === name || path === 'options')
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
   if (isValid('receiver')) problems.push(...receiverProblems(given))
   refuseProblems(owner, problems)
-  // One is for the application.
-  const free = (given.client.maxSessions ?? Infinity) - sessionsOfAConsumer - 1
-  return {
-    ...given,
-    receivers: [given.receiver].flat(),
-    concurrency: given.concurrency ?? Math.max(1, Math.min(10, free)),
-    eventsPerTransaction: given.eventsPerTransaction ?? 1,
-    keysPerTransaction: given.keysPerTransaction ?? 1,
-    handlerTimeoutMs: given.handlerTimeoutMs ?? 5000,
-    maxBacklog: given.maxBacklog ?? 100_000,
-    retainPublishedMs: given.retainPublishedMs ?? 14 * dayMs,
-    onExhausted: given.onExhausted ?? 'block',
-  }
+  return { ...fillDefaults(given, consumerTable), receivers: [given.receiver].flat() }
 }
 
 /** An undefined `db` stays, and is refused: it is usually one that is not ready yet. */

@@ -5,6 +5,8 @@ export { errorText } from './error-text.ts'
 export {
   checkOptions,
   choiceOption,
+  fillDefaults,
+  type Filled,
   flagOption,
   functionOption,
   listOption,
@@ -16,6 +18,7 @@ export {
   type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
 } from './option-table.ts'
 export { publishInOrder } from './publish-in-order.ts'

@@ -9,10 +9,34 @@ export interface OptionRule {
   readonly example?: string
   /** What the option was called in earlier versions. This name is still accepted. */
   readonly oldName?: string
+  /** A number, text or boolean, or a function that computes it from the options and the defaults of earlier rows. */
+  readonly default?: unknown
 }
 
 /** One line per option of a package: the only definition of its names and their values. */
 export type OptionTable = Readonly<Record<string, OptionRule>>
+
+type Defaulted<Options> = {
+  [Name in keyof Options]-?: undefined extends Options[Name]
+    ? [Extract<Options[Name], number | string | boolean>] extends [never]
+      ? never
+      : Name
+    : never
+}[keyof Options]
+
+/** A table with exactly the names of `Options`. Each optional number, text or boolean needs a default, unless it is in `Unset`. */
+export type TableOf<Options, Unset extends keyof Options = never> = {
+  readonly [Name in keyof Options]-?: Name extends Exclude<Defaulted<Options>, Unset>
+    ? OptionRule & { readonly default: NonNullable<Options[Name]> | ((options: Options) => NonNullable<Options[Name]>) }
+    : OptionRule
+}
+
+/** Options in which those with a default in `Table` have a value. */
+export type Filled<Options, Table> = Options & {
+  readonly [Name in keyof Options & keyof Table as Table[Name] extends { readonly default: unknown }
+    ? Name
+    : never]-?: NonNullable<Options[Name]>
+}
 
 export function numberOption(limits: { min: number; max?: number; integer?: boolean; infinite?: boolean }): OptionRule {
   const { min, max = Number.MAX_SAFE_INTEGER, integer = true, infinite = false } = limits
@@ -109,11 +133,31 @@ export function required(rule: OptionRule): OptionRule {
   return { ...rule, required: true }
 }
 
-/** The options under their current names. `optionProblems` finds old and new names that contradict each other. */
-export function underCurrentNames<Options extends object>(given: Options, table: OptionTable): Options {
-  const options = { ...given } as Record<string, unknown>
-  for (const [name, { oldName }] of Object.entries(table)) if (oldName !== undefined) options[name] ??= options[oldName]
-  return options as Options
+/** The options under their current names, with the defaults of the table. Checks nothing. */
+export function fillDefaults<Options extends object, Table extends OptionTable>(
+  given: Options,
+  table: Table,
+): Filled<Options, Table> {
+  const [source, options] = [Object(given) as Record<string, unknown>, { ...given } as Record<string, unknown>]
+  const rows = Object.entries(table)
+  for (const [name, { oldName = name }] of rows) {
+    const value = source[name] ?? source[oldName]
+    if (value !== undefined) options[name] = value
+  }
+  for (const [name, { default: usual }] of rows)
+    if (usual !== undefined)
+      options[name] ??= typeof usual === 'function' ? Reflect.apply(usual, undefined, [options]) : usual
+  return options as Filled<Options, Table>
+}
+
+/** Some rows of a table, for options that are passed on to its owner, which fills in the defaults. */
+export function rulesOf<Name extends string>(
+  table: Readonly<Record<NoInfer<Name>, OptionRule>>,
+  names: readonly Name[],
+): Record<Name, OptionRule> {
+  return Object.fromEntries(
+    names.map((name): [Name, OptionRule] => [name, { ...table[name], default: undefined }]),
+  ) as Record<Name, OptionRule>
 }
 
 /** Lists all problems of `given`: unknown names, missing ones and bad values. */

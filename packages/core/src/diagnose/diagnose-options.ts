@@ -1,6 +1,7 @@
 import {
   checkOptions,
   choiceOption,
+  fillDefaults,
   listOption,
   numberOption,
   objectOption,
@@ -10,6 +11,7 @@ import {
   refuseProblems,
   required,
   schemaOption,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { Publisher } from '../contract/publisher.ts'
@@ -91,13 +93,13 @@ export type DiagnoseSettings = Required<Omit<DiagnoseOptions, 'kind' | 'limits' 
 const longestMs = 3_600_000
 const limit = (): OptionRule => numberOption({ min: 0, integer: false, infinite: true })
 
-const limitTable: OptionTable = {
-  transactionMs: limit(),
-  transactions: limit(),
-  deadRows: limit(),
-  walBytes: limit(),
-  clockMs: limit(),
-  retentionLagMs: limit(),
+export const limitTable: TableOf<DiagnoseLimits> = {
+  transactionMs: { ...limit(), default: 60_000 },
+  transactions: { ...limit(), default: 100_000 },
+  deadRows: { ...limit(), default: 200_000 },
+  walBytes: { ...limit(), default: 1024 ** 3 },
+  clockMs: { ...limit(), default: 1000 },
+  retentionLagMs: { ...limit(), default: longestMs },
 }
 
 const inboxTable: OptionTable = {
@@ -110,16 +112,16 @@ const roleTable: OptionTable = {
   use: required(choiceOption('writer', 'relay', 'consumer', 'operator')),
 }
 
-const diagnoseTable: OptionTable = {
+export const diagnoseTable: TableOf<DiagnoseOptions, 'kind' | 'retainPublishedMs'> = {
   client: required(objectOption('connect')),
-  schema: schemaOption(),
+  schema: { ...schemaOption(), default: 'outbox' },
   kind: choiceOption('inbox', 'outbox'),
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),
   inboxes: emptyOr(fields(inboxTable)),
   roles: emptyOr(fields(roleTable)),
   retainPublishedMs: limit(),
   relay: retentionOptions(),
-  statementTimeoutMs: numberOption({ min: 1, max: longestMs }),
+  statementTimeoutMs: { ...numberOption({ min: 1, max: longestMs }), default: 5000 },
   limits: fields(limitTable),
   now: syncFunctionOption(),
 }
@@ -127,7 +129,7 @@ const diagnoseTable: OptionTable = {
 /** @throws OutboxError OPTIONS_INVALID with every problem in one error. */
 export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
   checkOptions('diagnose', given, diagnoseTable)
-  const { schema = 'outbox', kind, limits = {}, now = Date.now } = given
+  const { schema, kind, statementTimeoutMs, limits = {}, now = Date.now } = fillDefaults(given, diagnoseTable)
   refuseProblems('diagnose', kindProblems(schema, kind))
   return {
     client: given.client,
@@ -138,15 +140,8 @@ export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
     roles: given.roles ?? [],
     retainPublishedMs: given.retainPublishedMs,
     relay: given.relay ?? {},
-    statementTimeoutMs: given.statementTimeoutMs ?? 5000,
-    limits: {
-      transactionMs: limits.transactionMs ?? 60_000,
-      transactions: limits.transactions ?? 100_000,
-      deadRows: limits.deadRows ?? 200_000,
-      walBytes: limits.walBytes ?? 1024 ** 3,
-      clockMs: limits.clockMs ?? 1000,
-      retentionLagMs: limits.retentionLagMs ?? longestMs,
-    },
+    statementTimeoutMs,
+    limits: fillDefaults(limits, limitTable),
     now: () => syncResult('now', now()),
   }
 }

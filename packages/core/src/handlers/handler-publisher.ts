@@ -1,6 +1,14 @@
 import type { OutboxEvent } from '../contract/event.ts'
 import { type EventRegistry, type EventSchemas, type NamedEvent, readPayload } from '../contract/event-registry.ts'
-import { functionOption, objectOption, optionProblems, refuseProblems, textOption } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  functionOption,
+  objectOption,
+  optionProblems,
+  refuseProblems,
+  type TableOf,
+  textOption,
+} from '../contract/option-table.ts'
 import type { Failure, Finding, Publisher, PublisherCapabilities, Rejection, RunResult } from '../contract/publisher.ts'
 import { answerOf, failureOf } from './handler-answer.ts'
 import { createLateCalls } from './late-calls.ts'
@@ -58,6 +66,12 @@ const capabilities: PublisherCapabilities = {
   defaults: { maxInFlight: 16 },
 }
 
+export const handlerTable: TableOf<HandlerPublisherOptions> = {
+  name: { ...textOption({ maxBytes: 255 }), default: 'handlers' },
+  otherwise: functionOption(),
+  events: objectOption('definitions', 'parse', 'decode'),
+}
+
 /**
  * A publisher that runs handlers in this process, in the order of each key, with backoff and failed events. For
  * background work, and for events that an inbox has stored.
@@ -92,7 +106,7 @@ export function handlerPublisher(
   options: HandlerPublisherOptions<EventSchemas> = {},
 ): Publisher {
   refuseBadHandlers(handlers, options)
-  const { name = 'handlers', otherwise, events: registry } = options
+  const { name, otherwise, events: registry } = fillDefaults(options, handlerTable)
   const named = new Map(Object.entries(handlers))
   const late = createLateCalls()
   /** The publish calls in flight; undefined without a connection. */
@@ -203,11 +217,7 @@ async function outcomeOf(handle: () => Promise<unknown>, signal: AbortSignal): P
 }
 
 function refuseBadHandlers(handlers: AnyHandlers, options: HandlerPublisherOptions<EventSchemas>): void {
-  const problems = optionProblems(options, {
-    name: textOption({ maxBytes: 255 }),
-    otherwise: functionOption(),
-    events: objectOption('definitions', 'parse', 'decode'),
-  })
+  const problems = optionProblems(options, handlerTable)
   const wrong = objectOption().check(handlers)
   if (wrong !== undefined) problems.push({ path: 'handlers', message: wrong })
   else problems.push(...handlerProblems(handlers, problems.length === 0 ? options : { otherwise: true }))

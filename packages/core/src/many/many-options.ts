@@ -2,13 +2,14 @@ import { OutboxError, type Problem } from '../contract/errors.ts'
 import {
   choiceOption,
   clientOption,
+  fillDefaults,
   functionOption,
   numberOption,
-  type OptionTable,
   optionProblems,
   refuseProblems,
   required,
   schemaOption,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
@@ -61,22 +62,22 @@ export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSig
   readonly onSignal?: (signal: RelaySignal, outbox: string) => void
 }
 
-const manyTable: OptionTable = {
+export const manyTable: TableOf<Omit<RelayManyOptions, Exclude<keyof RelayOptions, 'onFailed' | 'onSignal'>>> = {
   outboxes: required({
     check: (value) =>
       typeof value === 'function' || Array.isArray(value) ? undefined : 'must be a list or a function',
   }),
-  refreshMs: numberOption({ min: 100, max: longestTimerMs }),
-  idleMs: numberOption({ min: 0, max: longestTimerMs }),
-  maxPerSecondScope: choiceOption('shared', 'each'),
+  refreshMs: { ...numberOption({ min: 100, max: longestTimerMs }), default: 10_000 },
+  idleMs: { ...numberOption({ min: 0, max: longestTimerMs }), default: 10_000 },
+  maxPerSecondScope: { ...choiceOption('shared', 'each'), default: 'shared' },
   onOutbox: functionOption(),
   onFailed: functionOption(),
   onSignal: functionOption(),
 }
 
-const listedTable: OptionTable = {
+export const listedTable: TableOf<ListedOutbox, 'name'> = {
   client: required(clientOption()),
-  schema: schemaOption(),
+  schema: { ...schemaOption(), default: 'outbox' },
   name: textOption({ maxBytes: 255 }),
 }
 
@@ -92,17 +93,11 @@ export interface ManySettings extends Pick<RelayManyOptions, 'outboxes'> {
 /** @throws OutboxError OPTIONS_INVALID */
 export function readManyOptions(given: RelayManyOptions): ManySettings {
   const { outboxes, refreshMs, idleMs, maxPerSecondScope, onOutbox, onFailed, onSignal, ...relay } = given
-  refuseProblems(
-    'relayMany',
-    optionProblems({ outboxes, refreshMs, idleMs, maxPerSecondScope, onOutbox, onFailed, onSignal }, manyTable),
-  )
+  const own = { outboxes, refreshMs, idleMs, maxPerSecondScope, onOutbox, onFailed, onSignal }
+  refuseProblems('relayMany', optionProblems(own, manyTable))
   const settings = readRelayOptions(relay)
   return {
-    outboxes,
-    refreshMs: refreshMs ?? 10_000,
-    idleMs: idleMs ?? 10_000,
-    maxPerSecondScope: maxPerSecondScope ?? 'shared',
-    onOutbox,
+    ...fillDefaults(own, manyTable),
     relayOf: (outbox) => ({
       ...settings,
       onFailed: onFailed && ((event, cause) => onFailed(event, cause, outbox)),
@@ -132,7 +127,7 @@ export function readList(given: readonly ListedOutbox[]): ReadonlyMap<string, Na
     const wrong = optionProblems(outbox, listedTable)
     for (const { path, message } of wrong) problems.push({ path: `outboxes[${String(place)}].${path}`, message })
     if (wrong.length > 0) continue
-    const { client, schema = 'outbox', name = schema } = outbox
+    const { client, schema, name = schema } = fillDefaults(outbox, listedTable)
     const { maxSessions = Infinity } = client
     if (maxSessions < fewestSessions) {
       const message = `needs a pool with a max of at least ${String(fewestSessions)}, got ${String(maxSessions)}`

@@ -2,7 +2,7 @@ import { type Connection, withConnection } from '../connection/connection.ts'
 import { sleep } from '../contract/waits.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { checkOptions, numberOption, objectOption, type OptionTable } from '../contract/option-table.ts'
+import { checkOptions, fillDefaults, numberOption, objectOption, type TableOf } from '../contract/option-table.ts'
 import type { Row, SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../contract/sql-state.ts'
 import { type Names, quoteBody, quoteLiteral } from '../storage/names.ts'
@@ -28,9 +28,9 @@ export interface MigrateOptions {
   readonly signal?: AbortSignal
 }
 
-const optionsTable: OptionTable = {
-  timeoutMs: numberOption({ min: 1, max: 3_600_000 }),
-  waitMs: numberOption({ min: 0, max: 3_600_000 }),
+export const migrateTable: TableOf<MigrateOptions> = {
+  timeoutMs: { ...numberOption({ min: 1, max: 3_600_000 }), default: 20_000 },
+  waitMs: { ...numberOption({ min: 0, max: 3_600_000 }), default: 60_000 },
   signal: objectOption('aborted', 'addEventListener'),
 }
 
@@ -61,8 +61,8 @@ export async function migrate(
   steps: readonly Migration[] = history,
   outboxInUse: 'refuse' | 'convert' = 'refuse',
 ): Promise<MigrationResult> {
-  checkOptions('migrate', options, optionsTable)
-  const { timeoutMs = 20_000, signal } = options
+  checkOptions('migrate', options, migrateTable)
+  const { timeoutMs, signal } = fillDefaults(options, migrateTable)
   return withConnection(client, { timeoutMs, signal }, async (connection) => {
     const attempt = <T>(work: () => Promise<T>): Promise<T> =>
       retryWhileBusy(names, options, () => inTransaction(connection, {}, work))
@@ -86,9 +86,10 @@ export async function migrate(
 
 async function retryWhileBusy<T>(
   { schema }: Names,
-  { waitMs = 60_000, signal = new AbortController().signal }: MigrateOptions,
+  options: MigrateOptions,
   transaction: () => Promise<T>,
 ): Promise<T> {
+  const { waitMs, signal = new AbortController().signal } = fillDefaults(options, migrateTable)
   let until: number | undefined
   for (;;) {
     try {
@@ -132,8 +133,8 @@ export async function missingSql(
   options: MigrateOptions,
   steps: readonly Migration[],
 ): Promise<string> {
-  checkOptions('missingSql', options, optionsTable)
-  const { timeoutMs = 20_000, signal } = options
+  checkOptions('missingSql', options, migrateTable)
+  const { timeoutMs, signal } = fillDefaults(options, migrateTable)
   return withConnection(client, { timeoutMs, signal }, async (connection) => {
     const { made, done } = await readNotes(connection, names)
     const missing = steps.filter(({ name }) => !done.has(name)).map((step) => (made ? forTables(step) : step))

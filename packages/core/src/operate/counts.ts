@@ -1,4 +1,11 @@
-import { flagOption, numberOption, optionProblems, type OptionTable, refuseProblems } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  flagOption,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  type TableOf,
+} from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import type { FoundSchema } from '../contract/vocabulary.ts'
 import type { Names } from '../storage/names.ts'
@@ -60,17 +67,15 @@ export interface Counts extends StateCounts {
   readonly topics: readonly (StateCounts & { readonly topic: string })[]
 }
 
-export const defaultLimit = 10_000
-
-export const countsTable: OptionTable = {
+export const countsTable: TableOf<CountsOptions> = {
   ...readingTable,
-  limit: numberOption({ min: 1, max: maxCounted }),
-  published: flagOption(),
+  limit: { ...numberOption({ min: 1, max: maxCounted }), default: 10_000 },
+  published: { ...flagOption(), default: true },
 }
 
 export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
   refuseProblems('counts', optionProblems(options, countsTable))
-  const [{ names }, { limit = defaultLimit }] = [parts, options]
+  const [{ names }, { limit }] = [parts, fillDefaults(options, countsTable)]
   return withReading(parts, options, async (session) => {
     const terms = await readVocabulary(session, names)
     return summarize(
@@ -87,8 +92,9 @@ export async function estimatePublished(
   session: SqlSession,
   names: Names,
   { isInbox }: FoundSchema,
-  { published = true }: CountsOptions,
+  options: CountsOptions,
 ): Promise<Estimated> {
+  const { published } = fillDefaults(options, countsTable)
   return published ? readEstimated((await session.run(estimatePublishedStatement(names, { isInbox }))).rows) : []
 }
 

@@ -1,5 +1,5 @@
 import type { OutboxError } from '../contract/errors.ts'
-import { numberOption, optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { fillDefaults, numberOption, optionProblems, refuseProblems, type TableOf } from '../contract/option-table.ts'
 import { splitStack } from '../contract/stack.ts'
 import {
   discardedStatement,
@@ -26,6 +26,11 @@ import { decideWhy, type Why } from './why.ts'
 
 /** Names one event. */
 export type ContentReference = Exclude<EventReference, { readonly key: string }>
+
+export const contentTable: TableOf<ContentOptions> = {
+  ...readingTable,
+  maxBytes: { ...numberOption({ min: 0, max: 64 * 1024 * 1024 }), default: 65_536 },
+}
 
 /** Collects all facts about one event in one snapshot, and explains its state. */
 export async function why(parts: ReadingParts, reference: EventReference, options: ReadingOptions): Promise<Why> {
@@ -80,12 +85,8 @@ export async function content(
   reference: ContentReference,
   options: ContentOptions,
 ): Promise<EventContent | undefined> {
-  const maxBytesRule = numberOption({ min: 0, max: 64 * 1024 * 1024 })
-  refuseProblems('content', [
-    ...referenceProblems(reference),
-    ...optionProblems(options, { ...readingTable, maxBytes: maxBytesRule }),
-  ])
-  const { maxBytes = 65_536 } = options
+  refuseProblems('content', [...referenceProblems(reference), ...optionProblems(options, contentTable)])
+  const { maxBytes } = fillDefaults(options, contentTable)
   return withReading(parts, options, async (session) =>
     readEventContent(
       (await session.run(eventContentStatement(parts.names, withoutUndefined(reference), maxBytes))).rows,

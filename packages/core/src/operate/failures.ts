@@ -1,4 +1,11 @@
-import { numberOption, optionProblems, refuseProblems, textOption } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  type TableOf,
+  textOption,
+} from '../contract/option-table.ts'
 import {
   type FailureGroups,
   failureGroupsStatement,
@@ -15,15 +22,15 @@ export interface FailuresOptions extends ReadingOptions {
   readonly limit?: number
 }
 
-const defaultLimit = 10_000
+export const failuresTable: TableOf<FailuresOptions, 'topic'> = {
+  ...readingTable,
+  topic: textOption({ maxBytes: 255 }),
+  limit: { ...numberOption({ min: 1, max: maxGrouped }), default: 10_000 },
+}
 
 export async function failures(parts: OperatorParts, options: FailuresOptions): Promise<FailureGroups> {
-  const limitRule = numberOption({ min: 1, max: maxGrouped })
-  refuseProblems(
-    'failures',
-    optionProblems(options, { ...readingTable, topic: textOption({ maxBytes: 255 }), limit: limitRule }),
-  )
-  const { topic = null, limit = defaultLimit } = options
+  refuseProblems('failures', optionProblems(options, failuresTable))
+  const { topic = null, limit } = fillDefaults(options, failuresTable)
   return withReading(parts, options, async (session) =>
     readFailureGroups((await session.run(failureGroupsStatement(parts.names)(topic, limit))).rows),
   )

@@ -1,11 +1,12 @@
 import { sleep } from '../contract/waits.ts'
 import {
+  fillDefaults,
   functionOption,
   numberOption,
   objectOption,
-  type OptionTable,
   optionProblems,
   refuseProblems,
+  type TableOf,
 } from '../contract/option-table.ts'
 import type { Row, SqlSession } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
@@ -50,10 +51,10 @@ export interface Change {
   readonly event: EventFacts
 }
 
-const table: OptionTable = {
+export const followTable: TableOf<FollowOptions> = {
   ...readingTable,
   since: dateRule,
-  intervalMs: numberOption({ min: 100, max: 3_600_000, integer: false }),
+  intervalMs: { ...numberOption({ min: 100, max: 3_600_000, integer: false }), default: 1000 },
   onSkipped: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
@@ -77,7 +78,7 @@ const rememberedMs = 60_000
 export function follow(parts: ReadingParts, filter: FollowFilter, options: FollowOptions): AsyncIterable<Change> {
   refuseProblems('follow', [
     ...optionProblems(filter, { topic: laneTable.topic, key: laneTable.key }),
-    ...optionProblems(options, table),
+    ...optionProblems(options, followTable),
   ])
   return changes(parts, { topic: filter.topic ?? null, key: filter.key ?? null }, options)
 }
@@ -87,7 +88,7 @@ async function* changes(
   criteria: ChangeCriteria,
   options: FollowOptions,
 ): AsyncGenerator<Change, void, undefined> {
-  const { signal = new AbortController().signal, intervalMs = 1000, since } = options
+  const { signal = new AbortController().signal, intervalMs, since } = fillDefaults(options, followTable)
   const from = since?.toISOString() ?? null
   let memory: Memory | undefined
   const onSkipped = listener('onSkipped', options.onSkipped)

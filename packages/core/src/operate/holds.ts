@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto'
 import type { Problem } from '../contract/errors.ts'
-import { flagOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  flagOption,
+  optionProblems,
+  refuseProblems,
+  required,
+  type TableOf,
+} from '../contract/option-table.ts'
 import {
   heldStatement,
   holdStatement,
@@ -34,14 +41,15 @@ export interface PauseReport {
   readonly warning?: string
 }
 
-const requiredReason = { ...required(reasonRule), example: "'a wrong price'" }
+const resumeTable: TableOf<ResumeOptions> = { dryRun: { ...flagOption(), default: false } }
+export const pauseTable: TableOf<PauseOptions> = {
+  reason: { ...required(reasonRule), example: "'a wrong price'" },
+  ...resumeTable,
+}
 
 export async function pause(parts: OperatorParts, given: PauseTarget, options: PauseOptions): Promise<PauseReport> {
-  refuseProblems('pause', [
-    ...targetProblems(given),
-    ...optionProblems(options, { reason: requiredReason, dryRun: flagOption() }),
-  ])
-  const { dryRun = false, reason } = options
+  refuseProblems('pause', [...targetProblems(given), ...optionProblems(options, pauseTable)])
+  const { dryRun, reason } = fillDefaults(options, pauseTable)
   const target = withoutUndefined(given)
   const audit = auditOf(parts, 'hold', target)
   return withSession(parts, async (session) => {
@@ -59,8 +67,8 @@ export async function pause(parts: OperatorParts, given: PauseTarget, options: P
 }
 
 export async function resume(parts: OperatorParts, given: PauseTarget, options: ResumeOptions): Promise<PauseReport> {
-  refuseProblems('resume', [...targetProblems(given), ...optionProblems(options, { dryRun: flagOption() })])
-  const { dryRun = false } = options
+  refuseProblems('resume', [...targetProblems(given), ...optionProblems(options, resumeTable)])
+  const { dryRun } = fillDefaults(options, resumeTable)
   const target = withoutUndefined(given)
   const audit = auditOf(parts, 'release', target)
   return withSession(parts, async (session) => {

@@ -1,9 +1,10 @@
 import {
+  fillDefaults,
   numberOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import { type AuditFacts, listAuditStatement } from '../storage/operate/audit.ts'
@@ -36,15 +37,25 @@ export interface BlockedKeysOptions extends ReadingOptions {
   readonly limit?: number
 }
 
-export const defaultPage = 50
+const defaultPage = 50
 const topicRule = textOption({ maxBytes: 255 })
 const textRule = textOption({ maxBytes: 1024 })
 const pageRule = numberOption({ min: 1, max: 1000 })
-export const pageTable: OptionTable = { ...readingTable, limit: pageRule, before: rowIdRule }
+export const pageTable: TableOf<PageOptions, 'before'> = {
+  ...readingTable,
+  limit: { ...pageRule, default: defaultPage },
+  before: rowIdRule,
+}
+
+export const blockedKeysTable: TableOf<BlockedKeysOptions, 'topic'> = {
+  ...readingTable,
+  topic: topicRule,
+  limit: { ...pageRule, default: defaultPage },
+}
 
 export async function events(parts: ReadingParts, filter: ListFilter, options: PageOptions): Promise<Page<EventFacts>> {
   const { criteria } = readFilter('events', filter, listRules, optionProblems(options, pageTable))
-  const { limit = defaultPage, before = null } = options
+  const { limit, before = null } = fillDefaults(options, pageTable)
   return withReading(parts, options, async (session) => {
     const { rows } = await session.run(listEventsStatement(parts.names)(criteria, before, limit))
     return {
@@ -66,8 +77,8 @@ export async function find(
 }
 
 export async function blockedKeys(parts: OperatorParts, options: BlockedKeysOptions): Promise<BlockedKeys> {
-  refuseProblems('blockedKeys', optionProblems(options, { ...readingTable, topic: topicRule, limit: pageRule }))
-  const { topic = null, limit = defaultPage } = options
+  refuseProblems('blockedKeys', optionProblems(options, blockedKeysTable))
+  const { topic = null, limit } = fillDefaults(options, blockedKeysTable)
   return withReading(parts, options, async (session) =>
     readBlockedKeys((await session.run(stoppedLanesStatement(parts.names)(topic, limit))).rows),
   )
@@ -80,7 +91,7 @@ export async function relays(parts: OperatorParts, options: ReadingOptions): Pro
 
 export async function audit(parts: OperatorParts, options: PageOptions): Promise<Page<AuditFacts>> {
   refuseProblems('audit', optionProblems(options, pageTable))
-  const { limit = defaultPage, before = null } = options
+  const { limit, before = null } = fillDefaults(options, pageTable)
   return withReading(parts, options, async (session) => {
     const rows = await queryFacts<AuditFacts>(session, listAuditStatement(parts.names)(before, limit))
     return { rows, nextBefore: rows.length < limit ? null : (rows.at(-1)?.id ?? null) }

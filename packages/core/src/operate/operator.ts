@@ -1,6 +1,13 @@
 import type { DestinationReader } from '../contract/destination-reader.ts'
 import type { Ordering } from '../contract/event.ts'
-import { checkOptions, numberOption, required, textOption } from '../contract/option-table.ts'
+import {
+  checkOptions,
+  fillDefaults,
+  numberOption,
+  required,
+  type TableOf,
+  textOption,
+} from '../contract/option-table.ts'
 import type { EventContent, EventFacts, EventReference } from '../storage/operate/event-facts.ts'
 import type { FailureGroups } from '../storage/operate/failure-groups.ts'
 import type { PauseTarget } from '../storage/operate/hold-lane.ts'
@@ -144,18 +151,18 @@ export interface Operator {
   release(target: PauseTarget, options?: ResumeOptions): Promise<PauseReport>
 }
 
-const defaultTimeoutMs = 30_000
+export const operatorTable: TableOf<OperatorOptions> = {
+  actor: { ...required(textOption({ maxBytes: 255 })), example: "'your name'" },
+  statementTimeoutMs: { ...numberOption({ min: 1, max: 3_600_000 }), default: 30_000 },
+}
 
 /** @throws OutboxError OPTIONS_INVALID without an actor. */
 export function createOperator(
   given: Omit<OperatorParts, 'actor' | 'statementTimeoutMs'>,
   options: OperatorOptions,
 ): Operator {
-  checkOptions('operator', options, {
-    actor: { ...required(textOption({ maxBytes: 255 })), example: "'your name'" },
-    statementTimeoutMs: numberOption({ min: 1, max: 3_600_000 }),
-  })
-  const { actor, statementTimeoutMs = defaultTimeoutMs } = options
+  checkOptions('operator', options, operatorTable)
+  const { actor, statementTimeoutMs } = fillDefaults(options, operatorTable)
   const parts: OperatorParts = { ...given, actor, statementTimeoutMs }
   const operator: Omit<Operator, 'lanes' | 'hold' | 'release'> = {
     why: async (event, more = {}) => why(parts, event, more),

@@ -1,5 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
-import { optionProblems, refuseProblems } from '../contract/option-table.ts'
+import { fillDefaults, optionProblems, refuseProblems } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { lockPhrases } from '../health/causes/lock.ts'
 import { messagesAtBroker, sightedRows } from '../health/facts.ts'
@@ -10,7 +10,7 @@ import { queryFacts } from '../storage/operate/event-facts.ts'
 import type { RelayFacts } from '../storage/operate/list-relays.ts'
 import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
 import { databaseNameStatement, type TableLock, tableLockStatement } from '../storage/operate/verdict-facts.ts'
-import { type Counts, type CountsOptions, countsTable, defaultLimit, estimatePublished, summarize } from './counts.ts'
+import { type Counts, type CountsOptions, countsTable, estimatePublished, summarize } from './counts.ts'
 import { withReading } from './reading.ts'
 import { listSchemas, readVocabulary } from './schemas.ts'
 import type { ReadingParts } from './session.ts'
@@ -62,7 +62,7 @@ async function withInboxes(parts: ReadingParts, options: CountsOptions, error: O
 async function read(session: SqlSession, names: Names, options: CountsOptions): Promise<Overview> {
   const terms = await readVocabulary(session, names)
   const facts = await readHealthFacts(session, names, terms, {
-    events: options.limit ?? defaultLimit,
+    events: fillDefaults(options, countsTable).limit,
     keys: listedKeys,
   })
   const { nowMs, counted, skipped, blocked, relays } = facts

@@ -1,13 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { sleep } from '../contract/waits.ts'
 import {
+  fillDefaults,
   flagOption,
   functionOption,
   numberOption,
   objectOption,
-  type OptionTable,
   optionProblems,
   refuseProblems,
+  type TableOf,
 } from '../contract/option-table.ts'
 import {
   decideRules,
@@ -23,7 +24,6 @@ import { countPurgeableStatement, maxPurge, type Purged, purgeStatement, readPur
 import { knownRetentions } from './known-retentions.ts'
 import { recordStatement } from '../storage/operate/audit.ts'
 import { type OperatorParts, withSession } from './session.ts'
-import { defaultBatch } from './verb-options.ts'
 
 export interface PurgeOptions {
   /**
@@ -74,13 +74,13 @@ const mostRows = 1_000_000
 /** Wait before the next attempt while another purge runs, in ms. */
 const turnMs = 20
 
-const purgeTable: OptionTable = {
+export const purgeTable: TableOf<PurgeOptions, 'retainPublishedMs'> = {
   retainPublishedMs: numberOption({ min: 0, integer: false }),
-  force: flagOption(),
+  force: { ...flagOption(), default: false },
   relay: retentionOptions(),
-  maxRows: numberOption({ min: 1, max: mostRows }),
-  batchSize: numberOption({ min: 1, max: maxPurge }),
-  dryRun: flagOption(),
+  maxRows: { ...numberOption({ min: 1, max: mostRows }), default: mostRows },
+  batchSize: { ...numberOption({ min: 1, max: maxPurge }), default: 1000 },
+  dryRun: { ...flagOption(), default: false },
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
@@ -95,7 +95,7 @@ export async function purge(parts: OperatorParts, options: PurgeOptions): Promis
     problems.push({ path: 'force', message: 'needs retainPublishedMs, the retention to force' })
   refuseProblems('purge', problems)
   const { names, actor } = parts
-  const { retainPublishedMs, force, maxRows = mostRows, batchSize = defaultBatch, dryRun = false } = options
+  const { retainPublishedMs, force, maxRows, batchSize, dryRun } = fillDefaults(options, purgeTable)
   const signal = options.signal ?? new AbortController().signal
   const onProgress = listener('onProgress', options.onProgress)
   const action = randomUUID()

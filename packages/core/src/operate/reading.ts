@@ -2,7 +2,7 @@ import { lookAgain } from '../connection/connection-errors.ts'
 import { answerMs, withConnection } from '../connection/connection.ts'
 import { inTransaction } from '../connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { numberOption, type OptionTable } from '../contract/option-table.ts'
+import { fillDefaults, numberOption, type TableOf } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { queryCanceled, sqlState } from '../contract/sql-state.ts'
 import { backToMaybe, beforeMaybe } from '../storage/operate/reading.ts'
@@ -17,9 +17,9 @@ export interface ReadingOptions {
   readonly statementTimeoutMs?: number
 }
 
-export const readingTable: OptionTable = { statementTimeoutMs: numberOption({ min: 1, max: 3_600_000 }) }
-
-const defaultTimeoutMs = 5000
+export const readingTable: TableOf<ReadingOptions> = {
+  statementTimeoutMs: { ...numberOption({ min: 1, max: 3_600_000 }), default: 5000 },
+}
 
 /**
  * Runs `work` on one snapshot of the outbox, in a read-only transaction.
@@ -28,9 +28,10 @@ const defaultTimeoutMs = 5000
  */
 export async function withReading<T>(
   { client, names }: ReadingParts,
-  { statementTimeoutMs = defaultTimeoutMs }: ReadingOptions,
+  given: ReadingOptions,
   work: (session: SqlSession) => Promise<T>,
 ): Promise<T> {
+  const { statementTimeoutMs } = fillDefaults(given, readingTable)
   try {
     const options = { timeoutMs: statementTimeoutMs + answerMs, afterOutage: lookAgain }
     return await withConnection(client, options, (connection) =>

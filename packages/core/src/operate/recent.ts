@@ -1,4 +1,11 @@
-import { numberOption, optionProblems, refuseProblems, required } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  required,
+  type TableOf,
+} from '../contract/option-table.ts'
 import {
   countHistoryStatement,
   countRecentStatement,
@@ -26,10 +33,14 @@ export interface Recent {
   readonly failed: Count
 }
 
+export const recentTable: TableOf<RecentOptions> = {
+  ...readingTable,
+  windowMs: { ...numberOption({ min: 100, max: 3_600_000, integer: false }), default: 10_000 },
+}
+
 export async function recent(parts: ReadingParts, options: RecentOptions): Promise<Recent> {
-  const rule = numberOption({ min: 100, max: 3_600_000, integer: false })
-  refuseProblems('recent', optionProblems(options, { ...readingTable, windowMs: rule }))
-  const { windowMs = 10_000 } = options
+  refuseProblems('recent', optionProblems(options, recentTable))
+  const { windowMs } = fillDefaults(options, recentTable)
   return withReading(parts, options, async (session) => {
     const [enqueued, published, failed] = readRecent(
       (await session.run(countRecentStatement(parts.names)(windowMs))).rows,

@@ -1,5 +1,6 @@
 import { sleep } from '../contract/waits.ts'
 import {
+  fillDefaults,
   flagOption,
   functionOption,
   numberOption,
@@ -8,6 +9,7 @@ import {
   type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { Row, Statement } from '../contract/sql-client.ts'
@@ -86,14 +88,14 @@ export interface RecoverReport extends RecoverProgress {
   readonly actions: readonly string[]
 }
 
-const table: OptionTable = {
+export const recoverTable: TableOf<RecoverOptions, 'reason' | 'dryRun'> = {
   ...readingTable,
   dryRun: flagOption(),
   reason: reasonRule,
-  canary: numberOption({ min: 1, max: 1000 }),
-  growth: numberOption({ min: 1, max: 1000 }),
-  maxStep: numberOption({ min: 1, max: 10_000 }),
-  answerTimeoutMs: numberOption({ min: 1, max: 3_600_000 }),
+  canary: { ...numberOption({ min: 1, max: 1000 }), default: 1 },
+  growth: { ...numberOption({ min: 1, max: 1000 }), default: 10 },
+  maxStep: { ...numberOption({ min: 1, max: 10_000 }), default: 1000 },
+  answerTimeoutMs: { ...numberOption({ min: 1, max: 3_600_000 }), default: 60_000 },
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
@@ -114,8 +116,8 @@ export async function recover(
   target: RecoverTarget,
   options: RecoverOptions,
 ): Promise<RecoverReport> {
-  refuseProblems('recover', [...problemsOf('target', target, targetTable), ...optionProblems(options, table)])
-  const { canary = 1, growth = 10, maxStep = 1000, reason } = options
+  refuseProblems('recover', [...problemsOf('target', target, targetTable), ...optionProblems(options, recoverTable)])
+  const { canary, growth, maxStep, reason } = fillDefaults(options, recoverTable)
   const onProgress = listener('onProgress', options.onProgress)
   const why = reason === undefined ? {} : { reason }
   const signal = options.signal ?? new AbortController().signal
@@ -197,11 +199,11 @@ async function answerOf(
   parts: OperatorParts,
   ids: readonly string[],
   sinceMs: number,
-  { answerTimeoutMs = 60_000, ...options }: RecoverOptions,
+  options: RecoverOptions,
   signal: AbortSignal,
   tell: (progress: Progress) => void,
 ): Promise<Progress> {
-  const deadline = performance.now() + answerTimeoutMs
+  const deadline = performance.now() + fillDefaults(options, recoverTable).answerTimeoutMs
   const statement = progressStatement(parts.names)
   for (;;) {
     const progress = await read(parts, options, statement(ids, sinceMs), (rows) => {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { fillDefaults } from '../contract/option-table.ts'
 import { sleep } from '../contract/waits.ts'
 import type { SqlSession, Statement } from '../contract/sql-client.ts'
 import { listener } from '../contract/user-functions.ts'
@@ -17,7 +18,7 @@ import { leaveOutOvertaken } from './leave-out-overtaken.ts'
 import { readVocabulary } from './schemas.ts'
 import { type OperatorParts, withSession } from './session.ts'
 import { stampLanes } from './stamp.ts'
-import { defaultBatch, type VerbOptions, type VerbReport } from './verb-options.ts'
+import { type VerbOptions, type VerbReport, verbTable } from './verb-options.ts'
 
 /** An operator action that changes events. */
 export interface Verb {
@@ -41,7 +42,7 @@ const turnMs = 10
  */
 export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOptions): Promise<VerbReport> {
   const { names } = parts
-  const { dryRun = false, reason, batchSize = defaultBatch } = options
+  const { dryRun, reason, batchSize } = fillDefaults(options, verbTable)
   const onProgress = listener('onProgress', options.onProgress)
   const signal = options.signal ?? new AbortController().signal
   const action = randomUUID()

@@ -1,9 +1,15 @@
-import { functionOption, objectOption, optionProblems, type OptionTable } from '../contract/option-table.ts'
+import {
+  fillDefaults,
+  functionOption,
+  objectOption,
+  optionProblems,
+  type OptionTable,
+} from '../contract/option-table.ts'
 import { listener } from '../contract/user-functions.ts'
 import { type EventFacts, readFacts } from '../storage/operate/event-facts.ts'
 import { isOpenKey, scanEventsStatement } from '../storage/operate/list-events.ts'
 import { type ListFilter, listRules, readFilter } from './filter.ts'
-import { defaultPage, events, type Page, type PageOptions, pageTable } from './lists.ts'
+import { events, type Page, type PageOptions, pageTable } from './lists.ts'
 import { withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
@@ -27,7 +33,7 @@ export async function scan(parts: ReadingParts, filter: ListFilter, options: Sca
   if (isOpenKey(criteria)) return events(parts, filter, page)
   const report = listener('onProgress', onProgress)
   const statement = scanEventsStatement(parts.names)
-  const { limit = defaultPage } = page
+  const { limit } = fillDefaults(page, pageTable)
   const found: EventFacts[] = []
   let before = page.before ?? null
   for (let newest: number | undefined; ; ) {

@@ -4,12 +4,13 @@ import { OutboxError } from '../contract/errors.ts'
 import type { Ordering } from '../contract/event.ts'
 import {
   choiceOption,
+  fillDefaults,
   flagOption,
   numberOption,
   objectOption,
-  type OptionTable,
   optionProblems,
   refuseProblems,
+  type TableOf,
 } from '../contract/option-table.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import {
@@ -49,10 +50,10 @@ export interface OrderingReport {
   readonly drained: boolean
 }
 
-const optionsTable: OptionTable = {
-  force: flagOption(),
-  dryRun: flagOption(),
-  waitMs: numberOption({ min: 0, max: 3_600_000, integer: false }),
+export const setOrderingTable: TableOf<SetOrderingOptions> = {
+  force: { ...flagOption(), default: false },
+  dryRun: { ...flagOption(), default: false },
+  waitMs: { ...numberOption({ min: 0, max: 3_600_000, integer: false }), default: 10_000 },
   signal: objectOption('aborted', 'addEventListener'),
 }
 const orderingRule = choiceOption('key', 'total', 'none')
@@ -70,9 +71,9 @@ export async function setOrdering(
   const wrong = orderingRule.check(to)
   refuseProblems('setOrdering', [
     ...(wrong === undefined ? [] : [{ path: 'ordering', message: wrong }]),
-    ...optionProblems(options, optionsTable),
+    ...optionProblems(options, setOrderingTable),
   ])
-  const { force = false, dryRun = false, waitMs = 10_000 } = options
+  const { force, dryRun, waitMs } = fillDefaults(options, setOrderingTable)
   const signal = options.signal ?? new AbortController().signal
   const action = randomUUID()
   const report = ({ ordering, drained }: OrderingState, changed: boolean): OrderingReport => ({

@@ -4,9 +4,10 @@ import {
   functionOption,
   numberOption,
   objectOption,
+  optionProblems,
   type OptionRule,
   type OptionTable,
-  optionProblems,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { LaterPublished, Released } from '../storage/operate/consequences.ts'
@@ -85,10 +86,10 @@ export interface VerbReport {
 
 export const reasonRule: OptionRule = textOption({ maxBytes: 1024 })
 
-const verbTable: OptionTable = {
-  dryRun: flagOption(),
+export const verbTable: TableOf<VerbOptions, 'reason'> = {
+  dryRun: { ...flagOption(), default: false },
   reason: reasonRule,
-  batchSize: numberOption({ min: 1, max: 10_000 }),
+  batchSize: { ...numberOption({ min: 1, max: 10_000 }), default: 1000 },
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
@@ -96,5 +97,3 @@ const verbTable: OptionTable = {
 export function verbProblems(options: VerbOptions, more: OptionTable = {}): Problem[] {
   return optionProblems(options, { ...verbTable, ...more })
 }
-
-export const defaultBatch = 1000

@@ -2,14 +2,15 @@ import { lookAgain } from '../connection/connection-errors.ts'
 import type { DestinationReader } from '../contract/destination-reader.ts'
 import { OutboxError } from '../contract/errors.ts'
 import {
+  fillDefaults,
   functionOption,
   listOption,
   numberOption,
   objectOption,
   optionProblems,
-  type OptionTable,
   refuseProblems,
   required,
+  type TableOf,
   textOption,
 } from '../contract/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
@@ -60,10 +61,10 @@ export interface VerifyReport extends ProofTotals {
   readonly problems: readonly KeyProof[]
 }
 
-export const verifyTable: OptionTable = {
+export const verifyTable: TableOf<Omit<VerifyOptions, 'onProgress'> & { onProgress?: unknown }> = {
   publishedFrom: dateRule,
   topics: listOption(textOption({ maxBytes: 255 })),
-  maxProblems: numberOption({ min: 0, max: 10_000 }),
+  maxProblems: { ...numberOption({ min: 0, max: 10_000 }), default: 100 },
   onProgress: functionOption(),
   signal: objectOption('aborted', 'addEventListener'),
 }
@@ -100,7 +101,7 @@ export async function verify(
       return {
         ...totals,
         ok: totals.gaps === 0 && totals.outOfOrder === 0,
-        problems: proof.problems(options.maxProblems ?? 100),
+        problems: proof.problems(fillDefaults(options, verifyTable).maxProblems),
       }
     },
     lookAgain,

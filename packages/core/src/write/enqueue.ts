@@ -1,5 +1,5 @@
 import { OutboxError } from '../contract/errors.ts'
-import { checkOptions, choiceOption, type OptionTable } from '../contract/option-table.ts'
+import { checkOptions, choiceOption, fillDefaults, type TableOf } from '../contract/option-table.ts'
 import { explainSchema } from '../contract/schema-fault.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import {
@@ -36,7 +36,9 @@ export interface EnqueueSettings extends EnqueueOptions {
   readonly serializeWrites?: boolean | undefined
 }
 
-const enqueueTable: OptionTable = { onDuplicate: choiceOption('compare', 'ignore') }
+export const enqueueTable: TableOf<EnqueueOptions> = {
+  onDuplicate: { ...choiceOption('compare', 'ignore'), default: 'compare' },
+}
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function checkEnqueueOptions(options: EnqueueOptions): void {
@@ -60,8 +62,9 @@ export async function enqueueEvents(
   session: SqlSession,
   names: Names,
   events: readonly NewEvent[],
-  { serializeWrites = false, onDuplicate = 'compare' }: EnqueueSettings,
+  settings: EnqueueSettings,
 ): Promise<Enqueued[]> {
+  const { serializeWrites = false, onDuplicate } = fillDefaults(settings, enqueueTable)
   if (events.length === 0) return []
   const inserted = new Map<string, string>()
   try {

@@ -6,11 +6,18 @@ import {
   type SNSClientConfig,
 } from '@aws-sdk/client-sns'
 import type { OutboxEvent, Publisher } from '@inorder/core'
-import { listOption, type OptionRule, type OptionTable, required, syncFunctionOption } from '@inorder/core/adapter'
+import {
+  listOption,
+  nameOption,
+  type OptionRule,
+  required,
+  syncFunctionOption,
+  type TableOf,
+} from '@inorder/core/adapter'
 import { eachAttempt, noteAttempt } from '../batch.ts'
 import { clientConfig } from '../client-options.ts'
 import { isDenied } from '../failure.ts'
-import { settingsOf, type SqsFifoPublisherOptions } from '../options.ts'
+import { publisherTable, settingsOf, type SqsFifoPublisherOptions } from '../options.ts'
 import { createPublisher } from '../publisher.ts'
 import { addressOf } from '../queue-url.ts'
 import type { Attributes, Service, ServiceClient } from '../sqs-or-sns.ts'
@@ -40,7 +47,9 @@ const arnOption: OptionRule = {
   check: (value) => (typeof value === 'string' && arn.test(value) ? undefined : mustBeArn),
 }
 
-const table: OptionTable = {
+export const snsPublisherTable: TableOf<SnsFifoPublisherOptions, 'maxEventBytes'> = {
+  ...publisherTable,
+  name: { ...nameOption(), default: 'sns-fifo' },
   topic: required({ check: (value) => (typeof value === 'function' ? syncFunctionOption() : arnOption).check(value) }),
   topics: listOption(arnOption),
 }
@@ -75,7 +84,7 @@ const sns: Service = {
  * const publisher = snsFifoPublisher({ config: { region: 'eu-central-1' }, topic })
  */
 export function snsFifoPublisher(options: SnsFifoPublisherOptions): Publisher {
-  return createPublisher(sns, settingsOf(options, sns, table, [options.topic, options.topics]), () =>
+  return createPublisher(sns, settingsOf(options, sns, snsPublisherTable, [options.topic, options.topics]), () =>
     openClient(options),
   )
 }

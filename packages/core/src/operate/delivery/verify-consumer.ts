@@ -1,6 +1,12 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { EventKind } from '../../contract/handler-set.ts'
-import { numberOption, optionProblems, type OptionTable, refuseProblems } from '../../contract/option-table.ts'
+import {
+  fillDefaults,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  type TableOf,
+} from '../../contract/option-table.ts'
 import { listener } from '../../contract/user-functions.ts'
 import { handlersOf } from '../../health/facts.ts'
 import { leavesAtBroker, type VerdictProblem } from '../../health/problem.ts'
@@ -34,10 +40,10 @@ export interface VerifyConsumerOptions extends ReadingOptions {
   readonly signal?: AbortSignal
 }
 
-const table: OptionTable = {
+export const verifyConsumerTable: TableOf<VerifyConsumerOptions> = {
   ...verifyTable,
   ...readingTable,
-  graceMs: numberOption({ min: 0, max: Number.MAX_SAFE_INTEGER }),
+  graceMs: { ...numberOption({ min: 0, max: Number.MAX_SAFE_INTEGER }), default: 60_000 },
 }
 
 /** Other partitions overtake one that is behind. But a few messages at the broker must not explain an old loss. */
@@ -59,7 +65,7 @@ export async function verifyConsumer(
   inbox: ReadingParts,
   options: VerifyConsumerOptions,
 ): Promise<DeliveryReport> {
-  refuseProblems('verifyConsumer', optionProblems(options, table))
+  refuseProblems('verifyConsumer', optionProblems(options, verifyConsumerTable))
   return onOneConnection(outbox.client, (ofOutbox) =>
     onOneConnection(inbox.client === outbox.client ? ofOutbox : inbox.client, (ofInbox) =>
       compareEnds(
@@ -78,7 +84,15 @@ async function compareEnds(
   ends: readonly [outbox: ReadingParts, inbox: ReadingParts],
   options: VerifyConsumerOptions,
 ): Promise<DeliveryReport> {
-  const { topics, publishedFrom: from, graceMs = 60_000, maxProblems = 100, onProgress, signal, ...reading } = options
+  const {
+    topics,
+    publishedFrom: from,
+    graceMs,
+    maxProblems,
+    onProgress,
+    signal,
+    ...reading
+  } = fillDefaults(options, verifyConsumerTable)
   const [outbox, inbox] = [
     { ...ends[0], ...reading, signal },
     { ...ends[1], ...reading, signal },
