@@ -1,4 +1,4 @@
-# A relay that takes its settings from the environment: docs/how-to/publish-from-any-language.md
+# A relay that takes its settings from the environment: docs/how-to/deploy.md
 FROM node:22-slim AS build
 # One name, as in --build-arg BROKER=kafka, makes a smaller image.
 ARG BROKER="kafka rabbitmq redis-streams sqs-fifo"

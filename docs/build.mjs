@@ -10,7 +10,7 @@ import { anchorFaults } from './.vitepress/check-anchors.ts'
 const docs = fileURLToPath(new URL('.', import.meta.url))
 if (!(await writeApiPages())) process.exit(1)
 await build(docs)
-const faults = await anchorFaults(`${docs}.vitepress/dist`)
+const faults = await anchorFaults(`${docs}.vitepress/dist`, process.env.DOCS_BASE)
 if (faults.length > 0) {
   console.error(`These links lead to missing headings.\n${faults.join('\n')}`)
   process.exitCode = 1

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { brokersPage } from './brokers-page/page.ts'
 import { pageFile, readCampaigns, readConformance, runConformance } from './brokers-page/results.ts'
 
-// `npm run generate -- brokers`: writes docs/reference/brokers.md from the results of the conformance tests and of the
+// `npm run generate -- brokers`: writes docs/contributing/brokers.md from the results of the conformance tests and of the
 // broker campaigns. `--run` runs the conformance tests first. `npm run campaign -- NAME --save` saves the result of a campaign.
 // Exit code 1: a conformance test failed.
 

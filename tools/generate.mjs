@@ -6,7 +6,7 @@ runParts('generate', {
   api: { does: 'api/: the public surface of each package', run: ['tools/api-report.mjs'] },
   reference: { does: 'docs/reference/errors.md, options.md and sql-schema.md', run: ['tools/reference-pages.ts'] },
   brokers: {
-    does: 'docs/reference/brokers.md; with --run it runs the conformance tests first',
+    does: 'docs/contributing/brokers.md; with --run it runs the conformance tests first',
     run: ['tools/brokers-page.ts'],
   },
   charts: { does: 'docs/explanation/charts, from the saved run of peers', run: ['tools/charts.ts'] },

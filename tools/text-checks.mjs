@@ -77,7 +77,7 @@ const plainPhrases = [
 
 /** Changelogs keep their original words. Generated pages come from sources, which are checked. */
 const notPlain =
-  /(^|\/)CHANGELOG\.md$|^\.changeset\/|^api\/|results|^docs\/reference\/(brokers|options|sql-schema|errors)\.md$|^test\/mutants\/README\.md$|^tools\/text-checks\.mjs$/
+  /(^|\/)CHANGELOG\.md$|^\.changeset\/|^api\/|results|^docs\/\w+\/(brokers|options|sql-schema|errors)\.md$|^test\/mutants\/README\.md$|^tools\/text-checks\.mjs$/
 
 /** Returns the lines with such a phrase: in pages, in comments, and anywhere in the sources of a package. */
 export function phraseFaults(path, content) {

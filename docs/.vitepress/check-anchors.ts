@@ -5,13 +5,13 @@ import { join, posix } from 'node:path'
  * Finds links to missing headings. VitePress only checks that the page exists. This reads the built HTML, because VitePress
  * names the headings.
  */
-export async function anchorFaults(outDir: string): Promise<string[]> {
+export async function anchorFaults(outDir: string, base = ''): Promise<string[]> {
   const names = (await readdir(outDir, { recursive: true }))
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => name.endsWith('.html'))
   const pages = new Map<string, string>()
   for (const name of names)
-    pages.set(`/${name.replace(/(index)?\.html$/, '')}`, await readFile(join(outDir, name), 'utf8'))
+    pages.set(`${base}/${name.replace(/(index)?\.html$/, '')}`, await readFile(join(outDir, name), 'utf8'))
   const anchors = new Map([...pages].map(([page, html]) => [page, anchorsOf(html)]))
   return [...pages].flatMap(([page, html]) =>
     [...html.matchAll(/<a [^>]*?href="([^"#]*)#([^"]+)"/g)].flatMap(([, path = '', anchor = '']) => {

@@ -8,7 +8,7 @@ import { sidebar } from './sidebar.ts'
 /** Ranks error codes first in a search for an error text. Runs in the browser, so it must not use anything outside itself. */
 function weightOf(page) {
   if (page.includes('/reference/errors#')) return 1.5
-  return /\/(decisions|api|options)/.test(page) ? 0.3 : 1
+  return /\/(contributing|api|options)/.test(page) ? 0.3 : 1
 }
 
 // VitePress reads the default export. A link to a missing page fails the build.
@@ -16,6 +16,8 @@ export default defineConfig({
   title: 'Inorder',
   description: 'A transactional outbox for PostgreSQL that keeps every key in order, on any broker.',
   lang: 'en',
+  // GitHub Pages serves a project below its name.
+  base: `${process.env.DOCS_BASE ?? ''}/`,
   srcExclude: ['samples/**', 'README.md'],
   cleanUrls: true,
   metaChunk: true,
@@ -25,9 +27,10 @@ export default defineConfig({
     outline: [2, 3],
     nav: [
       { text: 'Tutorial', link: '/tutorial/first-event' },
-      { text: 'How-to', link: '/how-to/choose-a-broker' },
+      { text: 'How-to', link: '/how-to/a-real-application' },
       { text: 'Reference', link: '/reference/options' },
-      { text: 'Explanation', link: '/explanation/ordering' },
+      { text: 'Explanation', link: '/explanation/concepts' },
+      { text: 'API', link: '/reference/api/' },
       { text: 'FAQ', link: '/faq' },
     ],
     sidebar,

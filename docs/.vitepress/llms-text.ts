@@ -7,6 +7,7 @@ const sections: readonly (readonly [folder: string, title: string])[] = [
   ['how-to/', 'How-to'],
   ['reference/', 'Reference'],
   ['explanation/', 'Explanation'],
+  ['contributing/', 'For contributors'],
   ['', 'More'],
 ]
 
@@ -25,7 +26,7 @@ export async function writeLlmsText(site: {
     await writeFile(join(site.outDir, page), text)
   }
   const home = await readFile(join(site.srcDir, 'index.md'), 'utf8')
-  await writeFile(join(site.outDir, 'llms.txt'), llmsText(/^ {2}tagline: (.+)$/m.exec(home)?.[1] ?? '', texts))
+  await writeFile(join(site.outDir, 'llms.txt'), llmsText(/^tagline: (.+)$/m.exec(home)?.[1] ?? '', texts))
 }
 
 /** The tagline, then the titles of all pages by folder. Pure. */
@@ -36,7 +37,7 @@ function llmsText(tagline: string, texts: ReadonlyMap<string, string>): string {
     for (const [page] of own) left.delete(page)
     return own.length === 0
       ? []
-      : [`## ${title}\n\n${own.map(([page, text]) => `- [${titleOf(text)}](/${page})`).join('\n')}`]
+      : [`## ${title}\n\n${own.map(([page, text]) => `- [${titleOf(text)}](${page})`).join('\n')}`]
   })
   return `${['# Inorder', `> ${tagline}`, ...lists].join('\n\n')}\n`
 }

@@ -23,16 +23,16 @@ interface Markdown {
   }
 }
 
-/** Address of the repository, from package.json. Undefined while that has none. */
+/** Address of the repository, from package.json or the workflow. */
 function repositoryUrl(): string | undefined {
   const { repository } = JSON.parse(readFileSync(join(root, 'packages/core/package.json'), 'utf8')) as {
     repository?: string | { url: string }
   }
-  const url = typeof repository === 'object' ? repository.url : repository
+  const url = typeof repository === 'object' ? repository.url : (repository ?? process.env.DOCS_REPOSITORY)
   return url?.replace(/^git\+/, '').replace(/\.git$/, '')
 }
 
-/** Files of the repository that the site has as pages: the READMEs that it includes, and the API of their packages. */
+/** Files of the repository that the site has as pages: the READMEs that it includes. */
 function pagesOfFiles(): Map<string, string> {
   const pages = new Map<string, string>()
   for (const file of readdirSync(join(docs, 'reference')).filter((name) => name.endsWith('.md'))) {
@@ -40,7 +40,6 @@ function pagesOfFiles(): Map<string, string> {
     const name = /^<!--@include: .*\/packages\/(.+)\/README\.md-->$/m.exec(text)?.[1]
     if (name === undefined) continue
     pages.set(`packages/${name}/README.md`, `/reference/${file}`)
-    pages.set(`api/${name}.api.md`, `/reference/api/@inorder/${name}.md`)
   }
   return pages
 }

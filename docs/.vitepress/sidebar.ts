@@ -15,14 +15,19 @@ interface Entry {
 /** The pages of a folder: first those with a set place, then the others by name. */
 const sections: readonly (readonly [title: string, folder: string, first: readonly string[]])[] = [
   ['Tutorial', 'tutorial', ['first-event']],
-  ['How-to', 'how-to', ['install', 'a-real-application', 'choose-a-broker', 'consume', 'production-checklist']],
-  ['Reference', 'reference', ['options', 'errors', 'verdict', 'why', 'glossary']],
-  ['Explanation', 'explanation', ['guarantees', 'ordering']],
-  ['Decisions', 'explanation/decisions', []],
+  [
+    'How-to',
+    'how-to',
+    ['install', 'a-real-application', 'publish', 'consume', 'choose-a-broker', 'production-checklist'],
+  ],
+  ['Reference', 'reference', ['options', 'errors', 'cli', 'states']],
+  ['Explanation', 'explanation', ['concepts', 'guarantees', 'ordering']],
+  ['For contributors', 'contributing', ['architecture']],
+  ['Decisions', 'contributing/decisions', []],
 ]
 
 /** Folders that are collapsed, because they have many pages and readers look up one at a time. */
-const collapsed = new Set(['explanation/decisions'])
+const collapsed = new Set(['contributing', 'contributing/decisions'])
 
 /** Lists every page by its title, so that no page is missing from the sidebar. */
 export const sidebar: readonly Entry[] = [

@@ -44,18 +44,6 @@ test('each fault outside the campaigns has an existing test of an existing adapt
     }
 })
 
-test('all adapters have the same rows in the table of their README', async () => {
-  const titles = async (folder: string): Promise<string[]> => {
-    const readme = await readFile(new URL(`../../packages/${folder}/README.md`, import.meta.url), 'utf8')
-    const [, rows = ''] = /^\| --- .*\n((?:\|.*\n)+)/m.exec(readme) ?? []
-    return rows.split('\n').map((row) => row.split(' | ')[0] ?? '')
-  }
-  const first = await titles('relay-redis-streams')
-  expect(first.length).toBeGreaterThan(10)
-  for (const other of ['relay-kafka', 'relay-rabbitmq', 'relay-sqs-fifo', 'relay-http'])
-    expect(await titles(other), other).toEqual(first)
-})
-
 test('the page marks the cases that a publisher skipped and failed', () => {
   const asked = [
     { ancestorTitles: ['x keeps the publish contract', 'with a twist'], title: 'one', status: 'passed' },

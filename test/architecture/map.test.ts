@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { type ImportRule, mayImport } from './import-rules.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
-const page = readFileSync(join(root, 'docs/explanation/architecture.md'), 'utf8')
+const page = readFileSync(join(root, 'docs/contributing/architecture.md'), 'utf8')
 const { forbidden } = createRequire(import.meta.url)(join(root, '.dependency-cruiser.cjs')) as {
   forbidden: ImportRule[]
 }

@@ -83,9 +83,9 @@ test.each([
   ['HTTP', 'relay-http'],
 ])('each way in which order can break on %s is listed with its test', (broker, folder) => {
   const [, section = ''] = read(`packages/${folder}/README.md`).split('## When order can break')
-  const ways = [...(section.split('\n## ')[0] ?? '').matchAll(/^\| \*\*(.+?)\*\*/gm)].map(([, way = '']) => way)
+  const ways = [...(section.split('\n## ')[0] ?? '').matchAll(/^- \*\*(.+?)\*\*/gm)].map(([, way = '']) => way)
   expect(ways.length).toBeGreaterThan(4)
-  const guarantees = read('docs/explanation/guarantees.md')
+  const guarantees = read('docs/contributing/tested-guarantees.md')
   const rows = guarantees.split('\n')
   const isShown = (way: string): boolean =>
     rows.some((row) => row.startsWith(`| ${broker}: ${way} |`) && /`: .+ \|$/.test(row))
@@ -93,7 +93,7 @@ test.each([
 })
 
 test('every guarantee is listed with a test that exists', () => {
-  const listed = [...read('docs/explanation/guarantees.md').matchAll(/^\|.*\| `(.+?)`: (.+) \|$/gm)]
+  const listed = [...read('docs/contributing/tested-guarantees.md').matchAll(/^\|.*\| `(.+?)`: (.+) \|$/gm)]
   expect(listed.length).toBeGreaterThan(20)
   const missing = listed.filter(
     ([, path = '', title = '']) => !existsSync(join(root, path)) || !read(path).includes(title),

@@ -125,14 +125,16 @@ describe('the phrase rule', () => {
     expect(phraseFaults('docs/a.md', `Ask ${phrase} runs it.`)).toEqual([
       `docs/a.md:1: "${phrase}". Write the role: the caller, the operator, a writer.`,
     ])
-    expect(phraseFaults('docs/explanation/decisions/0001-a.md', phrase)).toHaveLength(1)
+    expect(phraseFaults('docs/contributing/decisions/0001-a.md', phrase)).toHaveLength(1)
     expect(phraseFaults('test/a.ts', `run() // ${phrase} runs it`)).toHaveLength(1)
     expect(phraseFaults('packages/cli/src/a.ts', `const help = 'for ${phrase} runs it'`)).toHaveLength(1)
   })
 
   test('leaves titles of tests and changelogs alone', () => {
     expect(phraseFaults('test/a.ts', `test('${phrase} runs it', run)`)).toEqual([])
-    expect(phraseFaults('docs/explanation/guarantees.md', `| a | b | \`a.test.ts\`: ${phrase} runs it |`)).toEqual([])
+    expect(
+      phraseFaults('docs/contributing/tested-guarantees.md', `| a | b | \`a.test.ts\`: ${phrase} runs it |`),
+    ).toEqual([])
     expect(phraseFaults('packages/core/CHANGELOG.md', phrase)).toEqual([])
   })
 })

@@ -13,7 +13,7 @@ test('each old address leads to an existing section, and is not used by another 
     expect(existsSync(join(docs, `${from}.md`)), from).toBe(false)
     const [page = '', anchor = ''] = to.split('#')
     const headings = [...readFileSync(join(docs, `${page}.md`), 'utf8').matchAll(/^#+ (.+)$/gm)]
-    expect(headings.map(([, heading = '']) => headingAnchor(heading))).toContain(anchor)
+    expect(['', ...headings.map(([, heading = '']) => headingAnchor(heading))]).toContain(anchor)
   }
 })
 

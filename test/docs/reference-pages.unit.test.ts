@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { checkIds } from '@inorder/core/doctor'
+import { brokerMetricNames, type MetricName, metricNames } from '@inorder/telemetry'
 import { expect, test } from 'vitest'
 import { errorsPage } from '../../tools/reference-pages/errors-page.ts'
 import { described } from '../../tools/reference-pages/described-options.ts'
@@ -63,41 +64,36 @@ function wordsFor(value: number): string[] {
   return [
     value.toLocaleString('en-US'),
     ...(value % mebibyte === 0 ? [`${value / mebibyte} MiB`] : []),
+    ...(value === 1024 * mebibyte ? ['1 GiB'] : []),
+    ...(value === day / 24 ? ['an hour'] : []),
     ...(value % day === 0 ? [`${value / day} days`] : []),
   ]
 }
 
 test('the page of the doctor has exactly one row for each check', () => {
-  // The section on an inbox repeats some.
-  const page = read('docs/reference/doctor.md').replace(/^## The inbox of a consumer[^]*?^## /m, '')
-  const rows = [...page.matchAll(/^\| `([a-z-]+)` \| [A-Z]/gm)].map(([, id = '']) => id)
+  const rows = [...read('docs/reference/doctor.md').matchAll(/^- `([a-z-]+)`: /gm)].map(([, id = '']) => id)
   expect(rows.toSorted()).toEqual([...checkIds].toSorted())
 })
 
-test.each(['relay-kafka', 'relay-sqs-fifo', 'relay-rabbitmq', 'relay-redis-streams', 'relay-http'])(
-  'the README of %s lists exactly the options of its publisher',
-  (name) => {
-    const [, section = ''] = read(`packages/${name}/README.md`).split('\n## Options\n')
-    const told = [...(section.split('\n## ')[0] ?? '').matchAll(/^\| `(\w+)`/gm)].map(([, option = '']) => option)
-    const page = described.find(({ file, title }) => file.includes(`/${name}/`) && title.endsWith('Publisher'))
-    if (page === undefined) throw new Error(`${name} is not on the page`)
-    expect(told.toSorted()).toEqual(
-      optionsOf(page)
-        .map(({ name: option }) => option)
-        .toSorted(),
-    )
-  },
-)
+test('every state of why has a row, with its meaning and what to do', () => {
+  const source = read('packages/core/src/health/why-answer.ts')
+  const [, union = ''] = /^export type WhyState =\n([^]*?)\n\n/m.exec(source) ?? []
+  const states = [...union.matchAll(/'([\w-]+)'/g)].map(([, state]) => state)
+  const rows = [...read('docs/reference/states.md').matchAll(/^\| `([\w-]+)` \| .+ \| .+ \|$/gm)]
+  expect(states.length).toBeGreaterThan(10)
+  expect(rows.map(([, state]) => state).toSorted()).toEqual(states.toSorted())
+})
+
+test('every metric is listed with its names, kind, labels and meaning', () => {
+  const rows = Object.values<MetricName>({ ...metricNames, ...brokerMetricNames }).map(
+    ({ prometheus, name, kind, labels, meaning }) => {
+      const named = labels.map((label) => `\`${label.replaceAll('.', '_')}\``).join(', ')
+      return `- \`${prometheus}\`, \`${name}\` (${kind}${named && ` by ${named}`}): ${meaning}`
+    },
+  )
+  expect(read('docs/reference/metrics.md').match(/^- `.+/gm)).toEqual(rows)
+})
 
 test('the page about errors says what the sources say', () => {
   expect(read('docs/reference/errors.md'), 'npm run generate -- reference').toBe(errorsPage())
-})
-
-test('every error code has a section with its messages', () => {
-  const [, union = ''] = /type OutboxErrorCode =([^]*?)\n\n/.exec(read('packages/core/src/contract/errors.ts')) ?? []
-  const codes = [...union.matchAll(/'([A-Z_]+)'/g)].map(([, code = '']) => code)
-  expect(codes.length).toBeGreaterThan(10)
-  const sections = read('docs/reference/errors.md').split('\n## ').slice(1)
-  expect(sections.map((section) => section.split('\n', 1)[0]).toSorted()).toEqual(codes.toSorted())
-  for (const section of sections) expect(section).toMatch(/\n\n\*\*Messages\.\*\*\n\n- \S/)
 })

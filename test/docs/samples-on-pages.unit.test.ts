@@ -17,6 +17,9 @@ function read(...path: string[]): string {
 const pages = readdirSync(docs, { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
   .filter((path) => path.endsWith('.md') && !/node_modules|^reference\/api\/|^\.vitepress\//.test(path))
+  .concat(readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`))
+  // readme-snippets.release.test.ts compiles this one with each library.
+  .filter((path) => path !== 'how-to/use-your-database-library.md')
 
 interface Block {
   readonly language: string

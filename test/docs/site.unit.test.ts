@@ -57,23 +57,21 @@ function link(page: string, href: string): Token {
 }
 
 test('a link from a page to a missing file of the repository fails the build', () => {
-  expect(() => link('how-to/prove-order.md', '../../examples/nowhere')).toThrow(
-    'examples/nowhere, which does not exist',
-  )
+  expect(() => link('how-to/consume.md', '../../examples/nowhere')).toThrow('examples/nowhere, which does not exist')
 })
 
 test('a link to a file of the repository leads to the repository, not to the site', () => {
-  const { tag, attrs } = link('how-to/prove-order.md', '../../examples/redis-streams')
+  const { tag, attrs } = link('how-to/consume.md', '../../examples/redis-streams')
   expect(tag === 'span' || JSON.stringify(attrs).includes('https://')).toBe(true)
-  expect(link('how-to/prove-order.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
+  expect(link('how-to/consume.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
 })
 
-test.each([
-  ['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break'],
-  ['../api/core.api.md', '/reference/api/@inorder/core.md'],
-])('a link to %s leads to its page on the site', (href, page) => {
-  expect(link('faq.md', href).attrs).toEqual([['href', page]])
-})
+test.each([['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break']])(
+  'a link to %s leads to its page on the site',
+  (href, page) => {
+    expect(link('faq.md', href).attrs).toEqual([['href', page]])
+  },
+)
 
 test('a link to a missing heading is reported', async () => {
   const out = folder()
@@ -100,7 +98,7 @@ test('llms.txt lists the pages by folder, each as text with its includes', async
   const out = folder()
   await writeLlmsText({ srcDir: docs, outDir: out, pages: ['index.md', 'reference/kafka.md', 'faq.md'] })
   expect(readFileSync(join(out, 'llms.txt'), 'utf8')).toMatch(
-    /^# Inorder\n\n> .+\n\n## Reference\n\n- \[Kafka\]\(\/reference\/kafka\.md\)\n\n## More\n\n- \[FAQ\]\(\/faq\.md\)\n$/,
+    /^# Inorder\n\n> .+\n\n## Reference\n\n- \[Kafka\]\(reference\/kafka\.md\)\n\n## More\n\n- \[FAQ\]\(faq\.md\)\n$/,
   )
   expect(readFileSync(join(out, 'reference/kafka.md'), 'utf8')).toContain('## When order can break')
 })
@@ -109,9 +107,10 @@ test('every page is in the sidebar', () => {
   const links = JSON.stringify(sidebar)
   for (const page of [
     'tutorial/first-event',
-    'how-to/strict-order',
+    'how-to/consume',
     'reference/sqs-fifo',
-    'explanation/failures',
+    'explanation/ordering',
+    'contributing/architecture',
     'faq',
   ])
     expect(links).toContain(`"/${page}"`)

@@ -152,16 +152,6 @@ test('a large object in the old table is refused, and not stored as its number',
   await expect(forward('oid', 16_400)).rejects.toThrow('Cannot forward a payload of type oid')
 })
 
-test('the queries for operators return what they describe', async () => {
-  const pool = await database()
-  await run(pool, 'enqueue.sql')
-  expect(await run(pool, 'oldest.sql')).toMatchObject([{ topic: 'orders', count: '1' }])
-  await pool.query("update outbox.events set status = 'failed', failed_at = now(), last_error = 'no'")
-  expect(await run(pool, 'failed.sql')).toMatchObject([{ topic: 'orders', key: 'order-7', last_error: 'no' }])
-  expect((await run(pool, 'holders.sql')).length).toBeGreaterThan(0)
-  expect(await run(pool, 'slots.sql')).toEqual([])
-})
-
 test('the page about the schema matches the migrations', async () => {
   const pool = await database()
   const page = readFileSync(`${root}docs/reference/sql-schema.md`, 'utf8')

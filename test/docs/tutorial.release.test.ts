@@ -8,7 +8,7 @@ import { type ProgramEnd, startProgram } from '../scenarios/run-program.ts'
 const folder = 'docs/samples/tutorial/'
 
 describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
-  test('leads from an empty database to events in the broker, one invoice each, and a check', {
+  test('leads from an empty database to events in the broker, and one invoice each', {
     timeout: 300_000,
   }, async () => {
     const redis = await startRedis()
@@ -20,22 +20,19 @@ describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
       return end
     }
 
-    expect((await run('setup')).stdout).toBe('The outbox is there.\n')
-    expect((await run('setup')).stdout).toBe('The outbox was there already.\n')
-    await run('place-order', 'order-1')
+    await run('place-order', 'order-0')
+    expect((await run('print')).stdout).toBe('order-0 placed\norder-0 paid\n')
+    expect((await run('print')).stdout).toBe('')
 
     const relay = startProgram(`${folder}relay.ts`, [], env)
-    const published = printedBy(relay.process)
-    await published(/^order-1: 2 of 2 published$/m)
+    await printedBy(relay.process)(/^The relay runs/m)
+    await run('place-order', 'order-1')
     await run('place-order', 'order-2')
-    await published(/^order-2: 2 of 2 published$/m)
-    relay.process.kill('SIGTERM')
-    expect(await relay.end).toMatchObject({ how: 0 })
 
     const broken = startProgram(`${folder}billing.ts`, ['order-1'], env)
     const printed = printedBy(broken.process)
-    await printed(/^order-1 is held: Error: order-1 has no address$/m)
-    await printed(/^order-2 order.placed$[^]*^order-2 order.paid$/m)
+    await printed(/^order-1 is held$/m)
+    await printed(/^order-2 placed$[^]*^order-2 paid$/m)
     broken.process.kill('SIGTERM')
     expect(await broken.end).toMatchObject({ how: 0 })
     const fixed = startProgram(`${folder}billing.ts`, [], env)
@@ -43,12 +40,13 @@ describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
     onTestFinished(() => pool.end())
     const inbox = createOutbox({ client: fromPg(pool), schema: 'inbox_billing' })
     await inbox.operator({ actor: 'test' }).requeue({ topic: 'orders' })
-    await printedBy(fixed.process)(/^order-1 order.placed$[^]*^order-1 order.paid$/m)
+    await printedBy(fixed.process)(/^order-1 placed$[^]*^order-1 paid$/m)
     fixed.process.kill('SIGTERM')
     expect(await fixed.end).toMatchObject({ how: 0 })
     await inbox.close()
     expect((await pool.query('select from invoices')).rowCount).toBe(4)
-    expect((await run('prove')).stdout).toBe('in order: true. 4 events of 2 keys, 0 missing, 0 out of order.\n')
+    relay.process.kill('SIGTERM')
+    expect(await relay.end).toMatchObject({ how: 0 })
   })
 })
 

@@ -8,13 +8,13 @@ export function declaredSurface(folder: string): Surface {
   return Object.fromEntries([...exportsOf(folder), ...defaultsOf(folder)])
 }
 
-/** Only values: the words for other defaults may change. */
+/** Only values: the words for other defaults may change. Before 0.2 the page had tables, and not lists. */
 function defaultsOf(folder: string): [string, string][] {
   const page = readFileSync(join(folder, 'docs/reference/options.md'), 'utf8')
   return page
     .split('\n## ')
     .flatMap((section) =>
-      [...section.matchAll(/^\| `(\w+)` \| .+? \| (`[^`|]+`|[\d,.]+|true|false|Infinity) \|/gm)].map(
+      [...section.matchAll(/^[|-] `(\w+)` (?:\| .+? \| |\()(`[^`|]+`|[\d,.]+|true|false|Infinity)(?: \||\):)/gm)].map(
         ([, name = '', value = '']): [string, string] => [
           `default of ${name} in ${section.slice(0, section.indexOf('\n'))}`,
           value.replaceAll('`', ''),

@@ -402,7 +402,7 @@ describe('the functions in the API reports', () => {
   })
 
   it('are on the reference page', () => {
-    const page = read('docs/reference/your-functions.md')
+    const page = read('docs/contributing/your-functions.md')
     expect(names.filter((name) => !new RegExp(`[\`.]${name}\``).test(page))).toEqual([])
   })
 })

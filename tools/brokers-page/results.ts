@@ -10,7 +10,7 @@ const conformanceFile = join(root, 'packages/conformance/results.json')
 const campaignsFolder = join(root, 'test/chaos/results')
 
 /** Path of the page. */
-export const pageFile = join(root, 'docs/reference/brokers.md')
+export const pageFile = join(root, 'docs/contributing/brokers.md')
 
 const publishers = [
   ['in-process', 'relay-memory'],

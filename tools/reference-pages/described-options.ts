@@ -42,6 +42,8 @@ export interface Described {
   readonly text: string
   readonly file: string
   readonly interface: string
+  /** The options that most programs set. They come first. */
+  readonly usual?: readonly string[]
   /** Absent if no row has a default. */
   readonly table?: OptionTable
 }
@@ -58,6 +60,7 @@ export const described: readonly Described[] = [
     file: `${core}/options.ts`,
     interface: 'OutboxOptions',
     table: outboxTable,
+    usual: ['client', 'schema', 'events', 'logger'],
   },
   {
     title: 'outbox.relay',
@@ -65,6 +68,7 @@ export const described: readonly Described[] = [
     file: `${core}/options.ts`,
     interface: 'RelayOptions',
     table: relayTable,
+    usual: ['publisher', 'onExhausted', 'maxAttempts', 'onFailed', 'retainPublishedMs'],
   },
   {
     title: 'relayMany',
@@ -120,6 +124,7 @@ export const described: readonly Described[] = [
     file: `${core}/consumer/consumer-options.ts`,
     interface: 'ConsumerOptions',
     table: consumerTable,
+    usual: ['name', 'client', 'receiver', 'handlers', 'events', 'logger'],
   },
   {
     title: 'handlerPublisher',
@@ -360,7 +365,7 @@ export const described: readonly Described[] = [
   { title: 'httpPublisher, endpoint', text: 'One receiver.', file: `${http}/endpoint.ts`, interface: 'HttpEndpoint' },
   {
     title: 'cloudEvents',
-    text: 'The option of the publishers above that makes every event a CloudEvent, see [CloudEvents](../how-to/cloudevents.md).',
+    text: 'The option of the publishers above that makes every event a CloudEvent, see [CloudEvents](messages.md#cloudevents).',
     file: `${core}/cloudevents/envelope.ts`,
     interface: 'CloudEventsOptions',
   },

@@ -1,11 +1,11 @@
 import type { OutboxErrorCode } from '@inorder/core'
 
-/** What each error code means and what to do, as Markdown. The messages come from the sources. */
+/** What each error code means and what to do, as Markdown. */
 export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened: string; readonly fix: string }>> = {
   OPTIONS_INVALID: {
     happened:
       'Options, a filter or an argument have invalid values or unknown names, as in “createOutbox: pollMs is not an option; the options are …”. Nothing was created or changed. Or the address, the login or the pool is wrong in a way that waiting cannot fix.',
-    fix: "`problems` names each one and what it must be. [Options](options.md) lists the allowed values. You also get this code if a relay's pool is too small: give the pool five more connections. For a connection, the message names [the part to change](../how-to/use-your-database-library.md#when-a-connection-fails).",
+    fix: '`problems` names each one and what it must be. You also get this code if [a pool is too small](../how-to/a-real-application.md#pool-size). For a connection, the message names [the part to change](database.md#when-a-connection-fails).',
   },
   FILTER_EMPTY: {
     happened: 'An operator action got an empty filter, which would select every event.',
@@ -22,8 +22,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   EVENT_CRASHED: {
     happened:
-      'This event was in flight in three crashes of a relay process, so the relay treats it as their cause and the event failed. Relays begin this count after two crashes in a row, so there were at least five. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
-    fix: 'Find out what ended those processes, such as a lack of memory. Then [requeue or discard](../how-to/operate-failed-events.md) the event.',
+      'This event was in flight in [several crashes](../explanation/guarantees.md#when-a-process-or-the-database-fails) of a relay process, so the relay treats it as their cause and the event failed. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
+    fix: 'Find out what ended those processes, such as a lack of memory. Then [requeue or discard](../how-to/alerts.md#outboxeventfailed) the event.',
   },
   NOT_IN_TRANSACTION: {
     happened:
@@ -67,16 +67,16 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   SCHEMA_REMOTE: {
     happened:
       'Rows of the outbox are not on the server that the relay is connected to, so the relay could skip events. The message names the cause: a table that Citus manages, a foreign table, or a server that is not PostgreSQL.',
-    fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../how-to/several-servers.md).',
+    fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../how-to/tenants-and-shards.md#shards).',
   },
   QUEUE_UNSAFE: {
     happened: 'A consumer did not start, because a setting of its queue or stream could lose or reorder events.',
-    fix: 'Change the setting that the message names. The README of each adapter lists them under "Receiving".',
+    fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter lists them under "Receiving".',
   },
   TOPICS_OVERLAP: {
     happened:
       'Another live relay group publishes one of these topics, and each event must have one publisher. Or you asked for total order while several groups publish.',
-    fix: 'Give the groups separate topics, or the same name: [several groups](../how-to/several-groups.md). A killed relay counts until its lease expires, 10 s by default.',
+    fix: 'Give the groups separate topics, or the same name: [several groups](../how-to/publish.md#publish-to-several-brokers). A killed relay counts until its lease expires.',
   },
   NOT_DRAINED: {
     happened:
@@ -86,7 +86,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   TABLE_BUSY: {
     happened:
       'A migration or a change of the ordering did not get its lock, because other transactions used the table the whole time.',
-    fix: 'Look for a long transaction with [this statement](../how-to/production-checklist.md#database), then call again.',
+    fix: 'Look for a long transaction with `inorder doctor`, then call again.',
   },
   DATABASE_UNREACHABLE: {
     happened:
@@ -99,7 +99,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   STATEMENT_TIMEOUT: {
     happened:
-      'An operator query (`why`, `lanes`, `failures`, `events`, `relays`, `audit`) took longer than `statementTimeoutMs`, or one batch of an operator action did. These statements read a bounded number of rows, so the server is overloaded or another session has locked a table. The statement that timed out changed nothing. Earlier batches are in the audit.',
+      'An operator query (`why`, `blockedKeys`, `failures`, `events`, `relays`, `audit`) took longer than `statementTimeoutMs`, or one batch of an operator action did. These statements read a bounded number of rows, so the server is overloaded or another session has locked a table. The statement that timed out changed nothing. Earlier batches are in the audit.',
     fix: "Check the server's activity, or allow more time. Repeat the call to process the rest.",
   },
 }

@@ -12,31 +12,36 @@ export function optionsOf({ file, interface: name, table }: Described): Option[]
 export function optionsPage(): string {
   return `# Options
 
-\`npm run generate -- reference\` writes this page from the sources of the options. A test fails when the page and the sources
-differ.
+<!-- Written by npm run generate -- reference -->
 
-Inorder checks all options at creation, and reports all wrong values and unknown names in one error:
-[OPTIONS_INVALID](errors.md#options_invalid).
+Most programs need only [createOutbox](#createoutbox), [outbox.relay](#outboxrelay), [createConsumer](#createconsumer) and their broker. Defaults are in
+parentheses. An unknown name or a wrong value is refused at creation.
 
-${described.map((each) => `## ${each.title}\n\n${each.text}\n\n${optionsTable(optionsOf(each))}`).join('\n\n')}
+${described.map(section).join('\n\n')}
 `
 }
 
-function optionsTable(options: readonly Option[]): string {
-  const rows = options.map(({ name, type, required, default: usual, meaning }) => [
-    `\`${name}\``,
-    `\`${type.replaceAll('|', '\\|')}\``,
-    required ? 'required' : usual,
-    unitOf(name),
-    meaning.replaceAll('|', '\\|').replaceAll('<', '&lt;'),
-  ])
-  return [['Option', 'Type', 'Default', 'Unit', 'Meaning'], ['---', '---', '---', '---', '---'], ...rows]
-    .map((cells) => `| ${cells.join(' | ')} |`)
-    .join('\n')
+function section(each: Described): string {
+  const { title, text, usual = [] } = each
+  const options = optionsOf(each)
+  const lists = [
+    options.filter(({ name }) => usual.includes(name)),
+    options.filter(({ name }) => !usual.includes(name)),
+  ].flatMap((list) => (list.length === 0 ? [] : list.map(line).join('\n')))
+  return `## ${title}\n\n${text}\n\n${lists.join('\n\nLess often:\n\n')}`
 }
 
-/** Reads the unit from the name of an option. */
-function unitOf(name: string): string {
-  if (name.endsWith('Ms')) return 'ms'
-  return name.endsWith('Bytes') ? 'bytes' : ''
+/** Its comment, without the unit that its name has, and without a sentence that only repeats the default. */
+function line({ name, type, required, default: usual, meaning }: Option): string {
+  const text = meaning
+    .replace(/,? in (ms|milliseconds)(?=[.:,])/, '')
+    .replace(
+      / Default:? (?!and |[^.]* (?:days|hour))(?:[^.,;:]|[.,](?=\w))+(?:\.(?!\w)|, (m)inimum)/,
+      (_, least?: string) => (least ? ' Minimum' : ''),
+    )
+  const choices = /^(readonly \()?(\| )?'/.test(type) ? (type.match(/'[^']+'/g) ?? []) : []
+  const unnamed = choices.some((choice) => !text.includes(choice.slice(1, -1)))
+  const values = unnamed ? ` Values: ${choices.map((choice) => `\`${choice}\``).join(', ')}.` : ''
+  const note = required ? 'required' : usual
+  return `- \`${name}\`${note === '' ? '' : ` (${note})`}: ${text.replaceAll('<', '&lt;')}${values}`
 }

@@ -50,14 +50,14 @@ export const tableMeanings: Readonly<
     columns: {
       relay_group: 'The relay group.',
       topic: 'A topic that it publishes or has published. The empty text means all topics.',
-      retain_ms: 'Its `retainPublishedMs`. Null means the default of 7 days.',
+      retain_ms: 'Its `retainPublishedMs`. Null means the default.',
       purged_scope: 'Hash of the topics for which `purged_to` holds.',
       purged_to:
         'Relays look for expired events only after this time. Null until they have read past many kept events.',
     },
   },
   slots: {
-    text: 'The 256 slots of each relay group. A relay publishes only the lanes of slots that it owns.',
+    text: 'The slots of each relay group. A relay publishes only the lanes of slots that it owns.',
     columns: {
       relay_group: 'The relay group.',
       slot: '0 to 255. A lane never changes its slot.',
@@ -94,7 +94,7 @@ export const tableMeanings: Readonly<
     },
   },
   processed_events: {
-    text: 'The inbox of consumers.',
+    text: 'The event ids of `processOnce`.',
     columns: {
       consumer: 'Name of the consumer.',
       event_id: 'An event that it has processed.',

@@ -18,10 +18,6 @@ from pg_attribute join pg_class c on c.oid = attrelid left join pg_attrdef on ad
 where relnamespace = $1::regnamespace and relkind = 'r' and attnum > 0 and not attisdropped order by relname, attnum`,
     [schema],
   )
-  const { rows: indexes } = await pool.query<{ tablename: string; indexdef: string }>(
-    'select tablename, indexdef from pg_indexes where schemaname = $1 order by indexname',
-    [schema],
-  )
   const { rows: functions } = await pool.query<{ signature: string }>(
     `select format('%s.%s(%s) returns %s', $1::text, proname, pg_get_function_arguments(oid), pg_get_function_result(oid)) signature
 from pg_proc where pronamespace = $1::regnamespace order by proname`,
@@ -31,15 +27,15 @@ from pg_proc where pronamespace = $1::regnamespace order by proname`,
   refuseDifferences(columns)
   return `# SQL schema
 
-\`npm run generate -- reference\` writes this page from a migrated database. A test fails when the page and the migrations differ.
+<!-- Written by npm run generate -- reference -->
 
-\`outbox.migrate()\` creates these tables, and \`outbox.migrationSql()\` returns the same SQL for your own migration tool.
+\`outbox.migrate()\` creates these tables, and \`outbox.migrationSql()\` returns the same SQL with their indexes.
 The schema is called \`outbox\` unless the option \`schema\` names another. You may read these tables, but change them only through
 \`enqueue\`, the SQL functions and operator actions.
 
 ${Object.keys(tableMeanings)
   .filter((table) => tables.has(table))
-  .map((table) => tableSection(table, columns, indexes))
+  .map((table) => tableSection(table, columns))
   .join('\n\n')}
 
 ## Functions
@@ -47,7 +43,7 @@ ${Object.keys(tableMeanings)
 ${functions.map(({ signature }) => `\`\`\`text\n${signature.replaceAll(', ', ',\n  ')}\n\`\`\``).join('\n\n')}
 
 \`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`lock_keys\` makes
-writers of a key wait for each other, see [serialise writers](../how-to/strict-order.md#serialise-the-writers-of-a-key).
+writers of a key wait for each other, see [serialise writers](../explanation/ordering.md#serialise-the-writers-of-a-key).
 \`check_event\` is the table's own check: it refuses a row that a relay could not publish, and says why.
 `
 }
@@ -65,11 +61,7 @@ function refuseDifferences(columns: readonly Column[]): void {
     throw new Error(`Remove these columns from schema-meanings.ts, they do not exist: ${unknown.join(', ')}.`)
 }
 
-function tableSection(
-  table: string,
-  columns: readonly Column[],
-  indexes: readonly { readonly tablename: string; readonly indexdef: string }[],
-): string {
+function tableSection(table: string, columns: readonly Column[]): string {
   const meaning = tableMeanings[table]
   const rows = columns
     .filter(({ relname }) => relname === table)
@@ -77,13 +69,11 @@ function tableSection(
       const text = value === null ? '' : ['identity', 'generated'].includes(value) ? value : `\`${value}\``
       return `| \`${attname}\` | ${type} | ${attnotnull ? '' : 'yes'} | ${text} | ${meaning?.columns[attname] ?? ''} |`
     })
-  const own = indexes.filter(({ tablename }) => tablename === table).map(({ indexdef }) => indexdef)
   return `## ${table}
 
 ${meaning?.text ?? ''}
 
 | Column | Type | Null | Default | Meaning |
 | --- | --- | --- | --- | --- |
-${rows.join('\n')}
-${own.length === 0 ? '' : `\n\`\`\`text\n${own.join('\n')}\n\`\`\`\n`}`.trimEnd()
+${rows.join('\n')}`
 }

@@ -1,17 +1,17 @@
-import { fromPg, type Receiver } from '@inorder/core'
-import { createConsumer, permanent } from '@inorder/core/consumer'
-import type pg from 'pg'
+import { closeOnSignal, fromPg, readJson } from '@inorder/core'
+import { createConsumer } from '@inorder/core/consumer'
+import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
+import pg from 'pg'
 
-export function openConsumer(pool: pg.Pool, receiver: Receiver) {
-  return createConsumer({
-    name: 'billing',
-    client: fromPg(pool),
-    receiver,
-    handlers: {
-      async 'order.placed'({ key, type }, { tx }) {
-        if (key === null) throw permanent(new Error('The event names no order'))
-        await tx.query('insert into invoices (order_id, about) values ($1, $2)', [key, type])
-      },
-    },
-  })
-}
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+const billing = createConsumer({
+  name: 'billing',
+  client: fromPg(pool),
+  receiver: redisStreamsReceiver({ url: process.env.REDIS_URL ?? 'redis://localhost', stream: 'orders' }),
+  handlers: {
+    'order.placed': (event, { tx }) => tx.query('insert into invoices values ($1, $2)', [event.key, readJson(event)]),
+  },
+})
+await billing.migrate()
+await billing.start()
+closeOnSignal(billing, pool)

@@ -22,8 +22,8 @@ export async function relayShards(pools: Record<string, pg.Pool>, publisher: Pub
 }
 
 /** Returns false if the order is moving, or is not on this shard. Then look up its shard and try again. */
-export function changeOrder({ pool, outbox }: Shard, id: string, status: string): Promise<boolean> {
-  return outbox.transaction(pool, async (tx) => {
+export function changeOrder({ outbox }: Shard, id: string, status: string): Promise<boolean> {
+  return outbox.transaction(async (tx) => {
     const { rowCount } = await tx.query('update orders set status = $2 where id = $1 and not moving', [id, status])
     if (rowCount === 0) return false
     await outbox.enqueue(tx, { topic: 'orders', key: id, type: `order.${status}`, payload: { id } })

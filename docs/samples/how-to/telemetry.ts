@@ -1,19 +1,12 @@
-import { createOutbox, fromPg, type Publisher } from '@inorder/core'
-import { createTelemetry, traceContext } from '@inorder/telemetry'
-import type pg from 'pg'
+import { closeOnSignal, createOutbox, fromPg } from '@inorder/core'
+import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
+import { traceContext } from '@inorder/telemetry'
+import { serveMetrics } from '@inorder/telemetry/prometheus'
+import pg from 'pg'
 
-/** Call it after you have registered the OpenTelemetry SDK. */
-export function openObserved(pool: pg.Pool, publisher: Publisher) {
-  const client = fromPg(pool)
-  const telemetry = createTelemetry({ client, outbox: 'orders' })
-  const outbox = createOutbox({ client, traceContext })
-  const relay = outbox.relay({ publisher: telemetry.publisher(publisher) })
-  return {
-    outbox,
-    relay,
-    async close() {
-      await outbox.close()
-      await telemetry.close()
-    },
-  }
-}
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+const client = fromPg(pool)
+const outbox = createOutbox({ client, traceContext })
+const metrics = await serveMetrics({ port: 9464, client })
+await outbox.relay({ publisher: metrics.publisher(redisStreamsPublisher({ url: 'redis://localhost' })) }).start()
+closeOnSignal(outbox, metrics, pool)

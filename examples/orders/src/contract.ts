@@ -15,7 +15,7 @@ export const contract = {
   /** The wait after the first counted failure, which doubles with each further one. */
   firstBackoffMs: secondMs,
   longestBackoffMs: 60 * secondMs,
-  /** Counted failures until a row is FAILED and an operator is paged. */
+  /** Counted failures until a row is failed and an operator is paged. */
   attempts: 10,
   /** How long, at most, the orders of a relay process that was killed wait for another one. These miss the p99. */
   takeoverMs: 10 * secondMs,

@@ -4,13 +4,13 @@ import type { OrdersOutbox } from './events.ts'
 import { page } from './page.ts'
 import { oneLine } from './settings.ts'
 
-/** The relay with the agreed limits. It pages when a row is FAILED, and logs its signals. */
+/** The relay with the agreed limits. It pages when a row is failed, and logs its signals. */
 export function createOrdersRelay(outbox: Pick<OrdersOutbox, 'relay'>, publisher: Publisher): Relay {
   return outbox.relay({
     ...relayOptions,
     publisher,
     onFailed({ id, key, attempts }, cause) {
-      page(`row ${id} (order ${key ?? ''}) is FAILED after ${attempts} attempts: ${oneLine(cause)}`)
+      page(`row ${id} (order ${key ?? ''}) is failed after ${attempts} attempts: ${oneLine(cause)}`)
     },
     onSignal(signal) {
       const line = lineOf(signal)

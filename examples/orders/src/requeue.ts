@@ -3,7 +3,7 @@ import { createOutbox, fromPg } from '@inorder/core'
 import { openPool, services } from './database.ts'
 import { runOnce } from './run-process.ts'
 
-// `npm run requeue -- 42 43`: makes FAILED rows PENDING again, with no attempts, before later pending rows of their
+// `npm run requeue -- 42 43`: makes failed rows pending again, with no attempts, before later pending rows of their
 // orders. With `--service billing` it does that for held rows in the inbox of Billing.
 await runOnce(async () => {
   const options = { service: { type: 'string', default: 'orders' } } as const
@@ -19,5 +19,5 @@ await runOnce(async () => {
   await outbox.close()
   await pool.end()
   console.log(`Requeued ${changed} of ${ids.length} rows.`)
-  if (changed < ids.length) throw new Error('Only rows that are FAILED or held can be requeued.')
+  if (changed < ids.length) throw new Error('Only rows that are failed or held can be requeued.')
 })

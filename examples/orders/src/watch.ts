@@ -28,7 +28,7 @@ await runProcess(async () => {
   async function look(): Promise<void> {
     const { oldestPendingAgeMs: oldest, pending } = await operator.counts()
     const age = oldest ?? 0
-    alert('pending', age > contract.alertMs, `the oldest of ${pending.count} PENDING rows is ${seconds(age)} old`)
+    alert('pending', age > contract.alertMs, `the oldest of ${pending.count} pending rows is ${seconds(age)} old`)
     const lag = (await p99Ms(pool, 5)) ?? 0
     alert('lag', lag > contract.p99Ms, `p99 from commit to acknowledgement is ${seconds(lag)}`)
   }

@@ -36,10 +36,10 @@ function commandOf(words: readonly string[]): string {
 
 const pages = [
   'how-to/alerts.md',
-  'how-to/change-the-ordering.md',
-  'how-to/run-the-relay-as-a-process.md',
+  'explanation/ordering.md',
+  'how-to/deploy.md',
   'how-to/upgrade.md',
-  'reference/why.md',
+  'how-to/delete-events.md',
 ]
 const lines = pages.flatMap(linesOf)
 const names = ({ page, words }: Line): [string, Line] => [`${words.join(' ')}, of ${page}`, { page, words }]

@@ -38,7 +38,7 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   readonly schema?: string
   /**
    * Largest payload in bytes that `enqueue` accepts. Default 1 MiB, minimum 1, at most 64 MiB, the limit of the table.
-   * The brokers' own limits are lower: SQS 1 MiB, Kafka 1 MB.
+   * Keep it below `maxEventBytes` of your publisher.
    */
   readonly maxPayloadBytes?: number
   /** Encodes a payload that is neither bytes nor null. Default: strict JSON. */
@@ -84,7 +84,7 @@ export interface RelayOptions {
    * delay. Otherwise a relay slows down to `pollMaxMs`.
    */
   readonly pollMinMs?: number
-  /** Longest wait between two polls, in ms. Default 200, minimum 1: five statements a second while idle. */
+  /** Longest wait between two polls, in ms. Default 200, minimum 1. An idle relay sends one statement in that time. */
   readonly pollMaxMs?: number
   /** Events that one poll returns. Default and maximum 1,000, minimum 1. In a backlog, a fifth more of the newest. */
   readonly pollLimit?: number
@@ -128,7 +128,7 @@ export interface RelayOptions {
   readonly publishGraceMs?: number
   /**
    * How long a relay keeps its slots without a heartbeat, in ms. Default 10,000, minimum 300. Renewed three times in
-   * that time. Other relays replace a killed process within 2 s, unless it connected through a pooler.
+   * that time. Other relays replace a killed process sooner, unless it connected through a pooler.
    */
   readonly leaseMs?: number
   /** First wait after a counted failure, in ms. Default 1,000, or what the publisher suggests. 0 retries at the next poll. */

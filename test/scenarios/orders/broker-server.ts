@@ -6,7 +6,7 @@ export type BrokerName = (typeof brokerNames)[number]
 
 /** How a broker treats an order that is too large. */
 export interface Refusal {
-  /** Counted failures after which the row is FAILED. */
+  /** Counted failures after which the row is failed. */
   readonly attempts: number
   /** Makes the broker accept it. Absent if only another setting of the publisher could. */
   lift?(): Promise<void>

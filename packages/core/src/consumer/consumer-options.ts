@@ -98,7 +98,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   /** Decodes and types payloads, from `defineEvents`. A payload that its schema refuses is held immediately. Default: bytes. */
   readonly events?: EventRegistry<Schemas>
   /**
-   * Handlers that run at the same time in this replica, each with a connection. Default 10, or the size of the pool less 6.
+   * Handlers that run at the same time in this replica, each with a connection. Default 10, or what the pool has room for.
    * Minimum 1. While slow handlers take all room, each other handler may still run once.
    */
   readonly concurrency?: number

@@ -38,7 +38,7 @@ export interface DiagnoseLimits {
   readonly transactionMs?: number
   /** How many transactions may begin while another one is open. Default 100,000, minimum 0. */
   readonly transactions?: number
-  /** Dead rows of one table. Default 200,000, minimum 0: ten times the threshold at which autovacuum starts. */
+  /** Dead rows of one table. Default 200,000, minimum 0. The default is ten times the threshold at which autovacuum starts. */
   readonly deadRows?: number
   /** WAL that an active slot may keep, in bytes. Default 1 GiB, minimum 0. An inactive one is always a finding. */
   readonly walBytes?: number

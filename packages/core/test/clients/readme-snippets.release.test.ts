@@ -6,12 +6,11 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { generatePrisma } from './generated-prisma.ts'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
-const readme = readFileSync(join(root, 'packages/core/README.md'), 'utf8')
-const section = /### With your database library\n([^]*?)\n### /.exec(readme)?.[1] ?? ''
+const page = readFileSync(join(root, 'docs/how-to/use-your-database-library.md'), 'utf8')
 const snippets = new Map(
-  [...section.matchAll(/#### (.+)\n\n```ts\n([^]*?)```/g)].map(([, library = '', code = '']) => [library, code]),
+  [...page.matchAll(/## (.+)\n\n```ts\n([^]*?)```/g)].map(([, library = '', code = '']) => [library, code]),
 )
-const libraries = [...section.matchAll(/^\| \[(.+?)\]\(#(.+?)\)/gm)].map(([, library = '']) => library)
+const libraries = [...page.matchAll(/\[([\w.]+)\]\(#/g)].map(([, library = '']) => library)
 
 /** Next to the libraries that they import, and outside the files that the repository checks. */
 const folder = join(root, 'packages/core/test/.cache', `snippets-${String(process.pid)}`)
@@ -39,8 +38,8 @@ function problemsOf(files: readonly string[]): string[] {
     .map(({ file, messageText }) => `${file?.fileName ?? ''}: ${ts.flattenDiagnosticMessageText(messageText, '\n')}`)
 }
 
-describe('the README', () => {
-  it('has a snippet for each of the nine libraries in its table', () => {
+describe('the page about libraries', () => {
+  it('has a snippet for each of the nine libraries that it lists', () => {
     expect(libraries).toHaveLength(9)
     expect([...snippets.keys()]).toEqual(libraries)
   })

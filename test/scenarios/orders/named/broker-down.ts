@@ -7,7 +7,7 @@ const orders = 5
 export const brokerDown: ScenarioPlan = {
   name: 'broker-down',
   fault: 'Broker down when the order commits',
-  outcome: 'Rows stay PENDING without spending an attempt; all of them are published when the broker is back',
+  outcome: 'Rows stay pending without spending an attempt; all of them are published when the broker is back',
   async play(fixture) {
     const { account, broker } = fixture
     const [relay, watch, billing] = await Promise.all([
@@ -36,9 +36,9 @@ export const brokerDown: ScenarioPlan = {
     )
     if (!broker.dropsDuplicates) await relay.heard(/^the broker is unavailable/)
     const waiting = await fixture.value<string>(
-      `select count(*) || ' PENDING, ' || sum(attempts) || ' attempts' from outbox.events where status = 'pending'`,
+      `select count(*) || ' pending, ' || sum(attempts) || ' attempts' from outbox.events where status = 'pending'`,
     )
-    account.find('the rows stay PENDING and lose no attempt', waiting, waiting === `${orders} PENDING, 0 attempts`)
+    account.find('the rows stay pending and lose no attempt', waiting, waiting === `${orders} pending, 0 attempts`)
     await alertAbove60Seconds(fixture, watch)
     account.say('the broker is started again')
     await broker.up()
@@ -52,7 +52,7 @@ export const brokerDown: ScenarioPlan = {
     const [over] = await watch.heard(/^over: the oldest/)
     account.find('the alert ends', over, true)
     const failed = await fixture.value<number>(`select count(*)::int from outbox.events where status <> 'published'`)
-    account.find('no row is left or FAILED', failed, failed === 0)
+    account.find('no row is left or failed', failed, failed === 0)
   },
 }
 
@@ -63,7 +63,7 @@ async function alertAbove60Seconds(
 ) {
   account.say('the rows are made 61 s older')
   await pool.query(`update outbox.events set ready_at = ready_at - interval '61 s' where status = 'pending'`)
-  const [line, seconds] = await watch.heard(/^PAGE on-call: the oldest of \d+ PENDING rows is (\d+\.\d) s old/)
+  const [line, seconds] = await watch.heard(/^PAGE on-call: the oldest of \d+ pending rows is (\d+\.\d) s old/)
   const isAbove = Number(seconds) * 1000 > contract.alertMs
   account.find('an alert is raised when the oldest is above 60 s', line, isAbove)
 }

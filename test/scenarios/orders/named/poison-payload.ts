@@ -14,7 +14,7 @@ export const poisonPayload: ScenarioPlan = {
   name: 'poison-payload',
   fault: 'Payload the broker rejects every time',
   outcome:
-    'FAILED after 10 attempts, or immediately when no retry can succeed; on-call is paged with the row id and requeues it',
+    'failed after 10 attempts, or immediately when no retry can succeed; on-call is paged with the row id and requeues it',
   async play(fixture) {
     const { account, broker } = fixture
     const [relay, billing] = await Promise.all([
@@ -29,13 +29,13 @@ export const poisonPayload: ScenarioPlan = {
     const { id } = placed.body as { id: string }
     account.say(`the API has taken order ${id} with ${wholesale.lines.length} lines: ${placed.status}`)
     if (refusal.attempts > 1) await tryAll(fixture, refusal.attempts)
-    const [page, row = ''] = await relay.heard(/^PAGE on-call: row (\d+) .* is FAILED after (\d+) attempts?/)
+    const [page, row = ''] = await relay.heard(/^PAGE on-call: row (\d+) .* is failed after (\d+) attempts?/)
     account.find('on-call is paged with the row id', page.slice(0, 120), true)
     const failed = await fixture.value<string>(`select status || ' ' || attempts from outbox.events where id = $1`, [
       row,
     ])
     account.find(
-      `FAILED after ${refusal.attempts} of at most ${contract.attempts} attempts`,
+      `failed after ${refusal.attempts} of at most ${contract.attempts} attempts`,
       failed,
       failed === `failed ${refusal.attempts}`,
     )

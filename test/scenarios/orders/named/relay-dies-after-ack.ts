@@ -39,7 +39,7 @@ export const relayDiesAfterAck: ScenarioPlan = {
       holder.release(true)
     }
     const status = await fixture.value<string>(`select string_agg(distinct status, ' ') from outbox.events`)
-    account.find('the row is still PENDING', status, status === 'pending')
+    account.find('the row is still pending', status, status === 'pending')
     account.say('another relay is started; it waits until the lease of the first one has expired')
     await fixture.start('relay', 'relay-2')
     await fixture.until(
