@@ -18,7 +18,7 @@ const workspace = readFileSync(new URL('../../../pnpm-workspace.yaml', import.me
 
 /** A package that only examples use is not in the catalog, and may have any range with a caret. */
 function rangeOf(name: string): unknown {
-  if (published.has(name)) return '>=0.1.0 <1.0.0'
+  if (published.has(name)) return '>=0.2.0 <1.0.0'
   const version = new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1]
   return version === undefined ? expect.stringMatching(/^\^\d/) : `^${version}`
 }
