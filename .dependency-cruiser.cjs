@@ -225,8 +225,8 @@ module.exports = {
       name: 'core-only-through-its-index',
       comment: 'Code that no index exports may change without notice. Import an entry point.',
       severity: 'error',
-      // Core's own tests may look inside.
-      from: { pathNot: '^packages/core/' },
+      // Core's own tests may look inside, and the reference reads its tables of options.
+      from: { pathNot: ['^packages/core/', '^tools/reference-pages/core-options'] },
       to: {
         path: core,
         pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|testing|contract/(redact|wording|adapter))\\.ts$`,

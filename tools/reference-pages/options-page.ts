@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
-import { type Described, described } from './described-options.ts'
-import { type Option, readOptions } from './read-options.ts'
+import { described } from './described-options.ts'
+import { type Described, type Option, readOptions } from './read-options.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 

@@ -2,6 +2,18 @@ import { readFileSync } from 'node:fs'
 import type { OptionTable } from '@inorder/core/adapter'
 import ts from 'typescript'
 
+/** A section of the page. */
+export interface Described {
+  readonly title: string
+  readonly text: string
+  readonly file: string
+  readonly interface: string
+  /** The options that most programs set. They come first. */
+  readonly usual?: readonly string[]
+  /** Absent if no row has a default. */
+  readonly table?: OptionTable
+}
+
 /** One option, as declared in its source. */
 export interface Option {
   readonly name: string

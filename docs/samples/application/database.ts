@@ -7,5 +7,6 @@ export const orders = pgTable('orders', { id: serial(), total: integer().notNull
 export const invoices = pgTable('invoices', { order: integer(), total: integer() })
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+pool.on('error', (error) => console.error(error.message)) // or a lost idle connection ends the process
 export const db = drizzle(pool)
 export const client = fromDrizzle(db)

@@ -2,12 +2,12 @@ import { fromPg, type Publisher } from '@inorder/core'
 import { findOutboxes, type ManyRelays, relayMany } from '@inorder/core/many'
 import type pg from 'pg'
 
-/** Relays the outbox of every tenant. The relays keep up to half of the pool. */
+/** Relays the outbox of every tenant. */
 export async function relayTenants(pool: pg.Pool, publisher: Publisher): Promise<ManyRelays> {
   const client = fromPg(pool)
   const relays = relayMany({
     publisher,
-    // Called every 10 s, so new tenants need no restart.
+    // Called regularly, so new tenants need no restart.
     outboxes: () => findOutboxes({ client, schemas: ['tenant_*'] }),
     onOutbox({ outbox = 'the list', ok, cause }) {
       console.error(ok ? `${outbox} can be used again` : `${outbox} cannot be used:`, cause ?? '')

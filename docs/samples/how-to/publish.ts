@@ -3,6 +3,7 @@ import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+pool.on('error', (error) => console.error(error.message)) // or a lost idle connection ends the process
 const outbox = createOutbox({ client: fromPg(pool) })
 await outbox.migrate()
 await outbox.relay({ publisher: redisStreamsPublisher({ url: process.env.REDIS_URL ?? 'redis://localhost' }) }).start()

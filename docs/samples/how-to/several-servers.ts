@@ -8,7 +8,7 @@ export interface Shard {
   readonly outbox: Outbox<PgClient, PgPool | PgClient, Omit<pg.PoolClient, 'release'>>
 }
 
-/** Relays the outbox of every server. The relays keep up to half of each pool. */
+/** Relays the outbox of every server. */
 export async function relayShards(pools: Record<string, pg.Pool>, publisher: Publisher): Promise<ManyRelays> {
   const relays = relayMany({
     publisher,

@@ -15,7 +15,6 @@ import {
 } from '@inorder/core/adapter'
 import { type Admits, admitting } from './addresses.ts'
 import { endpointProblems, type HttpEndpoint } from './endpoint.ts'
-import type { HeaderChoice } from './record.ts'
 
 export interface HttpPublisherOptions {
   /**

@@ -15,10 +15,14 @@ const read = (name: string, file: string): string => readFileSync(join(exampleFo
 
 const published = new Set(publicPackages().map((folder) => `@inorder/${basename(folder)}`))
 const workspace = readFileSync(new URL('../../../pnpm-workspace.yaml', import.meta.url), 'utf8')
+const core = JSON.parse(readFileSync(new URL('../../../packages/core/package.json', import.meta.url), 'utf8')) as {
+  version: string
+}
 
 /** A package that only examples use is not in the catalog, and may have any range with a caret. */
 function rangeOf(name: string): unknown {
-  if (published.has(name)) return '>=0.2.0 <1.0.0'
+  // `changeset version` writes this range.
+  if (published.has(name)) return `>=${core.version}`
   const version = new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1]
   return version === undefined ? expect.stringMatching(/^\^\d/) : `^${version}`
 }

@@ -20,8 +20,8 @@ import { readRelayOptions, type RelayOptions, type RelaySettings } from '../opti
 /** An outbox that `relayMany` serves. */
 export interface ListedOutbox {
   /**
-   * Client of its database: `fromPg(pool)`. Outboxes with the same pool share its connections. They keep up to half
-   * of them, or four. Create one pool for each database, not in the function that returns the list.
+   * Client of its database: `fromPg(pool)`. Outboxes with the same pool share its connections.
+   * Create one pool for each database, not in the function that returns the list.
    */
   readonly client: SqlConnector
   /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
