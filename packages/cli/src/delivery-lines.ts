@@ -80,7 +80,8 @@ export function showDeliveries(context: Context, consumer: string, report: Deliv
     events === 0
       ? 'the outbox keeps no event for it, so nothing was compared'
       : `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${present.map((kind) => `${counts[kind]} ${kinds[kind][0]}`).join(', ')}`
-  output.line(`${consumer}: ${ok ? (events === 0 ? '' : 'verified: ') : 'NOT verified: '}${result}`)
+  const passed = counts.inFlight > 0 ? 'nothing wrong so far: ' : 'verified: '
+  output.line(`${consumer}: ${ok ? (events === 0 ? '' : passed) : 'NOT verified: '}${result}`)
 }
 
 function replayLines(

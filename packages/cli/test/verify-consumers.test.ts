@@ -298,6 +298,13 @@ describe('verify with a consumer', () => {
     expect((await verify('--schema', 'outbx')).stderr).toMatch(/no outbox "outbx". Check/)
   })
 
+  it('says that events in flight are not judged, in its last line too', async () => {
+    const { send, deliver, verify } = await bothEnds()
+    await send('a1 b1')
+    await deliver('a1')
+    expect((await verify('--grace', '600000')).stdout).toContain('billing: nothing wrong so far: ')
+  })
+
   it('prints a replay of exactly the missing events, and its effect on the order', async () => {
     const { shop, send, deliver, verify } = await bothEnds()
     await send('a1 a2 b1')

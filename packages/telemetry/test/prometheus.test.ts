@@ -1,7 +1,7 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { consumerFixture, message } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
 import { metricNames } from '../src/index.ts'
@@ -51,4 +51,18 @@ it('one server has the metrics of an outbox and a consumer, and a taken port is 
   ])
     await expect.poll(text).toContain(line)
   await expect(serveMetrics({ port: metrics.port, host })).rejects.toThrow('Choose another port')
+})
+
+it.each([
+  ['outbox', 1],
+  ['billing', 1],
+  ['inbox_billing', 0],
+])('metrics of the schema %s next to a consumer warn %i times', async (schema, times) => {
+  await using fixture = await consumerFixture()
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  await using metrics = createMetrics({ client: fromPg(fixture.pool), schema })
+  await metrics.text()
+  await fixture.started()
+  await Promise.all([metrics.text(), metrics.text()])
+  expect(warn.mock.calls.filter(([text]) => String(text).includes("schema: 'inbox_billing'"))).toHaveLength(times)
 })

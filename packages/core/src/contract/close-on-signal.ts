@@ -51,7 +51,9 @@ function fail(what: string): void {
 }
 
 function exitDespite(open: string): never {
-  fail(`${open} is still open after ${String(deadlineMs / 1000)} s. Pass everything that is open, and the pool last.`)
+  fail(
+    `${open} is still open after ${String(deadlineMs / 1000)} s. Check that its server answers, and that you pass everything that is open, the pool last.`,
+  )
   process.exit()
 }
 

@@ -178,10 +178,13 @@ export async function readPayload(registry: EventRegistry, event: EncodedEvent):
   const validation = await validate(definition.schema, value)
   if (validation.kind === 'valid') return { name, payload: validation.value }
   if (validation.kind === 'invalid') {
-    const hint = ` (the schema got bytes, because its content type is ${String(event.contentType)}; send JSON as application/json)`
+    const hint =
+      event.payload === null
+        ? ' (it is a tombstone, as after an erase; discard the event, or make the schema nullable)'
+        : ` (the schema got bytes, because its content type is ${String(event.contentType)}; send JSON as application/json)`
     const [first, ...others] = validation.problems
-    const isUnparsed = first !== undefined && value !== null && value === event.payload
-    return { problems: isUnparsed ? [{ ...first, message: first.message + hint }, ...others] : validation.problems }
+    const hasHint = first !== undefined && value === event.payload
+    return { problems: hasHint ? [{ ...first, message: first.message + hint }, ...others] : validation.problems }
   }
   const { cause } = validation
   return { problems: [{ path: '/payload', message: `made the schema of ${name} throw: ${textOf(cause)}` }], cause }

@@ -25,7 +25,7 @@ export function requireSessions({ maxSessions = Infinity }: SqlConnector, needed
   if (maxSessions >= needed) return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `A relay keeps up to ${String(sessionsOfARelay)} connections of its pool and leaves at least one, but the max of this pool is ${String(maxSessions)}. Raise max to ${String(leastSessions)}, or call drain, which needs one connection.`,
+    `A relay, also the one inside a consumer, keeps up to ${String(sessionsOfARelay)} connections of its pool and leaves at least one, but the max of this pool is ${String(maxSessions)}. Raise max to ${String(leastSessions)}. Only relay.drain works with one connection.`,
   )
 }
 

@@ -41,6 +41,7 @@ describe('decode', () => {
   it('accepts a tombstone only where the schema does', async () => {
     expect(await shop.decode({ topic: 'profiles', payload: null })).toMatchObject({ name: 'profiles', payload: null })
     const error = await refusal(shop.decode({ topic: 'stock', payload: null }))
+    expect(error.message).toContain('it is a tombstone')
     expect(error.problems).toEqual([{ path: '/payload', message: expect.stringContaining('null') as string }])
   })
 
