@@ -55,8 +55,11 @@ test.each(names)('%s has read permission only, unless a job gives a reason', (na
       .filter(([, level]) => level !== 'read')
       .map(([right, level]) => `${job}: ${right} ${level}`),
   )
-  const allowed = ['release: contents write', 'release: pull-requests write', 'release: id-token write']
-  expect(writing).toEqual(name === 'release.yml' ? allowed : [])
+  const allowed: Record<string, string[]> = {
+    'release.yml': ['release: contents write', 'release: pull-requests write', 'release: id-token write'],
+    'site.yml': ['publish: pages write', 'publish: id-token write'],
+  }
+  expect(writing).toEqual(allowed[name] ?? [])
 })
 
 test.each(names)('%s pins each action to a major version, uses no secret, and limits the time of every job', (name) => {
@@ -86,9 +89,12 @@ test('every supported Node and PostgreSQL version is tested, and every test runs
   expect(jobs.everything?.steps.at(-1)).toEqual({ run: '.ci/run' })
 })
 
-test.each(names)('%s fetches the released commits for the job that runs all tests', (name) => {
-  expect(workflow(name).jobs.everything?.steps[0]?.with).toMatchObject({ 'fetch-depth': 0 })
-})
+test.each(names.filter((name) => name !== 'site.yml'))(
+  '%s fetches the released commits for the job that runs all tests',
+  (name) => {
+    expect(workflow(name).jobs.everything?.steps[0]?.with).toMatchObject({ 'fetch-depth': 0 })
+  },
+)
 
 test('the release pull request needs no changeset', () => {
   expect(workflow('ci.yml').jobs.changeset?.if).toContain("github.head_ref != 'changeset-release/main'")

@@ -17,7 +17,7 @@ function defaultsOf(folder: string): [string, string][] {
       [...section.matchAll(/^[|-] `(\w+)` (?:\| .+? \| |\()(`[^`|]+`|[\d,.]+|true|false|Infinity)(?: \||\):)/gm)].map(
         ([, name = '', value = '']): [string, string] => [
           `default of ${name} in ${section.slice(0, section.indexOf('\n'))}`,
-          value.replaceAll('`', ''),
+          value.replaceAll(/[`']/g, ''),
         ],
       ),
     )

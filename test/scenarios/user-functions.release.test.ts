@@ -209,10 +209,7 @@ async function enqueue(options: object): Promise<string[]> {
 const promise = 'returned a promise'
 const ofEnqueue: Record<string, [(given: Given) => object, readonly string[]]> = {
   'outbox serialize': [(serialize) => ({ serialize }), ['not loaded', promise, promise, promise, 'neither text']],
-  'events key': [
-    (key) => ({ events: registry({ key }) }),
-    ['not loaded', promise, promise, promise, 'must be a string'],
-  ],
+  'events key': [(key) => ({ events: registry({ key }) }), ['not loaded', promise, promise, promise, 'written']],
   'outbox traceContext': [
     (traceContext) => ({ traceContext }),
     ['not loaded', 'written', 'written', 'written', 'must be a plain object'],

@@ -330,7 +330,7 @@ export function readRelayOptions(options: RelayOptions, owner = 'outbox.relay'):
   const settings = fillDefaults(options, relayTable)
   problems.push(
     ...tooSmall('pollMaxMs', settings.pollMaxMs, 'pollMinMs', settings.pollMinMs),
-    ...backoffProblems(settings),
+    ...backoffProblems(settings, options),
     ...tooSmall('breakerMaxMs', settings.breakerMaxMs, 'breakerMinMs', settings.breakerMinMs),
   )
   refuseProblems(owner, problems)
@@ -363,7 +363,7 @@ export type RetrySettings = Required<Omit<RetryRules, OldName>>
 export function readRetryRules(given: RetryRules, suggested?: PublisherDefaults): RetrySettings {
   refuseProblems('retrySchedule', optionProblems(given, retryTable))
   const settings = fillDefaults({ ...given, publisher: { capabilities: { defaults: suggested } } }, relayTable)
-  refuseProblems('retrySchedule', backoffProblems(settings))
+  refuseProblems('retrySchedule', backoffProblems(settings, given))
   return settings
 }
 
@@ -380,8 +380,8 @@ function suggestions(options: RelayOptions): PublisherDefaults {
   return capabilitiesOf(options).defaults ?? {}
 }
 
-function backoffProblems(settings: RetrySettings): Problem[] {
-  const name = 'backoffCapMs' in settings ? 'backoffCapMs' : 'backoffMaxMs'
+function backoffProblems(settings: RetrySettings, given: RetryRules): Problem[] {
+  const name = 'backoffCapMs' in Object(given) ? 'backoffCapMs' : 'backoffMaxMs'
   return tooSmall(name, settings.backoffMaxMs, 'backoffMinMs', settings.backoffMinMs)
 }
 

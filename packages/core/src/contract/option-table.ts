@@ -142,6 +142,7 @@ export function fillDefaults<Options extends object, Table extends OptionTable>(
   const rows = Object.entries(table)
   for (const [name, { oldName = name }] of rows) {
     const value = source[name] ?? source[oldName]
+    if (oldName !== name) Reflect.deleteProperty(options, oldName)
     if (value !== undefined) options[name] = value
   }
   for (const [name, { default: usual }] of rows)

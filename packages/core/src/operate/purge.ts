@@ -74,9 +74,9 @@ const mostRows = 1_000_000
 /** Wait before the next attempt while another purge runs, in ms. */
 const turnMs = 20
 
-export const purgeTable: TableOf<PurgeOptions, 'retainPublishedMs'> = {
+export const purgeTable: TableOf<PurgeOptions, 'retainPublishedMs' | 'force'> = {
   retainPublishedMs: numberOption({ min: 0, integer: false }),
-  force: { ...flagOption(), default: false },
+  force: flagOption(),
   relay: retentionOptions(),
   maxRows: { ...numberOption({ min: 1, max: mostRows }), default: mostRows },
   batchSize: { ...numberOption({ min: 1, max: maxPurge }), default: 1000 },
