@@ -34,7 +34,7 @@ export function readOptions(file: string, interfaceName: string, table: OptionTa
     (statement) => ts.isInterfaceDeclaration(statement) && statement.name.text === interfaceName,
   )
   if (found === undefined || !ts.isInterfaceDeclaration(found)) throw new Error(`${file} has no ${interfaceName}`)
-  // The page about upgrades lists deprecated names.
+  // The changelog lists deprecated names.
   const members = found.members.filter(ts.isPropertySignature).filter((member) => !ts.getJSDocDeprecatedTag(member))
   return members.map((member) => {
     const name = member.name.getText()

@@ -16,7 +16,7 @@ import { setting } from './settings.ts'
       useFactory: async (pool: pg.Pool) => {
         const outbox = createOutbox({ client: fromPg(pool) })
         await outbox.migrate()
-        const publisher = redisStreamsPublisher({ connection: setting('REDIS_URL') })
+        const publisher = redisStreamsPublisher({ url: setting('REDIS_URL') })
         return { outbox, db: pool, relay: { publisher } }
       },
     }),
