@@ -89,7 +89,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    * that has a position continues there. Default: at the oldest message.
    */
   readonly startAt?: 'now' | Date
-  /** Reads the messages of other producers. Those of Inorder are always read. Default: others are held as unreadable. */
+  /** Reads other producers: `cloudevents`, `debezium` or your function. Messages of Inorder are always read. Default: others are held as unreadable. */
   readonly decode?: 'cloudevents' | 'debezium' | Decoder
   /** An event goes to the handler of its type, or else of its topic. */
   readonly handlers: NoInfer<ConsumerHandlers<Given, Schemas>>
