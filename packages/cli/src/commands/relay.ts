@@ -1,7 +1,6 @@
 import type { Publisher, Relay, RelayOptions, RelaySignal } from '@inorder/core'
 import type { Telemetry } from '@inorder/telemetry'
 import type { Command } from 'commander'
-import { longestPollGapMs } from '@inorder/core/watch'
 import type { Context, Runner } from '../command.ts'
 import type { InorderConfig } from '../config.ts'
 import { refuseInbox } from '../inboxes.ts'
@@ -108,6 +107,7 @@ async function serve(
 ): Promise<HttpServer | undefined> {
   if (http === undefined) return undefined
   const { listen, probeAnswer } = await import('../relay/http-routes.ts')
+  const { longestPollGapMs } = await import('@inorder/core/watch')
   const findMs = longestPollGapMs(options)
   return listen(http, {
     '/livez': () => probeAnswer(liveness(relay.health(), findMs)),

@@ -2,7 +2,6 @@ import { once } from 'node:events'
 import type { RelayOptions, RelaySignal } from '@inorder/core'
 import { firstAbort } from '@inorder/core/adapter'
 import type { ManyRelays, OutboxChange, RelayManyOptions } from '@inorder/core/many'
-import { longestPollGapMs } from '@inorder/core/watch'
 import type { Context } from '../command.ts'
 import { explainError } from '../explain-error.ts'
 import { exitCodes } from '../io.ts'
@@ -84,6 +83,7 @@ async function serve(
   const { http } = await context.config()
   if (http === undefined) return undefined
   const { listen, probeAnswer } = await import('./http-routes.ts')
+  const { longestPollGapMs } = await import('@inorder/core/watch')
   const findMs = longestPollGapMs(relay)
   return listen(http, {
     '/livez': () => probeAnswer(manyLiveness(relays.health(), findMs)),
