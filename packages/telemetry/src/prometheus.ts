@@ -6,7 +6,6 @@ import type { AddressInfo } from 'node:net'
 import { checkOptions, numberOption, reasonOf, required, textOption } from '@inorder/core/adapter'
 import type { TelemetryOptions } from './options.ts'
 import { createPrometheusText, prometheusContentType } from './prometheus-text.ts'
-import { watchSchemas } from './running-schemas.ts'
 import { createTelemetry, type Telemetry } from './telemetry.ts'
 
 /** One outbox, the inbox of a consumer, or the outboxes of `relayMany`. */
@@ -29,18 +28,13 @@ export function createMetrics(source: MetricsSource = {}, ...more: readonly Metr
   const observe = (each: MetricsSource): Telemetry =>
     createTelemetry({ onSampleError, ...each, meterProvider: prometheus.meterProvider })
   const [first, others] = [observe(source), more.map(observe)]
-  const schemas = watchSchemas([source, ...more])
   async function close(): Promise<void> {
-    schemas.close()
     await Promise.all([first, ...others].map((each) => each.close()))
     await prometheus.close()
   }
   return {
     ...first,
-    text() {
-      schemas.warnOfMismatch()
-      return prometheus.text()
-    },
+    text: () => prometheus.text(),
     contentType: prometheusContentType,
     close,
     [Symbol.asyncDispose]: close,

@@ -20,6 +20,7 @@ import { meterOf, tracerOf } from './scope.ts'
 import { guarded } from './guarded.ts'
 import { createSignalMetrics } from './signal-metrics.ts'
 import { traceWith } from './trace-handler.ts'
+import { watchSchema } from './wrong-schema.ts'
 
 /** Observes the relays of one outbox in this process, or those of `relayMany`, from its creation until it is closed. */
 export interface Telemetry extends AsyncDisposable {
@@ -74,6 +75,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
   })
   const receiver = observeReceiver(meter, schema, outbox)
   const ends = [showRelays(meter, relays), showBacklog(meter, () => sampler.samples()), () => receiver.close()]
+  const watch = outboxes === undefined ? watchSchema(meter, schema) : undefined
   if (outboxes !== undefined) ends.push(showListed(meter, outboxes))
 
   /** Undefined for a relay that is not observed. */
@@ -87,6 +89,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
 
   function observe(message: unknown): void {
     const told = message as RelayMessage
+    watch?.note(told)
     const label = labelOf(told)
     if (label === undefined) return
     // An error of a subscriber would end the process.
@@ -109,6 +112,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
   async function close(): Promise<void> {
     unsubscribe(relayChannel.name, observe)
     unsubscribe(samplerChannel(schema).name, samples)
+    watch?.close()
     for (const end of ends.splice(0)) end()
     await sampler.stop()
   }

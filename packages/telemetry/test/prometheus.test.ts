@@ -1,11 +1,12 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { consumerFixture, message } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
-import { metricNames } from '../src/index.ts'
+import { createTelemetry, metricNames } from '../src/index.ts'
 import { createMetrics, serveMetrics } from '../src/prometheus.ts'
+import { createPrometheusText } from '../src/prometheus-text.ts'
 
 it('the metrics of a relay are Prometheus text with the documented names, and its gauges disappear with it', async () => {
   const pool = new pg.Pool({ connectionString: await freshOutbox() })
@@ -54,15 +55,21 @@ it('one server has the metrics of an outbox and a consumer, and a taken port is 
 })
 
 it.each([
-  ['outbox', 1],
-  ['billing', 1],
-  ['inbox_billing', 0],
-])('metrics of the schema %s next to a consumer warn %i times', async (schema, times) => {
+  [['outbox'], 1],
+  [['billing'], 1],
+  [['inbox_billing'], 0],
+  [['outbox', 'inbox_billing'], 0],
+])('telemetry of the schemas %j next to a consumer warns %i times', async (schemas, times) => {
   await using fixture = await consumerFixture()
   using warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  await using metrics = createMetrics({ client: fromPg(fixture.pool), schema })
-  await metrics.text()
+  const prometheus = createPrometheusText()
+  onTestFinished(() => prometheus.close())
+  for (const schema of schemas) {
+    const telemetry = createTelemetry({ schema, meterProvider: prometheus.meterProvider })
+    onTestFinished(() => telemetry.close())
+  }
+  await prometheus.text()
   await fixture.started()
-  await Promise.all([metrics.text(), metrics.text()])
+  await Promise.all([prometheus.text(), prometheus.text()])
   expect(warn.mock.calls.filter(([text]) => String(text).includes("schema: 'inbox_billing'"))).toHaveLength(times)
 })
