@@ -122,7 +122,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   /** Resolves with the streams that have never had an entry. */
   async function createGroups(context: Omit<ReceiverContext, 'store'>): Promise<Set<string>> {
-    const { name: group, owner, signal, notice, damage } = context
+    const { name: group, owner = group, signal, notice, damage } = context
     const unused = new Set<string>()
     await onEachNode(streams, signal, async (link, own) => {
       for (const stream of own) {
@@ -132,7 +132,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
         if (!existed && known.has(`${group} ${stream}`))
           await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
         known.add(`${group} ${stream}`)
-        if (owner !== undefined) await claimGroup(link, group, owner, stream)
+        await claimGroup(link, group, owner, stream)
         if (await isUnused(link, stream)) unused.add(stream)
       }
     })

@@ -41,6 +41,16 @@ test('a stream that never had an entry gets a notice at each start, and one with
 })
 
 test.each([
+  ['mail', 'audit'],
+  ['mail', undefined],
+  [undefined, 'mail'],
+])('a group with the owner %s refuses the owner %s', async (first, second) => {
+  await replica({ url, stream }, { owner: first }).check()
+  await expect(replica({ url, stream }, { owner: second }).check()).rejects.toThrow('a consumer with another name')
+  await replica({ url, stream }, { owner: first }).check()
+})
+
+test.each([
   [1, 4],
   [4, 1],
 ])(

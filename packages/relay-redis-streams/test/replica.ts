@@ -16,7 +16,10 @@ export interface Replica {
   readonly until: (count: number) => Promise<string[]>
 }
 
-export function replica(options: RedisStreamsReceiverOptions, more?: Pick<ReceiverContext, 'startAt'>): Replica {
+export function replica(
+  options: RedisStreamsReceiverOptions,
+  more?: Pick<ReceiverContext, 'startAt' | 'owner'>,
+): Replica {
   const receiver = redisStreamsReceiver(options)
   const stop = new AbortController()
   const notices: string[] = []
