@@ -14,10 +14,9 @@ import {
 } from '@inorder/core/adapter'
 import type { Access } from './failure.ts'
 import { readTopic } from './findings.ts'
-import type { Place } from './reader.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
 import { runMember } from './receive/membership.ts'
-import { messageOf } from './receive/partitions.ts'
+import { messageOf, type Start } from './receive/partitions.ts'
 import { receivingProblem, refusalOf, risks } from './receive/problems.ts'
 import type { SessionClient } from './session.ts'
 
@@ -70,19 +69,19 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
   const { name, sessionTimeoutMs } = fillDefaults(options, kafkaReceiverTable)
   const topics = [...new Set([options.topic].flat())]
   /** By the time of `startAt`. */
-  const starts = new Map<number, readonly Place[]>()
+  const starts = new Map<number, readonly Start[]>()
 
   /** Read once, by the first check: a record that comes after `start` then counts, whatever time its producer gives it. */
-  async function startsOf({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<readonly Place[]> {
+  async function startsOf({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<readonly Start[]> {
     if (startAt === undefined) return []
     const known = starts.get(startAt.getTime())
     if (known !== undefined) return known
     const client = cluster.open(answerMs)
     try {
-      const places: Place[] = []
+      const places: Start[] = []
       for (const topic of topics)
         for (const { partition, from, end } of await inTime(client.ranges(topic, startAt), signal))
-          places.push({ topic, partition, from: from < 0n ? end : from })
+          places.push({ topic, partition, from: from < 0n ? end : from, isRecord: from >= 0n })
       starts.set(startAt.getTime(), places)
       return places
     } catch (error) {

@@ -1,7 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { exampleEvent, receiverCases } from '@inorder/conformance'
-import { fromPg, type OutboxEvent, type Receiver } from '@inorder/core'
+import { fromPg, type OutboxEvent, type Receiver, type ReceiverContext } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
@@ -13,7 +13,7 @@ import { partitionOfKey } from '../src/record.ts'
 import { clientName, clients } from './clients.ts'
 import { all, observe } from './fixture.ts'
 import { connect } from './receiver-connection.ts'
-import { emptyFirstFetch } from './wire-tap.ts'
+import { emptyFirstFetch, tapWire } from './wire-tap.ts'
 
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs
 
@@ -227,6 +227,26 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       expect(notices).toEqual([expect.stringMatching(/^damage: .*deleted the offsets 1 to 3 before they were read/)])
     })
 
+    test.for([
+      [1500, 1],
+      [2500, 0],
+      [9000, 0],
+    ] as const)('startAt %i gives %i notices if the oldest record is from 2000', async ([time, count], context) => {
+      const topic = await newTopic(1, { 'retention.ms': '-1' })
+      await plainProducer.send({
+        topic,
+        messages: ['1000', '2000', '3000'].map((at) => ({ value: at, timestamp: at })),
+      })
+      await direct.admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '1' }] })
+      const [receiver, startAt] = [receiverOf(client, topic), new Date(time)]
+      await receiver.check?.({ name: topic, startAt, signal: soon() })
+      const starting = { ...receiver, receive: (given: ReceiverContext) => receiver.receive({ ...given, startAt }) }
+      const { ids, notices } = connect(context, starting, topic)
+      const expected = [...['2000', '3000'].filter((at) => Number(at) >= time), ...(await publish(topic))]
+      await context.expect.poll(ids).toEqual(expected)
+      expect(notices).toEqual(Array(count).fill(expect.stringContaining('may have been after startAt')))
+    })
+
     test('it says when a record was sent or appended, and nothing if its time is none', async (context) => {
       const [topic, stamped] = [await newTopic(), await newTopic(1, { 'message.timestamp.type': 'LogAppendTime' })]
       const startedAt = Date.now()
@@ -346,6 +366,15 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       await newTopic()
       await context.expect.poll(connect(context, receiver, topic).ids).toEqual(sent)
     })
+  })
+
+  test.for(clientNames)('joins over %s with versions that Redpanda 24.3 has', async (client, context) => {
+    const [topic, joinGroup, syncGroup] = [await newTopic(), 11, 14]
+    const sent = await publish(topic)
+    using wire = tapWire(proxy.port)
+    await expect.poll(connect(context, receiverOf(client, topic), topic).ids).toEqual(sent)
+    expect(wire.versionOf(joinGroup)).toBeLessThanOrEqual(6)
+    expect(wire.versionOf(syncGroup)).toBeLessThanOrEqual(4)
   })
 
   test('fails on a silent connection, and another replica gets its partitions after the session timeout', async (context) => {

@@ -11,6 +11,8 @@ export interface WireTap extends Disposable {
   /** Most simultaneous produce requests for one partition. */
   readonly mostAtOnce: () => number
   readonly openSockets: () => number
+  /** The version of the last request with this API key. */
+  readonly versionOf: (key: number) => number | undefined
 }
 
 const produceKey = 0
@@ -21,6 +23,7 @@ export function tapWire(port: number): WireTap {
   const sockets = new Set<Socket>()
   /** How many requests are in flight to a partition. */
   const inFlight = new Map<string, number>()
+  const versions = new Map<number, number>()
   let produced = 0
   let mostAtOnce = 0
   const requests = new EventEmitter()
@@ -30,6 +33,7 @@ export function tapWire(port: number): WireTap {
     const waiting = new Map<number, string>()
     const write = socket.write.bind(socket)
     socket.write = (frame: Buffer, ...rest: []) => {
+      versions.set(frame.readInt16BE(4), frame.readInt16BE(6))
       if (frame.readInt16BE(4) === produceKey) {
         const target = targetOf(frame)
         const now = (inFlight.get(target) ?? 0) + 1
@@ -74,6 +78,7 @@ export function tapWire(port: number): WireTap {
     nextProduced: () => once(requests, 'produced'),
     mostAtOnce: () => mostAtOnce,
     openSockets: () => sockets.size,
+    versionOf: (key) => versions.get(key),
     [Symbol.dispose]: () => void unsubscribe('net.client.socket', onSocket),
   }
 }

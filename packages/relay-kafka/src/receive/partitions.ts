@@ -19,10 +19,16 @@ export interface Generation {
   readonly ended: AbortSignal
 }
 
+/** Where `startAt` lets the group begin. */
+export interface Start extends Place {
+  /** Whether the partition had a record of that time or later. */
+  readonly isRecord: boolean
+}
+
 export interface Reading extends Omit<ReceiverContext, 'signal'> {
   readonly client: GroupClient
-  /** Where `startAt` lets the group begin. It reads a newer partition from the oldest record. */
-  readonly starts: readonly Place[]
+  /** A newer partition has none, and is read from the oldest record. */
+  readonly starts: readonly Start[]
 }
 
 /** A leader that moves is found within these attempts. A longer fault ends the connection, so that it is reported. */
@@ -80,6 +86,11 @@ async function placesByLeader(
         if (damage === undefined) notice?.(what, fix)
         else await damage(what, fix, what)
       }
+      if (offset < 0n && start?.isRecord === true && start.from === range.from && from > 0n)
+        notice?.(
+          `The consumer ${name} starts at the oldest record of partition ${partition} of the topic ${topic}. Those that Kafka has deleted may have been after startAt.`,
+          'If you need them, ask their producer to send them again.',
+        )
       if (from !== offset) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
     }
