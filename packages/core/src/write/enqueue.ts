@@ -64,12 +64,11 @@ export async function enqueueEvents(
   events: readonly NewEvent[],
   settings: EnqueueSettings,
 ): Promise<Enqueued[]> {
-  const { serializeWrites = false, onDuplicate } = fillDefaults(settings, enqueueTable)
   if (events.length === 0) return []
   const inserted = new Map<string, string>()
   try {
     // All keys of the call in one statement and not part by part, so that two calls never deadlock.
-    if (serializeWrites) await session.run(lockKeysStatement(names, events))
+    if (settings.serializeWrites === true) await session.run(lockKeysStatement(names, events))
     for (const part of partsOf(events)) {
       const { rows } = await session.run(insertEventsStatement(names, part))
       for (const [eventId, id] of readInserted(rows)) inserted.set(eventId, id)
@@ -80,7 +79,7 @@ export async function enqueueEvents(
   if (inserted.size === events.length) {
     return events.map(({ eventId }) => ({ id: inserted.get(eventId) ?? '', eventId, duplicate: false }))
   }
-  return withExisting(session, names, events, inserted, onDuplicate)
+  return withExisting(session, names, events, inserted, fillDefaults(settings, enqueueTable).onDuplicate)
 }
 
 function* partsOf(events: readonly NewEvent[]): Generator<readonly NewEvent[]> {
