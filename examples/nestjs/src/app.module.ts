@@ -17,7 +17,7 @@ import { setting } from './settings.ts'
         const outbox = createOutbox({ client: fromPg(pool) })
         await outbox.migrate()
         const publisher = redisStreamsPublisher({ url: setting('REDIS_URL') })
-        return { outbox, db: pool, relay: { publisher } }
+        return { outbox, relay: { publisher } }
       },
     }),
     // Usually part of another service, with its own database.
@@ -28,7 +28,6 @@ import { setting } from './settings.ts'
       inject: [POOL],
       useFactory: (pool: pg.Pool) => ({
         client: fromPg(pool),
-        db: pool,
         receiver: redisStreamsReceiver({ url: setting('REDIS_URL'), stream: topic }),
         handlers: {
           [topic]: ({ key, type }, { tx }) =>

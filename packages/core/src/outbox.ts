@@ -47,6 +47,8 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
   transaction<T>(work: (tx: Given) => Promise<T>): Promise<T>
   /** The same on another pool or ORM than that of the client, or as a savepoint of a transaction. */
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
+  /** The pool or ORM of the client, on which `transaction` runs by default. */
+  readonly db?: unknown
   /** Notifies relays of a commit, those of this process immediately and others by one coalesced NOTIFY. */
   wake(): void
   /** Creates a relay of this outbox. It does nothing until `start` or `drain`. */
@@ -159,6 +161,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       announce(written?.())
       return result
     },
+    db: client.db,
     wake,
     relay(given) {
       const own = readRelayOptions(given)

@@ -13,7 +13,7 @@ import {
 import type { Abstract } from '@nestjs/common'
 
 /** The outbox of any database library. `Db` is what begins its transactions. */
-export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'relay' | 'close'> {
+export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'db' | 'relay' | 'close'> {
   enqueue(...given: never[]): unknown
   transaction(db: Db, ...given: never[]): unknown
 }
@@ -22,8 +22,8 @@ export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'relay' | 'close'
 export interface InorderModuleOptions<Db = unknown> {
   /** The outbox, from `createOutbox`. The module closes it when the application shuts down. */
   readonly outbox: AnyOutbox<Db>
-  /** What begins a transaction: the first argument of `outbox.transaction`, such as the pool or the data source. */
-  readonly db: Db
+  /** What begins a transaction: a pool or a data source. Default: that of the outbox's client. */
+  readonly db?: Db
   /** Options of the relay, with its publisher. Default: none, for a process that only writes events. */
   readonly relay?: RelayOptions | undefined
 }

@@ -60,9 +60,10 @@ export function openOutbox(
   name: string | undefined,
   options: InorderModuleOptions,
 ): { open: OpenOutbox; injectable: InorderOutbox } {
-  checkModuleOptions(options)
+  const db = options.db ?? (options.outbox as Partial<Outbox> | undefined)?.db
+  checkModuleOptions({ ...options, db })
   const core = options.outbox as unknown as Outbox
-  const current = currentTransaction<unknown>((work) => core.transaction(options.db, work))
+  const current = currentTransaction<unknown>((work) => core.transaction(db, work))
   // Not async: the transaction notices a failure that was not awaited by the promise of core.
   const enqueue = (input: EventInput, given?: EnqueueOptions): Promise<Enqueued> => {
     try {
@@ -73,7 +74,7 @@ export function openOutbox(
     }
   }
   const relay = options.relay === undefined ? undefined : core.relay(options.relay)
-  const open: OpenOutbox = { name, db: options.db, relay, adopt: current.adopt, close: () => core.close() }
+  const open: OpenOutbox = { name, db, relay, adopt: current.adopt, close: () => core.close() }
   const injectable = {
     [tokenKey]: outboxToken(name),
     get tx() {

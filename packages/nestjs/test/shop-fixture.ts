@@ -26,7 +26,7 @@ export async function shopPool(): Promise<pg.Pool> {
 }
 
 export function outboxModule(pool: pg.Pool, relay?: RelayOptions): DynamicModule {
-  return InorderModule.forRoot({ outbox: createOutbox({ client: fromPg(pool) }), db: pool, relay })
+  return InorderModule.forRoot({ outbox: createOutbox({ client: fromPg(pool) }), relay })
 }
 
 /** Starts an application of these modules and providers. It is closed when the test ends. */

@@ -29,7 +29,6 @@ test('a transactional method uses the entity manager of TypeORM, and so may a tr
   onTestFinished(() => dataSource.destroy())
   const module = InorderModule.forRoot({
     outbox: createOutbox({ client: fromTypeOrm(dataSource) }),
-    db: dataSource,
   })
   const orders = (await startApplication([module], [Orders])).get(Orders)
   await orders.place('order-1')

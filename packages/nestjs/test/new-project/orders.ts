@@ -6,11 +6,7 @@ import type { Pool, PoolClient } from 'pg'
 
 /** For the `imports` of your root module. */
 export function outboxModule(pool: Pool, publisher: Publisher): DynamicModule {
-  return InorderModule.forRoot({
-    outbox: createOutbox({ client: fromPg(pool) }),
-    db: pool,
-    relay: { publisher },
-  })
+  return InorderModule.forRoot({ outbox: createOutbox({ client: fromPg(pool) }), relay: { publisher } })
 }
 
 @Injectable()
