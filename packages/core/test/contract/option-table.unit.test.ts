@@ -86,6 +86,8 @@ describe('options', () => {
     expect(shown(['secret'])).toMatch(/got a list$/)
     expect(shown(() => 'secret')).toMatch(/got a function$/)
     expect(shown(Symbol('x'))).toMatch(/got Symbol\(x\)$/)
+    expect(shown(new Date(0))).toMatch(/got 1970-01-01T00:00:00.000Z$/)
+    expect(shown(new Date('yesterday'))).toMatch(/got Invalid Date$/)
     expect(shown(1n)).toMatch(/got 1$/)
     expect(shown(null)).toMatch(/got null$/)
     expect(shown('postgres://shop:a b@db/shop')).toContain(`got 'postgres://***@db/shop'`)
