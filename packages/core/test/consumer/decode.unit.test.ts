@@ -118,6 +118,10 @@ it.each<[string, Decode, Sent?]>([
   expect(() => read(decode, sent)).toThrow(reason)
 })
 
+it('a message without a position can be skipped', () => {
+  expect(read(() => ({ topic: 'ignored', key: null }), { position: null }).topic).toBe('ignored')
+})
+
 it('event ids never change, and differ for different events', () => {
   const ids = [
     read(() => ({ id: 7 })),

@@ -88,7 +88,7 @@ function eventOf(message: ForeignMessage, decoded: DecodedMessage): Omit<Foreign
   const ofBody = payload === message.body ? headerIn(message, 'content-type') : undefined
   return {
     ...kind,
-    eventId: id === undefined ? positionId(message) : isUuid(id) ? id : hashed(JSON.stringify([id, kind])),
+    eventId: id === undefined ? positionId(message, topic) : isUuid(id) ? id : hashed(JSON.stringify([id, kind])),
     payload: bytesOf(payload),
     contentType: decoded.contentType ?? ofBody ?? 'application/json',
     headers: id === undefined || id.includes('\0') ? headers : { ...headers, [wireNames.eventId]: id },
@@ -96,8 +96,10 @@ function eventOf(message: ForeignMessage, decoded: DecodedMessage): Omit<Foreign
 }
 
 /** With the body, because a topic that is created again repeats its offsets. */
-function positionId({ topic, position, body }: ForeignMessage): string {
-  if (position === null) throw new Error('The message has no id at the broker. Let decode return one')
+function positionId({ topic, position, body }: ForeignMessage, decodedTopic: string): string {
+  // Equal messages without a position become one event, which is harmless only if they are skipped.
+  if (position === null && decodedTopic !== 'ignored')
+    throw new Error('The message has no id at the broker. Let decode return one')
   return hashed(JSON.stringify([topic, position]), body ?? '')
 }
 
