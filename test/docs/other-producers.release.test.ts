@@ -19,12 +19,14 @@ test.skipIf(!available('kafka'))(
     await pay('old')
     onTestFinished(() => void vi.unstubAllEnvs())
     vi.stubEnv('KAFKA_BROKER', server.broker)
-    vi.stubEnv('DATABASE_URL', await freshDatabase('create table receipts (order_id text)'))
+    vi.stubEnv('DATABASE_URL', await freshDatabase('create table receipts (order_id text, payment jsonb)'))
     const { pool, billing } = await import('../../docs/samples/how-to/other-producers.ts')
     onTestFinished(() => pool.end())
     await using consumer = billing
     await pay('new', 'new')
     await expect.poll(() => consumer.counts(), { timeout: 60_000 }).toMatchObject({ received: 2, handled: 1 })
-    expect((await pool.query('table receipts')).rows).toEqual([{ order_id: 'new' }])
+    expect((await pool.query('table receipts')).rows).toEqual([
+      { order_id: 'new', payment: { orderId: 'new', paymentId: 'for new' } },
+    ])
   },
 )

@@ -1,4 +1,4 @@
-import { fromPg } from '@inorder/core'
+import { fromPg, readJson } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { kafkaReceiver } from '@inorder/relay-kafka'
 import pg from 'pg'
@@ -14,7 +14,7 @@ export const billing = createConsumer({
     return { id: paymentId, key: orderId }
   },
   handlers: {
-    payments: ({ key }, { tx }) => tx.query('insert into receipts (order_id) values ($1)', [key]),
+    payments: (event, { tx }) => tx.query('insert into receipts values ($1, $2)', [event.key, readJson(event)]),
   },
 })
 await billing.migrate()
