@@ -1,7 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { exampleEvent, receiverCases } from '@inorder/conformance'
-import { fromPg, type OutboxEvent, type Receiver, type ReceiverContext } from '@inorder/core'
+import { fromPg, type OutboxEvent, type Receiver } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { available, freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
@@ -227,6 +227,21 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
       expect(notices).toEqual([expect.stringMatching(/^damage: .*deleted the offsets 1 to 3 before they were read/)])
     })
 
+    async function startingAt(startAt: Date, topic: string): Promise<Receiver> {
+      const receiver = receiverOf(client, topic)
+      await receiver.check?.({ name: topic, startAt, signal: soon() })
+      return { ...receiver, receive: (given) => receiver.receive({ ...given, startAt }) }
+    }
+
+    test('a group with an offset in one partition ignores startAt in all', async (context) => {
+      const topic = await newTopic(2, { 'retention.ms': '-1' })
+      const messages = [0, 0, 1].map((partition, index) => ({ value: `m${index}`, partition, timestamp: '1000' }))
+      await plainProducer.send({ topic, messages })
+      await direct.admin.setOffsets({ groupId: topic, topic, partitions: [{ partition: 0, offset: '1' }] })
+      const { ids } = connect(context, await startingAt(new Date(2000), topic), topic)
+      await context.expect.poll(() => ids().sort()).toEqual(['m1', 'm2'])
+    })
+
     test.for([
       [1500, 1],
       [2500, 0],
@@ -238,10 +253,7 @@ describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async
         messages: ['1000', '2000', '3000'].map((at) => ({ value: at, timestamp: at })),
       })
       await direct.admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '1' }] })
-      const [receiver, startAt] = [receiverOf(client, topic), new Date(time)]
-      await receiver.check?.({ name: topic, startAt, signal: soon() })
-      const starting = { ...receiver, receive: (given: ReceiverContext) => receiver.receive({ ...given, startAt }) }
-      const { ids, notices } = connect(context, starting, topic)
+      const { ids, notices } = connect(context, await startingAt(new Date(time), topic), topic)
       const expected = [...['2000', '3000'].filter((at) => Number(at) >= time), ...(await publish(topic))]
       await context.expect.poll(ids).toEqual(expected)
       expect(notices).toEqual(Array(count).fill(expect.stringContaining('may have been after startAt')))

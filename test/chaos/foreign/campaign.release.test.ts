@@ -141,12 +141,16 @@ describe.each([
       await first.stop()
       // The group has no position in this topic, as after its loss.
       await produce(address, 'b', labelled('while down'))
-      await now.started({ ...options, receiver: await receiverOf('a', 'b') })
+      const second = await now.started({ ...options, receiver: await receiverOf('a', 'b') })
       await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down'])
+      await second.stop()
+      await produce(address, 'b', labelled('renamed'))
+      await now.started({ ...options, group: 'Acme.Billing v3', receiver: await receiverOf('a', 'b') })
+      await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down', 'renamed'])
 
       await atTime.started({ handlers, decode, startAt, receiver: await receiverOf('a') })
       await expect.poll(() => atTime.effects(), slowly).toEqual(['old', 'new'])
-      expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(4)
+      expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(5)
     },
   )
 })

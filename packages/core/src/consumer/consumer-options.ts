@@ -85,7 +85,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   /** The consumer group on Kafka and Redis, which no other consumer may use. Default: `name`. */
   readonly group?: string
   /**
-   * Where a new group begins on Kafka and Redis: at a past time, or with `now` at its first start, which the inbox remembers. A group
+   * Where a new group begins on Kafka and Redis: at a past time, or with `now` at the consumer's first start, which the inbox remembers. A group
    * that has a position continues there. Default: at the oldest message.
    */
   readonly startAt?: 'now' | Date

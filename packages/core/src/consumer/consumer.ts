@@ -237,7 +237,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     const waker = createWaker(client, names, sender)
     const session = new Session({ client, timeoutMs: relaySettings.statementTimeoutMs })
     const firstStart = async (): Promise<Date> =>
-      new Date(readCount((await session.run(firstStartStatement(names, group))).rows))
+      new Date(readCount((await session.run(firstStartStatement(names, name))).rows))
     const receiving = receiveFromAll(receivers, {
       name: group,
       owner: group === name ? undefined : name,

@@ -60,13 +60,35 @@ export async function readPartitions(reading: Reading, generation: Generation): 
   }
 }
 
-async function placesByLeader(
-  { client, name, notice, damage, starts }: Reading,
-  generation: Generation,
-): Promise<Map<number, Place[]>> {
+/**
+ * Gives a group without any offset in the topic those of `startAt`. It commits them for the partitions of other members too, so that
+ * a later member can tell a new group from an old one that has never read some partition.
+ */
+async function beginGroup(reading: Reading, generation: Generation, topic: string): Promise<void> {
+  const starts = reading.starts.filter((each) => each.topic === topic)
+  if (starts.length === 0) return
+  const partitions = starts.map(({ partition }) => partition)
+  const committed = await inTime(generation.committed(topic, partitions), generation.ended)
+  if (committed.some(({ from }) => from >= 0n)) return
+  const ranges = await generation.movedKeys.ranges(topic, generation.ended)
+  const cut = starts.filter(
+    ({ isRecord, partition, from }) =>
+      isRecord && from > 0n && from === ranges.find((each) => each.partition === partition)?.from,
+  )
+  if (cut.length > 0)
+    reading.notice?.(
+      `The consumer ${reading.name} starts at the oldest record in ${cut.length} of the partitions of the topic ${topic}. Those that Kafka has deleted may have been after startAt.`,
+      'If you need them, ask their producer to send them again.',
+    )
+  await generation.commit(starts)
+}
+
+async function placesByLeader(reading: Reading, generation: Generation): Promise<Map<number, Place[]>> {
+  const { client, name, notice, damage } = reading
   const byLeader = new Map<number, Place[]>()
   for (const [topic, partitions] of generation.assignment) {
     const leaders = await inTime(client.leaders(topic), generation.ended)
+    await beginGroup(reading, generation, topic)
     // The offsets first: a range that was read before them could end before an offset.
     const committed = await inTime(generation.committed(topic, partitions), generation.ended)
     const ranges = await generation.movedKeys.ranges(topic, generation.ended)
@@ -77,8 +99,7 @@ async function placesByLeader(
       const leader = leaders[partition]
       if (range === undefined || offset === undefined || leader === undefined)
         throw new Error(`Partition ${partition} of the topic ${topic} is not known`)
-      const start = starts.find((each) => each.topic === topic && each.partition === partition)
-      const { from, loss } = startOf(offset < 0n ? (start?.from ?? offset) : offset, range)
+      const { from, loss } = startOf(offset, range)
       if (loss !== undefined) {
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
         const fix = 'It continues with the oldest record. Replay the events from the outbox.'
@@ -86,11 +107,6 @@ async function placesByLeader(
         if (damage === undefined) notice?.(what, fix)
         else await damage(what, fix, what)
       }
-      if (offset < 0n && start?.isRecord === true && start.from === range.from && from > 0n)
-        notice?.(
-          `The consumer ${name} starts at the oldest record of partition ${partition} of the topic ${topic}. Those that Kafka has deleted may have been after startAt.`,
-          'If you need them, ask their producer to send them again.',
-        )
       if (from !== offset) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
     }

@@ -134,12 +134,12 @@ export function countBacklogStatement(names: Names, limit: number): Statement {
 }
 
 /**
- * Reads when a group first started, and records now if it never has. No purge reaches the row, because it is not under the schema's name.
+ * Reads when a consumer first started, and records now if it never has. No purge reaches the row, because it is not under the schema's name.
  *
- * Parameters: $1 the group. Index: primary key. Locks: the row.
+ * Parameters: $1 its name, because its group may be renamed. Index: primary key. Locks: the row.
  */
-export function firstStartStatement(names: Names, group: string): Statement {
+export function firstStartStatement(names: Names, name: string): Statement {
   const text = `insert into ${names.table('processed_events')} as p (consumer, event_id) values ('first start of ' || $1::text, '${'0'.repeat(32)}')
 on conflict (consumer, event_id) do update set processed_at = p.processed_at returning ceil(extract(epoch from processed_at) * 1000)`
-  return { text, values: [group] }
+  return { text, values: [name] }
 }
