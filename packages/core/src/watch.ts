@@ -1,8 +1,8 @@
 // The entry point `@inorder/core/watch`: for repeated reads, so that other programs do not load it.
 import {
   checkOptions,
+  connectorOption,
   listOption,
-  objectOption,
   type OptionTable,
   required,
   schemaOption,
@@ -69,7 +69,7 @@ export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
 }
 
 const watchedTable: OptionTable = {
-  client: required(objectOption('connect')),
+  client: required(connectorOption()),
   schema: schemaOption(),
 }
 
@@ -196,7 +196,7 @@ export interface FindSchemasOptions extends ReadingOptions, Pick<WatchedOutbox, 
 /** Finds the outboxes and the inboxes of a database, sorted by name. @throws OutboxError as `databaseName`. */
 export async function findSchemas(options: FindSchemasOptions): Promise<FoundSchema[]> {
   checkOptions('findSchemas', options, {
-    client: required(objectOption('connect')),
+    client: required(connectorOption()),
     schemas: required(listOption(textOption({ maxBytes: 255 }))),
     ...readingTable,
   })

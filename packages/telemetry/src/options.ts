@@ -1,6 +1,7 @@
 import type { SqlConnector } from '@inorder/core'
 import {
   checkOptions,
+  connectorOption,
   fillDefaults,
   functionOption,
   numberOption,
@@ -48,7 +49,7 @@ export interface TelemetryOptions {
 }
 
 export const telemetryTable: TableOf<TelemetryOptions, 'outbox'> = {
-  client: objectOption('connect'),
+  client: connectorOption(),
   schema: { ...textOption({ maxBytes: 63 }), default: 'outbox' },
   outbox: textOption({ maxBytes: 255 }),
   outboxes: syncFunctionOption(),

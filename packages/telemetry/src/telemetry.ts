@@ -18,9 +18,9 @@ import { createRelays } from './relays.ts'
 import { createSampler, type SampledOutbox } from './sampler.ts'
 import { meterOf, tracerOf } from './scope.ts'
 import { guarded } from './guarded.ts'
+import { watchSetup } from './setup-warning.ts'
 import { createSignalMetrics } from './signal-metrics.ts'
 import { traceWith } from './trace-handler.ts'
-import { watchSchema } from './wrong-schema.ts'
 
 /** Observes the relays of one outbox in this process, or those of `relayMany`, from its creation until it is closed. */
 export interface Telemetry extends AsyncDisposable {
@@ -75,7 +75,7 @@ export function createTelemetry(options: TelemetryOptions = {}): Telemetry {
   })
   const receiver = observeReceiver(meter, schema, outbox)
   const ends = [showRelays(meter, relays), showBacklog(meter, () => sampler.samples()), () => receiver.close()]
-  const watch = outboxes === undefined ? watchSchema(meter, schema) : undefined
+  const watch = outboxes === undefined ? watchSetup(meter, schema) : undefined
   if (outboxes !== undefined) ends.push(showListed(meter, outboxes))
 
   /** Undefined for a relay that is not observed. */

@@ -1,4 +1,4 @@
-import { createOutbox, fromPg } from '@inorder/core'
+import { createMigrator, createOutbox, fromPg } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -72,4 +72,23 @@ it.each([
   await fixture.started()
   await Promise.all([prometheus.text(), prometheus.text()])
   expect(warn.mock.calls.filter(([text]) => String(text).includes("schema: 'inbox_billing'"))).toHaveLength(times)
+})
+
+it.each([
+  ['before', 0],
+  ['after', 1],
+])('metrics that are created %s the start of their consumer warn %i times', async (when, times) => {
+  await using fixture = await consumerFixture()
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  if (when === 'after') await fixture.started()
+  await using metrics = createMetrics({ schema: 'inbox_billing' })
+  if (when === 'before') await fixture.started()
+  await expect.poll(() => metrics.text()).toContain('outbox_slots_owned{')
+  await metrics.text()
+  expect(warn.mock.calls.filter(([text]) => String(text).includes('before start()'))).toHaveLength(times)
+})
+
+it.each([new pg.Pool(), new pg.Client()])('the pool or client of pg itself is refused as a client', (client) => {
+  expect(() => createMetrics({ client } as never)).toThrow('as in fromPg(pool)')
+  expect(() => createMigrator({ client } as never)).toThrow('as in fromPg(pool)')
 })

@@ -5,6 +5,7 @@ export { errorText } from './error-text.ts'
 export {
   checkOptions,
   choiceOption,
+  connectorOption,
   fillDefaults,
   type Filled,
   flagOption,

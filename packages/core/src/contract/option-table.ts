@@ -118,14 +118,19 @@ export function objectOption(...members: readonly string[]): OptionRule {
   }
 }
 
+const notAClient = 'must come from a function for your database library, as in fromPg(pool) or fromPrisma(prisma)'
+
 /** What connects an outbox or an inbox to a database library. */
 export function clientOption(): OptionRule {
   const client = objectOption('session', 'transaction', 'connect')
+  return { check: (value) => client.check(value) && notAClient }
+}
+
+/** A client that only has to open connections. The pool and the client of pg have a `connect` too, whose result differs. */
+export function connectorOption(): OptionRule {
+  const isOfPg = (value: object): boolean => 'totalCount' in value || 'connectionParameters' in value
   return {
-    check: (value) =>
-      client.check(value) === undefined
-        ? undefined
-        : 'must come from a function for your database library, as in fromPg(pool) or fromPrisma(prisma)',
+    check: (value) => objectOption('connect').check(value) ?? (isOfPg(value as object) ? notAClient : undefined),
   }
 }
 

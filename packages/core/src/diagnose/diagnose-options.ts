@@ -1,6 +1,7 @@
 import {
   checkOptions,
   choiceOption,
+  connectorOption,
   fillDefaults,
   listOption,
   numberOption,
@@ -113,7 +114,7 @@ const roleTable: OptionTable = {
 }
 
 export const diagnoseTable: TableOf<DiagnoseOptions, 'kind' | 'retainPublishedMs'> = {
-  client: required(objectOption('connect')),
+  client: required(connectorOption()),
   schema: { ...schemaOption(), default: 'outbox' },
   kind: choiceOption('inbox', 'outbox'),
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),

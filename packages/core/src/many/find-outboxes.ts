@@ -1,8 +1,8 @@
 import { withConnection } from '../connection/connection.ts'
 import {
   checkOptions,
+  connectorOption,
   listOption,
-  objectOption,
   type OptionTable,
   required,
   textOption,
@@ -19,7 +19,7 @@ export interface FindOutboxesOptions {
 }
 
 const table: OptionTable = {
-  client: required(objectOption('connect')),
+  client: required(connectorOption()),
   schemas: required(listOption(textOption({ maxBytes: 255 }))),
 }
 

@@ -1,7 +1,7 @@
 import {
   checkOptions,
   choiceOption,
-  objectOption,
+  connectorOption,
   refuseProblems,
   required,
   schemaOption,
@@ -37,7 +37,7 @@ export interface Migrator {
  */
 export function createMigrator(options: MigratorOptions): Migrator {
   checkOptions('createMigrator', options, {
-    client: required(objectOption('connect')),
+    client: required(connectorOption()),
     schema: required(schemaOption()),
     kind: required(choiceOption('inbox', 'outbox')),
   })
