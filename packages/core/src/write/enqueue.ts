@@ -64,11 +64,12 @@ export async function enqueueEvents(
   events: readonly NewEvent[],
   settings: EnqueueSettings,
 ): Promise<Enqueued[]> {
+  const { serializeWrites = false } = settings
   if (events.length === 0) return []
   const inserted = new Map<string, string>()
   try {
     // All keys of the call in one statement and not part by part, so that two calls never deadlock.
-    if (settings.serializeWrites === true) await session.run(lockKeysStatement(names, events))
+    if (serializeWrites) await session.run(lockKeysStatement(names, events))
     for (const part of partsOf(events)) {
       const { rows } = await session.run(insertEventsStatement(names, part))
       for (const [eventId, id] of readInserted(rows)) inserted.set(eventId, id)
