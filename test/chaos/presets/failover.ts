@@ -48,6 +48,12 @@ async function failOverAgainAndAgain(fixture: Fixture, until: AbortSignal): Prom
   while (await lasting(1000 + fixture.random.below(2000), until))
 }
 
+/** In steps, because one bulk transaction that the standby already has may be reported late, and is larger than the lag. */
+async function fallBehind({ writers }: Fixture): Promise<void> {
+  const step = 10
+  for (let events = 0; events < lag; events += step) await writers.written(step)
+}
+
 export async function failOver(fixture: Fixture): Promise<void> {
   const { postgres, relays, writers, random, faults, say } = fixture
   await using wal = await startProxy(postgres.port)
@@ -60,7 +66,7 @@ export async function failOver(fixture: Fixture): Promise<void> {
   wal.reset()
   // A relay leaves. The new server will not know that others own its slots since then.
   const leaver = relays.names.length > 1 ? random.pick(relays.names) : undefined
-  await Promise.all([writers.written(lag), leaver === undefined ? undefined : relays.stop(leaver)])
+  await Promise.all([fallBehind(fixture), leaver === undefined ? undefined : relays.stop(leaver)])
   const over = faults.begin('failover')
   say(`PostgreSQL dies, and the standby is promoted without the last ${lag} events`)
   await postgres.kill()
