@@ -1,7 +1,7 @@
 import { defineEvents } from '@inorder/core'
 import { z } from 'zod'
 
-const mail = { topic: 'mails', schema: z.object({ user: z.string() }), key: ({ user }: { user: string }) => user }
+const mail = { schema: z.object({ user: z.string() }), key: ({ user }: { user: string }) => user }
 
 /** Events for background work. Work for one user is done in order. */
-export const events = defineEvents({ 'mail.welcome': mail, 'mail.tips': mail })
+export const events = defineEvents({ 'mail.welcome': mail, 'mail.tips': mail }, { topic: 'mails' })

@@ -1,6 +1,7 @@
 import { createOutbox, defineEvents, fromPg } from '@inorder/core'
 import type pg from 'pg'
 import { z } from 'zod'
+import { topic } from './brokers/broker.ts'
 
 const cents = z.int().min(0).max(100_000_000)
 /** The largest value of an integer column. */
@@ -27,11 +28,14 @@ const cancelled = z.object({ orderId: z.uuid() })
 /** The payload of each event, by its name. */
 export type Schemas = { 'order.placed': typeof placed; 'order.cancelled': typeof cancelled }
 
-/** Every event of the system. The key is the order id, so the events of an order arrive in sequence. */
-export const events = defineEvents({
-  'order.placed': { schema: placed, key: ({ orderId }) => orderId },
-  'order.cancelled': { schema: cancelled, key: ({ orderId }) => orderId },
-})
+/** Every event of the system. The events of an order share topic and key, so they arrive in sequence. */
+export const events = defineEvents(
+  {
+    'order.placed': { schema: placed, key: ({ orderId }) => orderId },
+    'order.cancelled': { schema: cancelled, key: ({ orderId }) => orderId },
+  },
+  { topic },
+)
 
 /** Above the usual 1 MiB, because of the orders of wholesale customers. A broker with a lower limit refuses the event. */
 export const largestBytes = 4 * 1024 * 1024

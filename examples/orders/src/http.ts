@@ -5,7 +5,6 @@ import { bodyLimit } from 'hono/body-limit'
 import { HTTPException } from 'hono/http-exception'
 import type pg from 'pg'
 import { z } from 'zod'
-import { topic } from './brokers/broker.ts'
 import { databaseIsAway, type Tx } from './database.ts'
 import { largestBytes, newOrder, type NewOrder, type OrdersOutbox, totalOf } from './events.ts'
 
@@ -69,7 +68,7 @@ export function createApi({ pool, outbox }: ApiParts): Hono {
       )
       if (rowCount === 0) return { isNew: false, status: await statusOf(tx, id, order) }
       const payload = { orderId: id, totalCents: totalOf(order), ...order }
-      await outbox.enqueue(tx, { type: 'order.placed', topic, payload })
+      await outbox.enqueue(tx, { type: 'order.placed', payload })
       return { isNew: true, status: 'PAID' }
     })
   }
@@ -80,7 +79,7 @@ export function createApi({ pool, outbox }: ApiParts): Hono {
       const { rows } = await tx.query<{ status: string }>('select status from orders where id = $1 for update', [id])
       if (rows[0]?.status !== 'PAID') return rows.length > 0
       await tx.query(`update orders set status = 'CANCELLED' where id = $1`, [id])
-      await outbox.enqueue(tx, { type: 'order.cancelled', topic, payload: { orderId: id } })
+      await outbox.enqueue(tx, { type: 'order.cancelled', payload: { orderId: id } })
       return true
     })
   }

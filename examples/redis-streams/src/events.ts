@@ -2,7 +2,10 @@ import { defineEvents } from '@inorder/core'
 import { z } from 'zod'
 
 const schema = z.object({ order: z.string(), cents: z.int() })
-const ofOrder = { topic: 'orders', schema, key: ({ order }: z.infer<typeof schema>) => order }
+const ofOrder = { schema, key: ({ order }: z.infer<typeof schema>) => order }
 
-/** What the shop and Billing agree on. The order is the key, so the events of one order stay in sequence. */
-export const events = defineEvents({ 'order.placed': ofOrder, 'order.paid': ofOrder, 'order.refunded': ofOrder })
+/** What the shop and Billing agree on. The events of one order stay in sequence, because they share topic and key. */
+export const events = defineEvents(
+  { 'order.placed': ofOrder, 'order.paid': ofOrder, 'order.refunded': ofOrder },
+  { topic: 'orders' },
+)

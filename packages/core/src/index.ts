@@ -60,6 +60,7 @@ export type { SchemaKind } from './migrations/schema-kind.ts'
 export {
   type DecodedEvent,
   defineEvents,
+  type DefineEventsOptions,
   type DefinitionsOf,
   type EncodedEvent,
   type EventDefinition,

@@ -7,11 +7,12 @@ import { withoutPromise } from './contract/user-functions.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from './migrations/migrate.ts'
 import { type OutboxOptions, readOutboxOptions, readRelayOptions, type RelayOptions } from './options.ts'
 import { createOperator, type Operator, type OperatorOptions } from './operate/operator.ts'
-import { createRelay, createWaker, type Relay } from './relay/index.ts'
+import { createRelay, createWaker, Log, type Relay } from './relay/index.ts'
 import { namesOf } from './storage/names.ts'
 import { storeSerializeWritesSql, storeSerializeWritesStatement } from './storage/write/serialize-writes.ts'
 import { checkEvents, checkPlainEvents } from './write/check-events.ts'
 import { checkEnqueueOptions, type Enqueued, type EnqueueOptions, enqueueEvents } from './write/enqueue.ts'
+import { separateTopicsNotice } from './write/separate-topics.ts'
 import { WrittenSlots } from './write/written-slots.ts'
 import type { InputFor } from './write/typed-event.ts'
 import type { EventInput } from './write/validate-event.ts'
@@ -89,6 +90,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const waker = createWaker(client, names, sender)
   const relays = new Map<Relay, typeof announce>()
   const writtenSlots = new WrittenSlots()
+  const log = new Log(settings)
 
   function announce(slots: readonly number[] | undefined): void {
     for (const toRelay of relays.values()) toRelay(slots)
@@ -122,6 +124,10 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
     const events =
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
+    for (const event of events) {
+      const message = registry && separateTopicsNotice(registry, event)
+      if (message !== undefined) log.write({ level: 'warn', message, fields: { outbox: schema, signal: 'notice' } })
+    }
     writtenSlots.wrote(tx, events)
     const opened = session instanceof Promise ? await session : session
     const enqueued = await enqueueEvents(opened, names, events, { ...given, serializeWrites })

@@ -16,17 +16,31 @@ import { awaited, syncFunctionOption } from './user-functions.ts'
 /** The schema of every name in a registry. */
 export type EventSchemas = Readonly<Record<string, StandardSchema>>
 
-/** The definition of the events with one name. */
+/** The definition of one type of event. */
 export interface EventDefinition<Schema extends StandardSchema = StandardSchema, Key = string | null> {
   /**
-   * Their topic. The name is then their type. Default: the name itself, for events that are named by their topic, or
-   * that use one name for both.
+   * The topic of this type of event. Only events with the same topic and key stay in order. Default: the `topic` in the second
+   * argument of `defineEvents`, or else the name of the type.
    */
   readonly topic?: string
-  /** The schema of their payload: any Standard Schema (zod, valibot, arktype), also an asynchronous one. */
+  /** The schema that validates the payload. It can be any Standard Schema, such as zod, valibot or arktype, and may be asynchronous. */
   readonly schema: Schema
-  /** Their ordering key, from the payload that the schema returns: text or a whole number. Null is unordered. Not called for a tombstone. */
+  /**
+   * Returns the key of an event from its validated payload, as a string or a whole number: `(order) => order.id`. Return null
+   * if the event needs no order. The function is not called when the payload is null.
+   */
   readonly key: (payload: NonNullable<OutputOf<Schema>>) => Key
+}
+
+/** The second argument of `defineEvents`, which applies to all its types. */
+export interface DefineEventsOptions {
+  /**
+   * The topic of every type that does not set its own. Set it whenever types such as `order.placed` and `order.paid` must stay in
+   * order, because only events with the same topic and key do. Default: each type is a separate topic.
+   */
+  readonly topic?: string
+  /** Turns stored bytes back into a payload. Set it if the outbox has a custom `serialize`. Default: JSON is parsed, and other content stays bytes. */
+  readonly parse?: Parse
 }
 
 /** An event to decode: an `OutboxEvent`, or one that a consumer received. */
@@ -86,20 +100,27 @@ export type NamedEvent<Schemas extends EventSchemas, Name extends keyof Schemas>
       ? { readonly key: string }
       : unknown)
 
+const nameRule = textOption({ maxBytes: 255 })
+
 const definitionTable: OptionTable = {
-  topic: textOption({ maxBytes: 255 }),
+  topic: nameRule,
   schema: required({ check: whyNoSchema }),
   key: required(syncFunctionOption()),
 }
 
 /**
  * Defines every event of an application once: its schema, its key, its topic. Given to `createOutbox`, no call can omit
- * a key or pass a wrong payload; given to a consumer, it decodes and types the events.
+ * a key or pass a wrong payload; given to a consumer, it decodes and types the events. Give types that must stay in order the same
+ * topic.
  *
  * @example
- * const events = defineEvents({
- * 'order.placed': { topic: 'orders', schema: z.object({ id: z.string() }), key: (order) => order.id },
- * })
+ * const events = defineEvents(
+ *   {
+ *     'order.placed': { schema: z.object({ id: z.string() }), key: (order) => order.id },
+ *     'order.paid': { schema: z.object({ id: z.string() }), key: (order) => order.id },
+ *   },
+ *   { topic: 'orders' },
+ * )
  * const outbox = createOutbox({ client: fromPg(pool), events })
  * await outbox.enqueue(tx, { type: 'order.placed', payload: { id: 'order-1' } })
  *
@@ -107,22 +128,22 @@ const definitionTable: OptionTable = {
  */
 export function defineEvents<Schemas extends EventSchemas>(
   definitions: DefinitionsOf<Schemas, EventKey>,
-  options?: { readonly parse?: Parse },
+  options?: DefineEventsOptions,
 ): EventRegistry<Keyed<Schemas>>
 export function defineEvents<Schemas extends EventSchemas>(
   definitions: DefinitionsOf<Schemas, EventKey | null>,
-  options?: { readonly parse?: Parse },
+  options?: DefineEventsOptions,
 ): EventRegistry<Schemas>
 export function defineEvents<Schemas extends EventSchemas>(
   definitions: DefinitionsOf<Schemas, EventKey | null>,
-  options: { readonly parse?: Parse } = {},
+  options: DefineEventsOptions = {},
 ): EventRegistry<Schemas> {
-  const problems: Problem[] = optionProblems(options, { parse: functionOption() })
+  const problems: Problem[] = optionProblems(options, { topic: nameRule, parse: functionOption() })
   const wrong = objectOption().check(definitions)
   if (wrong !== undefined) problems.push({ path: 'definitions', message: wrong })
   const named = Object.entries({ ...definitions }) as [string, EventDefinition][]
   for (const [name, definition] of named) {
-    const wrongName = textOption({ maxBytes: 255 }).check(name)
+    const wrongName = nameRule.check(name)
     if (wrongName !== undefined) problems.push({ path: name, message: `is a name that ${wrongName}` })
     for (const { path, message } of optionProblems(definition, definitionTable))
       problems.push({ path: `${name}.${path}`, message })
@@ -130,10 +151,10 @@ export function defineEvents<Schemas extends EventSchemas>(
   refuseProblems('defineEvents', problems)
   const registry: EventRegistry = {
     definitions: Object.fromEntries(
-      named.map(([name, each]): [string, EventDefinition] => [
-        name,
-        { ...each, key: (payload) => keyText(each.key(payload)) },
-      ]),
+      named.map(([name, each]): [string, EventDefinition] => {
+        const { topic = options.topic } = each
+        return [name, { ...each, ...(topic !== undefined && { topic }), key: (payload) => keyText(each.key(payload)) }]
+      }),
     ),
     parse: options.parse ?? parseUsual,
     async decode(event) {
