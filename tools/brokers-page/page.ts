@@ -1,5 +1,6 @@
 import { caseMeanings } from './case-meanings.ts'
 import { testedFaults } from './tested-faults.ts'
+import { testedVersions } from './tested-versions.ts'
 
 /** The conformance run of all publishers. */
 export interface ConformanceResult {
@@ -46,9 +47,18 @@ export function brokersPage(parts: {
   const { conformance, campaigns } = parts
   return `# What has been tested on each broker?
 
-What each broker passed and survived. [Choose a broker](../how-to/choose-a-broker.md) compares them, and the README of each
-adapter says when order can break. \`npm run generate -- brokers\` writes this page from the saved results of the conformance tests and
-the broker campaigns.
+This page lists the versions that Inorder is tested with, and the results of each adapter under faults. To compare the brokers, read
+[Choose a broker](../how-to/choose-a-broker.md). \`npm run generate -- brokers\` writes this page from saved test results and from
+the lists in \`tools/brokers-page/\`.
+
+## Versions and services
+
+"Tried once" means a single run on an earlier commit, which may not hold for the current code.
+
+${table(
+  ['System', 'Covered by the test suite', 'Tried once', 'Not tested'],
+  testedVersions.map(({ system, suite = '–', once = '–', untested = '–' }) => [system, suite, once, untested]),
+)}
 
 ## The publish contract, case by case
 

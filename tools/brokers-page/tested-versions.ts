@@ -1,0 +1,53 @@
+/** How far one broker, client or service is tested. User pages link to this table instead of repeating it. */
+interface TestedVersions {
+  readonly system: string
+  readonly suite?: string
+  readonly once?: string
+  readonly untested?: string
+}
+
+export const testedVersions: readonly TestedVersions[] = [
+  {
+    system: 'Kafka',
+    suite:
+      'Kafka 4.1 on one node and on three, with PLAIN, SCRAM and TLS. The clients are kafkajs 2.2.4 and @platformatic/kafka 1.35.',
+    once: '@platformatic/kafka 2.15, with the conformance suite only. Kafka behind a proxy that offers only the request versions of Redpanda 24.3.',
+    untested: 'Amazon MSK and Redpanda themselves',
+  },
+  {
+    system: 'RabbitMQ',
+    suite: 'RabbitMQ 3.10 with amqplib 2.3, on classic and quorum queues',
+    once: 'The receiver on RabbitMQ 4.2. amqplib 0.10.',
+  },
+  {
+    system: 'Redis',
+    suite: 'Redis 7.0 with ioredis 6.0: one server, Sentinel and a cluster',
+    once: 'Redis 8, Valkey 8.1 and ioredis 5.11',
+    untested: 'Hosted services, such as ElastiCache',
+  },
+  {
+    system: 'SQS and SNS',
+    suite:
+      'SQS on the emulators ElasticMQ 1.7 and fauxqs 1.9, and SNS on fauxqs. For throttling, permissions and KMS, the tests imitate the errors that AWS documents.',
+    untested:
+      'AWS itself, with its limits and the cases in which SNS drops messages. The emulators differ from SQS: fauxqs refuses characters above U+FFFF, and ElasticMQ measures a message in characters instead of bytes.',
+  },
+  {
+    system: 'Webhooks',
+    suite: 'HTTP and HTTPS servers of Node.js. The package standardwebhooks 1.4 verifies the signatures.',
+  },
+  {
+    system: 'Poolers and hosted PostgreSQL',
+    suite: 'PgBouncer in transaction mode, and the texts of login errors from Neon and Supabase',
+    untested: 'RDS Proxy, Neon, Supabase and its pooler Supavisor',
+  },
+  {
+    system: 'Citus',
+    once: 'Citus 13.2 kept 900 events in order, both with an outbox on the coordinator and with an outbox on each worker.',
+    untested: 'Failures of nodes, and rebalancing',
+  },
+  {
+    system: 'Older database libraries',
+    once: 'Commit, rollback and a relay with pg 8.0, Prisma 6.19, Drizzle 0.36, Kysely 0.27, Knex 1 and TypeORM 0.3',
+  },
+]
