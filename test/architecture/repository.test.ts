@@ -82,9 +82,16 @@ test.each([
   ['Redis', 'relay-redis-streams'],
   ['HTTP', 'relay-http'],
 ])('each way in which order can break on %s is listed with its test', (broker, folder) => {
-  const [, section = ''] = read(`packages/${folder}/README.md`).split('## When order can break')
-  const ways = [...(section.split('\n## ')[0] ?? '').matchAll(/^- \*\*(.+?)\*\*/gm)].map(([, way = '']) => way)
-  expect(ways.length).toBeGreaterThan(4)
+  const sections = read(`packages/${folder}/README.md`).split(/^#+ /m)
+  const linesUnder = (title: string): string[] =>
+    sections.find((each) => each.startsWith(`${title}\n`))?.split('\n') ?? []
+  const [header, , ...situations] = linesUnder('When order can break').filter((line) => line.startsWith('|'))
+  const prevented = linesUnder('What the adapter already prevents').filter((line) => line.startsWith('- '))
+  expect(header).toBe('| Situation | What happens to order | What you should do |')
+  expect(situations.length).toBeGreaterThan(4)
+  expect(prevented.length).toBeGreaterThan(2)
+  // An entry is named by its bold beginning. An entry without such a name stays whole, so that it is reported below.
+  const ways = [...situations, ...prevented].map((line) => /^[|-] \*\*(.+?)\.?\*\*/.exec(line)?.[1] ?? line)
   const guarantees = read('docs/contributing/tested-guarantees.md')
   const rows = guarantees.split('\n')
   const isShown = (way: string): boolean =>

@@ -1,5 +1,8 @@
-import { kafkaPublisher, kafkaReceiver } from '@inorder/relay-kafka'
+import { kafkaPublisher, kafkaReceiver } from '@inorder/relay-kafka/platformatic'
 
-const config = { brokers: ['localhost:9092'], clientId: 'shop' }
+const config = { bootstrapBrokers: ['localhost:9092'], clientId: 'shop' }
+
 export const publisher = kafkaPublisher({ config })
 export const receiver = kafkaReceiver({ config, topic: 'orders' })
+
+export const compactedReceiver = kafkaReceiver({ config, topic: 'prices', accept: ['compaction'] })

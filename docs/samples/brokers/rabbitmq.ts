@@ -1,5 +1,13 @@
 import { rabbitMqPublisher, rabbitMqReceiver } from '@inorder/relay-rabbitmq'
 
-const [url, exchange] = ['amqp://localhost', 'shop']
-export const publisher = rabbitMqPublisher({ url, exchange })
-export const receiver = rabbitMqReceiver({ url, queue: 'billing', bindings: [{ exchange, routingKey: 'orders' }] })
+const url = 'amqp://localhost'
+
+export const publisher = rabbitMqPublisher({ url, exchange: 'shop' })
+
+export const receiver = rabbitMqReceiver({
+  url,
+  queue: 'billing',
+  bindings: [{ exchange: 'shop', routingKey: 'orders' }],
+})
+
+export const expiringReceiver = rabbitMqReceiver({ url, queue: 'notifications', accept: ['expiry'] })
