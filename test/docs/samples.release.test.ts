@@ -6,6 +6,7 @@ import { AggregationTemporality, InstrumentType } from '@opentelemetry/sdk-metri
 import pg from 'pg'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openHandlers } from '../../docs/samples/how-to/background-handlers.ts'
+import { openPeople } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { openBilling } from '../../docs/samples/how-to/process-once.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
@@ -44,39 +45,38 @@ test('the inbox sample runs an effect once, and deletes no recent id', async () 
   expect(await billing.forget()).toBe(0)
 })
 
-test("the sample handlers send, retry and fail according to the mail server's answer", async () => {
+test("the sample handler sends, retries or fails according to the email server's answer", async () => {
   const pool = await database()
-  const answers = [200, 450, 550]
+  await pool.query('create table users (id text, email text)')
+  const answers = [250, 450, 550]
   const sent: string[] = []
-  const { outbox, relay } = openHandlers(pool, {
-    send: (text) => {
-      sent.push(text)
-      return Promise.resolve(answers[sent.length - 1] ?? 200)
-    },
+  const { outbox, relay, signUp } = openHandlers(pool, (email) => {
+    sent.push(email)
+    return Promise.resolve(answers[sent.length - 1] ?? 250)
   })
   onTestFinished(() => outbox.close())
   await outbox.migrate()
-  await outbox.transaction(pool, (tx) =>
-    outbox.enqueue(
-      tx,
-      ['one', 'two', 'three'].map((text) => ({
-        topic: 'mails',
-        key: 'one customer',
-        type: 'mail.send',
-        payload: Buffer.from(text),
-      })),
-    ),
-  )
+  for (const email of ['one', 'two', 'three']) await signUp('user-7', email)
   await relay.drain()
   expect(sent).toEqual(['one', 'two'])
   await pool.query('update background.events set available_at = now() where available_at is not null')
-  await outbox.transaction(pool, (tx) =>
-    outbox.enqueue(tx, { topic: 'mails', key: null, type: 'mail.send', payload: null }),
-  )
   await relay.drain()
-  expect(sent.slice(0, 3)).toEqual(['one', 'two', 'two'])
+  expect(sent).toEqual(['one', 'two', 'two', 'three'])
   const { failed } = await outbox.operator({ actor: 'test' }).counts()
-  expect(failed.count).toBe(2)
+  expect(failed.count).toBe(1)
+})
+
+test('the sample for deleting events erases only one person, and keeps events for 3 days', async () => {
+  const { pool, publisher, operator } = await stand()
+  const { outbox, relay, erasePerson } = openPeople(pool, publisher)
+  onTestFinished(() => outbox.close())
+  const events = ['person-7', 'person-8'].map((key) => ({ topic: 'people', key, payload: { name: key } }))
+  await outbox.transaction((tx) => outbox.enqueue(tx, events))
+  await relay.drain()
+  await erasePerson('person-7')
+  expect((await pool.query('select key from outbox.events where payload is null')).rows).toEqual([{ key: 'person-7' }])
+  const { retentions } = await operator.purge({ dryRun: true })
+  expect(retentions).toMatchObject([{ retainPublishedMs: 259_200_000 }])
 })
 
 test('the exporter sample exports only current gauges', () => {

@@ -28,7 +28,7 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
   }
   for (const [customer, row] of Object.entries(endpoints))
     await pool.query('insert into endpoints values ($1, $2, $3, true)', [customer, row.url, [row.secrets]])
-  const { outbox, relay } = openWebhooks(pool, ['127.0.0.1'])
+  const { outbox, relay, shipOrder } = openWebhooks(pool, ['127.0.0.1'])
   onTestFinished(() => outbox.close())
   await outbox.migrate()
   const events = ['one', 'two', 'three', 'four'].map((customer) => ({
@@ -43,7 +43,7 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
   await relay.start()
   onTestFinished(() => relay.stop())
   const errors = async (): Promise<unknown> =>
-    (await pool.query('select last_error from outbox.events where last_error is not null order by id')).rows
+    (await pool.query('select last_error from webhooks.events where last_error is not null order by id')).rows
   await expect
     .poll(errors)
     .toEqual([
@@ -55,6 +55,10 @@ test('the webhook samples deliver events to the endpoint of their customer, who 
     (await pool.query('select customer from endpoints where not enabled')).rows
   await expect.poll(disabled).toEqual([{ customer: 'four' }])
   expect(accepted).toEqual([[eventId, { customer: 'one' }]])
+
+  await pool.query('create table orders (id text, status text)')
+  await shipOrder('one', 'order-7')
+  await expect.poll(() => accepted[1]).toEqual([expect.any(String), { type: 'order.shipped', orderId: 'order-7' }])
 })
 
 test('a 410 of an old URL fails one event, and leaves the new URL of that customer enabled', async () => {
@@ -76,6 +80,6 @@ test('a 410 of an old URL fails one event, and leaves the new URL of that custom
   const event = { topic: 'webhooks', key: 'one', headers: { customer: 'one' }, payload: {} }
   await outbox.transaction(pool, (tx) => outbox.enqueue(tx, [event, event, event]))
   await relay.drain()
-  const { rows } = await pool.query('select status, enabled from outbox.events, endpoints order by id')
+  const { rows } = await pool.query('select status, enabled from webhooks.events, endpoints order by id')
   expect(rows).toEqual(['failed', 'published', 'published'].map((status) => ({ status, enabled: true })))
 })

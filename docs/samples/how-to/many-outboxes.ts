@@ -7,10 +7,10 @@ export async function relayTenants(pool: pg.Pool, publisher: Publisher): Promise
   const client = fromPg(pool)
   const relays = relayMany({
     publisher,
-    // Called regularly, so new tenants need no restart.
     outboxes: () => findOutboxes({ client, schemas: ['tenant_*'] }),
-    onOutbox({ outbox = 'the list', ok, cause }) {
-      console.error(ok ? `${outbox} can be used again` : `${outbox} cannot be used:`, cause ?? '')
+    onOutbox({ outbox = 'The list of outboxes', ok, cause }) {
+      if (ok) console.error(`${outbox} is available again`)
+      else console.error(`${outbox} is unavailable:`, cause)
     },
     onFailed({ eventId }, cause, outbox) {
       console.error(`Event ${eventId} of ${outbox} has failed:`, cause)

@@ -1,21 +1,28 @@
 import { fromPg, readJson } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { kafkaReceiver } from '@inorder/relay-kafka'
+import { kafkaReceiver } from '@inorder/relay-kafka/platformatic'
 import pg from 'pg'
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+pool.on('error', (error) => console.error(error.message))
+
+const bootstrapBrokers = [process.env.KAFKA_BROKER ?? 'localhost:9092']
 export const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  receiver: kafkaReceiver({ config: { brokers: [process.env.KAFKA_BROKER ?? 'localhost:9092'] }, topic: 'payments' }),
+  receiver: kafkaReceiver({ config: { bootstrapBrokers }, topic: 'payments' }),
   startAt: 'now',
   decode({ text }) {
     const { paymentId, orderId } = JSON.parse(text) as Record<string, string>
     return { id: paymentId, key: orderId }
   },
   handlers: {
-    payments: (event, { tx }) => tx.query('insert into receipts values ($1, $2)', [event.key, readJson(event)]),
+    payments: async (event, { tx }) => {
+      const payment = readJson(event)
+      await tx.query('insert into receipts (order_id, payment) values ($1, $2)', [event.key, payment])
+    },
   },
 })
+
 await billing.migrate()
 await billing.start()
