@@ -4,7 +4,10 @@ import { runParts } from './run-parts.mjs'
 
 runParts('generate', {
   api: { does: 'api/: the public surface of each package', run: ['tools/api-report.mjs'] },
-  reference: { does: 'docs/reference/errors.md, options.md and sql-schema.md', run: ['tools/reference-pages.ts'] },
+  reference: {
+    does: 'docs/reference/cli.md, errors.md, options.md and sql-schema.md',
+    run: ['tools/reference-pages.ts'],
+  },
   brokers: {
     does: 'docs/contributing/brokers.md; with --run it runs the conformance tests first',
     run: ['tools/brokers-page.ts'],

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { createOutbox, fromPg } from '@inorder/core'
 import { startPostgres } from '@inorder/harness'
 import pg from 'pg'
+import { cliPage } from './reference-pages/cli-page.ts'
 import { errorsPage } from './reference-pages/errors-page.ts'
 import { optionsPage } from './reference-pages/options-page.ts'
 import { schemaPage } from './reference-pages/schema-page.ts'
@@ -17,6 +18,7 @@ async function write(name: string, text: string): Promise<void> {
   console.log(`written: docs/reference/${name}`)
 }
 
+await write('cli.md', cliPage())
 await write('errors.md', errorsPage())
 await write('options.md', optionsPage())
 const server = await startPostgres()

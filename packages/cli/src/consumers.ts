@@ -13,7 +13,8 @@ export interface NamedConsumer {
 }
 
 export function consumerOption(about: string): Option {
-  return new Option('--consumer <name=url>', `${about}; without =URL in the same database; can be repeated`).argParser(
+  const format = "Write `billing=postgres://…`, or only `billing` if the consumer uses the outbox's database"
+  return new Option('--consumer <name=url>', `${about}. ${format}. Repeat the flag for more consumers`).argParser(
     (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
   )
 }

@@ -7,23 +7,27 @@ import { parseTime } from './times.ts'
 export type GivenFilter = Readonly<Record<string, unknown>>
 
 const texts = {
-  id: ['ids', '<id...>', 'row ids'],
-  eventId: ['eventIds', '<uuid...>', 'event ids'],
-  topic: ['topic', '<topic>', 'topic'],
-  key: ['key', '<key>', 'key'],
-  lane: ['lane', '<number>', 'lane, the number of a key in `inorder blocked`'],
-  type: ['type', '<type>', 'event type'],
-  error: ['cause', '<text>', 'text in the last error'],
-  outcome: ['outcome', '<outcome>', 'outcome of the last failure: rejected, permanent, unknown'],
+  id: ['ids', '<id...>', 'only the events with these row ids, such as 42'],
+  eventId: ['eventIds', '<uuid...>', 'only the events with these event ids (UUIDs)'],
+  topic: ['topic', '<topic>', 'only events of this topic'],
+  key: ['key', '<key>', 'only events with this key'],
+  lane: ['lane', '<number>', 'only events of this lane: the number that `inorder blocked` shows for a topic and key'],
+  type: ['type', '<type>', 'only events of this type'],
+  error: ['cause', '<text>', 'only events whose last error contains this text'],
+  outcome: [
+    'outcome',
+    '<outcome>',
+    'only events whose last failure was of this kind: `rejected`, `permanent` (no retry can help) or `unknown` (no answer arrived)',
+  ],
 } as const
 
 const dates = {
-  createdAfter: 'created at or after this time (ISO 8601)',
-  createdBefore: 'created before it',
-  failedAfter: 'failed at or after this time',
-  failedBefore: 'failed before it',
-  publishedFrom: 'published at or after this time',
-  publishedTo: 'published before it',
+  createdAfter: 'only events created at or after this time (ISO 8601)',
+  createdBefore: 'only events created before this time',
+  failedAfter: 'only events that failed at or after this time',
+  failedBefore: 'only events that failed before this time',
+  publishedFrom: 'only events published at or after this time',
+  publishedTo: 'only events published before this time',
 } as const
 
 export type FilterOption = keyof typeof texts | keyof typeof dates | 'skipped'
@@ -32,7 +36,8 @@ export type FilterOption = keyof typeof texts | keyof typeof dates | 'skipped'
 export function addFilterOptions(command: Command, names: readonly FilterOption[]): Command {
   for (const name of names) {
     const flag = `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
-    if (name === 'skipped') command.option(flag, 'only events that an inbox skipped for lack of a handler')
+    if (name === 'skipped')
+      command.option(flag, 'only events that a consumer skipped because it had no handler for their type')
     else if (name in dates) {
       const about = dates[name as keyof typeof dates]
       command.addOption(new Option(`${flag} <time>`, about).argParser(parseTime))

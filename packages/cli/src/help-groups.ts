@@ -1,6 +1,6 @@
 import { type Command, Help, type HelpConfiguration } from 'commander'
 
-const groups: Readonly<Record<string, readonly string[]>> = {
+export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   'Commands:': ['status', 'why', 'requeue', 'doctor', 'dashboard'],
   'Look closer:': ['events', 'event', 'blocked', 'failed', 'verify', 'tail', 'top', 'relays', 'audit'],
   'Change events:': ['discard', 'replay', 'reschedule', 'pause', 'resume', 'erase', 'purge'],
@@ -13,7 +13,7 @@ export const groupedHelp: HelpConfiguration = {
     if (command.parent !== null) return Help.prototype.formatHelp.call(help, command, help)
     const width = help.longestOptionTermLength(command, help)
     const all = help.visibleCommands(command)
-    const grouped = Object.values(groups).flat()
+    const grouped = Object.values(commandGroups).flat()
     const list = (title: string, commands: readonly Command[]): string[] =>
       help.formatItemList(
         title,
@@ -28,7 +28,7 @@ export const groupedHelp: HelpConfiguration = {
     return [
       `Usage: ${help.commandUsage(command)}\n`,
       `${help.boxWrap(command.description(), help.helpWidth ?? 80)}\n`,
-      ...Object.entries(groups).flatMap(([title, names]) =>
+      ...Object.entries(commandGroups).flatMap(([title, names]) =>
         list(
           title,
           names.flatMap((name) => all.filter((each) => each.name() === name)),

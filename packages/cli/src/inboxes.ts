@@ -16,7 +16,8 @@ export async function hasInboxName(schema: string): Promise<boolean> {
 }
 
 export function kindOption(): Option {
-  const about = 'what the schema is meant to be; default: inbox for inbox_NAME, unless it is an outbox in use'
+  const about =
+    'whether the schema is an outbox or an inbox. Without this flag, a schema named inbox_NAME counts as an inbox, unless it is already in use as an outbox'
   return new Option('--kind <kind>', about).choices(['inbox', 'outbox'])
 }
 

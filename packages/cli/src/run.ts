@@ -50,22 +50,22 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
     .version(version)
     .option(
       '--url <url>',
-      'database; default: INORDER_DATABASE_URL, DATABASE_URL, or url of inorder.config.ts',
+      'connection string of the database; default: INORDER_DATABASE_URL, then DATABASE_URL, then `url` in inorder.config.ts',
       parseName,
     )
     .option(
       '--schema <name>',
-      'schema of the outbox, or inbox_NAME of a consumer; default: INORDER_SCHEMA, that of inorder.config.ts, or outbox',
+      'schema of the outbox, or inbox_NAME for the inbox of a consumer; default: INORDER_SCHEMA, then `schema` in inorder.config.ts, then `outbox`',
       parseName,
     )
     // Not --env-file: Node takes that flag for itself, also after the name of a script.
-    .option('--dotenv <file>', 'read variables from a file such as .env')
-    .option('--actor <name>', 'your name in the audit; default: your user name', parseName)
-    .option('--json', 'one JSON object per line, for scripts', false)
-    .option('--yes', 'change without asking', false)
+    .option('--dotenv <file>', 'read environment variables from a file such as .env')
+    .option('--actor <name>', 'name under which the audit log records your changes; default: your user name', parseName)
+    .option('--json', 'print one JSON object per line, for scripts', false)
+    .option('--yes', 'do not ask for confirmation', false)
     .option('--dry-run', 'show what would change, and change nothing', false)
-    .option('--statement-timeout <ms>', 'how long one statement may take', parseTimeout)
-    .option('--no-color', 'no colours')
+    .option('--statement-timeout <ms>', 'how long one SQL statement may take', parseTimeout)
+    .option('--no-color', 'print without colours')
     .exitOverride()
     .configureHelp({ ...groupedHelp, showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(redact(text)) })

@@ -11,10 +11,18 @@ export function addBackoffCommand(program: Command, runner: LocalRunner): void {
   runner(
     program
       .command('backoff')
-      .description('show when a failing event is retried, and how long all its attempts last')
-      .option('--min <ms>', 'backoffMinMs; default: that of inorder.config.ts, or of core', parseNumber)
-      .option('--max <ms>', 'backoffMaxMs', parseNumber)
-      .option('--attempts <count>', 'maxAttempts: a number, or Infinity', parseNumber)
+      .description('show the waits between the retries of a failing event, and their total')
+      .option('--min <ms>', 'wait before the first retry; default: `backoffMinMs` of your relay, or 1000', parseNumber)
+      .option(
+        '--max <ms>',
+        'longest wait between retries; default: `backoffMaxMs` of your relay, or 60000',
+        parseNumber,
+      )
+      .option(
+        '--attempts <count>',
+        'number of attempts, or `Infinity`; default: `maxAttempts` of your relay, or 10',
+        parseNumber,
+      )
       // Their names in earlier versions.
       .addOption(new Option('--base <ms>').argParser(parseNumber).conflicts('min').hideHelp())
       .addOption(new Option('--cap <ms>').argParser(parseNumber).conflicts('max').hideHelp()),

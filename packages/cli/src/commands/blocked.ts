@@ -13,11 +13,11 @@ export function addBlockedCommand(program: Command, runner: Runner): void {
     program
       .command('blocked')
       .alias('lanes')
-      .description('list keys blocked by a retrying or held event, and what is paused')
-      .option('--topic <topic>')
-      .option('--with-waiting', 'only keys with events behind the one that blocks them')
+      .description('list the keys that a retrying or held event blocks, and the paused topics and keys')
+      .option('--topic <topic>', 'only keys of this topic')
+      .option('--with-waiting', 'only keys where later events wait behind the blocking event')
       .addOption(new Option('--blocked').hideHelp())
-      .option('--limit <keys>', 'keys', parseCount, 50),
+      .option('--limit <keys>', 'maximum number of keys to list', parseCount, 50),
     listBlocked,
   )
 }

@@ -23,7 +23,9 @@ const failing: readonly FilterOption[] = [...common, 'error', 'outcome', 'failed
 /** Commands that change existing events. Each shows a preview first, and asks. */
 export function addChangeCommands(program: Command, runner: Runner): void {
   runner(
-    addRequeueOptions(program.command('requeue').alias('retry').description('publish failed events again')),
+    addRequeueOptions(
+      program.command('requeue').alias('retry').description('retry failed and held events (dead letters)'),
+    ),
     requeue,
   )
   runner(
@@ -32,19 +34,21 @@ export function addChangeCommands(program: Command, runner: Runner): void {
         .command('discard')
         .description('delete unpublished events permanently')
         .addOption(
-          new Option('--status <status...>', 'default: failed and held').choices([
-            'pending',
-            'scheduled',
-            'held',
-            'failed',
-          ]),
+          new Option(
+            '--status <status...>',
+            'only events with one of these statuses; default: `failed` and `held`',
+          ).choices(['pending', 'scheduled', 'held', 'failed']),
         ),
     ),
     discard,
   )
   runner(
     addFilterOptions(
-      withEvents(program.command('erase').description('remove the payload, headers and error texts of events')),
+      withEvents(
+        program
+          .command('erase')
+          .description('permanently remove the payload, headers and error texts of events, but keep their rows'),
+      ),
       [...common, 'skipped'],
     ),
     erase,
@@ -52,7 +56,9 @@ export function addChangeCommands(program: Command, runner: Runner): void {
   runner(
     addFilterOptions(
       withEvents(
-        program.command('replay').description('publish published events again; in an inbox, run their handlers again'),
+        program
+          .command('replay')
+          .description('resend events that were already published; in an inbox, run their handlers again'),
       ),
       [...common, 'skipped', 'publishedFrom', 'publishedTo'],
     ),
@@ -60,31 +66,47 @@ export function addChangeCommands(program: Command, runner: Runner): void {
   )
   runner(
     addFilterOptions(
-      withEvents(program.command('reschedule').description('change when pending events are published')),
+      withEvents(
+        program.command('reschedule').description('change the time at which pending or scheduled events are published'),
+      ),
       [...common, 'error', 'outcome'],
-    ).addOption(new Option('--at <time>', 'now, or a time (ISO 8601)').argParser(parseTimeOrNow)),
+    ).addOption(
+      new Option('--at <time>', 'the new time, in ISO 8601 or as the word `now` (required)').argParser(parseTimeOrNow),
+    ),
     reschedule,
   )
 }
 
 function withEvents(command: Command): Command {
-  return command.argument('[event...]', 'their ids, or their event ids').option('--reason <text>', 'why, for the audit')
+  return command
+    .argument('[event...]', 'row ids of the events, such as 42, or their event ids (UUIDs)')
+    .option('--reason <text>', 'reason for the change, which the audit log records')
 }
 
 export function addRequeueOptions(command: Command): Command {
   return addFilterOptions(
     withEvents(command)
-      .option('--all', 'every event that the other options match; alone: every failed and held one')
-      .option('--group <group>', 'a group of `inorder failed groups`: one event first, more while they are published')
-      .option('--canary <events>', 'with --group: how many go first; default: 1', parseCount)
-      .option('--growth <factor>', 'with --group: how many times as many go with each step; default: 10', parseCount)
-      .option('--keep-order', 'change nothing if later events of the same keys are published already')
+      .option('--all', 'select all failed and held events; any filters that you add still apply')
+      .option(
+        '--group <group>',
+        'requeue the events that share one error, by the group id that `inorder failed groups` prints. It works in growing steps, and continues only while the requeued events succeed',
+      )
+      .option('--canary <events>', 'with --group: number of events in the first step; default: 1', parseCount)
+      .option(
+        '--growth <factor>',
+        'with --group: factor by which each step is larger than the previous step; default: 10',
+        parseCount,
+      )
+      .option(
+        '--keep-order',
+        'requeue nothing if any selected event would arrive out of order, because a later event of its key is already published',
+      )
       .addOption(new Option('--refuse-stale').hideHelp())
       .addOption(
-        new Option('--only-in-order', 'leave out keys of which later events are published already').conflicts([
-          'keepOrder',
-          'refuseStale',
-        ]),
+        new Option(
+          '--only-in-order',
+          'requeue only the events that can still arrive in order, and leave out keys where a later event is already published',
+        ).conflicts(['keepOrder', 'refuseStale']),
       ),
     failing,
   )
@@ -92,7 +114,10 @@ export function addRequeueOptions(command: Command): Command {
 
 export function addDiscardOptions(command: Command): Command {
   return addFilterOptions(
-    withEvents(command).option('--all', 'every event that the other options match; alone: every failed and held one'),
+    withEvents(command).option(
+      '--all',
+      'select all events that match the filters, or all failed and held events if you give no filter',
+    ),
     failing,
   )
 }

@@ -7,8 +7,8 @@ export function addCompletionCommand(program: Command, runner: LocalRunner): voi
   runner(
     program
       .command('completion')
-      .description('print a script that completes commands and options: eval "$(inorder completion bash)"')
-      .argument('<shell>', shells.join(', ')),
+      .description('print a script for tab completion; load it with `eval "$(inorder completion bash)"`')
+      .argument('<shell>', `your shell: ${shells.join(', ')}`),
     (context, [shell = '']) => completion(context, shell, treeOf(program)),
   )
 }

@@ -20,15 +20,19 @@ export function addDashboardCommand(program: Command, runner: Runner): void {
   runner(
     program
       .command('dashboard')
-      .description('open a page that shows what is blocked, why, and how to fix it')
-      .option('--port <number>', 'port on this machine; 0 is any free one', parsePort, defaultPort)
+      .description('serve a web page that shows what is blocked, why, and how to fix it')
+      .option('--port <number>', 'port to listen on; 0 picks a free port', parsePort, defaultPort)
       .option(
         '--host <address>',
-        `listen there, as in 0.0.0.0, and not on 127.0.0.1; needs ${secretVariable}`,
+        `address to listen on instead of 127.0.0.1, such as 0.0.0.0; you must also set ${secretVariable}`,
         parseHost,
       )
-      .option('--schemas <names>', "choose among many outboxes: names or patterns, as in 'tenant_*,shop'", parseSchemas)
-      .addOption(consumerOption('show the path up to this consumer').conflicts('schemas'))
+      .option(
+        '--schemas <names>',
+        "show several outboxes: their schema names or patterns, such as 'tenant_*,shop'",
+        parseSchemas,
+      )
+      .addOption(consumerOption('also show the inbox of this consumer').conflicts('schemas'))
       .option('--read-only', 'show everything, and refuse every action'),
     run,
   )

@@ -7,8 +7,10 @@ export function addDemoCommand(program: Command, runner: LocalRunner): void {
   runner(
     program
       .command('demo')
-      .description('run a small shop while its broker, a relay and a consumer fail; needs --url')
-      .option('--seconds <count>', 'how long the shop is open, from 2 to 3600', parseSeconds, 15),
+      .description(
+        'run a sample shop, and show how it survives failures of its broker, a relay and a consumer; needs --url',
+      )
+      .option('--seconds <count>', 'how many seconds the shop takes orders, from 2 to 3600', parseSeconds, 15),
     demo,
   )
 }

@@ -22,22 +22,30 @@ interface Own {
 export function addDoctorCommand(program: Command, runner: Runner): void {
   const doctor = program
     .command('doctor')
-    .description('find faults and print their fixes; changes nothing')
+    .description('check the schema, database, relays and broker, and print how to fix each problem; changes nothing')
     .option('--all', 'also show passed checks')
-    .option('--no-broker', 'skip the broker of the configuration')
+    .option('--no-broker', 'do not connect to the broker to check its settings')
     .addOption(kindOption())
   for (const use of ['writer', 'relay', 'consumer', 'operator'] as const)
-    doctor.addOption(several(`--${use}-role <role>`, `check the rights of this database role, used by ${use}s`))
+    doctor.addOption(
+      several(
+        `--${use}-role <role>`,
+        `check that this database role has the permissions that ${use}s need; can be repeated`,
+      ),
+    )
   doctor
     .addOption(
-      new Option('--inbox <consumer=days>', 'how long a consumer remembers event ids; repeatable')
+      new Option(
+        '--inbox <consumer=days>',
+        'for a consumer that uses `processOnce`: its name and how many days it keeps event ids, such as `billing=14`. The doctor checks that this is long enough; can be repeated',
+      )
         .argParser((text, before: readonly InboxUse[]) => [...before, parseInbox(text)])
         .default([], ''),
     )
     .addOption(
       new Option(
         '--retain-days <days>',
-        'retention to check; default: what the relay groups asked for, or 7',
+        'check that published events are deleted after this many days; default: the retention set on your relays, or 7',
       ).argParser(parseDays),
     )
   runner(doctor, diagnose)

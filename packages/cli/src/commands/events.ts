@@ -10,7 +10,7 @@ import { createProgress, searched } from '../progress.ts'
 import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
 
-export const eventArgument = 'its id, or its event id'
+export const eventArgument = 'row id of the event, such as 42, or its event id (UUID)'
 
 export function addEventCommands(program: Command, runner: Runner): void {
   runner(
@@ -18,9 +18,17 @@ export function addEventCommands(program: Command, runner: Runner): void {
       program
         .command('events')
         .description('list events, the newest first')
-        .addOption(new Option('--status <status...>').choices(['scheduled', 'pending', 'held', 'published', 'failed']))
-        .option('--limit <rows>', 'rows', parseCount, 50)
-        .option('--before <id>', 'rows older than this one', parseRowId),
+        .addOption(
+          new Option('--status <status...>', 'only events with one of these statuses').choices([
+            'scheduled',
+            'pending',
+            'held',
+            'published',
+            'failed',
+          ]),
+        )
+        .option('--limit <rows>', 'maximum number of rows to list', parseCount, 50)
+        .option('--before <id>', 'only rows older than the row with this id; use it to get the next page', parseRowId),
       [
         'topic',
         'key',
@@ -42,17 +50,17 @@ export function addEventCommands(program: Command, runner: Runner): void {
   runner(
     program
       .command('event')
-      .description('show the headers of an event')
+      .description('show the content type, size and headers of an event, or its payload')
       .argument('<event>', eventArgument)
-      .option('--payload', 'show its payload instead, byte for byte, also with --json'),
+      .option('--payload', 'print only the payload, byte for byte; --json does not change this output'),
     content,
   )
   runner(
     program
       .command('audit')
-      .description('list operator actions, the latest first')
-      .option('--limit <rows>', 'rows', parseCount, 50)
-      .option('--before <id>', 'rows older than this one', parseRowId),
+      .description('show the audit log: who requeued, discarded or otherwise changed events, the latest first')
+      .option('--limit <rows>', 'maximum number of rows to list', parseCount, 50)
+      .option('--before <id>', 'only rows older than the row with this id; use it to get the next page', parseRowId),
     audit,
   )
 }

@@ -12,21 +12,21 @@ import { eventArgument, listEvents } from './events.ts'
 import { showEvent } from './why.ts'
 
 export function addFailedCommands(program: Command, runner: Runner): void {
-  const failed = program.command('failed').description('list, retry and delete failed events')
+  const failed = program.command('failed').description('list, retry and delete failed and held events (dead letters)')
   runner(
     failed
       .command('groups')
-      .description('group failed events by error, the largest group first')
-      .option('--topic <topic>'),
+      .description('group failed and held events by their error, the largest group first')
+      .option('--topic <topic>', 'only events of this topic'),
     groups,
   )
   runner(
     addFilterOptions(
       failed
         .command('list')
-        .description('list failed events, the newest first')
-        .option('--limit <rows>', 'rows', parseCount, 50)
-        .option('--before <id>', 'rows older than this one', parseRowId),
+        .description('list failed and held events, the newest first')
+        .option('--limit <rows>', 'maximum number of rows to list', parseCount, 50)
+        .option('--before <id>', 'only rows older than the row with this id; use it to get the next page', parseRowId),
       [
         'topic',
         'key',
@@ -45,17 +45,27 @@ export function addFailedCommands(program: Command, runner: Runner): void {
   runner(
     failed
       .command('show')
-      .description('show its attempts, what to do, and how that affects order')
+      .description(
+        'show the attempts of a failed event, what you can do about it, and how that affects the order of its key',
+      )
       .argument('<event>', eventArgument),
     showEvent,
   )
-  runner(addRequeueOptions(failed.command('requeue').alias('retry').description('publish them again')), requeue)
-  runner(addDiscardOptions(failed.command('discard').description('delete them permanently')), discard)
+  runner(
+    addRequeueOptions(
+      failed
+        .command('requeue')
+        .alias('retry')
+        .description('retry failed and held events; the same as `inorder requeue`'),
+    ),
+    requeue,
+  )
+  runner(addDiscardOptions(failed.command('discard').description('delete failed and held events permanently')), discard)
   runner(
     failed
       .command('recover', { hidden: true })
       .argument('<group>', 'as `inorder failed groups` shows it')
-      .option('--topic <topic>')
+      .option('--topic <topic>', 'only events of this topic')
       .option('--canary <events>', '', parseCount, 1)
       .option('--growth <factor>', '', parseCount, 10),
     (context, [group = ''], own) => recover(context, { ...own, group }),

@@ -13,11 +13,16 @@ interface Own {
 export function addHealthCommand(program: Command, runner: Runner): void {
   const health = program
     .command('health')
-    .description('for probes: exit 0 if the schema is usable, a relay is alive, and publishing has not stopped')
-    .option('--group <name>', 'count only relays of this group')
-    .option('--strict', 'also exit 1 on other critical problems, such as a failed event')
+    .description(
+      'run a health check: exit with 0 if the schema is usable, a relay is alive, and publishing has not stopped',
+    )
+    .option('--group <name>', 'count only the relays whose `group` option has this value')
+    .option('--strict', 'exit with 1 on every critical problem, such as a failed event')
     .addOption(
-      new Option('--alive', 'exit 0 also if publishing has stopped, as in an outage of the broker').conflicts('strict'),
+      new Option(
+        '--alive',
+        'check only that the schema is usable and a relay is alive, so that an outage of the broker does not fail the check',
+      ).conflicts('strict'),
     )
   runner(health, probe)
 }

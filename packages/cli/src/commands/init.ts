@@ -10,8 +10,12 @@ export function addInitCommand(program: Command, runner: LocalRunner): void {
   runner(
     program
       .command('init')
-      .description('write an inorder.config.ts for your broker; never overwrites one')
-      .addOption(new Option('--broker <name>', 'your broker').choices(brokerNames)),
+      .description('write an inorder.config.ts for your broker, unless the file already exists')
+      .addOption(
+        new Option('--broker <name>', 'the broker to publish to; without this flag, the command asks you').choices(
+          brokerNames,
+        ),
+      ),
     init,
   )
 }

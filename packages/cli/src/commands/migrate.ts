@@ -12,10 +12,19 @@ const answerMs = 10_000
 export function addMigrateCommands(program: Command, runner: Runner): void {
   const migrate = program.command('migrate').description('create and upgrade the tables of the outbox, or of an inbox')
   const add = (name: string, about: string): Command => migrate.command(name).description(about).addOption(kindOption())
-  runner(add('up', 'create the tables, or run the missing steps'), up)
-  runner(add('status', 'show the steps; exit 1 if one is missing, or a relay or consumer refuses the schema'), status)
+  runner(add('up', 'create the tables, or upgrade them by running the missing migrations'), up)
   runner(
-    add('sql', 'print the steps as SQL, for psql').option('--missing', 'print only the steps that the database lacks'),
+    add(
+      'status',
+      'list the migrations; exit with 1 if a migration is missing, or if a relay or consumer would refuse to start on this schema',
+    ),
+    status,
+  )
+  runner(
+    add('sql', 'print the migrations as SQL, for psql or your own migration tool').option(
+      '--missing',
+      'connect to the database, and print only the migrations that have not run there',
+    ),
     sql,
     (own) => (own.missing === true ? undefined : 'needs no database'),
   )

@@ -11,14 +11,25 @@ interface Own {
 }
 
 export function addOrderingCommands(program: Command, runner: Runner): void {
-  const ordering = program.command('ordering').description('show or set the ordering mode')
-  runner(ordering.command('show').description('show the mode for new events'), show)
+  const ordering = program
+    .command('ordering')
+    .description('show or set the ordering mode, which decides which events stay in order')
+  runner(ordering.command('show').description('show the ordering mode, which decides which events stay in order'), show)
   const set = ordering
     .command('set')
-    .description('set the mode for new events')
-    .addArgument(new Argument('<mode>', 'key, total or none').choices(['key', 'total', 'none']))
-    .option('--force', 'also while events are pending: they have no order with later ones')
-    .addOption(new Option('--wait-ms <ms>', 'how long to wait for the table; default: 10000').argParser(parseCount))
+    .description('set the ordering mode for events that are enqueued from now on')
+    .addArgument(
+      new Argument(
+        '<mode>',
+        '`key` orders the events that share a topic and key, `total` orders all events, and `none` keeps no order',
+      ).choices(['key', 'total', 'none']),
+    )
+    .option('--force', 'change the mode even while events are pending; new events can then overtake the pending events')
+    .addOption(
+      new Option('--wait-ms <ms>', 'how long to wait for the lock on the events table; default: 10000').argParser(
+        parseCount,
+      ),
+    )
   runner(set, change)
 }
 

@@ -14,16 +14,18 @@ interface Own extends Readonly<Record<string, unknown>> {
 
 export function addPauseCommands(program: Command, runner: Runner): void {
   const withTarget = (command: Command): Command =>
-    command.option('--topic <topic>').option('--key <key>').option('--lane <number>')
+    command
+      .option('--topic <topic>', `topic to ${command.name()}`)
+      .option('--key <key>', `with --topic: ${command.name()} only this key of the topic`)
+      .option('--lane <number>', 'instead of --topic and --key: the number that `inorder blocked` shows for the key')
   runner(
-    withTarget(program.command('pause').alias('hold').description('stop publishing a topic or a key')).option(
-      '--reason <text>',
-      'required; `inorder blocked` shows it',
-    ),
+    withTarget(
+      program.command('pause').alias('hold').description('stop publishing a topic or a key until you resume it'),
+    ).option('--reason <text>', 'reason for the pause, which `inorder blocked` shows (required)'),
     pause,
   )
   runner(
-    withTarget(program.command('resume').alias('release').description('publish a paused topic or key again')),
+    withTarget(program.command('resume').alias('release').description('continue publishing a paused topic or key')),
     resume,
   )
 }

@@ -19,16 +19,22 @@ interface Own {
 export function addPurgeCommand(program: Command, runner: Runner): void {
   const command = program
     .command('purge')
-    .description('delete published events older than the retention')
+    .description('delete the published events whose retention period is over')
     .addOption(
       new Option(
         '--retain-days <days>',
-        'how long they are kept; default: what their relay groups asked for, or 7',
+        'keep published events for this many days; default: the retention set on your relays, or 7',
       ).argParser(parseDays),
     )
-    .option('--force', 'apply --retain-days also to events that a relay group keeps longer')
-    .addOption(new Option('--max-rows <count>', 'the most to delete; default: 1000000').argParser(parseCount))
-    .addOption(new Option('--batch-size <count>', 'rows in one transaction; default: 1000').argParser(parseCount))
+    .option('--force', 'apply --retain-days even if your relays have set a longer retention, which otherwise wins')
+    .addOption(
+      new Option('--max-rows <count>', 'maximum number of events to delete; default: 1000000').argParser(parseCount),
+    )
+    .addOption(
+      new Option('--batch-size <count>', 'number of events to delete in one transaction; default: 1000').argParser(
+        parseCount,
+      ),
+    )
   runner(command, purge)
 }
 

@@ -18,16 +18,25 @@ import { parsePort, parseSchemas, schemasOf, serveDashboard } from './dashboard.
 const defaultGraceMs = 10_000
 
 export function addRelayCommands(program: Command, runner: Runner): void {
-  const relay = program.command('relay').description('run the process that publishes')
+  const relay = program.command('relay').description('run a relay, the process that publishes events to the broker')
   runner(
     relay
       .command('run')
       .description(
-        'run the relay of inorder.config.ts or INORDER_BROKER_URL until SIGTERM or SIGINT; a second signal ends it immediately',
+        'run a relay, configured by inorder.config.ts or by INORDER_BROKER_URL. SIGTERM or SIGINT stops it gracefully, and a second signal ends it immediately',
       )
-      .option('--grace <ms>', 'how long publishes in flight may take when it stops', parseGrace, defaultGraceMs)
-      .option('--dashboard <port>', 'also serve the dashboard to this machine', parsePort)
-      .option('--schemas <names>', "relay many outboxes: names or patterns, as in 'tenant_*,shop'", parseSchemas),
+      .option(
+        '--grace <ms>',
+        'how long a stopping relay waits for the broker to acknowledge the events already sent',
+        parseGrace,
+        defaultGraceMs,
+      )
+      .option('--dashboard <port>', 'also serve the dashboard on this port, by default only on 127.0.0.1', parsePort)
+      .option(
+        '--schemas <names>',
+        "publish from several outboxes: their schema names or patterns, such as 'tenant_*,shop'",
+        parseSchemas,
+      ),
     run,
     'runs a relay',
   )

@@ -10,11 +10,16 @@ import { loadShortError } from '../short-error.ts'
 import { brokerState, verdictLines } from '../verdict-lines.ts'
 
 export function addStatusCommands(program: Command, runner: Runner): void {
-  runner(program.command('status').description('show events by topic and state, what is wrong, and what to do'), status)
+  runner(
+    program.command('status').description('count events by topic and state, and say what is wrong and what to do'),
+    status,
+  )
   runner(
     program
       .command('relays')
-      .description('list relays, or the replicas of a consumer, with their slots and last heartbeat'),
+      .description(
+        'list the relays, or the processes of a consumer, with their last heartbeat and their slots (partitions of the keys)',
+      ),
     relays,
   )
 }

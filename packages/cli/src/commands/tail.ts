@@ -14,11 +14,11 @@ export function addTailCommand(program: Command, runner: Runner): void {
     program
       .command('tail')
       .description('follow events as their state changes, until Ctrl-C')
-      .option('--topic <topic>', 'topic')
-      .option('--key <key>', 'key')
-      .addOption(new Option('--state <state...>', 'only these changes; default: all').choices(states))
-      .option('--since <time>', 'begin with changes since this time (ISO 8601)', parseTime)
-      .option('--interval <ms>', 'time between two reads', parseInterval, 1000),
+      .option('--topic <topic>', 'only events of this topic')
+      .option('--key <key>', 'only events with this key')
+      .addOption(new Option('--state <state...>', 'only changes to one of these states').choices(states))
+      .option('--since <time>', 'first show the changes since this time (ISO 8601)', parseTime)
+      .option('--interval <ms>', 'time between two reads of the database', parseInterval, 1000),
     tail,
   )
 }

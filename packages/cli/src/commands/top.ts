@@ -12,8 +12,8 @@ export function addTopCommand(program: Command, runner: Runner): void {
     program
       .command('top')
       .description('show live rates, the oldest event, blocked keys and relays until Ctrl-C')
-      .option('--interval <ms>', 'time between two reads', parseInterval, 2000)
-      .option('--once', 'read once and exit', false),
+      .option('--interval <ms>', 'time between two reads of the database', parseInterval, 2000)
+      .option('--once', 'print the figures once, and exit', false),
     top,
   )
 }

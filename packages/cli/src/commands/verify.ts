@@ -16,13 +16,30 @@ export function addVerifyCommand(program: Command, runner: Runner): void {
   runner(
     program
       .command('verify')
-      .description('compare the outbox with a consumer or with the broker: list missing and swapped events')
+      .description(
+        'compare the outbox with a consumer or with the broker, and list the events that are missing or out of order',
+      )
       .addOption(consumerOption('compare with the inbox of this consumer'))
-      .option('--topic <topic...>', 'topics to compare; default: those of the consumer, or all')
+      .option(
+        '--topic <topic...>',
+        'topics to compare; default: the topics that the consumer receives, or all topics when comparing with the broker',
+      )
       .option('--published-from <time>', 'expect only events published since this time (ISO 8601)', parseTime)
-      .option('--limit <keys>', 'keys to list; for a consumer, events of each kind', parseCount, 100)
-      .option('--grace <ms>', 'how long an event may take to its effect in a consumer; default: 60000', parseGrace)
-      .option('--missing-ids', 'print only the row ids of the events that a consumer lacks, for replay'),
+      .option(
+        '--limit <keys>',
+        'maximum number of keys to list. With a consumer, maximum number of events to list for each kind of problem',
+        parseCount,
+        100,
+      )
+      .option(
+        '--grace <ms>',
+        'how long a consumer may take to receive and handle an event before that counts as a problem; default: 60000',
+        parseGrace,
+      )
+      .option(
+        '--missing-ids',
+        'print only the row ids of the events that the consumer is missing, to pass them to `inorder replay`',
+      ),
     verify,
   )
 }

@@ -12,16 +12,15 @@ import { stateName, statusName, time } from '../output.ts'
 import { showPath } from '../path-lines.ts'
 import { createProgress, searched } from '../progress.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
-import { eventArgument } from './events.ts'
 
 export function addWhyCommand(program: Command, runner: Runner): void {
   runner(
     program
       .command('why')
-      .description('explain where an event or a key is, from commit to effect, and what to do')
-      .argument('<event>', `${eventArgument}, or a key`)
-      .option('--topic <topic>', 'topic of the key or event')
-      .addOption(consumerOption('follow it into this consumer')),
+      .description('explain where an event is, why it waits, and what to do; for a key, follow the events of that key')
+      .argument('<event>', 'a row id such as 42, an event id (UUID), or a key such as order-7')
+      .option('--topic <topic>', 'search only in this topic')
+      .addOption(consumerOption('also look in the inbox of this consumer')),
     why,
   )
 }
