@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { errorsPage } from '../../tools/reference-pages/errors-page.ts'
 import { described } from '../../tools/reference-pages/described-options.ts'
 import { optionsOf, optionsPage } from '../../tools/reference-pages/options-page.ts'
+import { valueOfDefault } from '../../tools/reference-pages/read-options.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -32,7 +33,6 @@ test('every exported options type is on the page', () => {
     'SqsFifoQueueOptions',
     'InorderModuleAsyncOptions',
     'UnnamedConsumerOptions',
-    'RescheduleOptions',
     'CoalesceOptions',
     'checkOptions',
     'sortClientOptions',
@@ -47,28 +47,27 @@ test.each(described.map((each) => [`${each.title}, ${each.interface}`, each] as 
   (_, each) => {
     const options = optionsOf(each)
     expect(options.length).toBeGreaterThan(0)
-    for (const { name, meaning, required, defaultNumber } of options) {
+    for (const { name, meaning, default: stated, defaultInCode } of options) {
       expect(meaning, name).not.toBe('')
-      if (required || defaultNumber === undefined) continue
-      expect(
-        wordsFor(defaultNumber).filter((words) => meaning.includes(words)),
-        `${name}: ${meaning}`,
-      ).not.toEqual([])
+      expect(meaning, `${name}: the table has a column for this`).not.toMatch(/\b(Default|Required)\b|\(default\)/)
+      expect(stated, `${name}: "Default: …" must be the last sentence`).not.toContain('. ')
+      if (name.endsWith('Ms')) expect(stated, `${name}: a duration needs its unit`).not.toMatch(/^[\d,]+(, |$)/)
+      if (defaultInCode !== undefined) expect(valueOfDefault(stated), `${name}: ${stated}`).toBe(defaultInCode)
     }
   },
 )
 
-/** How a comment may write a number. */
-function wordsFor(value: number): string[] {
-  const [mebibyte, day] = [1024 * 1024, 24 * 3600 * 1000]
-  return [
-    value.toLocaleString('en-US'),
-    ...(value % mebibyte === 0 ? [`${value / mebibyte} MiB`] : []),
-    ...(value === 1024 * mebibyte ? ['1 GiB'] : []),
-    ...(value === day / 24 ? ['an hour'] : []),
-    ...(value % day === 0 ? [`${value / day} days`] : []),
-  ]
-}
+test.each([
+  ['7 days', '604800000'],
+  ['200 ms', '200'],
+  ['1 MiB', '1048576'],
+  ['10,000, or 16 with `handlerPublisher`', '10000'],
+  ["`'skip'`", 'skip'],
+  ['2 fortnights', undefined],
+  ['all topics', undefined],
+])('the default "%s" is read as %s', (stated, value) => {
+  expect(valueOfDefault(stated)).toBe(value)
+})
 
 test('the page of the doctor has exactly one row for each check', () => {
   const rows = [...read('docs/reference/doctor.md').matchAll(/^- `([a-z-]+)`: /gm)].map(([, id = '']) => id)

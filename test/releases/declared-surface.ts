@@ -1,26 +1,28 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
+import { valueOfDefault } from '../../tools/reference-pages/read-options.ts'
 import type { Surface } from './surface.ts'
+
+const currentRow = /^\| `(\w+)` \| (.+?) \|/gm
+/** Older pages have the default in the third column of a table, or in parentheses in a list. */
+const olderRow = /^[|-] `(\w+)` (?:\| .+? \| |\()(`[^`|]+`|[\d,.]+(?: \w+)?|true|false|Infinity)(?: \||\):)/gm
 
 /** The exports of `api/` and the defaults of the page of options. Other checks keep both equal to the sources. */
 export function declaredSurface(folder: string): Surface {
   return Object.fromEntries([...exportsOf(folder), ...defaultsOf(folder)])
 }
 
-/** Only values: the words for other defaults may change. Before 0.2 the page had tables, and not lists. */
+/** Reads only the defaults that are values, because a description such as "all topics" may be reworded. */
 function defaultsOf(folder: string): [string, string][] {
   const page = readFileSync(join(folder, 'docs/reference/options.md'), 'utf8')
-  return page
-    .split('\n## ')
-    .flatMap((section) =>
-      [...section.matchAll(/^[|-] `(\w+)` (?:\| .+? \| |\()(`[^`|]+`|[\d,.]+|true|false|Infinity)(?: \||\):)/gm)].map(
-        ([, name = '', value = '']): [string, string] => [
-          `default of ${name} in ${section.slice(0, section.indexOf('\n'))}`,
-          value.replaceAll(/[`']/g, ''),
-        ],
-      ),
-    )
+  const row = page.includes('| Name | Default |') ? currentRow : olderRow
+  return page.split('\n## ').flatMap((section) =>
+    [...section.matchAll(row)].flatMap(([, name = '', stated = '']): [string, string][] => {
+      const value = /^(true|false|Infinity)$/.test(stated) ? stated : valueOfDefault(stated)
+      return value === undefined ? [] : [[`default of ${name} in ${section.slice(0, section.indexOf('\n'))}`, value]]
+    }),
+  )
 }
 
 function exportsOf(folder: string): [string, string][] {

@@ -3,9 +3,10 @@ import { described } from './described-options.ts'
 import { type Described, type Option, readOptions } from './read-options.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
+const tableHead = '| Name | Default | Description |\n| --- | --- | --- |'
 
-export function optionsOf({ file, interface: name, table }: Described): Option[] {
-  return readOptions(`${root}${file}`, name, table)
+export function optionsOf({ file, interface: name, table, omitted = [] }: Described): Option[] {
+  return readOptions(`${root}${file}`, name, table).filter((option) => !omitted.includes(option.name))
 }
 
 /** The whole page. The same sources always give the same text. */
@@ -14,8 +15,21 @@ export function optionsPage(): string {
 
 <!-- Written by npm run generate -- reference -->
 
-Most programs need only [createOutbox](#createoutbox), [outbox.relay](#outboxrelay), [createConsumer](#createconsumer) and their broker. Defaults are in
-parentheses. An unknown name or a wrong value is refused at creation.
+Most programs need only [createOutbox](#createoutbox), [the fields of an event](#fields-of-an-event), [outbox.relay](#outboxrelay),
+[createConsumer](#createconsumer), and the options of their broker: [Kafka](#kafkapublisher), [SQS](#sqsfifopublisher),
+[RabbitMQ](#rabbitmqpublisher) or [Redis](#redisstreamspublisher). Your editor shows the same descriptions when you point at an option.
+
+Pass durations as a number of milliseconds, and sizes as a number of bytes. Where a table says "5 seconds", the value in code is
+\`5000\`. If you pass an unknown option or an invalid value, the call throws [OPTIONS_INVALID](errors.md#options_invalid), which lists
+the mistakes.
+
+The tables use the following terms. [The glossary](../explanation/concepts.md#glossary) has more.
+
+- A **key** says what an event is about, such as one order. Events with the same topic and key stay in order.
+- A **destination** is a topic, queue or stream at the broker, or the endpoint of a webhook.
+- A **replica** is one running process of a consumer. All replicas share one **inbox**: the tables that store received events.
+- A **dead letter** is an event that is no longer retried, until you **requeue** it. Its state is \`held\` if later events of its key
+  wait for it, and \`failed\` if they continue.
 
 ${described.map(section).join('\n\n')}
 `
@@ -24,24 +38,21 @@ ${described.map(section).join('\n\n')}
 function section(each: Described): string {
   const { title, text, usual = [] } = each
   const options = optionsOf(each)
-  const lists = [
+  const tables = [
     options.filter(({ name }) => usual.includes(name)),
     options.filter(({ name }) => !usual.includes(name)),
-  ].flatMap((list) => (list.length === 0 ? [] : list.map(line).join('\n')))
-  return `## ${title}\n\n${text}\n\n${lists.join('\n\nLess often:\n\n')}`
+  ].flatMap((list) => (list.length === 0 ? [] : [tableHead, ...list.map(row)].join('\n')))
+  return `## ${title}\n\n${text}\n\n${tables.join('\n\nYou will need the following options less often.\n\n')}`
 }
 
-/** Its comment, without the unit that its name has, and without a sentence that only repeats the default. */
-function line({ name, type, required, default: usual, meaning }: Option): string {
-  const text = meaning
-    .replace(/,? in (ms|milliseconds)(?=[.:,])/, '')
-    .replace(
-      / Default:? (?!and |[^.]* (?:days|hour))(?:[^.,;:]|[.,](?=\w))+(?:\.(?!\w)|, (m)inimum)/,
-      (_, least?: string) => (least ? ' Minimum' : ''),
-    )
-  const choices = /^(readonly \()?(\| )?'/.test(type) ? (type.match(/'[^']+'/g) ?? []) : []
-  const unnamed = choices.some((choice) => !text.includes(choice.slice(1, -1)))
-  const values = unnamed ? ` Values: ${choices.map((choice) => `\`${choice}\``).join(', ')}.` : ''
-  const note = required ? 'required' : usual
-  return `- \`${name}\`${note === '' ? '' : ` (${note})`}: ${text.replaceAll('<', '&lt;')}${values}`
+function row({ name, type, required, default: stated, meaning }: Option): string {
+  const choices = /^(readonly \(?)?(\| )?'/.test(type) ? (type.match(/'[^']+'/g) ?? []) : []
+  const unnamed = choices.some((choice) => !meaning.includes(choice))
+  const values = unnamed ? ` Possible values: ${choices.map((choice) => `\`${choice}\``).join(', ')}.` : ''
+  const cells = [`\`${name}\``, required ? '**required**' : stated || 'none', `${meaning}${values}`]
+  return `| ${cells.map(cell).join(' | ')} |`
+}
+
+function cell(text: string): string {
+  return text.replaceAll('<', '&lt;').replaceAll('|', '\\|').replaceAll('\n', '<br><br>')
 }

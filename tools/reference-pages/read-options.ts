@@ -10,6 +10,8 @@ export interface Described {
   readonly interface: string
   /** The options that most programs set. They come first. */
   readonly usual?: readonly string[]
+  /** The members of the interface that this function does not take. */
+  readonly omitted?: readonly string[]
   /** Absent if no row has a default. */
   readonly table?: OptionTable
 }
@@ -19,12 +21,12 @@ export interface Option {
   readonly name: string
   readonly type: string
   readonly required: boolean
-  /** The whole comment, as one line. */
+  /** The comment without its default. Each paragraph is one line. */
   readonly meaning: string
-  /** The default: from the table if it is one number or word, else from the comment. */
+  /** The text after "Default:", which is the last sentence of the comment. It is empty if there is no such sentence. */
   readonly default: string
-  /** The default as a number, if the code has one. */
-  readonly defaultNumber: number | undefined
+  /** The default that the code applies, unless the code computes it. A test compares it with the comment. */
+  readonly defaultInCode: string | undefined
 }
 
 /** The options of an interface, in its order. */
@@ -38,34 +40,51 @@ export function readOptions(file: string, interfaceName: string, table: OptionTa
   const members = found.members.filter(ts.isPropertySignature).filter((member) => !ts.getJSDocDeprecatedTag(member))
   return members.map((member) => {
     const name = member.name.getText()
-    const meaning = commentOf(member)
+    const [meaning = '', stated = ''] = commentOf(member).split(/\sDefault: (.+)\.$/)
     const value = table[name]?.default
     return {
       name,
       type: (member.type?.getText() ?? '').replaceAll(/\s+/g, ' '),
       required: member.questionToken === undefined,
       meaning,
-      default: textOf(value) ?? saidDefault(meaning),
-      defaultNumber: typeof value === 'number' ? value : undefined,
+      default: stated,
+      defaultInCode:
+        typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
+          ? String(value)
+          : undefined,
     }
   })
-}
-
-/** The words after "Default", up to a comma that is not inside a number. */
-function saidDefault(meaning: string): string {
-  return /Default:? ((?:[^.,;]|[.,](?=\w))+)/.exec(meaning)?.[1] ?? ''
 }
 
 /** The comment above a member, without its markup. */
 function commentOf(member: ts.PropertySignature): string {
   const [doc] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc)
   const text = typeof doc?.comment === 'string' ? doc.comment : ts.getTextOfJSDocComment(doc?.comment)
-  return (text ?? '').replaceAll(/\s+/g, ' ').trim()
+  return (text ?? '')
+    .split(/\n\s*\n/)
+    .map((paragraph) => paragraph.replaceAll(/\s+/g, ' ').trim())
+    .join('\n')
 }
 
-/** For a default that is computed, the comment is clearer. */
-function textOf(value: unknown): string | undefined {
-  if (typeof value === 'number') return value.toLocaleString('en-US')
-  if (typeof value === 'string') return `\`'${value}'\``
-  return typeof value === 'boolean' ? `\`${value}\`` : undefined
+const units: Readonly<Record<string, number>> = {
+  ms: 1,
+  second: 1000,
+  minute: 60_000,
+  hour: 3_600_000,
+  day: 86_400_000,
+  KiB: 1024,
+  MiB: 1024 ** 2,
+  GiB: 1024 ** 3,
+}
+
+/**
+ * The value that a stated default has in code: "5 seconds" is `5000`. An alternative after ", or" is ignored. The result is
+ * undefined for a description, such as "all topics".
+ */
+export function valueOfDefault(stated: string): string | undefined {
+  const [usual = ''] = stated.split(', or ')
+  if (/^`[^`]+`$/.test(usual)) return usual.replaceAll(/[`']/g, '')
+  const [, digits, unit] = /^([\d,.]+)(?: (ms|\w+?)s?)?$/.exec(usual) ?? []
+  const factor = unit === undefined ? 1 : units[unit]
+  return digits === undefined || factor === undefined ? undefined : String(Number(digits.replaceAll(',', '')) * factor)
 }

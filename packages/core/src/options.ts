@@ -32,153 +32,242 @@ import { longestTimerMs } from './contract/waits.ts'
 
 /** Options of an outbox. */
 export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
-  /** The PostgreSQL client: `fromPg(pool)`. */
+  /** The PostgreSQL client, such as `fromPg(pool)`. */
   readonly client: SqlClient<Tx, Db, Given>
-  /** Schema that holds the tables, at most 63 bytes. Default `outbox`. A second outbox is a second schema. */
+  /**
+   * The PostgreSQL schema that holds the tables. Its name can have up to 63 bytes. To have a second outbox in one database,
+   * give it another schema. Default: `'outbox'`.
+   */
   readonly schema?: string
   /**
-   * Largest payload in bytes that `enqueue` accepts. Default 1 MiB, minimum 1, at most 64 MiB, the limit of the table.
-   * Keep it below `maxEventBytes` of your publisher.
+   * The largest payload that `enqueue` accepts, in bytes, up to 64 MiB. Keep it below the `maxEventBytes` of your publisher.
+   * An event that is too large for the broker is then refused when you write it, instead of failing later in the relay.
+   * Default: 1 MiB.
    */
   readonly maxPayloadBytes?: number
-  /** Encodes a payload that is neither bytes nor null. Default: strict JSON. */
+  /**
+   * Turns a payload into text or bytes. Set it to use another format than JSON, and then also set the `contentType` of your
+   * events. It is not called for a payload that is null or already bytes. Default: JSON, with an error for values such as a
+   * `Map` or `NaN`.
+   */
   readonly serialize?: Serialize
-  /** The `logger` of its relays. Default: none. */
+  /**
+   * The logger for every relay of this outbox that has no `logger` of its own. Pass a pino logger or `console`.
+   * Default: none.
+   */
   readonly logger?: Logger
   /**
-   * Every event that may be enqueued, from `defineEvents`: its schema, key and topic. Default: any event, with topic
-   * and key in the call. Costs two validations of each event, one of them of the stored bytes.
+   * Your event types, from `defineEvents`. With them, `enqueue` accepts only these types, and fills in the topic and the
+   * key. It validates each payload twice: as you pass it, and as a consumer will read it from the stored bytes. Without this
+   * option, you pass the topic and the key with each event. Default: none.
    */
   readonly events?: EventRegistry<Schemas>
   /**
-   * Whether writers of a key wait for each other until commit, so that the lower id always commits first. Needed for
-   * keys that nothing else in the transaction serialises, such as the lock on the order's own row. Default false.
+   * If true, `enqueue` locks the event's key until the transaction ends, so that the events of a key commit in the order in
+   * which they were enqueued. Turn it on if two transactions can write the same key without first locking a common row, such
+   * as the order's row.
    *
-   * Every writer must do it. `migrate` stores the setting for the SQL function `enqueue`; a plain INSERT must call
-   * `outbox.lock_keys(topics, keys)` in a statement before it, or it does not wait. Under REPEATABLE READ and
-   * SERIALIZABLE the order holds too, but the transaction may read data from before the previous writer's commit.
+   * Every writer must take the lock. For the SQL function `enqueue`, `outbox.migrate()` stores this setting in the database.
+   * Before a plain INSERT, call `outbox.lock_keys(topics, keys)` in a separate statement. The lock also keeps the order
+   * under REPEATABLE READ and SERIALIZABLE, but the transaction that waited may not see what the previous writer committed.
    *
-   * It costs a statement per call, and waiting: for transactions with the same key, for 1 in 1,024 of those with
-   * another one, and with `total` ordering for every one. Keys of one call are locked in a fixed order. Two
-   * transactions that lock keys in several calls, crosswise, deadlock as with any row lock, and one of them gets 40P01.
+   * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
+   * other. In the ordering mode `total`, all writers share one lock. Pass all events of a transaction in one call: two
+   * transactions that lock the same keys in separate calls, in opposite order, deadlock with the error 40P01.
+   *
+   * Default: `false`.
    */
   readonly serializeWrites?: boolean
   /**
-   * Returns the trace headers of the code that calls `enqueue`: `traceContext` of `@inorder/telemetry`. Called once for
-   * each call of `enqueue`, before anything that waits. Its headers are added to each event for which the caller gave
-   * none of them. An error that it throws refuses the call. Default: none. The SQL function `enqueue` does not use it.
+   * Returns the headers of the current trace, which `enqueue` adds to its events so that consumers can continue the trace.
+   * Pass `traceContext` from `@inorder/telemetry`. The function is called once, at the start of each `enqueue`, and if it
+   * throws, `enqueue` fails. An event that already has one of the trace headers is left unchanged. The SQL function
+   * `enqueue` does not use this option. Default: none.
    */
   readonly traceContext?: () => Readonly<Record<string, string>>
 }
 
 /** Options of a relay. */
 export interface RelayOptions {
-  /** The broker side: a publisher of an adapter. */
+  /** The publisher that sends events to your broker, such as `kafkaPublisher(…)`. */
   readonly publisher: Publisher
-  /** Relays of one group share the work; groups with other topics publish in parallel. Default `default`. */
+  /**
+   * The name of the relay group. Relays with the same name divide the work between them. Use several groups, each with its
+   * own `topics`, to publish topics to different brokers or with different options. Default: `'default'`.
+   */
   readonly group?: string
-  /** Topics of the group. Default: all. A topic in two groups is refused at start. */
+  /**
+   * The topics that this relay group publishes. A relay refuses to start if one of its topics belongs to another group.
+   * Default: all topics.
+   */
   readonly topics?: readonly string[]
   /**
-   * Wait between two polls while events come without a wake-up, in ms. Default 10, minimum 1. Half of it is their usual
-   * delay. Otherwise a relay slows down to `pollMaxMs`.
+   * The shortest wait between two polls (queries for new events), in milliseconds. The relay polls this often while it finds
+   * events that no writer notified it of. Such an event waits half of this time on average. Raise it to send fewer queries.
+   * The minimum is 1. Default: 10 ms.
    */
   readonly pollMinMs?: number
-  /** Longest wait between two polls, in ms. Default 200, minimum 1. An idle relay sends one statement in that time. */
+  /**
+   * The longest wait between two polls, in milliseconds. An idle relay sends one query in each such interval. If you raise
+   * it, an idle database has less load, but the relay may notice a new event later. It must be at least `pollMinMs`.
+   * Default: 200 ms.
+   */
   readonly pollMaxMs?: number
-  /** Events that one poll returns. Default and maximum 1,000, minimum 1. In a backlog, a fifth more of the newest. */
+  /**
+   * How many events one poll reads, from 1 to 1,000. Lower it for smaller query results. During a backlog, each poll also
+   * reads some of the newest events (200 if the limit is 1,000), so that the backlog does not delay other keys.
+   * Default: 1,000.
+   */
   readonly pollLimit?: number
   /**
-   * Events of one key that are published in one call. Default and maximum 100, minimum 1: each event waits for the
-   * previous one's acknowledgement.
+   * The most events of one key that the relay publishes in one call, from 1 to 100. With 1, each event is sent only after
+   * the broker has acknowledged the previous event of its key. Default: 100.
    */
   readonly batchSize?: number
-  /** Payload bytes of one call. Default 1 MiB, minimum 1. A larger event is published alone. */
+  /**
+   * The most payload bytes that the relay publishes in one call. An event that is larger than this is published alone.
+   * Default: 1 MiB.
+   */
   readonly batchBytes?: number
   /**
-   * Events in flight in this relay. Default 10,000, or what the publisher suggests: 16 for handlers. Minimum 1. While slow
-   * calls take all room, each destination with nothing in flight may still send one event.
+   * The most events that this relay has in flight, which means sent and not yet acknowledged. Lower it to get fewer
+   * duplicates after a crash. If slow calls use up the limit, each destination with nothing in flight may still send one
+   * event, so that a slow destination cannot stop the relay. Default: 10,000, or 16 with `handlerPublisher`.
    */
   readonly maxInFlight?: number
   /**
-   * Payload bytes in flight in this relay, apart from one event larger than half of it or than four batches. Default 64
-   * MiB, minimum 1. One destination gets at most half. It has the same exception as `maxInFlight`.
+   * The most payload bytes that this relay has in flight. Lower it to save memory. One destination can use at most half of
+   * the limit.
+   *
+   * There are two exceptions. If slow calls use up the limit, each destination with nothing in flight may still send one
+   * event. And one very large event at a time is not counted: an event above half of this limit, or above four times
+   * `batchBytes`.
+   *
+   * Default: 64 MiB.
    */
   readonly maxInFlightBytes?: number
   /**
-   * Events in flight to one destination. Default a quarter of `maxInFlight`. Next to other destinations, one gets at most
-   * half of what they leave. Those whose calls take over a second share this limit while other calls are quicker.
+   * The most events that this relay has in flight to one destination. It keeps a slow destination from using all of
+   * `maxInFlight`. Raise it if you have only one destination.
+   *
+   * A destination can get less when several are busy: if other destinations use 8,000 of a `maxInFlight` of 10,000, it gets
+   * half of the remaining 2,000. And while some destinations answer quickly, all destinations that take over a second count
+   * as one for this limit.
+   *
+   * Default: a quarter of `maxInFlight`.
    */
   readonly maxInFlightPerDestination?: number
   /**
-   * Events a second, over all relays of the group. `{ billing: 10 }` limits a topic over all its destinations, or a
-   * destination. A number alone holds for each destination, so for each shard. Default: no limit. Must be above 0. Each
-   * relay sends as much of it as it has of the keys, so that a group with few keys may stay below it. Repeated attempts
-   * count. The outboxes of one `relayMany` share it. Give all relays of a group the same value.
+   * Limits how many events the whole relay group publishes in a second, including retries. A number, such as `100`, limits
+   * each destination separately, and every shard of a stream or queue is a destination. An object, such as
+   * `{ billing: 10 }`, limits only the topic or destination with that name. A limit must be above 0.
+   *
+   * Give every relay of the group the same value. The relays divide the limit as they divide the keys: with two relays, each
+   * sends up to half. So a group with few busy keys may stay below the limit.
+   *
+   * Default: no limit.
    */
   readonly maxPerSecond?: number | Readonly<Record<string, number>>
   /**
-   * How long a publish call may take, in ms. Default 5,000, or what the publisher needs if that is more: 30,000 for
-   * Kafka. Minimum 1. After it the outcome is unknown.
+   * How long one publish call may take, in milliseconds. After that the relay aborts the call and sends the events again
+   * later, which can cause duplicates. Raise it if your broker or your background handlers need more time. Default: 5
+   * seconds, or 30 seconds with Kafka and 31 seconds with `httpPublisher`.
    */
   readonly publishTimeoutMs?: number
   /**
-   * How long the publisher may take to end an aborted call, in ms. Default 1,000. After it the publisher is replaced.
+   * How long the relay waits for an aborted publish call to end, in milliseconds. If the call still runs after that, the
+   * relay closes the publisher and connects it again. Default: 1 second.
    */
   readonly publishGraceMs?: number
   /**
-   * How long a relay keeps its slots without a heartbeat, in ms. Default 10,000, minimum 300. Renewed three times in
-   * that time. Other relays replace a killed process sooner, unless it connected through a pooler.
+   * How long a relay keeps its keys after its last heartbeat, in milliseconds. It sends three heartbeats in this time. If a
+   * relay freezes or loses its machine, its events wait this long until another relay takes over. A killed relay is replaced
+   * sooner, unless it connected through a pooler such as PgBouncer. The minimum is 300. Default: 10 seconds.
    */
   readonly leaseMs?: number
-  /** First wait after a counted failure, in ms. Default 1,000, or what the publisher suggests. 0 retries at the next poll. */
+  /**
+   * The wait after an event's first failed attempt, in milliseconds. The wait doubles with each further attempt, up to
+   * `backoffMaxMs`. Random jitter shortens each wait by up to half. With 0, the event is retried at the next poll.
+   * Default: 1 second.
+   */
   readonly backoffMinMs?: number
-  /** Longest wait after a counted failure, in ms. Default 60,000, or what the publisher suggests. */
+  /**
+   * The longest wait between two attempts to publish an event, in milliseconds. Raise it to spread the attempts over a
+   * longer time. Default: 1 minute, or 4 hours with `httpPublisher`.
+   */
   readonly backoffMaxMs?: number
   /**
-   * Counted failures until an event fails. Default 10, or what the publisher suggests. Minimum 1. Infinity retries without a
-   * limit, for strict ordering.
+   * How often the relay tries to publish an event, including the first attempt, before `onExhausted` applies. Tries during
+   * an outage of the broker are not counted. With `Infinity`, the relay never stops retrying, and later events of the same
+   * key keep waiting. Default: 10, or 27 with `httpPublisher`.
    */
   readonly maxAttempts?: number
   /**
-   * What happens to the key of an event whose attempts ran out: `skip` continues without the event (default), `block`
-   * keeps the event and blocks the key until an operator acts. `continue` and `hold` are their old names.
+   * What happens when an event has used all its attempts. With `'skip'`, the event gets the state `failed`, and later events
+   * of its key are published without it. With `'block'`, the event gets the state `held`, and later events of its key wait
+   * until you requeue or discard it. Choose `'block'` if a gap is worse than a delay. The older names `'continue'` (skip)
+   * and `'hold'` (block) also work. Default: `'skip'`.
    */
   readonly onExhausted?: 'skip' | 'block' | 'continue' | 'hold'
-  /** First pause of an unavailable destination, in ms. Default 100. It doubles up to `breakerMaxMs`. */
+  /**
+   * How long the relay waits before it tries an unavailable destination again, in milliseconds. The wait doubles while the
+   * outage lasts, up to `breakerMaxMs`. Default: 100 ms.
+   */
   readonly breakerMinMs?: number
   /**
-   * Longest pause of an unavailable destination, in ms. Default 1,000, or what the publisher suggests. After a recovery,
-   * events wait up to this long.
+   * The longest wait before the relay tries an unavailable destination again, in milliseconds. When an outage ends,
+   * publishing resumes within this time. Default: 1 second, or 5 minutes with `httpPublisher`.
    */
   readonly breakerMaxMs?: number
   /**
-   * How long a published event stays for audit and replay, in ms. Default 7 days, minimum 0: it is deleted as soon as it
-   * is acknowledged, which also forgets its id, so that a second enqueue of it is a new event. Infinity keeps everything.
-   * The database stores it for the topics of the group, and the longest wish for a topic wins. The default never shortens
-   * what the group has stored.
+   * How long the outbox keeps a published event, so that you can inspect or replay it, in milliseconds. `Infinity` keeps all
+   * events. With 0, an event is deleted as soon as the broker acknowledges it, so `enqueue` no longer recognises its id as a
+   * duplicate.
+   *
+   * If relays have different values for a topic, the longest value applies. The database remembers the value, so to return
+   * from a longer time to the default, you must set 7 days explicitly.
+   *
+   * Default: 7 days.
    */
   readonly retainPublishedMs?: number
-  /** How often a part of the continuous background sweep runs, in ms. Default 1,000, minimum 10. Many dead rows slow it down. */
+  /**
+   * The time between two steps of the sweep, in milliseconds. The sweep is a background check of the first waiting event of
+   * every key, which finds rows that were changed by hand. It runs less often while the table has many dead rows. You rarely
+   * need to change this. The minimum is 10. Default: 1 second.
+   */
   readonly sweepIntervalMs?: number
   /**
-   * A statement that takes longer times out with its connection, in ms. Default 30,000, minimum 100. This is also the
-   * longest standstill of a relay whose connection the network dropped silently: it keeps its keys, because its lease
-   * is renewed over another session, and `health().sinceLastFindMs` grows. A shorter one also ends statements that are
-   * only slow, on a server under load.
+   * How long one SQL statement of the relay may take before the relay replaces its connection, in milliseconds. If the
+   * network silently drops that connection, the relay's events wait this long, and `health().sinceLastFindMs` grows. No
+   * other relay takes over, because heartbeats use a separate connection. A lower value shortens that wait, but also ends
+   * statements that are only slow on a busy server. The minimum is 100. Default: 30 seconds.
    */
   readonly statementTimeoutMs?: number
-  /** Whether to listen for wake-ups of other processes. Default true. A relay that cannot listen only polls. */
+  /**
+   * If true, the relay uses PostgreSQL's LISTEN, so that other processes can notify it of new events. If this is off or
+   * LISTEN does not work, the relay finds those events at its next poll. Default: `true`.
+   */
   readonly listen?: boolean
-  /** Called when an event becomes `failed` or `held`: alert someone. Errors it throws are reported, not raised. */
+  /**
+   * Called with the event and the error when an event becomes a dead letter (`failed` or `held`). Use it to alert someone.
+   * If the function throws, the error is reported and work continues.
+   */
   readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
   /**
-   * Gets what needs a person, at a bounded rate: pino, or `console`. Default: process warnings, unless `onSignal` is set.
+   * Where the relay logs problems, such as outages and failed events. Pass a pino logger or `console`. Repeated messages are
+   * rate-limited. With neither a logger nor `onSignal`, problems become Node.js process warnings.
+   * Default: the `logger` of the outbox.
    */
   readonly logger?: Logger
-  /** Called with every signal of the relay. Must be quick and must not throw. */
+  /**
+   * Called with every signal of the relay. A signal is an object that reports what just happened, such as a failed attempt.
+   * Use it for your own logs or metrics. The function must return quickly, and must not throw.
+   */
   readonly onSignal?: (signal: RelaySignal) => void
-  /** Source of the jitter, from 0 to 1, for reproducible tests. Default Math.random. Any other value counts as 1. */
+  /**
+   * Returns a number from 0 to 1, with which the relay varies its waits between retries. Replace it to make a test
+   * reproducible. A result outside that range counts as 1. Default: `Math.random`.
+   */
   readonly random?: () => number
   /** @deprecated Use `pollLimit`. */
   readonly findLimit?: number

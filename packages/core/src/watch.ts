@@ -61,9 +61,10 @@ export interface WatchedOutbox {
 /** Options of one reading of the backlog. */
 export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
   /**
-   * Names of the relays of this process, from the messages of `relayChannel`. With it, the result is undefined unless
-   * one of them is the relay whose process samples: of the relays that report sampling, the one that started first, see
-   * `samplerChannel`. Default: always read.
+   * Set this if many processes call `readBacklog`, and only one of them should query the backlog. Pass the names of this
+   * process's relays, which the messages on `relayChannel` contain. Among the relays whose processes subscribe to
+   * `samplerChannel`, the oldest relay is chosen. If that relay is not in your list, the call returns `undefined`.
+   * Default: every call reads the backlog.
    */
   readonly relays?: readonly string[]
 }

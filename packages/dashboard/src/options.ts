@@ -11,39 +11,59 @@ import {
 
 /** A consumer of the outbox. */
 export interface DashboardConsumer {
-  /** As in `createConsumer`. */
+  /** The `name` that you gave to `createConsumer`. */
   readonly name: string
-  /** For its database, on its own small pool. Default: the client of the outbox. */
+  /**
+   * The PostgreSQL client for the consumer's database, with a separate small pool. Default: the `client` of the dashboard.
+   */
   readonly client?: SqlConnector
 }
 
 /** Options of a dashboard. */
 export interface DashboardOptions {
-  /** The PostgreSQL client, on its own small pool: `fromPg(new pg.Pool({ connectionString, max: 2 }))`. */
+  /**
+   * The PostgreSQL client. Give it a separate small pool, so that the dashboard cannot use up your application's
+   * connections: `fromPg(new pg.Pool({ connectionString, max: 2 }))`.
+   */
   readonly client: SqlConnector
-  /** Schema of an outbox, or of the inbox of a consumer: `consumer.schema`. Default `outbox`. */
+  /** The schema of the outbox to show. To show the inbox of a consumer, pass `consumer.schema`. Default: `'outbox'`. */
   readonly schema?: string
-  /** Instead of `schema`: names or patterns of many outboxes and inboxes, as in `['outbox', 'inbox_*']`. The visitor chooses one. */
+  /**
+   * Use this instead of `schema` to let visitors choose between several outboxes and inboxes. A `*` stands for any text, as
+   * in `['outbox', 'inbox_*']`.
+   */
   readonly schemas?: readonly string[]
-  /** The first page and the page of a key then show the whole path, up to these consumers. Not with `schemas`. Default: none. */
+  /**
+   * The consumers of this outbox, such as `[{ name: 'billing' }]`. The dashboard then also shows whether these consumers
+   * have handled the events. If a consumer uses another database, add a `client` to its entry. You cannot combine this
+   * option with `schemas`. Default: none.
+   */
   readonly consumers?: readonly DashboardConsumer[]
   /**
-   * Decides who may enter: returns the name under which the person's actions are recorded, or undefined to refuse. An
-   * error, another result or no result within 10 s refuses too, with a process warning. Default: visitors need `secret`.
+   * Connects the dashboard to your own login. The function receives each request, and returns the visitor's name for the
+   * audit log, or `undefined` to refuse access. If it throws, returns anything else or takes over 10 seconds, access is
+   * refused with a process warning. Default: visitors need the `secret`.
    */
   readonly authorize?: (request: Request) => string | undefined | Promise<string | undefined>
   /**
-   * Without `authorize`, admits visitors who add `?secret=` and this text to the address. Default: a new one at each start,
-   * printed to stderr. Minimum: 16 characters. Give all replicas the same one. A given secret is never printed.
+   * The secret that visitors add to the URL, as `?secret=…`, if you do not use `authorize`. It must have at least 16
+   * characters. If several processes serve the dashboard, give them all the same secret. A secret that you set is never
+   * printed. Default: a new secret at each start, printed to stderr.
    */
   readonly secret?: string
-  /** Name under which actions are recorded without `authorize`. Default `dashboard`. */
+  /** The name under which the audit log records visitors' actions, if you do not use `authorize`. Default: `'dashboard'`. */
   readonly actor?: string
-  /** Refuses every action. Default false. */
+  /** If true, visitors can look at events, but actions such as requeue and discard are refused. Default: `false`. */
   readonly readOnly?: boolean
-  /** Changes what is shown of an event's headers and payload, which are shown only when someone asks. Default: all of it. */
+  /**
+   * Called when a visitor opens the headers and payload of an event, and returns the content to show. Use it to hide
+   * personal data. Default: nothing is hidden.
+   */
   readonly redact?: (content: EventContent, event: EventFacts) => EventContent
-  /** Path at which requests reach this process, after a proxy has removed its prefix. Other paths get a 404. Default: any. */
+  /**
+   * The path under which the dashboard answers, such as `/admin/outbox`. Other paths get a 404. If a proxy rewrites the
+   * path, use the path that your process receives. Default: any path.
+   */
   readonly basePath?: string
 }
 

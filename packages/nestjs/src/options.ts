@@ -22,21 +22,32 @@ export interface AnyOutbox<Db> extends Pick<Outbox<never, Db>, 'db' | 'relay' | 
 export interface InorderModuleOptions<Db = unknown> {
   /** The outbox, from `createOutbox`. The module closes it when the application shuts down. */
   readonly outbox: AnyOutbox<Db>
-  /** What begins a transaction: a pool or a data source. Default: that of the outbox's client. */
+  /**
+   * The pool or data source on which the module begins transactions. Default: the pool or data source of the outbox's
+   * `client`.
+   */
   readonly db?: Db
-  /** Options of the relay, with its publisher. Default: none, for a process that only writes events. */
+  /**
+   * The options of the relay that the module runs, including its `publisher`. Leave it out in a process that only writes
+   * events. Default: no relay.
+   */
   readonly relay?: RelayOptions | undefined
 }
 
 /** Options of `forConsumer`, next to `imports`, `inject` and `useFactory`. */
 export interface InorderConsumerOptions {
-  /** The name of the consumer, as for `createConsumer`. `consumerToken(name)` injects it. */
+  /** The name of the consumer, as in `createConsumer`. To inject the consumer, use `consumerToken(name)`. */
   readonly name: string
-  /** Whether to create or update the inbox before the hooks of modules run. Default: false. */
+  /**
+   * If true, the module creates or updates the inbox at startup, before the lifecycle hooks of your modules run.
+   * Default: `false`.
+   */
   readonly migrate?: boolean
   /**
-   * The outboxes that join the transaction of a handler: `InorderOutbox`, or `outboxToken(name)`. They must use the consumer's
-   * database and its library. Default: those with the same `db` object. The start fails if there are only others.
+   * The outboxes whose `enqueue` should join the transaction of a handler, given as `InorderOutbox` or `outboxToken(name)`.
+   * They must use the same database and database library as the consumer. If your application has outboxes, and none of them
+   * shares the consumer's `db` object, it does not start until you set this option. Default: the outboxes with the same `db`
+   * object as the consumer.
    */
   readonly outboxes?: readonly (Abstract<unknown> | string)[]
 }

@@ -14,16 +14,21 @@ import { type Admits, refusal } from './addresses.ts'
 
 /** Where an event is delivered, and what its signature is made with. */
 export interface HttpEndpoint {
-  /** An address that begins with `https://` or `http://`. A user name and a password in it are sent as basic auth. */
+  /**
+   * The URL, which begins with `https://` or `http://`. If it contains a user name and a password, they are sent as basic
+   * authentication.
+   */
   readonly url: string
   /**
-   * The secret that the receiver knows, `whsec_` and 24 to 64 bytes in base64, or several: a request has a signature for
-   * each. To change a secret, add the new one, let the receiver change, and remove the old one.
+   * The secret with which requests are signed: `whsec_`, followed by 24 to 64 bytes in base64. With a list of secrets, a
+   * request has one signature for each. To rotate a secret, add the new secret, wait until the endpoint uses it, and then
+   * remove the old secret.
    */
   readonly secrets: string | readonly string[]
   /**
-   * Name of the destination in logs, metrics and `why`, unless the option `destination` names it. Default: scheme and host,
-   * and a hash of user, path and query, which may be secret. Endpoints with the same name share a limit and an outage.
+   * The name of the endpoint in logs, metrics and `inorder why`, unless you set the publisher's option `destination`. For
+   * limits and outages, the relay treats endpoints with the same name as one. Default: the URL's scheme and host, with a
+   * hash of the rest, which may be secret.
    */
   readonly name?: string
 }

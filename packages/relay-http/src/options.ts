@@ -18,10 +18,14 @@ import { endpointProblems, type HttpEndpoint } from './endpoint.ts'
 
 export interface HttpPublisherOptions {
   /**
-   * Where events are delivered: one endpoint, or a function that looks up the endpoint of an event. Required. The function
-   * may be async. Its signal aborts after `timeoutMs`. If it rejects or takes longer, the event waits without a counted
-   * attempt. An event fails immediately when it returns undefined or null. Without `destination`, a synchronous function is
-   * called several times for an event, and its errors count attempts.
+   * Where events are sent: one `{ url, secrets }`, or a function that looks up the endpoint for an event. If the function
+   * returns `undefined` or `null`, the event fails immediately.
+   *
+   * The function may be async. If it rejects, or takes longer than `timeoutMs`, the event is retried, and this does not
+   * count towards `maxAttempts`. The function receives an `AbortSignal` for that timeout.
+   *
+   * If your function is synchronous and you do not set `destination`, it is called several times for each event, and an
+   * error that it throws does count as an attempt.
    */
   readonly endpoint:
     | HttpEndpoint
@@ -30,34 +34,43 @@ export interface HttpPublisherOptions {
         signal: AbortSignal,
       ) => HttpEndpoint | null | undefined | PromiseLike<HttpEndpoint | null | undefined>)
   /**
-   * Names the endpoint of an event without waiting, such as by the id of its customer. Events with one name share a limit, an
-   * outage, and for 5 s the result of the function `endpoint`. So events for different endpoints need different names. An
-   * event fails immediately when it returns undefined or null. Default: the `name` of the endpoint; an async `endpoint` is
-   * then called for every request.
+   * A synchronous function that returns a name for the event's endpoint, such as the customer's id. Set it if `endpoint` is
+   * async: the looked-up endpoint is then cached under this name for 5 seconds, instead of being looked up for every
+   * request. So different endpoints must get different names. The relay also applies its limits and detects outages
+   * separately for each name. If the function returns `undefined` or `null`, the event fails immediately.
+   * Default: the `name` of the endpoint.
    */
   readonly destination?: (event: OutboxEvent) => string | null | undefined
-  /** Name of the publisher in logs. Default `http`. */
+  /** The name of the publisher in logs. Default: `'http'`. */
   readonly name?: string
   /**
-   * The headers of a request: `standard` has those of Standard Webhooks and the content type. `all` adds the event's
-   * topic, key, type, row id, attempt, time and own headers, for receivers of yours. Default `standard`.
+   * Which headers a request has. `'standard'` sends the Standard Webhooks headers and the content type. `'all'` adds the
+   * event's topic, key, type, row id, attempt, time and your own headers. Use `'all'` only for your own services.
+   * Default: `'standard'`.
    */
   readonly headers?: 'standard' | 'all'
   /**
-   * How long a receiver may take to answer, in ms. Default 15,000, minimum 1. Afterwards the outcome is unknown, and the
-   * event is sent again with the same id. A request may wait as long for its endpoint and its turn.
+   * How long an endpoint may take to answer, in milliseconds. After a timeout, the event is sent again with the same id.
+   * Before a request starts, it may also wait this long for the lookup of its endpoint and for earlier requests. The relay's
+   * `publishTimeoutMs` therefore defaults to twice this time, plus 1 second. Default: 15 seconds.
    */
   readonly timeoutMs?: number
-  /** Most requests in flight to one destination, each for another key. Default 16, minimum 1. */
+  /**
+   * The most requests that are open to one endpoint at the same time. Events of the same key are always sent one at a time.
+   * Lower it if you overload an endpoint. Default: 16.
+   */
   readonly concurrency?: number
-  /** Largest body in bytes. Default 1 MiB, minimum 1, maximum 64 MiB. A larger event fails immediately. */
+  /** The largest request body that is sent, in bytes, up to 64 MiB. A larger event fails immediately. Default: 1 MiB. */
   readonly maxEventBytes?: number
   /**
-   * Addresses and networks to which requests may be sent although they are not public, such as `10.1.0.0/16`. Default:
-   * none, so that a customer's URL cannot reach your own servers.
+   * The private IP addresses and networks that the publisher may call, such as `['10.1.0.0/16']`. Otherwise it calls only
+   * public addresses, so that a customer's URL cannot reach your internal servers. Default: none.
    */
   readonly allowAddresses?: readonly string[]
-  /** Options of `node:tls` for every connection: `ca` to trust, `cert` and `key` to show. Default: those of Node.js. */
+  /**
+   * The options of `node:tls` for every connection. Set `ca` to trust a private certificate authority, or `cert` and `key`
+   * to send a client certificate. Default: the settings of Node.js.
+   */
   readonly tls?: SecureContextOptions
 }
 

@@ -25,51 +25,70 @@ export type Compression = (typeof compressions)[number]
 /** The options of the publisher. Only the configuration of the client depends on the client. */
 export interface PublisherOptions<Config> {
   /**
-   * The configuration of the client: brokers, TLS, SASL, client id. Required. Only options for reaching the cluster
-   * are used: serializers are refused, and a process warning names the rest. The publisher creates its own clients,
-   * because a producer shared with other code loses acknowledged events.
+   * How to reach Kafka, in the format of your Kafka client: brokers, TLS, SASL and client id. Serializers are refused, and
+   * other settings are ignored with a process warning. You cannot pass an existing producer, because a producer that is
+   * shared with other code can lose acknowledged events.
    */
   readonly config: Config
-  /** Name of the publisher in logs. Default `kafka`. */
+  /** The name of the publisher in logs. Default: `'kafka'`. */
   readonly name?: string
-  /** The Kafka topic of an event. Default: its topic. Pure; the same for all events of a key. */
+  /**
+   * A function that returns the Kafka topic for an event, for example to add a prefix. It must always return the same Kafka
+   * topic for events that have to stay in order. Default: the event's topic.
+   */
   readonly topic?: (event: OutboxEvent) => string
   /**
-   * Number of partitions for keys, instead of all partitions of the topic. When it is set, added partitions move no
-   * key. Minimum 1, at most what every topic has. With 1 everything is in one order.
+   * Spreads the keys over this many partitions, even if the Kafka topic has more. Set it so that adding partitions later
+   * does not move keys and break their order. Every topic must have at least this many partitions. With 1, all events go to
+   * the first partition. Default: all partitions.
    */
   readonly partitions?: number
-  /** Topics that `check` reads before any event was published to them. Default: those with published events. */
+  /**
+   * The Kafka topics that the publisher's health check inspects even before an event was published to them. List them so
+   * that `inorder doctor` finds a mistake before the first event does. Default: none.
+   */
   readonly topics?: readonly string[]
   /**
-   * Largest record in bytes: payload, key and headers. Default 1,000,000, slightly less than the default of a topic's
-   * `max.message.bytes` (1,048,588). Minimum 1, maximum 64 MiB. A larger event fails immediately.
+   * The largest record that is published, in bytes, including its key and headers. A larger event fails immediately. If you
+   * raise it, also raise the topic's `max.message.bytes`, which Kafka sets to 1,048,588. The maximum is 64 MiB.
+   * Default: 1,000,000.
    */
   readonly maxEventBytes?: number
-  /** Most bytes in one record batch. Default 1,000,000, minimum 1. A larger event is sent alone. */
+  /**
+   * The most bytes in one record batch. Keep it below the topic's `max.message.bytes`. An event that is larger than this is
+   * sent alone. Default: 1,000,000.
+   */
   readonly maxBatchBytes?: number
-  /** Most events of a key in one batch. Default 1,000, minimum 1. */
+  /**
+   * The most events of one key that the publisher accepts in one call. The relay's `batchSize` also applies. Default: 1,000.
+   */
   readonly maxRun?: number
-  /** Compression of batches. Default `none`. With kafkajs all but gzip need a registered codec. */
+  /**
+   * How record batches are compressed, such as `'gzip'`. With kafkajs, you must register a codec for any other compression
+   * than gzip. Default: `'none'`.
+   */
   readonly compression?: Compression
   /**
-   * Lets Kafka drop a batch that the client sent twice. Default true. Set false for brokers that refuse it: there are
-   * more duplicates, but no lost events.
+   * If true, the producer is idempotent, so Kafka drops a batch that the client sent twice. Turn it off only if your broker
+   * refuses idempotent producers. You then get more duplicates, but lose no events. Default: `true`.
    */
   readonly idempotent?: boolean
   /**
-   * Makes every event a CloudEvent 1.0: attributes as headers with the prefix `ce_`, and an unchanged payload. Default:
-   * off. An event then fails immediately if it has its own header with the prefix `ce_`, or if its key or type has a
-   * character that no attribute may contain.
+   * Publishes every event as a CloudEvent 1.0, for example with `{ source: '/orders' }`. The attributes become headers that
+   * begin with `ce_`, and the payload is unchanged. An event then fails immediately if one of its own headers begins with
+   * `ce_`, or if its key or type has a character that CloudEvents forbids. Default: off.
    */
   readonly cloudEvents?: CloudEventsOptions
-  /** How long opening a connection may take until it is usable, in milliseconds. Default 8,000, minimum 1. */
+  /** How long it may take to open a connection, in milliseconds. Raise it on a slow network. Default: 8 seconds. */
   readonly connectTimeoutMs?: number
-  /** How long one request may take before the client retries, in milliseconds. Default 5,000, minimum 100. */
+  /**
+   * How long the Kafka client waits for the answer to a request before it retries, in milliseconds. The minimum is 100.
+   * Default: 5 seconds.
+   */
   readonly requestTimeoutMs?: number
   /**
-   * Longest time to use a known number of partitions before it is read again, in milliseconds. Default 60,000, minimum
-   * 1.
+   * How long the publisher caches the number of partitions of a topic, in milliseconds. Lower it to notice added partitions
+   * sooner. Default: 1 minute.
    */
   readonly metadataMaxAgeMs?: number
 }

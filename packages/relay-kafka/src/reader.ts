@@ -20,11 +20,11 @@ import { decodeRecord, type RecordHeaders } from './record.ts'
 
 /** The options of the reader. Only the configuration of the client depends on the client. */
 export interface ReaderOptions<Config> {
-  /** The configuration of the client, as for the publisher. Required. */
+  /** How to reach Kafka, in the same format as the `config` of `kafkaPublisher`. */
   readonly config: Config
-  /** The Kafka topics to read, one at a time and completely. At least one. Required. */
+  /** The Kafka topics to read. Each topic is read from beginning to end. List at least one. */
   readonly topics: readonly string[]
-  /** Name of the reader in reports. Default `kafka`. */
+  /** The name of the reader in reports. Default: `'kafka'`. */
   readonly name?: string
 }
 

@@ -22,19 +22,22 @@ import type { SessionClient } from './session.ts'
 
 /** The options of the receiver. Only the configuration of the client depends on the client. */
 export interface ReceiverOptions<Config> {
-  /** The configuration of the client, as for the publisher. Required. */
+  /** How to reach Kafka, in the same format as the `config` of `kafkaPublisher`. */
   readonly config: Config
-  /** The Kafka topic, or a list of topics. The receiver never creates one. Required. */
+  /** The Kafka topic to read, or a list of topics. The receiver does not create topics. */
   readonly topic: string | readonly string[]
-  /** Name of the receiver in logs. Default `kafka`. */
+  /** The name of the receiver in logs. Default: `'kafka'`. */
   readonly name?: string
   /**
-   * How long Kafka waits for a killed or frozen replica before the others get its partitions, in milliseconds. Default
-   * 10,000. Minimum 3,000, but brokers refuse less than their `group.min.session.timeout.ms`, by default 6,000. A shorter
-   * time causes more rebalances when a process pauses.
+   * How long Kafka waits for a killed or frozen replica before it gives the partitions to other replicas, in milliseconds.
+   * With a shorter time, even a brief pause of your process can cause a rebalance. The minimum is 3,000, and Kafka also
+   * refuses values below its `group.min.session.timeout.ms`, which is usually 6,000. Default: 10 seconds.
    */
   readonly sessionTimeoutMs?: number
-  /** Settings of a topic that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  /**
+   * The consumer refuses a Kafka topic whose settings can lose events. If you cannot change such a setting and accept the
+   * risk, list it here. The error `QUEUE_UNSAFE` tells you which value to add. Default: none.
+   */
   readonly accept?: readonly ('compaction' | 'unclean-leader-election')[]
 }
 

@@ -21,11 +21,13 @@ import { destinationName, match, messageBody, milliseconds, times } from './opti
 
 export interface MemoryBrokerOptions {
   /**
-   * `all` keeps every delivery in memory, `count` only counts them, for benchmarks and long campaigns. Default `all`,
-   * which costs about 300 bytes and the payload per event.
+   * With `'all'`, the broker keeps every delivered event in memory, which costs its payload and about 300 bytes. With
+   * `'count'`, it only counts the events, which suits benchmarks and long tests. Default: `'all'`.
    */
   readonly recording?: 'all' | 'count'
-  /** Called with every delivery in the order of arrival, before it is acknowledged. Must be quick. Default: none. */
+  /**
+   * Called with every delivery in the order of arrival, before the broker acknowledges it. The function must return quickly.
+   */
   readonly onDelivery?: (delivery: Delivery) => void
 }
 

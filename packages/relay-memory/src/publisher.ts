@@ -23,13 +23,18 @@ import {
 import { inside, type MemoryBroker } from './broker.ts'
 
 export interface MemoryPublisherOptions {
-  /** Name in logs and in every delivery. Default `memory`. */
+  /** The name of the publisher in logs and in every recorded delivery. Default: `'memory'`. */
   readonly name?: string
-  /** The unit that can be unavailable alone. Must be pure and cheap. Default: the topic. */
+  /**
+   * A function that returns the destination for an event. A test can make each destination unavailable separately. The
+   * function must be quick, and must always return the same result for the same event. Default: the event's topic.
+   */
   readonly destination?: (event: OutboxEvent) => string
-  /** Most events of one lane in one call. Default 1,000, minimum 1. */
+  /**
+   * The most events of one key that the publisher accepts in one call. The relay's `batchSize` also applies. Default: 1,000.
+   */
   readonly maxRun?: number
-  /** Largest payload in bytes. Default 64 MiB, the limit of the outbox table. Minimum 1. */
+  /** The largest payload that is published, in bytes. Lower it to imitate the limit of your real broker. Default: 64 MiB. */
   readonly maxEventBytes?: number
 }
 

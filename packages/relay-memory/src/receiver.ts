@@ -5,7 +5,7 @@ import { type Group, messageOf } from './message-log.ts'
 import { destinationName } from './options.ts'
 
 export interface MemoryReceiverOptions {
-  /** The destinations to receive. Default: all. */
+  /** The destinations whose events the consumer receives. Default: all destinations. */
   readonly destinations?: readonly string[]
 }
 

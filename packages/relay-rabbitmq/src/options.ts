@@ -28,70 +28,90 @@ import type { SessionSettings } from './session.ts'
 
 export interface RabbitMqPublisherOptions {
   /**
-   * Address of RabbitMQ: a URL, connection options of amqplib, or a list of either that is tried in order. Required.
+   * The URL of RabbitMQ, such as `amqp://localhost`, or the connection options of amqplib. For a cluster, pass a list, which
+   * is tried in order.
    */
   readonly url: string | Options.Connect | readonly (string | Options.Connect)[]
-  /** Options of the socket, such as those of TLS. */
+  /** The socket options for amqplib, such as `ca`, `cert` and `key` for TLS. */
   readonly socket?: Readonly<Record<string, unknown>>
-  /** The exchange, which must exist; `''` is the default exchange. Required. */
+  /**
+   * The exchange to publish to, or a function that returns the exchange for an event. The exchange must already exist. An
+   * empty string means RabbitMQ's default exchange.
+   */
   readonly exchange: string | ((event: OutboxEvent) => string)
   /**
-   * The routing key of an event before sharding, the same for all events of a key. Default: its topic. It is part of
-   * the destination, with the exchange, so it should have few values. At most 255 bytes.
+   * A function that returns the routing key for an event, with up to 255 bytes. It must return the same routing key for
+   * events that have to stay in order. Use only a few different routing keys, because the relay treats each as a separate
+   * destination. Default: the event's topic.
    */
   readonly routingKey?: (event: OutboxEvent) => string
   /**
-   * Number of queues for the keys of a routing key: `.n` is appended to it, n being the CRC-32 of the key modulo their
-   * number. Default 1, which appends nothing.
+   * Spreads events over this many queues, for when one queue is too slow. With 4, the routing key `orders` becomes
+   * `orders.0` to `orders.3`. The number is the CRC-32 of the event's key modulo `shards`, so a key always uses the same
+   * queue. With 1, nothing is appended. Default: 1.
    */
   readonly shards?: number
-  /** Whether everything goes to one queue, so that it is in one order. Default false. */
+  /**
+   * Set this to true to declare that your bindings route all events to one queue, which the ordering mode `total` needs. The
+   * option does not change the routing. Default: `false`.
+   */
   readonly oneQueue?: boolean
-  /** Exchanges that `check` reads before any event was published to them. Default: `exchange`, if it is a string. */
+  /**
+   * The exchanges that the publisher's health check inspects even before an event was published to them. List them so that
+   * `inorder doctor` finds a mistake before the first event does. Default: `exchange`, or none if `exchange` is a function.
+   */
   readonly exchanges?: readonly string[]
   /**
-   * Whether an event without a bound queue is a failure. Default true; a function decides by event. Use false for
-   * events that may have no consumer: RabbitMQ acknowledges and drops them.
+   * If true, an event does not count as published unless RabbitMQ routes it to a queue. If false, RabbitMQ acknowledges and
+   * drops an event that matches no queue, so use false only for events that need no consumer. Pass a function to decide for
+   * each event. Default: `true`.
    */
   readonly mandatory?: boolean | ((event: OutboxEvent) => boolean)
-  /** Name of the publisher in logs, of its connection and of its lock. Default `inorder`. */
+  /**
+   * The name of the publisher in logs. It also appears in RabbitMQ, in the names of the connection and of the queue that
+   * `fence` uses. Default: `'inorder'`.
+   */
   readonly name?: string
   /**
-   * Largest payload in bytes. Default 16,711,680: the 16 MiB that RabbitMQ 4 accepts by default, less 64 KiB. Minimum
-   * 1, maximum 128 MiB. A larger event fails immediately, because the server would close the channel for it.
+   * The largest payload that is published, in bytes, up to 128 MiB. A larger event fails immediately. Keep it below the
+   * server's limit, because RabbitMQ closes the channel when a message is too large. The default is 64 KiB below the 16 MiB
+   * that RabbitMQ 4 accepts. Default: 16,711,680.
    */
   readonly maxEventBytes?: number
-  /** Most events of a key in one call. Default 100, minimum 1. */
+  /**
+   * The most events of one key that the publisher accepts in one call. The relay's `batchSize` also applies. Default: 100.
+   */
   readonly maxRun?: number
   /**
-   * Events of a key that wait for their confirm at the same time. Default 1: a queue can refuse an event and accept the
-   * next, so only 1 always keeps the order of a key. Minimum 1.
+   * How many events of one key may wait for RabbitMQ's confirm at the same time. A value above 1 speeds up a busy key, but
+   * can break its order, because a full queue can refuse one event and accept the next. Default: 1.
    */
   readonly maxRunInFlight?: number
   /**
-   * Makes every event a CloudEvent 1.0: attributes as headers with the prefix `ce_`, and an unchanged payload. Default:
-   * off. An event then fails immediately if it has its own header with the prefix `ce_`, or if its key or type has a
-   * character that no attribute may contain.
+   * Publishes every event as a CloudEvent 1.0, for example with `{ source: '/orders' }`. The attributes become headers that
+   * begin with `ce_`, and the payload is unchanged. An event then fails immediately if one of its own headers begins with
+   * `ce_`, or if its key or type has a character that CloudEvents forbids. Default: off.
    */
   readonly cloudEvents?: CloudEventsOptions
-  /** How long opening a connection may take until it is usable, in milliseconds. Default 5,000, minimum 1. */
+  /** How long it may take to open a connection, in milliseconds. Raise it on a slow network. Default: 5 seconds. */
   readonly connectTimeoutMs?: number
   /**
-   * `same-relay` holds an exclusive queue, so that a new connection publishes only after the server has closed the
-   * previous one. Needs the permission to configure a queue with the publisher's name. `none` needs neither. Default
-   * `same-relay`.
+   * Prevents messages from an old connection from arriving after the relay has reconnected. With `'same-relay'`, the
+   * publisher uses an exclusive queue as a lock, and publishes again only after RabbitMQ has closed the old connection. This
+   * needs the `configure` permission for that queue, which is named after the publisher. `'none'` turns the protection off.
+   * Default: `'same-relay'`.
    */
   readonly fence?: 'same-relay' | 'none'
 }
 
 export interface RabbitMqReaderOptions {
-  /** Address of RabbitMQ, as for the publisher. Required. */
+  /** The URL of RabbitMQ, in any form that `rabbitMqPublisher` accepts. */
   readonly url: RabbitMqPublisherOptions['url']
-  /** Options of the socket, such as those of TLS. */
+  /** The socket options for amqplib, such as `ca`, `cert` and `key` for TLS. */
   readonly socket?: Readonly<Record<string, unknown>>
-  /** Names of the queues, read one at a time. Required. */
+  /** The names of the queues to read. */
   readonly queues: readonly string[]
-  /** Whether reading removes messages. Default false; quorum queues need true. */
+  /** If true, reading deletes the messages from the queue. A quorum queue can only be read this way. Default: `false`. */
   readonly remove?: boolean
 }
 

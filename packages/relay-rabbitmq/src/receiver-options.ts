@@ -26,38 +26,46 @@ import {
 import { hazardsOf, type QueueArguments, type Risk, risks, withDefaults } from './queue-rules.ts'
 
 export interface RabbitMqReceiverOptions {
-  /** Address of RabbitMQ, as for the publisher. Its heartbeat must not be 0. Required. */
+  /**
+   * The URL of RabbitMQ, in any form that `rabbitMqPublisher` accepts. It must not turn heartbeats off with `heartbeat=0`.
+   */
   readonly url: RabbitMqPublisherOptions['url']
-  /** Options of the socket, such as those of TLS. */
+  /** The socket options for amqplib, such as `ca`, `cert` and `key` for TLS. */
   readonly socket?: Readonly<Record<string, unknown>>
-  /** The queue, which no other consumer may read. The receiver creates it if it does not exist. Required. */
+  /** The name of the queue, which no other consumer may read. The receiver creates the queue if it does not exist. */
   readonly queue: string
   /**
-   * What the queue receives: the publisher's exchange, and a routing key, which by default is a topic. A missing exchange
-   * is created as a durable topic exchange. Default: no binding is added. The receiver never removes one, and
-   * restores a deleted one within about 10 s.
+   * The bindings to add to the queue, such as `[{ exchange: 'events', routingKey: 'orders' }]`. Publishers normally use the
+   * event's topic as the routing key. A missing exchange is created as a durable topic exchange. The receiver never removes
+   * a binding, and restores a deleted binding within about 10 seconds. Default: none.
    */
   readonly bindings?: readonly { readonly exchange: string; readonly routingKey: string }[]
   /**
-   * Arguments of a new queue. Default: a quorum queue with a single active consumer and a delivery limit of 1,000,000.
-   * `{ 'x-queue-type': 'classic' }` creates a classic queue. An existing queue keeps its arguments.
+   * The arguments with which the receiver creates the queue. Without them, it creates a quorum queue with a single active
+   * consumer and a delivery limit of 1,000,000. For a classic queue, pass `{ 'x-queue-type': 'classic' }`. An existing queue
+   * is not changed. Default: a quorum queue.
    */
   readonly queueArguments?: Readonly<Record<string, unknown>>
   /**
-   * The publisher's option `shards`: `.n` is appended to `queue` and to each routing key. Default 1, which appends
-   * nothing. Each shard costs a queue, and up to 200 messages in memory.
+   * Set this to the `shards` of the publisher. With 4, the receiver reads four queues, and appends `.0` to `.3` to `queue`
+   * and to each routing key. With 1, nothing is appended. Each queue keeps up to 200 messages in the receiver's memory.
+   * Default: 1.
    */
   readonly shards?: number
   /**
-   * Declares that a policy raises the delivery limit of an existing quorum queue, which AMQP does not show. Default
-   * false: on RabbitMQ 4 a quorum queue without `x-delivery-limit` is refused.
+   * Set this to true if a RabbitMQ policy raises the delivery limit of your existing quorum queue. The receiver cannot see
+   * policies. So on RabbitMQ 4, which drops a message after 20 deliveries, it otherwise refuses a quorum queue without
+   * `x-delivery-limit`. Default: `false`.
    */
   readonly hasDeliveryLimitPolicy?: boolean
-  /** Arguments of the queue that can lose or reorder events, and that you cannot change. Default: the consumer refuses them. */
+  /**
+   * The consumer refuses a queue whose settings can lose or reorder events. If you cannot change such a setting and accept
+   * the risk, list it here. The error `QUEUE_UNSAFE` tells you which value to add. Default: none.
+   */
   readonly accept?: readonly ('competing-consumers' | 'overtaking' | 'expiry' | 'max-length' | 'delivery-limit')[]
-  /** Name of the receiver in logs, and of its connection. Default `rabbitmq`. */
+  /** The name of the receiver in logs, and of its connection in RabbitMQ. Default: `'rabbitmq'`. */
   readonly name?: string
-  /** How long opening a connection or one request may take, in milliseconds. Default 5,000, minimum 1. */
+  /** How long it may take to open a connection, or to get the answer to one request, in milliseconds. Default: 5 seconds. */
   readonly connectTimeoutMs?: number
 }
 

@@ -23,61 +23,76 @@ import type { Connection, Where } from './connection.ts'
 import type { Trim } from './record.ts'
 
 export interface RedisStreamsOptions {
-  /** Address of Redis. Required, unless you give `url`. Options that change order or delivery are set by the publisher and refused here. */
+  /**
+   * How to reach Redis: a URL, the connection options of ioredis (also for Sentinel), or `{ cluster: [{ host, port }] }`.
+   * You can also pass a URL under the name `url` instead. Options of ioredis that affect order or delivery are refused,
+   * because the publisher sets them itself.
+   */
   readonly connection: Connection
-  /** Name of the publisher in logs and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
+  /**
+   * The name of the publisher in logs and in the output of `CLIENT LIST`. It can contain letters, digits, `.`, `_` and `-`.
+   * Default: `'redis-streams'`.
+   */
   readonly name?: string
   /**
-   * The stream of an event before sharding. Must be pure and cheap. Default: the topic. Events of one key in different
-   * streams have no order between them for consumers.
+   * A function that returns the stream for an event, for example to add a prefix. The function must be quick, and must
+   * always return the same result for the same event. Events stay in order only within one stream.
+   * Default: the event's topic.
    */
   readonly stream?: (event: OutboxEvent) => string
   /**
-   * Number of streams over which a stream is spread by key. Default 1, minimum 1, maximum 16,384 (the slots of a Redis
-   * cluster). Receivers need the same number. To change it, first drain the outbox and the streams.
+   * Splits each stream into this many streams, up to 16,384, for example to use all nodes of a Redis cluster. A key always
+   * uses the same stream. Receivers need the same number. Before you change it, wait until all events are published and
+   * consumed, because keys move to other streams. Default: 1.
    */
   readonly shards?: number
-  /** Removes old entries at each append, read or not. Default: never. */
+  /**
+   * Removes old entries whenever the publisher appends to a stream, as in `{ maxLength: 1_000_000 }` or
+   * `{ olderThanMs: 86_400_000 }`. This also removes entries that no consumer has read. To remove only entries that were
+   * read, use the receiver's `trimRead`. Default: nothing is removed.
+   */
   readonly trim?: Trim
   /**
-   * Acknowledges only after `count` replicas have the entries: WAIT after each append. Default: does not wait. `count`
-   * from 1, `timeoutMs` from 1; choose it below the relay's publish timeout. Costs a round trip to the replicas. With
-   * too few replicas the outcome is unknown, so the events are appended again.
+   * Counts an event as published only when `count` Redis replicas have it, as in `{ count: 1, timeoutMs: 1000 }`. This makes
+   * a loss in a failover less likely, and costs a `WAIT` after each append. If too few Redis replicas answer in time, the
+   * events are appended again, as duplicates. Keep `timeoutMs` below the relay's `publishTimeoutMs`. Default: off.
    */
   readonly waitReplicas?: { readonly count: number; readonly timeoutMs: number }
   /**
-   * Acknowledges only after the entries are in the append-only file, synced to disk: WAITAOF after each append, instead
-   * of `waitReplicas`. `local` is 1 for the primary's own file or 0, `replicas` how many replicas must have them in
-   * theirs. Default: does not wait. Needs Redis 7.2 or Valkey, and `appendonly yes` on the server; otherwise `connect`
-   * rejects. Costs the same as `waitReplicas`, plus the time until the next sync.
+   * Counts an event as published only when Redis has synced it to disk, as in `{ local: 1, replicas: 0, timeoutMs: 2000 }`.
+   * `local: 1` waits for the primary's disk, and `replicas` is the number of Redis replicas that must also sync. Each append
+   * then waits for the next sync, with `WAITAOF`. The publisher refuses to connect unless the server is Valkey or at least
+   * Redis 7.2, with `appendonly yes`. Do not combine it with `waitReplicas`. Default: off.
    */
   readonly waitAof?: { readonly local: 0 | 1; readonly replicas: number; readonly timeoutMs: number }
   /**
-   * Largest payload in bytes. Default 64 MiB, the limit of the outbox table. Minimum 1, maximum 512 MiB, the default of
-   * Redis's proto-max-bulk-len. A larger event fails immediately.
+   * The largest payload that is published, in bytes, up to 512 MiB. A larger event fails immediately. Lower it if your Redis
+   * has a smaller `proto-max-bulk-len`. Default: 64 MiB.
    */
   readonly maxEventBytes?: number
   /**
-   * Most events of a key in one call. Default 1,000, minimum 1, maximum 1,000: from 100 to 1,000 the throughput grew by
-   * less than a third, and Redis serves no other client while the script runs.
+   * The most events of one key that the publisher accepts in one call. The relay's `batchSize` also applies. The maximum is
+   * 1,000, because Redis serves no other client while it appends the events. Default: 1,000.
    */
   readonly maxRun?: number
   /**
-   * Makes every event a CloudEvent 1.0: attributes as fields with the prefix `ce_` next to the others, and an unchanged
-   * payload. Default: off. An event then fails immediately if it has its own header with the prefix `ce_`, or if its
-   * key or type has a character that no attribute may contain.
+   * Publishes every event as a CloudEvent 1.0, for example with `{ source: '/orders' }`. The attributes become fields that
+   * begin with `ce_`, and the payload is unchanged. An event then fails immediately if one of its own headers begins with
+   * `ce_`, or if its key or type has a character that CloudEvents forbids. Default: off.
    */
   readonly cloudEvents?: CloudEventsOptions
-  /** How long opening a connection may take until it is usable, in milliseconds. Default 5,000, minimum 1. */
+  /** How long it may take to open a connection, in milliseconds. Raise it on a slow network. Default: 5 seconds. */
   readonly connectTimeoutMs?: number
   /**
-   * `same-relay` ensures that a publish call that timed out cannot arrive after its successors, and needs the
-   * permission for CLIENT LIST and CLIENT KILL. `none` needs neither. Default `same-relay`.
+   * Prevents a publish call that timed out from reaching the stream after newer events. With `'same-relay'`, the publisher
+   * has Redis close the old connection before it publishes again. This needs the permission for `CLIENT LIST` and
+   * `CLIENT KILL`. `'none'` turns the protection off. Default: `'same-relay'`.
    */
   readonly fence?: 'same-relay' | 'none'
   /**
-   * How long a publish call that timed out waits for the fence before it answers, in milliseconds. Default 500, minimum
-   * 1; keep it below the relay's grace of 1,000. Later calls wait for the fence without a limit.
+   * How long a publish call that timed out waits for `fence` to close the old connection, in milliseconds. The call then
+   * returns, but no new call is sent until the connection is closed. Keep it below the relay's `publishGraceMs`.
+   * Default: 500 ms.
    */
   readonly fenceTimeoutMs?: number
 }

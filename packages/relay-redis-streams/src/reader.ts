@@ -21,13 +21,19 @@ import { decodeEntry, shardsOf } from './record.ts'
 import { destroy, mustHaveDatabase } from './session.ts'
 
 export interface RedisStreamsReaderOptions {
-  /** Address of Redis, as for the publisher. Required, unless you give `url`. */
+  /**
+   * How to reach Redis, in any form that `redisStreamsPublisher` accepts. You can also pass a URL under the name `url`
+   * instead.
+   */
   readonly connection: Connection
-  /** The streams to read, as returned by the publisher's option `stream`: by default the topics. Required. */
+  /** The streams to read. A stream has the name of its topic, unless you set the publisher's option `stream`. */
   readonly streams: readonly string[]
-  /** The publisher's option `shards`: each of `streams` is read from all of its shards. Default 1. */
+  /** Set this to the `shards` of the publisher, so that the reader reads every part of each stream. Default: 1. */
   readonly shards?: number
-  /** Name of the reader in reports and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
+  /**
+   * The name of the reader in reports and in the output of `CLIENT LIST`. It can contain letters, digits, `.`, `_` and `-`.
+   * Default: `'redis-streams'`.
+   */
   readonly name?: string
 }
 

@@ -18,29 +18,42 @@ import { duration, shardCount } from './options.ts'
 import { shardsOf } from './record.ts'
 
 export interface RedisStreamsReceiverOptions {
-  /** Address of Redis: `redis://`, `rediss://` or the path of a socket. Required, unless `connection` is set. */
+  /**
+   * The URL of Redis, which begins with `redis://` or `rediss://`, or the path of a socket. You must set either `url` or
+   * `connection`.
+   */
   readonly url?: string
-  /** Address of Redis in any form that the publisher takes, such as Sentinel or a cluster. Replaces `url`. */
+  /** Use this instead of `url` for Sentinel or a cluster. It takes any form that `redisStreamsPublisher` accepts. */
   readonly connection?: Connection
-  /** The stream or the streams, as the publisher's option `stream` returns them: by default the topics. Required. */
+  /**
+   * The stream to read, or a list of streams. A stream has the name of its topic, unless you set the publisher's option
+   * `stream`.
+   */
   readonly stream: string | readonly string[]
   /**
-   * The publisher's option `shards`. Default 1, maximum 16,384. Every replica reads all shards. In a cluster each shard
-   * costs a connection.
+   * Set this to the `shards` of the publisher, up to 16,384. Every replica of the consumer reads all shards. In a Redis
+   * cluster, each shard needs a connection. Default: 1.
    */
   readonly shards?: number
   /**
-   * Whether to remove the entries that every group of a stream has acknowledged, about every 5 s. Default false. A group that is
-   * created later, and a client without a group, miss them.
+   * If true, the receiver removes the entries that all consumer groups of the stream have acknowledged, about every 5
+   * seconds. Turn it on to keep streams from growing without a limit. A group that you add later, or a client that reads
+   * without a group, misses the removed entries. Default: `false`.
    */
   readonly trimRead?: boolean
-  /** Settings of Redis that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  /**
+   * The consumer refuses to read from Redis if a setting there can lose events. If you cannot change such a setting and
+   * accept the risk, list it here. The error `QUEUE_UNSAFE` tells you which value to add. Default: none.
+   */
   readonly accept?: readonly ('eviction' | 'expiry')[]
-  /** Name of the receiver in logs and in `CLIENT LIST`: letters, digits, `.`, `_` and `-`. Default `redis-streams`. */
+  /**
+   * The name of the receiver in logs and in the output of `CLIENT LIST`. It can contain letters, digits, `.`, `_` and `-`.
+   * Default: `'redis-streams'`.
+   */
   readonly name?: string
   /**
-   * How long opening a connection may take, and how long Redis may be silent when an answer is due, in milliseconds.
-   * Default 5,000, minimum 1.
+   * How long it may take to open a connection, and how long the receiver waits for an overdue answer from Redis, in
+   * milliseconds. Default: 5 seconds.
    */
   readonly connectTimeoutMs?: number
 }

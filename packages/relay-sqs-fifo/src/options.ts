@@ -25,79 +25,119 @@ import type { MessageForm } from './record.ts'
 import type { Service } from './sqs-or-sns.ts'
 
 export interface SqsFifoPublisherOptions {
-  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  /**
+   * An existing client of the AWS SDK. Inorder never destroys it, so your own code can use it too. Do not set both `client`
+   * and `config`.
+   */
   readonly client?: SQSClient
-  /** The configuration of a client that the publisher creates, with finite timeouts. */
+  /**
+   * The configuration of the AWS SDK, such as `{ region: 'eu-central-1' }`. Inorder creates its own client from it, and adds
+   * timeouts.
+   */
   readonly config?: SQSClientConfig
   /**
-   * The queue: its name, URL or ARN, which ends with `.fifo`; or a function from the event to one, the same for all
-   * events of a key. Required.
+   * The name, URL or ARN of the queue, which must end with `.fifo`. To use several queues, pass a function that returns the
+   * queue for an event. It must return the same queue for events that have to stay in order.
    */
   readonly queue: string | ((event: OutboxEvent) => string)
-  /** Queues that `check` reads before any message was sent to them. Default: `queue`, if it is a string. */
+  /**
+   * The queues that the publisher's health check inspects even before an event was published to them. List them so that
+   * `inorder doctor` finds a mistake before the first event does. Default: `queue`, or none if `queue` is a function.
+   */
   readonly queues?: readonly string[]
-  /** Name of the publisher in logs. Default `'sqs-fifo'`. */
+  /** The name of the publisher in logs. Default: `'sqs-fifo'`. */
   readonly name?: string
-  /** One message group for each key, or one for all, in which everything is in one order. Default `key`. */
+  /**
+   * With `'key'`, each key has its own SQS message group. With `'queue'`, all events share one message group, which the
+   * ordering mode `total` needs. Default: `'key'`.
+   */
   readonly groupBy?: 'key' | 'queue'
   /**
-   * How identity and headers are sent: as message attributes, at most ten, the rest packed into the last; or in a body
-   * that is a JSON object with `headers`, `payload` and `encoding`. Default `attributes`.
+   * Where a message carries the event's id, key and headers. With `'attributes'`, they are message attributes. SQS allows
+   * ten attributes, so any that do not fit are packed into the tenth. With `'structured'`, the body is a JSON object with
+   * the fields `headers`, `payload` and `encoding`. Default: `'attributes'`.
    */
   readonly format?: 'attributes' | 'structured'
   /**
-   * What to do with a payload that SQS refuses: invalid UTF-8, control characters, null or empty. `refuse` fails the
-   * event immediately and names the position; `base64` sends it with the attribute `outbox-encoding`. Default `refuse`.
+   * What happens to a payload that SQS cannot carry, because it is empty, null, not UTF-8, or has control characters. With
+   * `'refuse'`, the event fails immediately. With `'base64'`, the payload is sent in base64, and the message is marked with
+   * the attribute `outbox-encoding`. Default: `'refuse'`.
    */
   readonly binary?: 'refuse' | 'base64'
   /**
-   * Makes every event a CloudEvent 1.0: the body is the event as JSON, with the payload as `data` or `data_base64`, and
-   * the message attributes are those of the format `attributes`. It encodes every payload, so `format` and `binary` are
-   * refused with it. Default: off. An event then fails immediately if it has its own header with the prefix `ce_`, or
-   * if its key or type has a character that no attribute may contain.
+   * Publishes every event as a CloudEvent 1.0, for example with `{ source: '/orders' }`. The body is the CloudEvent as JSON,
+   * with the payload in `data` or `data_base64`. The usual message attributes are also sent. You cannot combine this option
+   * with `format` or `binary`. An event then fails immediately if one of its own headers begins with `ce_`, or if its key or
+   * type has a character that CloudEvents forbids. Default: off.
    */
   readonly cloudEvents?: CloudEventsOptions
   /**
-   * Largest message in bytes, body and attributes. Default 1,048,576, which is the limit of SQS; a queue's own
-   * MaximumMessageSize may be lower. Minimum 1. A larger event fails immediately.
+   * The largest message that is published, in bytes, including its attributes. A larger event fails immediately. The default
+   * is the limit of SQS. Lower it if your queue has a smaller `MaximumMessageSize`. Default: 1 MiB.
    */
   readonly maxEventBytes?: number
-  /** Most events of a key in one call; each is a separate request. Default 10, minimum 1. */
+  /**
+   * The most events of one key that the publisher accepts in one call. The relay's `batchSize` also applies. Each event is
+   * sent in a separate request. Default: 10.
+   */
   readonly maxRun?: number
-  /** Most requests in flight to one queue. Default 16, minimum 1; the SDK opens 50 connections at most. */
+  /**
+   * The most requests that are open to one queue at the same time. Raise it for more throughput, but note that the AWS SDK
+   * opens at most 50 connections. Default: 16.
+   */
   readonly concurrency?: number
 }
 
 export interface SqsFifoReaderOptions {
-  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  /**
+   * An existing client of the AWS SDK. Inorder never destroys it, so your own code can use it too. Do not set both `client`
+   * and `config`.
+   */
   readonly client?: SQSClient
-  /** The configuration of a client that the reader creates, with finite timeouts. */
+  /**
+   * The configuration of the AWS SDK, such as `{ region: 'eu-central-1' }`. Inorder creates its own client from it, and adds
+   * timeouts.
+   */
   readonly config?: SQSClientConfig
-  /** The queues to empty: names, URLs or ARNs that end with `.fifo`, as for the publisher. Required. */
+  /**
+   * The names, URLs or ARNs of the FIFO queues to read. Reading deletes their messages, so do not list a queue that a
+   * consumer needs.
+   */
   readonly queues: readonly string[]
 }
 
 export interface SqsFifoReceiverOptions {
-  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  /**
+   * An existing client of the AWS SDK. Inorder never destroys it, so your own code can use it too. Do not set both `client`
+   * and `config`.
+   */
   readonly client?: SQSClient
-  /** The configuration of a client that the receiver creates, with finite timeouts. */
+  /**
+   * The configuration of the AWS SDK, such as `{ region: 'eu-central-1' }`. Inorder creates its own client from it, and adds
+   * timeouts.
+   */
   readonly config?: SQSClientConfig
-  /** The URL of a FIFO queue that no other consumer reads. Its name or ARN works too. Required, unless you give it as `queue`. */
+  /**
+   * The URL, name or ARN of a FIFO queue that no other consumer reads. You can also pass this option under the name `queue`.
+   */
   readonly queueUrl: string
-  /** Name of the receiver in logs. Default `sqs-fifo`. */
+  /** The name of the receiver in logs. Default: `'sqs-fifo'`. */
   readonly name?: string
   /**
-   * Most pages of ten messages that a replica receives and stores at the same time. Default 8, minimum 1; the SDK opens
-   * 50 connections at most. An idle replica has one request open.
+   * How many batches of up to ten messages a replica receives and stores at the same time. Raise it for more throughput, but
+   * note that the AWS SDK opens at most 50 connections. An idle replica has only one request open. Default: 8.
    */
   readonly concurrency?: number
   /**
-   * How long SQS hides received messages from other replicas, in milliseconds, rounded up to seconds. It replaces the
-   * queue's own setting. Default 10,000, minimum 1,000, maximum 12 hours. The keys of a killed replica wait this long. A
-   * shorter time causes more duplicates while the database is slow.
+   * How long SQS hides a received message from other replicas, in milliseconds, from 1 second to 12 hours. It is rounded up
+   * to whole seconds, and overrides the queue's own setting. If a replica is killed, the messages that it was receiving wait
+   * this long. A shorter time causes more duplicates when the database is slow. Default: 10 seconds.
    */
   readonly visibilityTimeoutMs?: number
-  /** Settings of the queue that can lose events, and that you cannot change. Default: the consumer refuses them. */
+  /**
+   * The consumer refuses a queue whose settings can lose events. If you cannot change such a setting and accept the risk,
+   * list it here. The error `QUEUE_UNSAFE` tells you which value to add. Default: none.
+   */
   readonly accept?: readonly 'redrive-policy'[]
 }
 

@@ -19,32 +19,41 @@ import { diag, metrics, type MeterProvider, trace, type TracerProvider } from '@
 /** Options of telemetry. */
 export interface TelemetryOptions {
   /**
-   * The PostgreSQL client for reading the backlog: `fromPg(pool)`. It uses a connection for some milliseconds every
-   * `sampleMs`. Default: none, and no gauges of the backlog.
+   * The PostgreSQL client, such as `fromPg(pool)`. It is used to measure the backlog, which takes one connection for a few
+   * milliseconds every `sampleMs`. Without it, there are no backlog gauges. Default: none.
    */
   readonly client?: SqlConnector
-  /** Schema of the outbox whose relays are observed, or of the inbox of a consumer: its `schema`. Default `outbox`. */
+  /** The schema of the outbox to observe. To observe a consumer, pass `consumer.schema`. Default: `'outbox'`. */
   readonly schema?: string
-  /** The label `outbox` of every metric. Default: the schema. */
+  /**
+   * The value of the label `outbox` on every metric. Set it to tell apart outboxes that have the same schema name.
+   * Default: the name of the schema.
+   */
   readonly outbox?: string
   /**
-   * Observes the outboxes of `relayMany` instead of one: `() => relays.outboxes()`. The label `outbox` is the name of each.
-   * Every process reads their backlog, that of an idle outbox six times less often. Not with `client`, `schema` or `outbox`.
+   * To observe all outboxes of `relayMany`, pass `() => relays.outboxes()`. The label `outbox` then has the name of each
+   * outbox. Every process measures the backlogs, and an idle outbox is measured only every sixth time. You cannot combine
+   * this option with `client`, `schema` or `outbox`.
    */
   readonly outboxes?: () => readonly Required<ListedOutbox>[]
   /**
-   * Time between two readings of the backlog, in ms. Default 10,000, minimum 100. One process reads it, however many
-   * run relays and however often metrics are collected. A sample is exported for two and a half times as long.
+   * How often the backlog is measured, in milliseconds. Scraping the metrics causes no further queries, and if several
+   * processes run relays, only one of them measures. A measurement is no longer exported once it is 2.5 intervals old. The
+   * minimum is 100. Default: 10 seconds.
    */
   readonly sampleMs?: number
   /**
-   * Called when the backlog could not be read, with the first of several errors in a row. Its gauges are absent until
-   * it can. Default: the error goes to the logger of `diag.setLogger`, which is none unless you set it.
+   * Called when the backlog cannot be measured, once for each series of errors. The backlog gauges are missing until a
+   * measurement succeeds. Without this function, `createMetrics` and `serveMetrics` emit a process warning.
+   * `createTelemetry` instead uses OpenTelemetry's diagnostic logger, which prints nothing unless you call `diag.setLogger`.
    */
   readonly onSampleError?: (error: unknown, outbox: string) => void
-  /** Default: the global one, which must be registered before. */
+  /**
+   * The OpenTelemetry provider for metrics. If you use the global provider, register it before you call `createTelemetry`.
+   * Default: the global provider.
+   */
   readonly meterProvider?: MeterProvider
-  /** Default: the global one. */
+  /** The OpenTelemetry provider for traces. Default: the global provider. */
   readonly tracerProvider?: TracerProvider
 }
 

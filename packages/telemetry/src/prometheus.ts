@@ -45,14 +45,22 @@ function onSampleError(error: unknown, outbox: string): void {
   process.emitWarning(`Cannot read the backlog of ${outbox} for the metrics: ${reasonOf(error)}`, 'InorderWarning')
 }
 
+/** What `serveMetrics` observes, and where it listens. */
+export interface ServeMetricsOptions extends MetricsSource {
+  /** The port to listen on, such as 9464. With 0, the system chooses a free port, which the result has as `port`. */
+  readonly port: number
+  /** The IP address or host name to listen on. Pass `'127.0.0.1'` to allow only this machine. Default: all addresses. */
+  readonly host?: string
+}
+
 /**
- * The same with a server that answers `/metrics`. Without `host` it listens on all addresses.
+ * Collects metrics as `createMetrics` does, and starts an HTTP server that answers `/metrics`.
  *
  * @example
  * const metrics = await serveMetrics({ port: 9464, client, schema: billing.schema })
  */
 export async function serveMetrics(
-  { port, host, ...source }: MetricsSource & { readonly port: number; readonly host?: string },
+  { port, host, ...source }: ServeMetricsOptions,
   ...more: readonly MetricsSource[]
 ): Promise<Metrics & { readonly port: number }> {
   checkOptions(

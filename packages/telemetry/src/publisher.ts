@@ -21,7 +21,10 @@ import { enqueuedIn } from './trace-context.ts'
 
 /** How a publisher is observed. */
 export interface WrapOptions {
-  /** The value of `messaging.system`. Default: by the publisher's name, such as `kafka` or `aws_sqs`. */
+  /**
+   * The value of the OpenTelemetry attribute `messaging.system`, such as `kafka` or `aws_sqs`. Set it if you gave the
+   * publisher your own `name`. Default: derived from the publisher's name.
+   */
   readonly system?: string
 }
 

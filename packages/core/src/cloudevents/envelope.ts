@@ -6,13 +6,19 @@ import { syncFunctionOption, syncResult } from '../contract/user-functions.ts'
 
 export interface CloudEventsOptions {
   /**
-   * The `source` of every event: a URI-reference that names this outbox, such as `https://shop.example/orders` or
-   * `/orders`. Together with the event id it must be globally unique. Required.
+   * The `source` attribute of every event. It is a URI reference that identifies this outbox, such as
+   * `https://shop.example/orders` or `/orders`. The pair of source and event id must be globally unique.
    */
   readonly source: string
-  /** The `type` of an event, not empty. Pure. Default: its type, or its topic when it has none. */
+  /**
+   * A function that returns the `type` attribute for an event. The result must not be empty, and must always be the same for
+   * the same event. Default: the event's type, or its topic if it has no type.
+   */
   readonly type?: (event: OutboxEvent) => string
-  /** The `subject` of an event; undefined for none. Pure. Default: its key, unless that is empty. */
+  /**
+   * A function that returns the `subject` attribute for an event, or `undefined` to leave it out. The result must always be
+   * the same for the same event. Default: the event's key, unless the key is empty.
+   */
   readonly subject?: (event: OutboxEvent) => string | undefined
 }
 

@@ -30,21 +30,28 @@ import {
 import { namesOf } from '../storage/names.ts'
 
 export interface InboxOptions<Tx, Db, Given extends Tx = Tx> {
-  /** The PostgreSQL client: `fromPg(pool)`. */
+  /** The PostgreSQL client, such as `fromPg(pool)`. */
   readonly client: SqlClient<Tx, Db, Given>
-  /** Schema that holds the tables, at most 63 bytes. Default `outbox`: an outbox and an inbox may share it. */
+  /**
+   * The PostgreSQL schema that holds the tables. Its name can have up to 63 bytes. It can be the schema of an outbox.
+   * Default: `'outbox'`.
+   */
   readonly schema?: string
 }
 
 export interface InboxPurgeOptions {
-  /** Consumer whose event ids are deleted; those of other consumers stay. */
+  /** The name of the consumer whose old event ids are deleted. */
   readonly consumer: string
   /**
-   * How long an event id is remembered, in ms. Default 7 days, minimum 0. It must be longer than any event can be
-   * delivered again: by the broker, by a replay within the outbox's retention, by an operator's requeue.
+   * How long an event id is remembered, in milliseconds. A duplicate that arrives after this time takes effect again. So
+   * choose a time after which the broker no longer redelivers an event, and you no longer replay or requeue it.
+   * Default: 7 days.
    */
   readonly retentionMs?: number
-  /** Ends the purge immediately. The batch in flight is rolled back, and the earlier ones are counted. */
+  /**
+   * Aborting this signal stops the purge immediately. The current batch is rolled back, and the result counts the ids that
+   * earlier batches deleted.
+   */
   readonly signal?: AbortSignal
 }
 

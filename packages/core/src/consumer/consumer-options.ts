@@ -72,96 +72,161 @@ export type TraceHandler = (call: HandlerCall, run: () => Promise<void>) => unkn
 
 export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
   /**
-   * The name that all replicas share: up to 57 lower-case letters, digits, underscores or hyphens. Their inbox is the
-   * schema `inbox_` with this name.
+   * The name of the consumer, which all its replicas share. It also names the inbox: the consumer `billing` uses the schema
+   * `inbox_billing`. It can have up to 57 lower-case letters, digits, underscores or hyphens.
    */
   readonly name: string
-  /** The PostgreSQL client: `fromPg(pool)`. */
+  /** The PostgreSQL client, such as `fromPg(pool)`. */
   readonly client: SqlClient<Tx, Db, Given>
-  /** What begins the transactions of handlers, in the same database as `client`. Default: the pool or ORM of `client`. */
+  /**
+   * The pool or ORM object on which the transactions of handlers begin. Set it to give handlers a separate pool. It must use
+   * the same database as `client`. Default: the pool or ORM object of `client`.
+   */
   readonly db?: NoInfer<Db>
-  /** The broker side: a receiver of an adapter, or a list of them for several queues. */
+  /**
+   * The receiver that reads messages from your broker, such as `kafkaReceiver(…)`. Pass a list to read several queues or
+   * brokers.
+   */
   readonly receiver: Receiver | readonly Receiver[]
-  /** The consumer group on Kafka and Redis, which no other consumer may use. Default: `name`. */
+  /**
+   * The name of the consumer group on Kafka and Redis. Set it to continue an existing group, or to match an ACL. No other
+   * consumer may use the same group. Default: `name`.
+   */
   readonly group?: string
   /**
-   * Where a new group begins on Kafka and Redis: at a past time, or with `now` at the consumer's first start, which the inbox remembers. A group
-   * that has a position continues there. Default: at the oldest message.
+   * Where a new consumer group starts to read on Kafka and Redis. Set it to skip old messages. Pass a `Date` in the past, or
+   * `'now'` for the time at which this consumer started for the very first time. A group that already has an offset
+   * continues from that offset. Default: the oldest message.
    */
   readonly startAt?: 'now' | Date
-  /** Reads other producers: `cloudevents`, `debezium` or your function. Messages of Inorder are always read. Default: others are held as unreadable. */
+  /**
+   * How to read messages that Inorder did not publish: `'cloudevents'`, `'debezium'`, or your own function that returns the
+   * id and key of a message. Without it, the inbox keeps such messages as unreadable, and no handler gets them. Messages
+   * from an Inorder relay never need it. Default: none.
+   */
   readonly decode?: 'cloudevents' | 'debezium' | Decoder
-  /** An event goes to the handler of its type, or else of its topic. */
+  /**
+   * Your handlers by event type, such as `{ 'order.placed': createInvoice }`. If no handler has the name of an event's type,
+   * the event goes to the handler with the name of its topic.
+   */
   readonly handlers: NoInfer<ConsumerHandlers<Given, Schemas>>
-  /** For events without a named handler. Default: the inbox records them as skipped, and keeps them for a replay. */
+  /**
+   * The handler for events that match no name in `handlers`. Without it, the inbox marks these events as skipped and keeps
+   * them, so that you can replay them after you add a handler. Default: none.
+   */
   readonly otherwise?: NoInfer<ConsumerHandler<Given>>
-  /** Decodes and types payloads, from `defineEvents`. A payload that its schema refuses is held immediately. Default: bytes. */
+  /**
+   * Your event types, from `defineEvents`. With them, handlers receive validated and typed payloads instead of bytes. An
+   * event with an invalid payload becomes a dead letter immediately, without retries. Default: none.
+   */
   readonly events?: EventRegistry<Schemas>
   /**
-   * Handlers that run at the same time in this replica, each with a connection. Default 10, or what the pool has room for.
-   * Minimum 1. While slow handlers take all room, each other handler may still run once.
+   * How many handler calls run at the same time in this replica, from 1 to 1,000. Each call needs a database connection, so
+   * raise the size of the pool with it. If slow calls use up the limit, each handler that has no running call may still
+   * start one. Default: 10, or fewer if the pool has under 16 connections.
    */
   readonly concurrency?: number
   /**
-   * Waiting events of one key and one handler that share a transaction. Default 1, at most 100. More are quicker after a
-   * backlog. If one fails or they take longer than `handlerTimeoutMs`, all roll back and run again, one at a time. That repeats
-   * their effects outside `tx`.
+   * How many waiting events of the same key and handler may share one transaction, up to 100. Raise it to work through a
+   * backlog faster. If one event fails, or the events together exceed `handlerTimeoutMs`, the transaction rolls back and
+   * each event runs again alone. Effects outside the transaction, such as emails, then happen twice. Default: 1.
    */
   readonly eventsPerTransaction?: number
   /**
-   * Keys of one handler that share a transaction when more are ready than `concurrency`. Default 1, at most 100. More are quicker
-   * after a backlog. Row locks and `SET LOCAL` of a handler then reach other keys, and they wait for each other. If one fails or
-   * they take longer than `handlerTimeoutMs`, all roll back and run again, one at a time. That repeats their effects outside `tx`.
+   * How many keys of the same handler may share one transaction, up to 100. Keys share a transaction only while more keys
+   * are waiting than `concurrency` allows. Raise it to work through a backlog faster. After a failure or a timeout, each
+   * event runs again alone, as with `eventsPerTransaction`.
+   *
+   * Row locks and `SET LOCAL` last until the shared transaction ends, so they also affect the events of other keys. Leave
+   * this at 1 if your handler sets a tenant or a role with `SET LOCAL`.
+   *
+   * Default: 1.
    */
   readonly keysPerTransaction?: number
   /**
-   * How long a handler may take with its transaction, in ms. Default 5,000, minimum 1, at most a day. Then the transaction
-   * rolls back, and the attempt counts.
+   * How long a handler and its transaction may take, in milliseconds, up to 1 day. After that the transaction rolls back,
+   * which counts as a failed attempt. Raise it if your handler calls a slow service. Default: 5 seconds.
    */
   readonly handlerTimeoutMs?: number
-  /** Of the transactions of handlers. A serialization failure is retried, and counts no attempt. Default: that of `db`. */
+  /**
+   * The isolation level for the transactions of handlers. After a serialization failure the event is retried, and this does
+   * not count towards `maxAttempts`. Default: the level that `db` uses.
+   */
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
-   * Unhandled events in the inbox at which a replica stops receiving, as long as keys wait for a free handler. Default 100,000,
-   * minimum 1. So the events of a blocked or slow key never stop others, and have no limit.
+   * When the inbox has this many unhandled events and all handlers are busy, the replica stops receiving, and new messages
+   * wait at the broker. While a handler is free, the replica keeps receiving, so that one blocked or slow key cannot stop
+   * other keys. The inbox can then grow beyond this number. Default: 100,000.
    */
   readonly maxBacklog?: number
-  /** Counted failures until an event is held. Default 10, minimum 1. Infinity retries without a limit. */
+  /**
+   * How often a handler is tried for an event, including the first attempt, before `onExhausted` applies. With the default
+   * waits, 10 attempts take two to four minutes. With `Infinity`, the consumer never stops retrying. Default: 10.
+   */
   readonly maxAttempts?: number
-  /** First wait after a counted failure, in ms. Default 1,000. It doubles up to `backoffMaxMs`. */
+  /**
+   * The wait after an event's first failed attempt, in milliseconds. The wait doubles with each further attempt, up to
+   * `backoffMaxMs`. Random jitter shortens each wait by up to half. Default: 1 second.
+   */
   readonly backoffMinMs?: number
-  /** Longest wait after a counted failure, in ms. Default 60,000. */
+  /**
+   * The longest wait between two attempts to handle an event, in milliseconds. Raise it to spread the attempts over a longer
+   * time. Default: 1 minute.
+   */
   readonly backoffMaxMs?: number
   /**
-   * What happens to the key of an event whose attempts ran out. Default `block`: the event is held until an operator acts.
-   * With `skip` the event fails and its key continues.
+   * What happens when an event has used all its attempts. With `'block'`, the event gets the state `held`, and later events
+   * of its key wait until you requeue or discard it. With `'skip'`, the event gets the state `failed`, and later events of
+   * its key are handled without it. Default: `'block'`.
    */
   readonly onExhausted?: 'block' | 'skip'
-  /** Events a second over all replicas, for each handler or for the named ones. Default: no limit. */
+  /**
+   * Limits how many events all replicas together handle in a second, for example to respect the rate limit of an API. A
+   * number limits each handler separately. An object, such as `{ 'order.placed': 10 }`, limits only the handlers that it
+   * lists. Default: no limit.
+   */
   readonly maxPerSecond?: number | Readonly<Record<string, number>>
   /**
-   * How long a handled event stays in the inbox, in ms. Default 14 days, twice that of an outbox. Must be above 0. A duplicate
-   * that arrives later takes effect again. Infinity keeps everything.
+   * How long the inbox keeps a handled event, in milliseconds. A duplicate that arrives after this time takes effect again,
+   * so keep events longer than the outbox does. The value must be above 0. `Infinity` keeps all events. Default: 14 days.
    */
   readonly retainPublishedMs?: number
-  /** How long a frozen replica keeps its keys, in ms. Default 10,000, minimum 300. */
+  /**
+   * How long a replica keeps its keys after its last heartbeat, in milliseconds. If a replica freezes, its events wait this
+   * long until another replica takes over. The minimum is 300. Default: 10 seconds.
+   */
   readonly leaseMs?: number
-  /** Longest wait between two polls of the inbox, in ms. Default 200, minimum 10. */
+  /**
+   * The longest wait between two queries for new events in the inbox, in milliseconds. Raise it to make an idle consumer
+   * send fewer queries. The minimum is 10. Default: 200 ms.
+   */
   readonly pollMaxMs?: number
-  /** How long a statement of the consumer itself may take, in ms. Default 30,000, minimum 100. */
+  /**
+   * How long one of the consumer's own SQL statements may take, in milliseconds. The statements of your handlers are limited
+   * by `handlerTimeoutMs` instead. The minimum is 100. Default: 30 seconds.
+   */
   readonly statementTimeoutMs?: number
-  /** Whether to listen for wake-ups of other replicas. Default true. */
+  /**
+   * If true, the replica uses PostgreSQL's LISTEN, so that other replicas can notify it of new events. Otherwise it finds
+   * those events within `pollMaxMs`. Default: `true`.
+   */
   readonly listen?: boolean
-  /** Runs around each handler: `traceHandler` of `@inorder/telemetry`. Default: none. */
+  /** Wraps each call of a handler in a trace span. Pass `traceHandler` from `@inorder/telemetry`. Default: none. */
   readonly traceHandler?: TraceHandler
-  /** Called when an event becomes `held` or `failed`: alert someone. Errors it throws are reported, not raised. */
+  /**
+   * Called with the event and the error when an event becomes a dead letter (`failed` or `held`). Use it to alert someone.
+   * If the function throws, the error is reported and work continues.
+   */
   readonly onFailed?: (event: SignalEvent, cause: unknown) => void | Promise<void>
   /**
-   * Gets what needs a person, such as the error of a handler with its stack, at a bounded rate: pino, or `console`. Default:
-   * process warnings, unless `onSignal` is set.
+   * Where the consumer logs problems, such as a handler's error with its stack. Pass a pino logger or `console`. Repeated
+   * messages are rate-limited. Default: Node.js process warnings, unless `onSignal` is set.
    */
   readonly logger?: Logger
-  /** Called with every signal of the consumer. Must be quick and must not throw. */
+  /**
+   * Called with every signal of the consumer. A signal is an object that reports what just happened, such as a failed
+   * attempt. Use it for your own logs or metrics. The function must return quickly, and must not throw.
+   */
   readonly onSignal?: (signal: ConsumerSignal) => void
 }
 

@@ -35,52 +35,80 @@ export interface InboxUse {
 
 /** Thresholds of findings. */
 export interface DiagnoseLimits {
-  /** How long a transaction may be open, in ms. Default 60,000, minimum 0. */
+  /** A transaction is reported when it has been open for this many milliseconds. Default: 1 minute. */
   readonly transactionMs?: number
-  /** How many transactions may begin while another one is open. Default 100,000, minimum 0. */
+  /** An open transaction is also reported when this many newer transactions have begun. Default: 100,000. */
   readonly transactions?: number
-  /** Dead rows of one table. Default 200,000, minimum 0. The default is ten times the threshold at which autovacuum starts. */
+  /**
+   * How many dead rows a table may have before it is reported. The default is ten times the number at which autovacuum
+   * should start. Default: 200,000.
+   */
   readonly deadRows?: number
-  /** WAL that an active slot may keep, in bytes. Default 1 GiB, minimum 0. An inactive one is always a finding. */
+  /**
+   * How many bytes of WAL an active replication slot may keep before it is reported. An inactive slot is always reported.
+   * Default: 1 GiB.
+   */
   readonly walBytes?: number
-  /** How far this machine's clock may be from that of the database, in ms. Default 1,000, minimum 0. */
+  /** How far this machine's clock may differ from the database's clock, in milliseconds. Default: 1 second. */
   readonly clockMs?: number
-  /** How late retention may be, in ms. Default an hour, minimum 0. */
+  /**
+   * How long a published event may stay in the table after it should have been deleted, in milliseconds. Default: 1 hour.
+   */
   readonly retentionLagMs?: number
 }
 
 /** Options of `diagnose`. */
 export interface DiagnoseOptions {
-  /** The PostgreSQL client: `fromPg(pool)`. It needs two connections at a time for one of the checks. */
+  /** The PostgreSQL client, such as `fromPg(pool)`. Its pool must allow at least two connections. */
   readonly client: SqlConnector
-  /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
+  /** The PostgreSQL schema that holds the tables. Its name can have up to 63 bytes. Default: `'outbox'`. */
   readonly schema?: string
   /**
-   * What the schema is meant to be. Default: what it is. A schema named `inbox_NAME` counts as an inbox, unless it is an
-   * outbox that has events, or had a relay.
+   * Whether the schema should be an `'outbox'` or an `'inbox'`. If you leave this out, the kind is read from the database. A
+   * schema with a name like `inbox_billing` is then expected to be an inbox, unless it has already been used as an outbox.
+   * Default: detected.
    */
   readonly kind?: SchemaKind
   /**
-   * Publishers whose brokers are checked, as relays get them. Default: none. Each is connected, checked and closed, so
-   * do not pass one that a relay of this process uses.
+   * The publishers whose brokers should be checked. `diagnose` connects each publisher and closes it afterwards, so do not
+   * pass a publisher object that a running relay uses. Default: none.
    */
   readonly publishers?: readonly Publisher[]
-  /** Consumers, and how long they remember event ids. Default: none. */
+  /**
+   * The consumers that use `createInbox`, each as `{ consumer, retentionMs }` with the values that you pass to
+   * `inbox.purge`. List them to check that they remember event ids long enough. Default: none.
+   */
   readonly inboxes?: readonly InboxUse[]
-  /** Roles whose rights are checked. Default: the current one, as an operator. */
+  /**
+   * The database roles whose permissions should be checked, such as `[{ role: 'shop', use: 'writer' }]`. The `use` is
+   * `'writer'`, `'relay'`, `'consumer'` or `'operator'`. Default: the current role, as an operator.
+   */
   readonly roles?: readonly RoleUse[]
   /**
-   * The retention of published events, in ms; minimum 0, Infinity is none. Default: what the relay groups of each topic
-   * asked for, or 7 days. A longer `retainPublishedMs` of a relay group wins.
+   * How long you expect published events to be kept, in milliseconds. `Infinity` means that they are never deleted. If the
+   * relays of a topic have a longer `retainPublishedMs`, their value applies. Default: the retention that the relays have
+   * stored, or else 7 days.
    */
   readonly retainPublishedMs?: number
-  /** Options of a relay that may not have run yet. Its `retainPublishedMs` counts like a stored one. Default: none. */
+  /**
+   * The `group`, `topics` and `retainPublishedMs` of your relay. Pass them if the relay may never have run, because the
+   * database learns a relay's retention only when the relay starts. Default: none.
+   */
   readonly relay?: RelayRetention
-  /** How long one statement, or the answer of a broker, may take, in ms. Default 5,000, minimum 1, at most an hour. */
+  /**
+   * How long to wait for one SQL statement, or for the answer of a broker, in milliseconds, up to 1 hour.
+   * Default: 5 seconds.
+   */
   readonly statementTimeoutMs?: number
-  /** Thresholds of findings. Default: see each. */
+  /**
+   * The thresholds at which checks report a problem, such as `{ transactionMs: 300_000 }`. Raise a threshold if what it
+   * reports is normal for your database.
+   */
   readonly limits?: DiagnoseLimits
-  /** The clock of this machine in ms, for tests with a wrong one. Default Date.now. */
+  /**
+   * Returns the time of this machine, in milliseconds since 1970. Replace it in a test to simulate a wrong clock.
+   * Default: `Date.now`.
+   */
   readonly now?: () => number
 }
 

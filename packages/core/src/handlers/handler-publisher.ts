@@ -38,13 +38,17 @@ export type HandlersOf<Schemas extends EventSchemas> = {
 }
 
 export interface HandlerPublisherOptions<Schemas extends EventSchemas = never> {
-  /** Name in logs and in errors. Default `handlers`. */
+  /** The name of the publisher in logs and errors. Default: `'handlers'`. */
   readonly name?: string
-  /** For events without a named handler. Default: they fail immediately, because no retry would find one. */
+  /**
+   * The handler for events that match no other handler. Without it, such an event fails immediately, because a retry would
+   * not help. Default: none.
+   */
   readonly otherwise?: Handler
   /**
-   * Decodes the payload before a handler receives it. A payload that its schema refuses fails immediately; a schema
-   * that throws is retried. Default: bytes.
+   * Your event types, from `defineEvents`. With them, handlers receive validated and typed payloads instead of bytes. An
+   * event with an invalid payload fails immediately. If the validation itself throws an error, the event is retried.
+   * Default: none.
    */
   readonly events?: EventRegistry<Schemas>
 }

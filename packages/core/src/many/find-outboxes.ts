@@ -12,9 +12,9 @@ import { listSchemasStatement, readListedSchemas } from '../storage/schemas.ts'
 import type { ListedOutbox } from './many-options.ts'
 
 export interface FindOutboxesOptions {
-  /** Client of the database: `fromPg(pool)`. */
+  /** The PostgreSQL client for the database to search, such as `fromPg(pool)`. */
   readonly client: SqlConnector
-  /** Names of schemas, in which `*` stands for any text: `tenant_*`. */
+  /** The names of the schemas to find. A `*` stands for any text, as in `['tenant_*']`. */
   readonly schemas: readonly string[]
 }
 

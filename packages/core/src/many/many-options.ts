@@ -20,13 +20,16 @@ import { readRelayOptions, type RelayOptions, type RelaySettings } from '../opti
 /** An outbox that `relayMany` serves. */
 export interface ListedOutbox {
   /**
-   * Client of its database: `fromPg(pool)`. Outboxes with the same pool share its connections.
-   * Create one pool for each database, not in the function that returns the list.
+   * The PostgreSQL client for the outbox's database, such as `fromPg(pool)`. Outboxes in one database should share a pool.
+   * Create the pool once, outside the function that returns the list, because that function is called repeatedly.
    */
   readonly client: SqlConnector
-  /** Schema that holds the tables, at most 63 bytes. Default `outbox`. */
+  /** The PostgreSQL schema that holds the tables. Its name can have up to 63 bytes. Default: `'outbox'`. */
   readonly schema?: string
-  /** Names the outbox in health and callbacks. Default: the schema. Each outbox of the list needs a different name. */
+  /**
+   * The name of the outbox in health reports and callbacks. Names must be unique, so set it if two databases use the same
+   * schema name. Default: the name of the schema.
+   */
   readonly name?: string
 }
 
@@ -40,25 +43,36 @@ export interface OutboxChange {
 
 /** Options of `relayMany`. It also takes the options of a relay, and uses them for each outbox. */
 export interface RelayManyOptions extends Omit<RelayOptions, 'onFailed' | 'onSignal'> {
-  /** The outboxes, or a function that returns them and is called every `refreshMs`. */
+  /**
+   * The list of outboxes to publish. If outboxes come and go, as with one for each tenant, pass a function that returns the
+   * current list.
+   */
   readonly outboxes: readonly ListedOutbox[] | (() => readonly ListedOutbox[] | Promise<readonly ListedOutbox[]>)
-  /** How often the function `outboxes` is called, in ms. Default 10,000, minimum 100. */
+  /**
+   * How often the function in `outboxes` is called, in milliseconds. A new outbox waits up to this long for its relay. The
+   * minimum is 100. Default: 10 seconds.
+   */
   readonly refreshMs?: number
   /**
-   * How long the relay of an outbox runs after its last event, in ms. Default 10,000, minimum 0. A shorter time costs more
-   * starts, each of some twenty statements.
+   * How long the relay of an outbox keeps running after its last event, in milliseconds. The relay then stops, and starts
+   * again when new events arrive. Each start costs about 20 SQL statements, so raise this time if relays stop and start
+   * often. Default: 10 seconds.
    */
   readonly idleMs?: number
-  /** Whether the outboxes share `maxPerSecond`, or each has the whole limit. Default `shared`. */
+  /**
+   * With `'shared'`, `maxPerSecond` limits all outboxes together. With `'each'`, it limits each outbox separately.
+   * Default: `'shared'`.
+   */
   readonly maxPerSecondScope?: 'shared' | 'each'
   /**
-   * Called when an outbox can no longer be served, and when it can be again. Default: a process warning. The first error
-   * that it throws is one too.
+   * Called when an outbox can no longer be published, for example because its database is down, and again when the outbox
+   * recovers. If the function throws, only its first error is reported, as a Node.js process warning.
+   * Default: the problem is logged.
    */
   readonly onOutbox?: (change: OutboxChange) => void
-  /** As `onFailed` of a relay, with the name of the outbox. */
+  /** Works like the `onFailed` of a single relay, and also receives the name of the outbox. */
   readonly onFailed?: (event: SignalEvent, cause: unknown, outbox: string) => void | Promise<void>
-  /** As `onSignal` of a relay, with the name of the outbox. */
+  /** Works like the `onSignal` of a single relay, and also receives the name of the outbox. */
   readonly onSignal?: (signal: RelaySignal, outbox: string) => void
 }
 

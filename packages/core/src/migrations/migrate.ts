@@ -15,16 +15,20 @@ import { schemaStateOf } from './schema-state.ts'
 
 export interface MigrateOptions {
   /**
-   * How long connecting and each short statement may take, in ms. Default 20,000, minimum 1, at most an hour. Only
-   * `signal` limits a step itself, and the wait for another process that migrates.
+   * How long it may take to connect, and to run each short statement around the migrations, in milliseconds, up to 1 hour.
+   * It does not limit a migration itself, or the wait for another process that is migrating. Use `signal` to limit the whole
+   * call. Default: 20 seconds.
    */
   readonly timeoutMs?: number
   /**
-   * How long a step retries while other transactions use its tables, in ms. Default 60,000, minimum 0, at most an hour.
-   * Writers wait for a fifth of a second at a time and may write in between.
+   * How long a migration keeps trying to lock tables that other transactions use, in milliseconds, up to 1 hour. Each try
+   * blocks your application's writes for at most 200 ms. Raise it if you have long transactions. Default: 1 minute.
    */
   readonly waitMs?: number
-  /** Aborting rejects immediately with the reason of the signal. Finished steps stay, and the next call continues. */
+  /**
+   * Aborting this signal makes the call reject immediately, with the signal's reason. Finished migrations stay applied, and
+   * the next call continues after them.
+   */
   readonly signal?: AbortSignal
 }
 

@@ -12,11 +12,17 @@ import { migrate, type MigrateOptions, type MigrationResult, migrationSql, missi
 import { historyOf, kindProblems, type SchemaKind } from './schema-kind.ts'
 
 export interface MigratorOptions {
-  /** The PostgreSQL client: `fromPg(pool)`. */
+  /** The PostgreSQL client, such as `fromPg(pool)`. */
   readonly client: SqlConnector
-  /** The schema, at most 63 bytes. That of an inbox is `inbox_` and the name of its consumer. */
+  /**
+   * The PostgreSQL schema to migrate. Its name can have up to 63 bytes. The inbox of a consumer named `billing` is the
+   * schema `inbox_billing`.
+   */
   readonly schema: string
-  /** What the schema is to be. `inbox` also turns an outbox that is in use into one, after which relays refuse it. */
+  /**
+   * Whether the schema is an `'outbox'` or the `'inbox'` of a consumer. Never pass `'inbox'` for an outbox that you use: the
+   * migration turns it into an inbox, and relays then refuse it.
+   */
   readonly kind: SchemaKind
 }
 

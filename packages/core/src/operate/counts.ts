@@ -25,11 +25,15 @@ import { readVocabulary } from './schemas.ts'
 import type { OperatorParts } from './session.ts'
 
 export interface CountsOptions extends ReadingOptions {
-  /** Rows that are counted in each state. Default 10,000, minimum 1, at most 100,000. It bounds the duration. */
+  /**
+   * Counting stops at this many events in each state, so that the call stays quick in a large outbox. The maximum is
+   * 100,000. Default: 10,000.
+   */
   readonly limit?: number
   /**
-   * Whether published events are estimated. Default true. Without it their number is 0, and topics that have only published
-   * events are missing. It reads 1,600 random pages, which takes most of the time.
+   * If true, the number of published events is estimated from 1,600 random pages of the table, which takes most of the
+   * call's time. If false, that number is reported as 0, and topics with only published events are left out.
+   * Default: `true`.
    */
   readonly published?: boolean
 }

@@ -17,11 +17,11 @@ export interface InStateOptions extends ReadingOptions {
   readonly topic?: string
   readonly key?: string
   readonly type?: string
-  /** Text that the last error contains, case-sensitive. */
+  /** Lists only events whose last error contains this text. The comparison is case-sensitive. */
   readonly cause?: string
-  /** Events on earlier pages. Default 0, at most 2,000. */
+  /** How many events to leave out because earlier pages showed them, up to 2,000. Default: 0. */
   readonly skip?: number
-  /** Events of this page. Default 50, minimum 1, at most 1,000. */
+  /** How many events one page has, up to 1,000. Default: 50. */
   readonly limit?: number
 }
 

@@ -75,7 +75,7 @@ function referenceProblems(reference: EventReference): OutboxError['problems'] {
 }
 
 export interface ContentOptions extends ReadingOptions {
-  /** Bytes of the payload that are read at most. Default 65,536, minimum 0, at most 64 MiB. */
+  /** How many bytes of the payload are read, from 0 to 64 MiB. A longer payload is cut off. Default: 64 KiB. */
   readonly maxBytes?: number
 }
 

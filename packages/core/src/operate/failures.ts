@@ -16,9 +16,9 @@ import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { OperatorParts } from './session.ts'
 
 export interface FailuresOptions extends ReadingOptions {
-  /** Only events of this topic. Default: all. */
+  /** Includes only the events of this topic. Default: all topics. */
   readonly topic?: string
-  /** Failed events that are read, the latest first. Default 10,000, minimum 1, at most 100,000. */
+  /** How many of the most recent failed events are read, up to 100,000. Default: 10,000. */
   readonly limit?: number
 }
 

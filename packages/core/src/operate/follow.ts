@@ -32,13 +32,21 @@ export interface FollowFilter {
 }
 
 export interface FollowOptions extends ReadingOptions {
-  /** Starts with events that were written, published or failed since then. Default: now. */
+  /**
+   * Set this to a past time to begin with the events that were written, were published or failed since then. Default: now.
+   */
   readonly since?: Date
-  /** Time between two polls, in ms. Default 1,000, minimum 100. Each poll runs three statements with a timeout. */
+  /**
+   * The time between two polls for changes, in milliseconds. Each poll runs three SQL statements. The minimum is 100.
+   * Default: 1 second.
+   */
   readonly intervalMs?: number
-  /** Called when more events were written between two polls than one reads (10,000): some are not reported. */
+  /**
+   * Called when more than 10,000 events were written between two polls. One poll cannot read them all, so some of the new
+   * events are not reported.
+   */
   readonly onSkipped?: () => void
-  /** Aborting ends it, without an error. */
+  /** Aborting this signal ends the loop without an error. */
   readonly signal?: AbortSignal
 }
 

@@ -23,9 +23,9 @@ import { stampLanes } from './stamp.ts'
 import { reasonRule } from './verb-options.ts'
 
 export interface PauseOptions {
-  /** The reason, shown to other operators: at most 1,024 bytes. */
+  /** Why you pause the topic or key, in up to 1,024 bytes. Anyone who looks at the pause later sees this text. */
   readonly reason: string
-  /** Whether to report what would change, and write nothing. Default false. */
+  /** If true, the call only reports what it would change, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
 }
 

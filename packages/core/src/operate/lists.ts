@@ -17,9 +17,9 @@ import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { OperatorParts, ReadingParts } from './session.ts'
 
 export interface PageOptions extends ReadingOptions {
-  /** Rows of one page. Default 50, minimum 1, at most 1,000. */
+  /** How many rows one page has, up to 1,000. Default: 50. */
   readonly limit?: number
-  /** The `nextBefore` of the previous page. Default: the newest rows. */
+  /** Where the page starts. To get the next page, pass the `nextBefore` of the previous result. Default: the newest row. */
   readonly before?: string
 }
 
@@ -31,9 +31,9 @@ export interface Page<T> {
 }
 
 export interface BlockedKeysOptions extends ReadingOptions {
-  /** Only keys that are blocked by an event of this topic. Default: all. */
+  /** Lists only the keys that are blocked by an event of this topic. Default: all topics. */
   readonly topic?: string
-  /** Keys that are listed. Default 50, minimum 1, at most 1,000. */
+  /** The most keys to list, up to 1,000. Default: 50. */
   readonly limit?: number
 }
 

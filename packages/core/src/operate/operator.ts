@@ -41,12 +41,12 @@ import { discard, erase, replay, type ReplayReport, requeue, reschedule, type Re
 
 /** Identifies the operator. */
 export interface OperatorOptions {
-  /** Name in the audit log: a person, or the program that acts for one. At most 255 bytes. */
+  /** The person or program that performs the actions. The audit log records this name, which can have up to 255 bytes. */
   readonly actor: string
   /**
-   * How long one statement of an action that changes events may take, in ms. Default 30,000, minimum 1, at most an
-   * hour. Reading has its own option. A batch of 1,000 events takes some 20 ms, so a statement that reaches the limit
-   * points to a server fault.
+   * How long one SQL statement of an action that changes events may take, in milliseconds, up to 1 hour. Changing 1,000
+   * events takes about 20 ms, so a timeout usually means that the server has a problem. Methods that only read take their
+   * own `statementTimeoutMs` in each call. Default: 30 seconds.
    */
   readonly statementTimeoutMs?: number
 }

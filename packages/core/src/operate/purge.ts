@@ -27,23 +27,29 @@ import { type OperatorParts, withSession } from './session.ts'
 
 export interface PurgeOptions {
   /**
-   * How long published events stay, in ms. Default: what the relay groups of each topic asked for, or 7 days. Minimum 0. A
-   * longer `retainPublishedMs` of a relay group wins, unless `force` is set.
+   * Deletes the events that were published more than this many milliseconds ago. If the relays of a topic have a longer
+   * `retainPublishedMs`, their value applies, unless you set `force`. Default: the retention that the relays have stored, or
+   * else 7 days.
    */
   readonly retainPublishedMs?: number
-  /** Whether `retainPublishedMs` also applies to events that a relay group keeps longer. Default false. */
+  /**
+   * If true, the `retainPublishedMs` of this call applies even where relays are set to keep events longer. Default: `false`.
+   */
   readonly force?: boolean
-  /** Options of a relay that may not have run yet. Its `retainPublishedMs` counts like a stored one. Default: none. */
+  /**
+   * The `group`, `topics` and `retainPublishedMs` of your relay. Pass them if the relay may never have run, because the
+   * database learns a relay's retention only when the relay starts. Default: none.
+   */
   readonly relay?: RelayRetention
-  /** Most rows that one call deletes. Default and maximum 1,000,000, minimum 1. */
+  /** The most rows that one call deletes, up to 1,000,000. Lower it to keep each call short. Default: 1,000,000. */
   readonly maxRows?: number
-  /** Rows in one transaction. Default 1,000, minimum 1, at most 10,000. */
+  /** How many rows are deleted in one transaction, up to 10,000. Default: 1,000. */
   readonly batchSize?: number
-  /** Whether to count the rows to delete, up to `maxRows`, and write nothing. Default false. */
+  /** If true, the call only counts the rows that it would delete, up to `maxRows`. Default: `false`. */
   readonly dryRun?: boolean
-  /** Called after each transaction with the number of deleted rows. An error that it throws ends the purge. */
+  /** Called after each transaction with the number of deleted rows. If the function throws, the purge stops. */
   readonly onProgress?: (deleted: number) => void
-  /** Aborting ends the purge after the running transaction; another call continues with the rest. */
+  /** Aborting this signal stops the purge after its current transaction. Call `purge` again to delete the remaining rows. */
   readonly signal?: AbortSignal
 }
 

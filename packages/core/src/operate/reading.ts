@@ -11,8 +11,8 @@ import { explainingSchema, type ReadingParts } from './session.ts'
 /** Options of all reading calls. */
 export interface ReadingOptions {
   /**
-   * How long one statement may take, in ms. Default 5,000, minimum 1, at most an hour. The statements read a limited
-   * number of rows, so one that reaches the limit points to a server fault.
+   * How long one SQL statement may take, in milliseconds, up to 1 hour. Each statement reads a limited number of rows, so a
+   * timeout usually means that the server has a problem. Default: 5 seconds.
    */
   readonly statementTimeoutMs?: number
 }

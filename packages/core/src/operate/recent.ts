@@ -19,7 +19,7 @@ import { type ReadingOptions, readingTable, withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 export interface RecentOptions extends ReadingOptions {
-  /** The length of the window, in ms. Default 10,000, minimum 100, at most an hour. */
+  /** How far back events are counted, in milliseconds, from 100 ms to 1 hour. Default: 10 seconds. */
   readonly windowMs?: number
 }
 
@@ -52,9 +52,9 @@ export async function recent(parts: ReadingParts, options: RecentOptions): Promi
 
 /** A period, in ms since 1970 by the clock of the database. */
 export interface HistoryOptions extends ReadingOptions {
-  /** Its beginning, inclusive. */
+  /** The start of the period, inclusive, in milliseconds since 1970. */
   readonly fromMs: number
-  /** Its end, exclusive. */
+  /** The end of the period, exclusive, in milliseconds since 1970. */
   readonly toMs: number
 }
 

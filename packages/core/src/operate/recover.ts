@@ -40,21 +40,35 @@ export interface RecoverTarget {
 }
 
 export interface RecoverOptions extends ReadingOptions {
-  /** Whether to report the number of events and the effect on their order, and write nothing. Default false. */
+  /**
+   * If true, the call only reports how many events it would requeue, and whether they would arrive out of order.
+   * Default: `false`.
+   */
   readonly dryRun?: boolean
-  /** Why, for the audit of each step: at most 1,024 bytes. Default: none. */
+  /** Why you requeue the events, in up to 1,024 bytes. The audit log records it for each step. Default: none. */
   readonly reason?: string
-  /** Events in the first step. Default 1, minimum 1, at most 1,000. */
+  /** How many events the first step requeues, to test whether the cause is fixed. The maximum is 1,000. Default: 1. */
   readonly canary?: number
-  /** Factor by which each further step grows. Default 10, minimum 1, at most 1,000. */
+  /**
+   * How many times larger each step is than the previous step, from 1 to 1,000. With the defaults, the steps have 1, 10, 100
+   * and 1,000 events. Default: 10.
+   */
   readonly growth?: number
-  /** Most events of one step. Default 1,000, minimum 1, at most 10,000. */
+  /** The most events that one step requeues, up to 10,000. Default: 1,000. */
   readonly maxStep?: number
-  /** How long to wait for the outcome of a step, in ms. Default 60,000, minimum 1, at most an hour. */
+  /**
+   * How long to wait for the events of a step to be published or to fail, in milliseconds, up to 1 hour. Default: 1 minute.
+   */
   readonly answerTimeoutMs?: number
-  /** Called after each check of a step's events. An error that it throws ends the recovery. */
+  /**
+   * Called with the progress each time that the events of the current step have been checked. If the function throws, the
+   * recovery stops.
+   */
   readonly onProgress?: (progress: RecoverProgress) => void
-  /** Aborting ends it immediately: requeued events stay pending, and another call continues with the rest. */
+  /**
+   * Aborting this signal stops the recovery immediately. Events that are already requeued stay requeued. Call `recover`
+   * again for the remaining events.
+   */
   readonly signal?: AbortSignal
 }
 

@@ -14,9 +14,12 @@ import { withReading } from './reading.ts'
 import type { ReadingParts } from './session.ts'
 
 export interface ScanOptions extends PageOptions {
-  /** Called between two statements, with the part of the table that has been searched: from 0 to 1. */
+  /** Called during the search with the fraction of the table that has been searched, from 0 to 1. */
   readonly onProgress?: (share: number) => void
-  /** Aborting ends the search after its current statement. The page then has what was found, and a `nextBefore`. */
+  /**
+   * Aborting this signal stops the search after its current statement. The result has the events found so far, and a
+   * `nextBefore` from which you can continue.
+   */
   readonly signal?: AbortSignal
 }
 

@@ -24,18 +24,18 @@ import { type OperatorParts, type OperatorSession, withSession } from './session
 
 export interface SetOrderingOptions {
   /**
-   * Whether to change the mode although events are pending or scheduled. Default false. They keep the mode they were
-   * written with, and have no order with later events.
+   * If true, the mode is changed even though events are still waiting to be published. These events keep their old mode, so
+   * newer events can overtake them. Default: `false`.
    */
   readonly force?: boolean
-  /** Whether to report what would change, and write nothing. Default false. */
+  /** If true, the call only reports what it would change, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
   /**
-   * How long to wait until no transaction holds the table, in ms. Default 10,000, minimum 0. Writers wait for a tenth
-   * of a second at a time and may write in between.
+   * How long the call keeps trying to lock the table of events while other transactions use it, in milliseconds. Each try
+   * blocks your application's writes for at most 100 ms. Default: 10 seconds.
    */
   readonly waitMs?: number
-  /** Aborting ends the wait, without a change. */
+  /** Aborting this signal stops the wait for the lock, and leaves the mode unchanged. */
   readonly signal?: AbortSignal
 }
 

@@ -15,25 +15,32 @@ import type { DuplicateRisk } from './consequence.ts'
 
 /** Options of every operator action that changes events. */
 export interface VerbOptions {
-  /** Whether to report what would change, and write nothing. Default false. */
+  /** If true, the call only reports what it would change, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
-  /** Why, for those who read the audit later: at most 1,024 bytes. Default: none. */
+  /** Why you perform the action, in up to 1,024 bytes. The audit log records it. Default: none. */
   readonly reason?: string
   /**
-   * Events in one transaction. Default 1,000, minimum 1, at most 10,000. Larger ones are slightly faster and keep locks
-   * for longer: 1,000 take some 20 ms.
+   * How many events are changed in one transaction, up to 10,000. Larger batches are slightly faster, but hold their locks
+   * longer. A batch of 1,000 takes about 20 ms. Default: 1,000.
    */
   readonly batchSize?: number
-  /** Called during the search, and after each transaction. An error that it throws ends the action. */
+  /**
+   * Called with the progress while the action searches for events, and after each transaction. If the function throws, the
+   * action stops.
+   */
   readonly onProgress?: (progress: VerbProgress) => void
-  /** Aborting ends the action after the running transaction; another call continues with the rest. */
+  /**
+   * Aborting this signal stops the action after its current transaction. Call the action again to change the remaining
+   * events.
+   */
   readonly signal?: AbortSignal
 }
 
 export interface RequeueOptions extends VerbOptions {
   /**
-   * Whether to leave out keys of which a later event is published already, so that every key keeps its order. Default
-   * false. Reads every event behind the first one, 50,000 in a statement.
+   * If true, a key is left out when one of its later events is already published, because the requeued event would arrive
+   * out of order. This can be slow in a large outbox: the check reads every event that is newer than the oldest event to
+   * requeue. Default: `false`.
    */
   readonly onlyInOrder?: boolean
 }

@@ -26,7 +26,7 @@ import { type OperatorParts, withSession } from './session.ts'
 import { type RequeueOptions, type VerbOptions, verbProblems, type VerbReport } from './verb-options.ts'
 
 export interface RescheduleOptions extends VerbOptions {
-  /** The new time, or `now`. A past time means now, after the next poll. */
+  /** When the events should be published: a `Date`, or `'now'`. A date in the past has the same effect as `'now'`. */
   readonly at: Date | 'now'
 }
 

@@ -33,17 +33,20 @@ import { type OperatorParts, type OperatorSession, withSession } from './session
 
 export interface VerifyOptions {
   /**
-   * Events published before are not expected at the destination. Set it when the broker deletes old messages. Default:
-   * all of them.
+   * Expects only the events that were published since this time. Set it if the broker deletes old messages, which would
+   * otherwise be reported as missing. Default: all events in the outbox.
    */
   readonly publishedFrom?: Date
-  /** Topics of the outbox that go to these destinations. Default: all of them. */
+  /**
+   * The topics whose events are expected at the broker. Set it if the reader reads only some of your destinations.
+   * Default: all topics.
+   */
   readonly topics?: readonly string[]
-  /** Most keys with problems in the report. Default 100, minimum 0, at most 10,000. */
+  /** The most keys with problems that the report lists, from 0 to 10,000. Default: 100. */
   readonly maxProblems?: number
-  /** Called every 10,000 messages or rows. An error that it throws ends the reading. */
+  /** Called with the progress after every 10,000 messages or rows. If the function throws, the comparison stops. */
   readonly onProgress?: (progress: VerifyProgress) => void
-  /** Aborting ends the reading; the promise rejects with its reason. */
+  /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
 

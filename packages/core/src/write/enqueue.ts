@@ -25,9 +25,10 @@ export interface Enqueued {
 /** Options of `enqueue`. */
 export interface EnqueueOptions {
   /**
-   * What to do with an existing event id. `compare` (default): the event is a duplicate if topic, key and payload are
-   * the same, and EVENT_ID_CONFLICT otherwise. `ignore`: it is a duplicate, whatever it contains. For events from a
-   * broker: the id decides there, and an error would redeliver the message forever.
+   * What happens if the outbox already has an event with the same `eventId`. With `'compare'`, the new event is dropped as a
+   * duplicate if its topic, key and payload are equal, and otherwise `enqueue` throws `EVENT_ID_CONFLICT`. With `'ignore'`,
+   * the new event is always dropped. Use `'ignore'` when you enqueue messages from a broker, which would redeliver a message
+   * after every error. Default: `'compare'`.
    */
   readonly onDuplicate?: 'compare' | 'ignore'
 }

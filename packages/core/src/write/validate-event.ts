@@ -7,30 +7,52 @@ import { encodePayload } from './payload.ts'
 
 /** What an application enqueues. */
 export interface EventInput<Key = string> {
-  /** Its topic: 1 to 255 bytes of UTF-8. */
+  /**
+   * The topic, such as `orders`, with 1 to 255 bytes of UTF-8. Most publishers use it to choose the destination at the
+   * broker.
+   */
   readonly topic: string
-  /** Its ordering key: at most 1,024 bytes of UTF-8, or a whole number. Null is unordered, on purpose; '' is a valid key. */
+  /**
+   * What the event is about, such as the id of an order. Events with the same topic and key stay in order. The key is a
+   * whole number, or a string of up to 1,024 bytes of UTF-8, which may be empty. Pass `null` if the event needs no order.
+   */
   readonly key: string | Key | null
   /**
-   * A `Uint8Array` is stored unchanged. Null is a tombstone. Everything else, including a string, becomes the UTF-8
-   * text of its JSON. Pass text that is already JSON as `Buffer.from(text)`.
+   * The content of the event. A `Uint8Array` or `Buffer` is stored unchanged. `null` makes an event without a body, which
+   * Kafka calls a tombstone. Any other value is encoded as JSON, even a string. So if your text is already JSON, pass
+   * `Buffer.from(text)`.
    */
   readonly payload: unknown
-  /** What kind of event it is, such as `order.placed`. */
+  /**
+   * What happened, such as `order.placed`, in up to 255 bytes. A consumer chooses the handler by this type. Default: none.
+   */
   readonly type?: string
+  /**
+   * Your own headers, such as `{ tenant: 'acme' }`. Numbers, booleans and dates become text, and `undefined` values are left
+   * out. A name must not begin with `outbox-`. Default: none.
+   */
   readonly headers?: Readonly<Record<string, string | number | boolean | bigint | Date | undefined>>
-  /** Default: `application/json`, or `application/octet-stream` for bytes. */
+  /**
+   * The media type of the payload. Set it if you encode the payload yourself, for example with Protobuf.
+   * Default: `'application/json'`, or `'application/octet-stream'` for bytes.
+   */
   readonly contentType?: string
-  /** Default: the mode of the outbox. */
+  /**
+   * The ordering mode of this event. `'key'` keeps it in order with the events of the same topic and key, and `'total'` with
+   * all events that have the mode `'total'`. With `'none'`, it waits for no other event. Default: the mode of the outbox.
+   */
   readonly ordering?: Ordering
   /**
-   * The identity that consumers deduplicate by, a UUID. Default: a new one. A second enqueue of the same id is a
-   * duplicate.
+   * The UUID by which consumers recognise duplicates. Set it if your own code may enqueue the same event twice, as in a
+   * retried request. The second `enqueue` then writes nothing. Default: a new UUID.
    */
   readonly eventId?: string
-  /** Earliest publication, in ms from now, by the database's clock. A scheduled event does not block its key. */
+  /**
+   * Delays publishing by this many milliseconds, measured by the clock of the database. Later events of the same key do not
+   * wait for the delayed event. Default: no delay.
+   */
   readonly delayMs?: number
-  /** Earliest publication, as a time. At most one of `delayMs` and `availableAt`. */
+  /** Delays publishing until this `Date`, in the same way as `delayMs`. Do not set both. Default: no delay. */
   readonly availableAt?: Date
 }
 

@@ -24,19 +24,31 @@ import type { Attributes, Service, ServiceClient } from '../sqs-or-sns.ts'
 
 export interface SnsFifoPublisherOptions
   extends Pick<SqsFifoPublisherOptions, 'format' | 'binary' | 'cloudEvents' | 'maxRun' | 'concurrency'> {
-  /** A client of yours. It is shared and never destroyed. At most one of `client` and `config`. */
+  /**
+   * An existing client of the AWS SDK. Inorder never destroys it, so your own code can use it too. Do not set both `client`
+   * and `config`.
+   */
   readonly client?: SNSClient
-  /** The configuration of a client that the publisher creates, with finite timeouts. */
+  /**
+   * The configuration of the AWS SDK, such as `{ region: 'eu-central-1' }`. Inorder creates its own client from it, and adds
+   * timeouts.
+   */
   readonly config?: SNSClientConfig
-  /** The ARN of a topic, which ends with `.fifo`; or a function from the event to one, the same for all events of a key. Required. */
+  /**
+   * The ARN of the SNS topic, which must end with `.fifo`. To use several SNS topics, pass a function that returns the ARN
+   * for an event. It must return the same ARN for events that have to stay in order.
+   */
   readonly topic: string | ((event: OutboxEvent) => string)
-  /** Topics that `check` reads before any message was sent to them. Default: `topic`, if it is a string. */
+  /**
+   * The SNS topics that the publisher's health check inspects even before an event was published to them. List them so that
+   * `inorder doctor` finds a mistake before the first event does. Default: `topic`, or none if `topic` is a function.
+   */
   readonly topics?: readonly string[]
-  /** Name of the publisher in logs. Default `sns-fifo`. */
+  /** The name of the publisher in logs. Default: `'sns-fifo'`. */
   readonly name?: string
   /**
-   * Largest message in bytes, body and attributes. Default 262,144, as for a topic without MaximumMessageSize. At most 1,048,576. A
-   * larger event fails immediately.
+   * The largest message that is published, in bytes, including its attributes. A larger event fails immediately. Raise it,
+   * up to 1 MiB, if your SNS topic has a larger `MaximumMessageSize`. Default: 256 KiB.
    */
   readonly maxEventBytes?: number
 }

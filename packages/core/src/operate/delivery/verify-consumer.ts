@@ -26,17 +26,30 @@ import { DeliveryTally } from './tally.ts'
 
 /** Options of one comparison of an outbox with an inbox. */
 export interface VerifyConsumerOptions extends ReadingOptions {
-  /** Topics that the consumer reads. Default: those that it has received, or for which it has a handler that got nothing. */
+  /**
+   * The topics whose events the consumer should have received. If you leave this out, a topic is compared when the consumer
+   * has received an event of that topic, or when a handler for its events has received nothing yet.
+   * Default: detected from the inbox.
+   */
   readonly topics?: readonly string[]
-  /** Leaves out events that were published before, as for a consumer that started later. Default: all that the outbox keeps. */
+  /**
+   * Expects only the events that were published since this time. Set it if you added the consumer after publishing had
+   * begun. Default: all events in the outbox.
+   */
   readonly publishedFrom?: Date
-  /** How long an event may take to its effect, in ms. Default 60,000, minimum 0. */
+  /**
+   * How long an event may take until it is handled, in milliseconds. A younger event that is not handled yet is counted as
+   * in flight, and not as a problem. Default: 1 minute.
+   */
   readonly graceMs?: number
-  /** Most events of each kind in `findings`. Default 100, minimum 0, at most 10,000. */
+  /** The most events that the report's `findings` list for each kind of problem, from 0 to 10,000. Default: 100. */
   readonly maxProblems?: number
-  /** Called between two statements. The phase `order` may be left out, or repeated. */
+  /**
+   * Called during the comparison with the current phase and its progress. The phase `order` can occur several times, or not
+   * at all.
+   */
   readonly onProgress?: (progress: { readonly phase: 'topics' | 'events' | 'order'; readonly share: number }) => void
-  /** Aborting ends the comparison; the promise rejects with its reason. */
+  /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
 

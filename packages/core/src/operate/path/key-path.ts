@@ -16,9 +16,9 @@ import { firstStopped, hasNotArrived, notReceived, outOfOrder, type PathStop } f
 import { lineUp, type PathEvent } from './line-up.ts'
 
 export interface KeyPathOptions extends ReadingOptions, Pick<ScanOptions, 'onProgress'> {
-  /** Default: the key in all topics. */
+  /** Searches for the key only in this topic. Default: all topics. */
   readonly topic?: string
-  /** Aborting ends the search; the promise rejects with its reason. */
+  /** Aborting this signal stops the search, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
 
