@@ -1,12 +1,22 @@
 import { fromDrizzle } from '@inorder/core'
 import { drizzle } from 'drizzle-orm/node-postgres'
-import { integer, pgTable, serial } from 'drizzle-orm/pg-core'
+import { boolean, integer, pgTable, serial } from 'drizzle-orm/pg-core'
 import pg from 'pg'
 
-export const orders = pgTable('orders', { id: serial(), total: integer().notNull() })
-export const invoices = pgTable('invoices', { order: integer(), total: integer() })
+export const orders = pgTable('orders', {
+  id: serial().primaryKey(),
+  total: integer().notNull(),
+  paid: boolean().notNull().default(false),
+})
+
+export const invoices = pgTable('invoices', {
+  orderId: integer('order_id').primaryKey(),
+  total: integer().notNull(),
+  paid: boolean().notNull().default(false),
+})
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
-pool.on('error', (error) => console.error(error.message)) // or a lost idle connection ends the process
+pool.on('error', (error) => console.error(error.message))
+
 export const db = drizzle(pool)
 export const client = fromDrizzle(db)

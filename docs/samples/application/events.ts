@@ -1,10 +1,10 @@
 import { defineEvents } from '@inorder/core'
 import { z } from 'zod'
 
-export const events = defineEvents({
-  'order.placed': {
-    topic: 'orders',
-    schema: z.object({ id: z.int(), total: z.int(), at: z.coerce.date() }),
-    key: (order) => order.id,
+export const events = defineEvents(
+  {
+    'order.placed': { schema: z.object({ id: z.int(), total: z.int() }), key: (order) => order.id },
+    'order.paid': { schema: z.object({ id: z.int() }), key: (order) => order.id },
   },
-})
+  { topic: 'orders' },
+)

@@ -7,8 +7,13 @@ import { handlers } from './handlers.ts'
 
 after(() => pool.end())
 
-await test('an order gets its invoice', async () => {
+await test('a payment marks the invoice of its order as paid', async () => {
   await db.delete(invoices)
-  await deliver({ client, events, handlers }, { type: 'order.placed', payload: { id: 7, total: 10, at: new Date() } })
-  assert.deepEqual(await db.select().from(invoices), [{ order: 7, total: 10 }])
+  const billing = { client, events, handlers }
+
+  await deliver(billing, { type: 'order.placed', payload: { id: 7, total: 10 } })
+  await deliver(billing, { type: 'order.paid', payload: { id: 7 } })
+
+  const rows = await db.select().from(invoices)
+  assert.deepEqual(rows, [{ orderId: 7, total: 10, paid: true }])
 })

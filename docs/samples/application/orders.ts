@@ -1,18 +1,33 @@
 import { closeOnSignal, createOutbox } from '@inorder/core'
 import { rabbitMqPublisher } from '@inorder/relay-rabbitmq'
-import { serveMetrics } from '@inorder/telemetry/prometheus'
+import { traceContext } from '@inorder/telemetry'
+import { createMetrics } from '@inorder/telemetry/prometheus'
+import Fastify from 'fastify'
 import { pino } from 'pino'
-import { client, orders, pool } from './database.ts'
+import { client, pool } from './database.ts'
 import { events } from './events.ts'
+import { addRoutes } from './routes.ts'
+import { traceRequests, tracing } from './tracing.ts'
 
-const url = process.env.RABBITMQ_URL ?? 'amqp://localhost'
-const outbox = createOutbox({ client, events, logger: pino() })
-const metrics = await serveMetrics({ port: Number(process.env.PORT ?? 9464), client })
+const outbox = createOutbox({ client, events, traceContext, logger: pino() })
 await outbox.migrate()
-await outbox.relay({ publisher: rabbitMqPublisher({ url, exchange: 'shop' }) }).start()
-closeOnSignal(outbox, metrics, pool)
 
-await outbox.transaction(async (tx) => {
-  for (const order of await tx.insert(orders).values({ total: 10 }).returning())
-    await outbox.enqueue(tx, { type: 'order.placed', payload: { ...order, at: new Date() } })
+const metrics = createMetrics({ client })
+const url = process.env.RABBITMQ_URL ?? 'amqp://localhost'
+const relay = outbox.relay({ publisher: rabbitMqPublisher({ url, exchange: 'shop' }) })
+await relay.start()
+
+const server = Fastify()
+traceRequests(server)
+addRoutes(server, outbox)
+server.get('/metrics', async (_request, reply) => {
+  const text = await metrics.text()
+  return reply.type(metrics.contentType).send(text)
 })
+server.get('/livez', (_request, reply) => {
+  const status = relay.health().live ? 200 : 503
+  return reply.code(status).send()
+})
+await server.listen({ host: process.env.HOST ?? 'localhost', port: Number(process.env.PORT ?? 3000) })
+
+closeOnSignal(server, outbox, metrics, () => tracing.shutdown(), pool)
