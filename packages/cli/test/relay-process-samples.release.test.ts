@@ -5,7 +5,7 @@ import { until } from '@inorder/harness'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { databaseFixture, type DatabaseFixture } from './database.ts'
-import { startInorder } from './program.ts'
+import { folderWithConfig, startInorder } from './program.ts'
 
 const folder = fileURLToPath(new URL('../../../docs/samples/how-to/relay-process/', import.meta.url))
 const read = (name: string): string => readFileSync(`${folder}${name}`, 'utf8')
@@ -34,9 +34,17 @@ const unitArgs = (/^ExecStart=\S+ (.+)$/m.exec(unit)?.[1] ?? '').split(' ')
 const unitSeconds = Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1])
 const podArgs = container?.args ?? []
 
+test('the guide shows exactly the file that init writes', { timeout: 60_000 }, async () => {
+  const project = folderWithConfig()
+  expect(await startInorder(['init', '--broker', 'redis-streams'], project).end).toMatchObject({ how: 0 })
+  const written = readFileSync(`${project}/inorder.config.ts`, 'utf8')
+  expect(read('inorder.config.ts')).toBe(written)
+  expect(read('../../../how-to/deploy.md')).toContain(written)
+})
+
 test('the probes of the deployment are routes of the process, on its configured port', () => {
   expect([container?.livenessProbe.httpGet.path, container?.readinessProbe.httpGet.path]).toEqual(['/livez', '/readyz'])
-  expect(read('inorder.config.ts')).toContain(`?? ${container?.ports[0]?.containerPort ?? 0})`)
+  expect(read('inorder.config.ts')).toContain(`http: { port: ${container?.ports[0]?.containerPort ?? 0} }`)
 })
 
 describe.each([
@@ -54,8 +62,9 @@ describe.each([
     const grace = Number(args[args.indexOf('--grace') + 1])
     expect(seconds * 1000).toBeGreaterThanOrEqual(grace + 15_000)
     // The broker is down, which is no reason to restart the process.
-    const env = { ...process.env, DATABASE_URL: fixture.url, REDIS_URL: 'redis://127.0.0.1:1', PORT: '0' }
-    const program = startInorder(args, folder, onTestFinished, env)
+    const env = { ...process.env, DATABASE_URL: fixture.url, REDIS_URL: 'redis://127.0.0.1:1' }
+    const onFreePort = folderWithConfig(read('inorder.config.ts').replace('port: 8080', 'port: 0'))
+    const program = startInorder(args, onFreePort, onTestFinished, env)
     await program.shows(/owns 256 of 256 slots/)
     const [base = ''] = /http:\/\/[^\s"]+/.exec(await program.shows(/answers at http:\/\/[^\s"]+/)) ?? []
     await program.shows(/is unavailable/)
