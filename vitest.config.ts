@@ -1,6 +1,7 @@
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { closingLine } from './test/harness/src/closing-line.ts'
+import { progressLines } from './test/harness/src/progress-lines.ts'
 import { available } from './test/harness/src/require-server.ts'
 import { slowestFiles } from './test/harness/src/slowest-files.ts'
 
@@ -54,7 +55,14 @@ export default defineConfig({
   // Workspace packages are run from their sources, so that tests need no build.
   ssr: { resolve: { conditions: ['@inorder/source'] } },
   test: {
-    reporters: ['default', slowestFiles(), closingLine()],
+    // Only a test that fails shows its name and its logs. With INORDER_TEST_LOGS=all, every test does.
+    reporters: [
+      process.env.INORDER_TEST_LOGS === 'all' ? 'verbose' : 'minimal',
+      progressLines(),
+      slowestFiles(),
+      closingLine(),
+    ],
+    setupFiles: ['test/harness/src/capture-warnings.ts'],
     // A worker keeps its process for all its files. Loading everything again for each one costs as much as a third of the
     // unit tests.
     isolate: false,
