@@ -14,15 +14,24 @@ export function observerOf(
 ): (signal: ConsumerSignal) => void {
   const warn = warnOnce('onSignal')
   const origin = { name, terms: vocabularyOf({ schema, isInbox: true }) }
-  return (signal) => {
-    if (signal.kind !== 'receiver' && signal.kind !== 'received' && signal.kind !== 'backlog')
-      log.signal(signal, origin)
-    else if (signal.kind === 'receiver' && signal.cause !== undefined) {
-      const { status } = signal
-      const cause = errorText(signal.cause)
+  let isInOutage = false
+
+  function logReceiver({ status, cause: error }: ConsumerSignal & { kind: 'receiver' }): void {
+    const fields = { consumer: name, signal: 'receiver', status }
+    if (error !== undefined) {
+      isInOutage = true
+      const cause = errorText(error)
       const message = `The consumer ${name} cannot ${status === 'not-storing' ? 'store messages' : 'receive'}, and retries: ${cause}`
-      log.write({ level: 'warn', message, fields: { consumer: name, signal: 'receiver', status, cause } })
+      log.write({ level: 'warn', message, fields: { ...fields, cause } })
+    } else if (isInOutage && status === 'receiving') {
+      isInOutage = false
+      log.write({ level: 'info', message: `The consumer ${name} is receiving again.`, fields })
     }
+  }
+
+  return (signal) => {
+    if (signal.kind === 'receiver') logReceiver(signal)
+    else if (signal.kind !== 'received' && signal.kind !== 'backlog') log.signal(signal, origin)
     notify(() => onSignal?.(signal), warn)
   }
 }

@@ -38,6 +38,8 @@ export class Log {
   readonly #onFault = warnOnce('logger')
   /** By kind, the series that have a line in this minute. */
   readonly #written = new Map<unknown, Set<string>>()
+  /** Counts by signal. A new outage gets its line even with the text of the last, or the log would end with a recovery that is over. */
+  readonly #endedOutages = new Map<unknown, number>()
   #minuteEndsAt = -Infinity
   /** Ids of events with a failed attempt that did not count. */
   readonly #uncounted = new Set<string>()
@@ -63,7 +65,10 @@ export class Log {
   /** `thrown` gives the line its stack. */
   write(entry: LogEntry, thrown?: unknown): void {
     if (this.#isSilent) return
-    const { level, message, fields, series = message } = entry
+    const { level, message, fields } = entry
+    const endedOutages = this.#endedOutages.get(fields['signal']) ?? 0
+    const series = entry.series ?? `${String(endedOutages)} ${message}`
+    if (level === 'info') this.#endedOutages.set(fields['signal'], endedOutages + 1)
     const now = performance.now()
     if (now >= this.#minuteEndsAt) {
       this.#written.clear()

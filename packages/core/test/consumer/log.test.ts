@@ -149,6 +149,23 @@ describe('the error of a handler', () => {
   })
 })
 
+it('the log has the beginning and the end of each outage, also of the second in a minute', async () => {
+  await using fixture = await consumerFixture()
+  const logger = textLogger()
+  const consumer = await fixture.started({ logger: { ...logger, info: (text) => logger.lines.push(`info ${text}`) } })
+  for (const label of ['a1', 'a2']) {
+    await fixture.pool.query('alter table inbox_billing.processed_events rename to renamed')
+    const stored = consumer.store([message(label)])
+    await fixture.when(() => consumer.health().receiver.status === 'not-storing')
+    await fixture.pool.query('alter table inbox_billing.renamed rename to processed_events')
+    await stored
+    expect(logger.lines.splice(0).filter((line) => line.includes('The consumer billing'))).toEqual([
+      expect.stringContaining('warn The consumer billing cannot store messages'),
+      'info The consumer billing is receiving again.',
+    ])
+  }
+})
+
 it('a drain before the start says that it receives nothing', async () => {
   await using fixture = await consumerFixture()
   await fixture.replica().drain()
