@@ -12,39 +12,38 @@ interface Entry {
   readonly items?: readonly Entry[]
 }
 
-/** The pages of a folder: first those with a set place, then the others by name. */
-const sections: readonly (readonly [title: string, folder: string, first: readonly string[]])[] = [
-  ['Tutorial', 'tutorial', ['first-event']],
-  [
-    'How-to',
-    'how-to',
-    ['install', 'a-real-application', 'publish', 'consume', 'choose-a-broker', 'production-checklist'],
-  ],
-  ['Reference', 'reference', ['options', 'errors', 'cli', 'states']],
-  ['Explanation', 'explanation', ['concepts', 'guarantees', 'ordering']],
-  ['For contributors', 'contributing', ['architecture']],
-  ['Decisions', 'contributing/decisions', []],
-]
-
-/** Folders that are collapsed, because they have many pages and readers look up one at a time. */
-const collapsed = new Set(['contributing', 'contributing/decisions'])
-
-/** Lists every page by its title, so that no page is missing from the sidebar. */
-export const sidebar: readonly Entry[] = [
-  ...sections.map(([text, folder, first]) => ({
+/** The rows of the README's table "Read on", each with the pages that it links to. */
+const groups = [...pageText(join(docs, '../README.md')).matchAll(/^\| ([\w ]+) \| (\[.+\]\(docs\/.+) \|$/gm)].map(
+  ([, text = '', links = '']) => ({
     text,
-    collapsed: collapsed.has(folder),
-    items: pagesOf(folder, first).map((name) => ({
-      text: titleOf(pageText(join(docs, folder, `${name}.md`))),
-      link: `/${folder}/${name}`,
-    })),
+    pages: [...links.matchAll(/\(docs\/(.+?)\.md\)/g)].map(([, page = '']) => page),
+  }),
+)
+
+/** These folders have pages that the README does not list. Readers look up one at a time, so they start collapsed. */
+const otherFolders = {
+  'More reference': 'reference',
+  'For contributors': 'contributing',
+  Decisions: 'contributing/decisions',
+}
+
+export const sidebar: readonly Entry[] = [
+  ...groups.map(({ text, pages }) => ({ text, collapsed: false, items: pages.map(entryOf) })),
+  ...Object.entries(otherFolders).map(([text, folder]) => ({
+    text,
+    collapsed: true,
+    items: unlistedPages(folder).map(entryOf),
   })),
-  { text: 'FAQ', link: '/faq' },
 ]
 
-function pagesOf(folder: string, first: readonly string[]): string[] {
-  const names = readdirSync(join(docs, folder))
+function entryOf(page: string): Entry {
+  return { text: titleOf(pageText(join(docs, `${page}.md`))), link: `/${page}` }
+}
+
+function unlistedPages(folder: string): string[] {
+  return readdirSync(join(docs, folder))
     .filter((name) => name.endsWith('.md'))
-    .map((name) => name.replace(/\.md$/, ''))
-  return [...first.filter((name) => names.includes(name)), ...names.filter((name) => !first.includes(name)).toSorted()]
+    .map((name) => `${folder}/${name.replace(/\.md$/, '')}`)
+    .filter((page) => !groups.some(({ pages }) => pages.includes(page)))
+    .toSorted()
 }

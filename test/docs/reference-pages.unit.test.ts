@@ -87,10 +87,11 @@ test('every metric is listed with its names, kind, labels and meaning', () => {
   const rows = Object.values<MetricName>({ ...metricNames, ...brokerMetricNames }).map(
     ({ prometheus, name, kind, labels, meaning }) => {
       const named = labels.map((label) => `\`${label.replaceAll('.', '_')}\``).join(', ')
-      return `- \`${prometheus}\`, \`${name}\` (${kind}${named && ` by ${named}`}): ${meaning}`
+      return `| \`${prometheus}\`<br>\`${name}\` | ${kind} | ${named} | ${meaning}`
     },
   )
-  expect(read('docs/reference/metrics.md').match(/^- `.+/gm)).toEqual(rows)
+  // A row is compared up to the end of its first sentence, because the page may add advice after the meaning.
+  expect(read('docs/reference/metrics.md').match(/^\| `\w+`<br>.+?\.(?= )/gm)).toEqual(rows)
 })
 
 test('the page about errors says what the sources say', () => {

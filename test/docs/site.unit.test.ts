@@ -10,6 +10,7 @@ import { writeLlmsText } from '../../docs/.vitepress/llms-text.ts'
 import { titleOf } from '../../docs/.vitepress/page-text.ts'
 import { repositoryLinks } from '../../docs/.vitepress/repository-links.ts'
 import { sidebar } from '../../docs/.vitepress/sidebar.ts'
+import { ownFiles } from '../../tools/text-checks.mjs'
 
 // Loading vega-lite gives every Set a toJSON, and later test files run in this process.
 afterAll(() => {
@@ -103,17 +104,10 @@ test('llms.txt lists the pages by folder, each as text with its includes', async
   expect(readFileSync(join(out, 'reference/kafka.md'), 'utf8')).toContain('## When order can break')
 })
 
-test('every page is in the sidebar', () => {
-  const links = JSON.stringify(sidebar)
-  for (const page of [
-    'tutorial/first-event',
-    'how-to/consume',
-    'reference/sqs-fifo',
-    'explanation/ordering',
-    'contributing/architecture',
-    'faq',
-  ])
-    expect(links).toContain(`"/${page}"`)
+test('every page is in the sidebar once, so a new guide needs its link in the README', () => {
+  const pages = ownFiles(docs).filter((path) => path.endsWith('.md') && !/^(index\.md|reference\/api\/)/.test(path))
+  const listed = sidebar.flatMap(({ items = [] }) => items.map(({ link = '' }) => `${link.slice(1)}.md`))
+  expect(listed.toSorted()).toEqual(pages.toSorted())
 })
 
 test('the tracked charts show the saved comparison', async () => {

@@ -1,64 +1,71 @@
-import { once } from 'node:events'
-import { createOutbox, fromPg } from '@inorder/core'
-import { available, freshDatabase, startRedis } from '@inorder/harness'
-import pg from 'pg'
-import { describe, expect, onTestFinished, test } from 'vitest'
-import { type ProgramEnd, startProgram } from '../scenarios/run-program.ts'
+import { join } from 'node:path'
+import { available } from '@inorder/harness'
+import { expect, test } from 'vitest'
+import { openEmptyProject, pressCtrlC } from '../release/readme-install.ts'
+import { emptyServers, expectReadmeOutput, readme } from '../scenarios/readme-programs.ts'
+import type { Program } from '../scenarios/run-program.ts'
+import { printedPage, shownOutput } from './printed-page.ts'
 
-const folder = 'docs/samples/tutorial/'
+const tutorial = printedPage('docs/tutorial/first-event.md')
 
-describe.skipIf(!available('redis', { own: true }))('the tutorial', () => {
-  test('leads from an empty database to events in the broker, and one invoice each', {
-    timeout: 300_000,
-  }, async () => {
-    const redis = await startRedis()
-    onTestFinished(() => redis.stop())
-    const env = { ...process.env, DATABASE_URL: await freshDatabase(), REDIS_URL: redis.url }
-    const run = async (name: string, ...args: string[]): Promise<ProgramEnd> => {
-      const end = await startProgram(`${folder}${name}.ts`, args, env).end
-      expect(end, `${name}: ${end.stderr}`).toMatchObject({ how: 0 })
-      return end
+test.skipIf(!available('redis', { own: true }))(
+  'the README and then the tutorial work as printed, from packed tarballs and in one database',
+  { timeout: 900_000 },
+  async () => {
+    await using project = await openEmptyProject()
+    const { redis, env, rows } = await emptyServers()
+    await project.type(project.block('git clone'))
+    readme.saveFiles(project.folder)
+    await expectReadmeOutput((file) => project.start(`node ${file}`, project.folder, env))
+    expect(await rows('table invoices')).toEqual([{ order_id: 1, total: 25, paid: true }])
+
+    // The test has its own servers in place of Docker's, and keeps the README's clone, as the tutorial allows.
+    const [install = '', ...steps] = tutorial.blocks('sh')
+    await project.type(`cd ..\n${install.replace(/^git clone.*/m, '')}`)
+    const folder = join(project.folder, '../first-event')
+    tutorial.saveFiles(folder)
+    const commands = steps.flatMap((step) => step.split('\n')).filter((line) => line.startsWith('npx '))
+    const [, ...outputs] = tutorial.blocks('text')
+
+    /** Starts the next command of the page, which must contain these words. */
+    function start(words: string): Program {
+      const command = commands.shift() ?? ''
+      expect(command).toContain(words)
+      return project.start(command, folder, env)
+    }
+    async function run(words: string): Promise<Program> {
+      const program = start(words)
+      expect(await program.end).toMatchObject({ how: 0 })
+      return program
+    }
+    async function expectNextOutput({ printed }: Program): Promise<void> {
+      await expect.poll(printed, { timeout: 90_000 }).toMatch(shownOutput(outputs.shift() ?? 'a missing block'))
     }
 
-    await run('place-order', 'order-0')
-    expect((await run('print')).stdout).toBe('order-0 placed\norder-0 paid\n')
-    expect((await run('print')).stdout).toBe('')
+    await run('parcel-1')
+    await expectNextOutput(await run('events'))
+    const relay = start('relay.ts')
+    await expectNextOutput(relay)
+    const broken = start('tracking.ts parcel-2')
+    await expectNextOutput(broken)
 
-    const relay = startProgram(`${folder}relay.ts`, [], env)
-    await printedBy(relay.process)(/^The relay runs/m)
-    await run('place-order', 'order-1')
-    await run('place-order', 'order-2')
+    await run('parcel-2')
+    await expect.poll(broken.printed).toContain('blocks its key')
+    await run('parcel-3')
+    await expectNextOutput(broken)
+    await expectNextOutput(await run('why'))
+    await pressCtrlC(broken)
+    const fixed = start('tracking.ts')
+    await run('requeue')
+    await expectNextOutput(fixed)
 
-    const broken = startProgram(`${folder}billing.ts`, ['order-1'], env)
-    const printed = printedBy(broken.process)
-    await printed(/^order-1 is held$/m)
-    await printed(/^order-2 placed$[^]*^order-2 paid$/m)
-    broken.process.kill('SIGTERM')
-    expect(await broken.end).toMatchObject({ how: 0 })
-    const fixed = startProgram(`${folder}billing.ts`, [], env)
-    const pool = new pg.Pool({ connectionString: env.DATABASE_URL })
-    onTestFinished(() => pool.end())
-    const inbox = createOutbox({ client: fromPg(pool), schema: 'inbox_billing' })
-    await inbox.operator({ actor: 'test' }).requeue({ topic: 'orders' })
-    await printedBy(fixed.process)(/^order-1 placed$[^]*^order-1 paid$/m)
-    fixed.process.kill('SIGTERM')
-    expect(await fixed.end).toMatchObject({ how: 0 })
-    await inbox.close()
-    expect((await pool.query('select from invoices')).rowCount).toBe(4)
-    relay.process.kill('SIGTERM')
-    expect(await relay.end).toMatchObject({ how: 0 })
-  })
-})
-
-/** Resolves when the program's output matches. */
-function printedBy(child: ReturnType<typeof startProgram>['process']): (expected: RegExp) => Promise<void> {
-  const { stdout } = child
-  if (stdout === null) throw new Error('The program has no output')
-  let text = ''
-  stdout.on('data', (chunk: Buffer) => {
-    text += chunk.toString()
-  })
-  return async (expected) => {
-    while (!expected.test(text)) await once(stdout, 'data', { signal: AbortSignal.timeout(60_000) })
-  }
-}
+    await redis.kill()
+    await run('parcel-4')
+    await expectNextOutput(relay)
+    await redis.restart()
+    await expectNextOutput(fixed)
+    await expect.poll(() => rows('table tracking_steps')).toHaveLength(8)
+    await expectNextOutput(await run('verify'))
+    expect([...commands, ...outputs]).toEqual([])
+  },
+)

@@ -1,4 +1,4 @@
-/** What the project promises: P1 to P9 as the docs number them, and what follows for copies, consumers and operators. */
+/** What the project promises: P1 to P9 as tested-guarantees.md numbers them, and what follows for copies, consumers and operators. */
 export const promises = {
   P1: 'an event exists if and only if its transaction committed',
   P2: 'nothing that was committed is dropped silently',

@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { freshDatabase, startRedis } from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
+import { type Program, startCommand } from '../scenarios/run-program.ts'
 import { commitAll, runCommand } from './run-command.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -15,6 +16,8 @@ export interface EmptyProject extends AsyncDisposable {
   block(begin: string): string
   /** Runs commands in the project, without the tools and npm's variables of this checkout. `pnpm` is our version. */
   type(commands: string): Promise<string>
+  /** Starts a command in a folder, in its own process group as a terminal does. What still runs ends with the project. */
+  start(command: string, cwd: string, variables: NodeJS.ProcessEnv): Program
   /** Runs a program of `user/` with a new database and a new Redis, and resolves with what it found there. */
   publish(program: string): Promise<unknown>
 }
@@ -38,6 +41,7 @@ export async function openEmptyProject(): Promise<EmptyProject> {
     INIT_CWD: undefined,
     npm_config_audit: 'false',
   }
+  const running = new Set<Program>()
   return {
     folder,
     block(begin) {
@@ -47,12 +51,31 @@ export async function openEmptyProject(): Promise<EmptyProject> {
     },
     type: (commands) =>
       runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
+    start(command, cwd, variables) {
+      const program = startCommand(
+        command.split(' '),
+        { ...process.env, ...env, ...variables },
+        { cwd, detached: true },
+      )
+      running.add(program)
+      void program.end.then(() => running.delete(program))
+      return program
+    },
     async publish(program) {
       await using redis = await startRedis({ appendOnly: true })
       await cp(new URL(`user/${program}`, import.meta.url), join(folder, program))
       const servers = { DATABASE_URL: await freshDatabase(), REDIS_URL: redis.url }
       return JSON.parse(await runCommand('node', [program], { cwd: folder, env: { ...env, ...servers } })) as unknown
     },
-    [Symbol.asyncDispose]: () => rm(place, { recursive: true, force: true }),
+    async [Symbol.asyncDispose]() {
+      await Promise.all([...running].map(pressCtrlC))
+      await rm(place, { recursive: true, force: true })
+    },
   }
+}
+
+/** Interrupts a program of `start` with all its child processes, and waits for its end. */
+export async function pressCtrlC({ process: { pid }, end }: Program): Promise<void> {
+  if (pid !== undefined) process.kill(-pid, 'SIGINT')
+  await end
 }

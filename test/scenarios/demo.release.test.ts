@@ -35,8 +35,8 @@ test('an interrupted demo leaves no process and no folder', { timeout: 5 * minut
   await chmod(folder, 0o755)
   const demo = startProgram('tools/demo/demo.ts', ['--seconds', '60'], { ...process.env, TMPDIR: folder })
   await new Promise<void>((resolve) => {
-    demo.process.stdout?.on('data', (chunk: Buffer) => {
-      if (chunk.toString().includes('consumer-B owns')) resolve()
+    demo.process.stdout?.on('data', (chunk: string) => {
+      if (chunk.includes('consumer-B owns')) resolve()
     })
   })
   const family = descendantsOf(demo.process.pid ?? 0)

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { available } from '@inorder/harness'
 import ts from 'typescript'
 import { expect, test } from 'vitest'
-import { examples, expectProgramsToWork, root, writeExamples } from './readme-programs.ts'
+import { expectProgramsToWork, folderInCheckout, readme, root } from './readme-programs.ts'
 import { startProgram } from './run-program.ts'
 
 function compilerProblems(files: string[]): string[] {
@@ -13,22 +13,19 @@ function compilerProblems(files: string[]): string[] {
   return (
     ts
       // The libraries' own declarations are checked with the rest of the repository.
-      .getPreEmitDiagnostics(ts.createProgram(files, { ...options, skipLibCheck: true }))
+      .getPreEmitDiagnostics(ts.createProgram(files, { ...options, skipLibCheck: true, allowJs: true, checkJs: true }))
       .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
   )
 }
 
-test('the sample of the README fits on a screen', () => {
-  expect(examples).toHaveLength(1)
-  expect(examples.flatMap((code) => code.split('\n')).filter((line) => line !== '').length).toBeLessThanOrEqual(20)
-})
-
-test('it compiles with the strict settings of the repository', { timeout: 300_000 }, () => {
-  expect(compilerProblems(writeExamples('ts'))).toEqual([])
+test('the programs of the README compile with the strict settings of the repository', { timeout: 300_000 }, () => {
+  const files = readme.saveFiles(folderInCheckout())
+  expect(files).toHaveLength(3)
+  expect(compilerProblems(files)).toEqual([])
 })
 
 test.skipIf(!available('redis', { own: true }))(
-  'two copies bill each order once, hold an invalid one, and end on SIGTERM',
+  'the programs of the README print what it shows, hold an invalid event, and end at a signal',
   { timeout: 300_000 },
   () => expectProgramsToWork(startProgram),
 )

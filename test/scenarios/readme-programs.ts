@@ -1,51 +1,66 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshDatabase, startRedis } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished } from 'vitest'
+import { printedPage } from '../docs/printed-page.ts'
 import type { Program } from './run-program.ts'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
-const readme = readFileSync(join(root, 'README.md'), 'utf8')
-export const examples = [...readme.matchAll(/```ts\n([^]*?)```/g)].map(([, code = '']) => code)
+export const readme = printedPage('README.md')
 
-/** Next to the packages that it imports, and outside the files that the repository checks. */
-export function writeExamples(extension: string): string[] {
-  return examples.map((code, index) => {
-    const file = join(root, 'docs/.cache', `readme-example-${process.pid}-${index}.${extension}`)
-    mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(file, code)
-    onTestFinished(() => {
-      rmSync(file)
-    })
-    return file
-  })
+/** A temporary folder from which programs can import the packages of this checkout. */
+export function folderInCheckout(): string {
+  mkdirSync(join(root, 'docs/.cache'), { recursive: true })
+  const folder = mkdtempSync(join(root, 'docs/.cache/readme-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return folder
 }
 
-/** Two copies bill each order once, hold an invalid one, and end on SIGTERM. */
+/** An empty database and a Redis, set up as the README asks. */
+export async function emptyServers() {
+  const redis = await startRedis({ config: { appendonly: 'yes' } })
+  onTestFinished(() => redis.stop())
+  const env = { DATABASE_URL: await freshDatabase(), REDIS_URL: redis.url }
+  const pool = new pg.Pool({ connectionString: env.DATABASE_URL })
+  onTestFinished(() => pool.end())
+  return { redis, env, rows: async (sql: string) => (await pool.query<object>(sql)).rows }
+}
+
+/** Runs both programs, and expects exactly the output that the README shows, without any warning. */
+export async function expectReadmeOutput(start: (file: string) => Program): Promise<void> {
+  const writer = start('write.mjs')
+  expect(await writer.end).toMatchObject({ how: 0, stderr: '' })
+  const consumer = start('consume.mjs')
+  onTestFinished(() => void consumer.process.kill('SIGKILL'))
+  const terminal = (): string => `$ node write.mjs\n${writer.printed()}$ node consume.mjs\n${consumer.printed()}`
+  await expect.poll(terminal, { timeout: 90_000 }).toBe(readme.blocks('text')[0])
+  consumer.process.kill('SIGINT')
+  expect(await consumer.end).toMatchObject({ how: 0, stderr: '' })
+}
+
+/** Runs the programs with this checkout's packages. A second run shows that an invalid event blocks only its own key. */
 export async function expectProgramsToWork(
   start: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => Program,
 ): Promise<void> {
-  await using redis = await startRedis()
-  const [file = ''] = writeExamples('mjs')
-  const DATABASE_URL = await freshDatabase(
-    'create table orders (id int, total int); create table invoices (like orders)',
-  )
-  const running = [file, file].map((each) => start(each, [], { ...process.env, DATABASE_URL, REDIS_URL: redis.url }))
-  const billing = new pg.Pool({ connectionString: DATABASE_URL })
-  onTestFinished(() => billing.end())
-  const rows = async (sql: string): Promise<object[]> => (await billing.query<object>(sql)).rows
-  const patience = { timeout: 120_000 }
+  const folder = folderInCheckout()
+  readme.saveFiles(folder)
+  const { env, rows } = await emptyServers()
+  const run = (file: string): Program => start(join(folder, file), [], { ...process.env, ...env })
+  await expectReadmeOutput(run)
 
-  await expect.poll(() => rows('table invoices'), patience).toHaveLength(2)
-  await rows(
-    `insert into outbox.events (topic, key, payload) values ('orders', '7', '{}'), ('orders', '7', '{"id":7,"total":1}')`,
-  )
+  await rows(`select outbox.enqueue('orders', '7', '{}', 'order.placed')`)
+  await rows(`select outbox.enqueue('orders', '7', '{"id":7}', 'order.paid')`)
+  expect(await run('write.mjs').end).toMatchObject({ how: 0 })
+  const consumer = run('consume.mjs')
+  onTestFinished(() => void consumer.process.kill('SIGKILL'))
   await expect
-    .poll(() => rows(`select status from inbox_billing.events where key = '7' order by id`), patience)
+    .poll(() => rows('table invoices order by 1'), { timeout: 90_000 })
+    .toEqual([1, 2].map((id) => ({ order_id: id, total: 25, paid: true })))
+  await expect
+    .poll(() => rows(`select status from inbox_billing.events where key = '7' order by id`))
     .toEqual([{ status: 'held' }, { status: 'pending' }])
-  expect(await rows('table invoices')).toEqual(await rows('table orders'))
-  for (const program of running) program.process.kill('SIGTERM')
-  for (const { end } of running) expect(await end).toMatchObject({ how: 0 })
+  consumer.process.kill('SIGTERM')
+  expect(await consumer.end).toMatchObject({ how: 0 })
 }

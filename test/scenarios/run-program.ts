@@ -1,5 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import { text } from 'node:stream/consumers'
+import { type ChildProcess, spawn, type SpawnOptions } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -15,6 +14,8 @@ export interface Program {
   readonly process: ChildProcess
   /** Resolves with its output when it has ended. */
   readonly end: Promise<ProgramEnd>
+  /** What a terminal would show so far, from both stdout and stderr. */
+  readonly printed: () => string
 }
 
 /** Starts a TypeScript program of this repository as the scripts in package.json do. */
@@ -22,13 +23,23 @@ export function startProgram(path: string, args: readonly string[], env: NodeJS.
   return startCommand([process.execPath, '--conditions=@inorder/source', '--import', 'tsx', path, ...args], env)
 }
 
-export function startCommand([program = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Program {
-  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] })
-  const exit = new Promise<number | string>((resolve) => {
-    child.once('close', (code, signal) => resolve(signal ?? code ?? 'unknown'))
+export function startCommand(
+  [program = '', ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+  options: Pick<SpawnOptions, 'cwd' | 'detached'> = {},
+): Program {
+  const child = spawn(program, args, { cwd: root, ...options, env, stdio: ['ignore', 'pipe', 'pipe'] })
+  const output = { stdout: '', stderr: '' }
+  let printed = ''
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', (chunk: string) => {
+      output[name] += chunk
+      printed += chunk
+    })
+  const end = new Promise<ProgramEnd>((resolve) => {
+    child.once('close', (code, signal) => resolve({ how: signal ?? code ?? 'unknown', ...output }))
   })
-  const end = Promise.all([exit, text(child.stdout), text(child.stderr)])
-  return { process: child, end: end.then(([how, stdout, stderr]) => ({ how, stdout, stderr })) }
+  return { process: child, end, printed: () => printed }
 }
 
 /** The last line of standard output, which `--json` promises to be one JSON object. */

@@ -4,12 +4,20 @@ import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+pool.on('error', (error) => console.error(error.message))
+
 const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
   receiver: redisStreamsReceiver({ url: process.env.REDIS_URL ?? 'redis://localhost', stream: 'orders' }),
   handlers: {
-    'order.placed': (event, { tx }) => tx.query('insert into invoices values ($1, $2)', [event.key, readJson(event)]),
+    async 'order.placed'(event, { tx }) {
+      const order = readJson(event)
+      await tx.query('insert into invoices values ($1, $2)', [event.key, order])
+    },
+    async 'order.cancelled'(event, { tx }) {
+      await tx.query('delete from invoices where order_id = $1', [event.key])
+    },
   },
 })
 await billing.migrate()

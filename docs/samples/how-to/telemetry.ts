@@ -5,7 +5,7 @@ import { serveMetrics } from '@inorder/telemetry/prometheus'
 import pg from 'pg'
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
-pool.on('error', (error) => console.error(error.message)) // or a lost idle connection ends the process
+pool.on('error', (error) => console.error(error.message))
 const client = fromPg(pool)
 const outbox = createOutbox({ client, traceContext })
 const metrics = await serveMetrics({ port: 9464, client })

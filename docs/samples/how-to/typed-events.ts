@@ -1,17 +1,32 @@
-import { defineEvents, fromPg, type OutboxFor, type Receiver } from '@inorder/core'
+import { createOutbox, defineEvents, fromPg, type Receiver } from '@inorder/core'
 import { createConsumer, type HandlersFor } from '@inorder/core/consumer'
 import pg from 'pg'
 import { z } from 'zod'
 
-const client = fromPg(new pg.Pool({ connectionString: process.env.DATABASE_URL }))
-const events = defineEvents({
-  'order.placed': { topic: 'orders', schema: z.object({ id: z.int(), at: z.coerce.date() }), key: (order) => order.id },
+declare const receiver: Receiver
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+
+const events = defineEvents(
+  {
+    'order.placed': { schema: z.object({ id: z.int(), total: z.int() }), key: (order) => order.id },
+    'order.paid': { schema: z.object({ id: z.int(), paidAt: z.coerce.date() }), key: (order) => order.id },
+  },
+  { topic: 'orders' },
+)
+
+const client = fromPg(pool)
+const outbox = createOutbox({ client, events })
+await outbox.transaction(async (tx) => {
+  await tx.query("update orders set status = 'paid' where id = 7")
+  await outbox.enqueue(tx, { type: 'order.paid', payload: { id: 7, paidAt: new Date() } })
 })
 
-export const place = (outbox: OutboxFor<typeof client, typeof events>, id: number) =>
-  outbox.transaction((tx) => outbox.enqueue(tx, { type: 'order.placed', payload: { id, at: new Date() } }))
-
 const handlers: HandlersFor<typeof client, typeof events> = {
-  'order.placed': ({ payload }, { tx }) => tx.query('insert into invoices values ($1, $2)', [payload.id, payload.at]),
+  async 'order.placed'({ payload }, { tx }) {
+    await tx.query('insert into invoices (order_id, total) values ($1, $2)', [payload.id, payload.total])
+  },
+  async 'order.paid'({ payload }, { tx }) {
+    await tx.query('update invoices set paid_at = $2 where order_id = $1', [payload.id, payload.paidAt])
+  },
 }
-export const billing = (receiver: Receiver) => createConsumer({ name: 'billing', client, events, handlers, receiver })
+export const billing = createConsumer({ name: 'billing', client, events, handlers, receiver })

@@ -35,7 +35,7 @@ describe('npm run example', { timeout: 60_000 }, () => {
       const args = ['redis-streams', '--', '--orders', '2000']
       const started = startProgram('tools/example.ts', args, { ...process.env, ...addresses })
       program = started
-      started.process.stdout?.on('data', (text: Buffer) => {
+      started.process.stdout?.on('data', (text: string) => {
         if (text.includes('The relay runs')) started.process.kill('SIGTERM')
       })
       // The processes that it started hold the other end of its output, so this arrives when all of them have ended.

@@ -1,0 +1,33 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+/** A page of the docs as a reader copies from it. */
+export interface PrintedPage {
+  readonly text: string
+  /** The contents of the code blocks in this language, from top to bottom. */
+  blocks(language: string): string[]
+  /** Writes each block that follows the words "Save this as" into the folder, and returns the paths. */
+  saveFiles(folder: string): string[]
+}
+
+export function printedPage(path: string): PrintedPage {
+  const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+  return {
+    text,
+    blocks: (language) =>
+      [...text.matchAll(/^```(\w+)\n([^]*?)^```$/gm)].flatMap(([, given, code = '']) =>
+        given === language ? code : [],
+      ),
+    saveFiles: (folder) =>
+      [...text.matchAll(/Save this as `(.+?)`:[^`]*```\w+\n([^]*?)^```$/gm)].map(([, name = '', code = '']) => {
+        writeFileSync(join(folder, name), code)
+        return join(folder, name)
+      }),
+  }
+}
+
+/** Matches the output that a page shows. `…` stands for any text, and columns may have any width. */
+export function shownOutput(block: string): RegExp {
+  const literal = block.trim().replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')
+  return new RegExp(literal.replaceAll(/\s+/g, '\\s+').replaceAll('…', '[^]*?'))
+}
