@@ -84,14 +84,14 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'createInbox',
-    text: 'Creates a filter for duplicate events, for code that reads from the broker itself. You do not need it with `createConsumer`.',
+    text: 'If you read from the broker with your own loop, `createInbox` gives you the function `processOnce`, which drops duplicate events. Despite its name, it is unrelated to the inbox of `createConsumer`.',
     file: `${core}/consume/inbox.ts`,
     interface: 'InboxOptions',
     table: inboxTable,
   },
   {
     title: 'inbox.purge',
-    text: 'Deletes old event ids that the filter of `createInbox` has stored.',
+    text: 'Deletes old event ids that `processOnce` has stored.',
     file: `${core}/consume/inbox.ts`,
     interface: 'InboxPurgeOptions',
     table: inboxPurgeTable,
@@ -236,7 +236,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'verifyConsumer',
-    text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
+    text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled, or were handled out of order. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
     file: `${core}/operate/delivery/verify-consumer.ts`,
     interface: 'VerifyConsumerOptions',
     table: verifyConsumerTable,

@@ -9,7 +9,10 @@ tracing.register()
 export function traceRequests(server: FastifyInstance): void {
   const tracer = tracing.getTracer('shop')
   server.addHook('preHandler', (request, reply, next) => {
-    if (request.method !== 'POST') return next()
+    if (request.method !== 'POST') {
+      next()
+      return
+    }
     tracer.startActiveSpan(`POST ${request.url}`, (span) => {
       reply.raw.once('close', () => span.end())
       next()

@@ -4,7 +4,7 @@ import pg from 'pg'
 
 // The guides show these pieces one at a time. They are alternatives, and not one program.
 declare const publisher: Publisher, kafka: Publisher, sqs: Publisher
-declare const tx: pg.PoolClient, url: string, paymentUuid: string
+declare const tx: pg.PoolClient, url: string, requestUuid: string
 const pool = new pg.Pool()
 
 const outbox = createOutbox({ client: fromPg(pool), serializeWrites: true })
@@ -29,9 +29,9 @@ const { duplicate } = await outbox.enqueue(tx, {
   key: 'order-7',
   type: 'order.paid',
   payload: { total: 10 },
-  eventId: paymentUuid,
+  eventId: requestUuid,
 })
-if (duplicate) console.log('This payment already has its event.')
+if (duplicate) console.log('This request already has its event.')
 
 const oneHour = 60 * 60 * 1000
 await outbox.enqueue(tx, { topic: 'reminders', key: 'order-7', payload: { total: 10 }, delayMs: oneHour })

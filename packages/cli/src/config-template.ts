@@ -57,16 +57,16 @@ export function configFor(broker: BrokerName): string {
   return `import { defineConfig } from '@inorder/cli'
 ${imports}
 
-// The database is that of --url, INORDER_DATABASE_URL or DATABASE_URL; \`url\` here is used where none of them is given.
+// The connection string of the database comes from --url, INORDER_DATABASE_URL or DATABASE_URL.
 export default defineConfig({
   schema: 'outbox',
-  // What \`inorder relay run\` runs. A function, so that no other command needs the broker.
+  // The options of "inorder relay run". The publisher is a function, so that other commands do not need the broker.
   relay: {
     publisher: () => ${publisher},
   },
-  // Where it answers /livez, /readyz and /metrics.
+  // The port on which the relay serves /livez, /readyz and /metrics.
   http: { port: 8080 },
-  // What \`inorder verify\` reads back: name your own destinations.
+  // "inorder verify" reads events back from the broker with this reader. List your own topics, queues or streams.
   reader: () => ${reader},
 })
 `

@@ -37,6 +37,8 @@ function commandOf(words: readonly string[]): string {
 const pages = [
   'how-to/alerts.md',
   'explanation/ordering.md',
+  'how-to/typed-events.md',
+  'how-to/publish.md',
   'how-to/deploy.md',
   'how-to/upgrade.md',
   'how-to/delete-events.md',

@@ -67,8 +67,8 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    * which they were enqueued. Turn it on if two transactions can write the same key without first locking a common row, such
    * as the order's row.
    *
-   * Every writer must take the lock. For the SQL function `enqueue`, `outbox.migrate()` stores this setting in the database.
-   * Before a plain INSERT, call `outbox.lock_keys(topics, keys)` in a separate statement. The lock also keeps the order
+   * If you also write events from SQL, that code must take the lock too, as the page "Ordering" of the docs shows. The lock also
+   * keeps the order
    * under REPEATABLE READ and SERIALIZABLE, but the transaction that waited may not see what the previous writer committed.
    *
    * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
@@ -102,8 +102,9 @@ export interface RelayOptions {
    */
   readonly topics?: readonly string[]
   /**
-   * The shortest wait between two polls (queries for new events), in milliseconds. The relay polls this often while it finds
-   * events that no writer notified it of. Such an event waits half of this time on average. Raise it to send fewer queries.
+   * The shortest wait between two polls (queries for new events), in milliseconds. The relay polls this often when your code
+   * commits events without notifying it, as plain SQL does. `outbox.transaction` and `outbox.wake()` do notify the relay. Raise
+   * it to send fewer queries.
    * The minimum is 1. Default: 10 ms.
    */
   readonly pollMinMs?: number
@@ -115,7 +116,7 @@ export interface RelayOptions {
   readonly pollMaxMs?: number
   /**
    * How many events one poll reads, from 1 to 1,000. Lower it for smaller query results. During a backlog, each poll also
-   * reads some of the newest events (200 if the limit is 1,000), so that the backlog does not delay other keys.
+   * reads some of the newest events (200 if the limit is 1,000), so that other keys do not have to wait for the whole backlog.
    * Default: 1,000.
    */
   readonly pollLimit?: number
@@ -130,7 +131,7 @@ export interface RelayOptions {
    */
   readonly batchBytes?: number
   /**
-   * The most events that this relay has in flight, which means sent and not yet acknowledged. Lower it to get fewer
+   * The most events that this relay has in flight, which means sent and without a saved result. Lower it to get fewer
    * duplicates after a crash. If slow calls use up the limit, each destination with nothing in flight may still send one
    * event, so that a slow destination cannot stop the relay. Default: 10,000, or 16 with `handlerPublisher`.
    */
@@ -140,8 +141,7 @@ export interface RelayOptions {
    * the limit.
    *
    * There are two exceptions. If slow calls use up the limit, each destination with nothing in flight may still send one
-   * event. And one very large event at a time is not counted: an event above half of this limit, or above four times
-   * `batchBytes`.
+   * event. The relay may also exceed the limit by one very large event, so that such an event does not have to wait for room.
    *
    * Default: 64 MiB.
    */
@@ -150,9 +150,8 @@ export interface RelayOptions {
    * The most events that this relay has in flight to one destination. It keeps a slow destination from using all of
    * `maxInFlight`. Raise it if you have only one destination.
    *
-   * A destination can get less when several are busy: if other destinations use 8,000 of a `maxInFlight` of 10,000, it gets
-   * half of the remaining 2,000. And while some destinations answer quickly, all destinations that take over a second count
-   * as one for this limit.
+   * The relay can allow a destination fewer events than this, to keep room for other destinations. It does so when `maxInFlight`
+   * is nearly used up, or when several destinations are slow at the same time.
    *
    * Default: a quarter of `maxInFlight`.
    */
@@ -231,8 +230,8 @@ export interface RelayOptions {
    */
   readonly retainPublishedMs?: number
   /**
-   * The time between two steps of the sweep, in milliseconds. The sweep is a background check of the first waiting event of
-   * every key, which finds rows that were changed by hand. It runs less often while the table has many dead rows. You rarely
+   * A relay keeps waiting events in memory, and regularly compares them with the table, in case someone has edited rows by hand.
+   * This option is the time between two such queries, in milliseconds. You rarely
    * need to change this. The minimum is 10. Default: 1 second.
    */
   readonly sweepIntervalMs?: number

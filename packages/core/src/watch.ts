@@ -61,9 +61,7 @@ export interface WatchedOutbox {
 /** Options of one reading of the backlog. */
 export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
   /**
-   * Set this if many processes call `readBacklog`, and only one of them should query the backlog. Pass the names of this
-   * process's relays, which the messages on `relayChannel` contain. Among the relays whose processes subscribe to
-   * `samplerChannel`, the oldest relay is chosen. If that relay is not in your list, the call returns `undefined`.
+   * Leave this option out in your own code. `@inorder/telemetry` uses it to let only one of your processes query the backlog.
    * Default: every call reads the backlog.
    */
   readonly relays?: readonly string[]

@@ -44,9 +44,11 @@ export interface InorderConsumerOptions {
    */
   readonly migrate?: boolean
   /**
-   * The outboxes whose `enqueue` should join the transaction of a handler, given as `InorderOutbox` or `outboxToken(name)`.
-   * They must use the same database and database library as the consumer. If your application has outboxes, and none of them
-   * shares the consumer's `db` object, it does not start until you set this option. Default: the outboxes with the same `db`
+   * In NestJS, `enqueue` finds the current transaction by itself. This option lists the outboxes that use a handler's transaction
+   * when the handler calls them. List their injection tokens: `InorderOutbox`, or `outboxToken(name)` for a named outbox.
+   * They must use the same database and database library as the consumer. You need the option only if the consumer's `client` is
+   * built on a different pool or ORM object than your outboxes. The application then refuses to start without it. Default: the
+   * outboxes with the same `db`
    * object as the consumer.
    */
   readonly outboxes?: readonly (Abstract<unknown> | string)[]

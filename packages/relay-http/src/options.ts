@@ -51,7 +51,8 @@ export interface HttpPublisherOptions {
   readonly headers?: 'standard' | 'all'
   /**
    * How long an endpoint may take to answer, in milliseconds. After a timeout, the event is sent again with the same id.
-   * Before a request starts, it may also wait this long for the lookup of its endpoint and for earlier requests. The relay's
+   * Before a request starts, it may also wait this long in total, for your `endpoint` function and for its turn among the
+   * requests to that endpoint. The relay's
    * `publishTimeoutMs` therefore defaults to twice this time, plus 1 second. Default: 15 seconds.
    */
   readonly timeoutMs?: number

@@ -25,7 +25,8 @@ export type Compression = (typeof compressions)[number]
 /** The options of the publisher. Only the configuration of the client depends on the client. */
 export interface PublisherOptions<Config> {
   /**
-   * How to reach Kafka, in the format of your Kafka client: brokers, TLS, SASL and client id. Serializers are refused, and
+   * How to reach Kafka, in the format of your Kafka client: brokers, TLS, SASL, logging and client id. Settings for retries,
+   * request timeouts and serializers are refused, and
    * other settings are ignored with a process warning. You cannot pass an existing producer, because a producer that is
    * shared with other code can lose acknowledged events.
    */

@@ -35,7 +35,8 @@ export interface RabbitMqPublisherOptions {
   /** The socket options for amqplib, such as `ca`, `cert` and `key` for TLS. */
   readonly socket?: Readonly<Record<string, unknown>>
   /**
-   * The exchange to publish to, or a function that returns the exchange for an event. The exchange must already exist. An
+   * The exchange to publish to, or a function that returns the exchange for an event. The publisher does not create the exchange,
+   * and events wait until it exists. An
    * empty string means RabbitMQ's default exchange.
    */
   readonly exchange: string | ((event: OutboxEvent) => string)
@@ -53,7 +54,7 @@ export interface RabbitMqPublisherOptions {
   readonly shards?: number
   /**
    * Set this to true to declare that your bindings route all events to one queue, which the ordering mode `total` needs. The
-   * option does not change the routing. Default: `false`.
+   * option only changes the `capabilities` that the publisher reports. You have to set up the routing yourself. Default: `false`.
    */
   readonly oneQueue?: boolean
   /**

@@ -24,7 +24,8 @@ import type { Trim } from './record.ts'
 
 export interface RedisStreamsOptions {
   /**
-   * How to reach Redis: a URL, the connection options of ioredis (also for Sentinel), or `{ cluster: [{ host, port }] }`.
+   * How to reach Redis: a URL, an ioredis client whose settings are copied, the connection options of ioredis (also for
+   * Sentinel), or `{ cluster: [{ host, port }] }`.
    * You can also pass a URL under the name `url` instead. Options of ioredis that affect order or delivery are refused,
    * because the publisher sets them itself.
    */
@@ -66,8 +67,8 @@ export interface RedisStreamsOptions {
    */
   readonly waitAof?: { readonly local: 0 | 1; readonly replicas: number; readonly timeoutMs: number }
   /**
-   * The largest payload that is published, in bytes, up to 512 MiB. A larger event fails immediately. Lower it if your Redis
-   * has a smaller `proto-max-bulk-len`. Default: 64 MiB.
+   * The largest payload that is published, in bytes, up to 512 MiB. A larger event fails immediately. If your Redis has a smaller
+   * `proto-max-bulk-len` and does not allow `CONFIG GET`, lower this option to that value. Default: 64 MiB.
    */
   readonly maxEventBytes?: number
   /**

@@ -129,7 +129,7 @@ export const brokerMetricNames: Readonly<Record<'messages' | 'stalled', MetricNa
     'outbox.broker.stalled.seconds',
     's',
     [],
-    'How long messages have waited at the broker while this connected replica saw no progress.',
+    'How long messages have been stuck at the broker. It grows while the consumer is connected but does not receive them.',
   ),
 }
 

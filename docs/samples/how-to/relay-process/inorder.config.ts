@@ -1,15 +1,15 @@
 import { defineConfig } from '@inorder/cli'
 import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'
 
-// The database is that of --url, INORDER_DATABASE_URL or DATABASE_URL; `url` here is used where none of them is given.
+// The connection string of the database comes from --url, INORDER_DATABASE_URL or DATABASE_URL.
 export default defineConfig({
   schema: 'outbox',
-  // What `inorder relay run` runs. A function, so that no other command needs the broker.
+  // The options of "inorder relay run". The publisher is a function, so that other commands do not need the broker.
   relay: {
     publisher: () => redisStreamsPublisher({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
   },
-  // Where it answers /livez, /readyz and /metrics.
+  // The port on which the relay serves /livez, /readyz and /metrics.
   http: { port: 8080 },
-  // What `inorder verify` reads back: name your own destinations.
+  // "inorder verify" reads events back from the broker with this reader. List your own topics, queues or streams.
   reader: () => redisStreamsReader({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] }),
 })

@@ -37,7 +37,7 @@ export function addDoctorCommand(program: Command, runner: Runner): void {
     .addOption(
       new Option(
         '--inbox <consumer=days>',
-        'for a consumer that uses `processOnce`: its name and how many days it keeps event ids, such as `billing=14`. The doctor checks that this is long enough; can be repeated',
+        'for your own consumer loop that drops duplicates with `createInbox`: its name and how many days it keeps event ids, such as `billing=14`. The doctor checks that this is long enough; can be repeated',
       )
         .argParser((text, before: readonly InboxUse[]) => [...before, parseInbox(text)])
         .default([], ''),

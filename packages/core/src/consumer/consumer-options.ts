@@ -154,8 +154,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
-   * When the inbox has this many unhandled events and all handlers are busy, the replica stops receiving, and new messages
-   * wait at the broker. While a handler is free, the replica keeps receiving, so that one blocked or slow key cannot stop
+   * When the inbox has this many unhandled events and the replica runs as many handlers as `concurrency` allows, it stops
+   * receiving, and new messages wait at the broker. While it has room to run another handler, the replica keeps receiving, so
+   * that one blocked or slow key cannot stop
    * other keys. The inbox can then grow beyond this number. Default: 100,000.
    */
   readonly maxBacklog?: number
@@ -187,7 +188,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly maxPerSecond?: number | Readonly<Record<string, number>>
   /**
-   * How long the inbox keeps a handled event, in milliseconds. A duplicate that arrives after this time takes effect again,
+   * How long the inbox keeps a handled event, in milliseconds. A duplicate that is published after this time, for example by a
+   * replay, takes effect again,
    * so keep events longer than the outbox does. The value must be above 0. `Infinity` keeps all events. Default: 14 days.
    */
   readonly retainPublishedMs?: number

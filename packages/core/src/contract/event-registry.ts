@@ -145,6 +145,10 @@ export function defineEvents<Schemas extends EventSchemas>(
   for (const [name, definition] of named) {
     const wrongName = nameRule.check(name)
     if (wrongName !== undefined) problems.push({ path: name, message: `is a name that ${wrongName}` })
+    if (name === 'topic' && typeof definition === 'string') {
+      problems.push({ path: name, message: 'belongs in the second argument: defineEvents(definitions, { topic })' })
+      continue
+    }
     for (const { path, message } of optionProblems(definition, definitionTable))
       problems.push({ path: `${name}.${path}`, message })
   }

@@ -24,7 +24,7 @@ export function separateTopicsNotice(registry: EventRegistry, { topic, key }: Ne
     `Events of ${named('type', types)} can overtake each other, because only events with the same topic and key stay in order. ` +
     `The definition of ${topic} sets no topic, so that type is a separate topic. ` +
     `To keep these types in order, give them one topic: defineEvents(definitions, { topic: '…' }). ` +
-    'If they are already in production, first make your consumers read the new topic, and let them finish the events of the old topics. ' +
+    'In a running system, new events could overtake the events that wait in the old topics, so follow the steps in docs/how-to/typed-events.md of the Inorder repository. ' +
     `If the types need no common order, set the topic of each type to its name, as in topic: '${topic}', to turn this notice off.`
   )
 }

@@ -43,7 +43,8 @@ export interface EventInput<Key = string> {
    */
   readonly ordering?: Ordering
   /**
-   * The UUID by which consumers recognise duplicates. Set it if your own code may enqueue the same event twice, as in a
+   * The UUID that identifies the event in every retry and every duplicate. Set it if your own code may enqueue the same event
+   * twice, as in a
    * retried request. The second `enqueue` then writes nothing. Default: a new UUID.
    */
   readonly eventId?: string

@@ -141,6 +141,7 @@ describe('defineEvents', () => {
       badTopic: { ...good, topic: '' },
       typo: { ...good, topik: 'orders' },
       nothing: null,
+      topic: 'orders',
     }
     expect(() => defineEvents(bad as never, { pars: 1 } as never)).toThrow(
       expect.objectContaining({
@@ -155,6 +156,7 @@ describe('defineEvents', () => {
           'badTopic.topic',
           'typo.topik',
           'nothing.options',
+          'topic',
         ].map((path) => expect.objectContaining({ path }) as unknown),
       }),
     )

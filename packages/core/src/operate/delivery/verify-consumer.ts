@@ -27,8 +27,9 @@ import { DeliveryTally } from './tally.ts'
 /** Options of one comparison of an outbox with an inbox. */
 export interface VerifyConsumerOptions extends ReadingOptions {
   /**
-   * The topics whose events the consumer should have received. If you leave this out, a topic is compared when the consumer
-   * has received an event of that topic, or when a handler for its events has received nothing yet.
+   * The topics whose events the consumer should have received. If you leave this out, the check covers every topic that appears
+   * in the inbox. If a handler has never been called, the check also includes the outbox's topics that contain events of that
+   * handler's type.
    * Default: detected from the inbox.
    */
   readonly topics?: readonly string[]
@@ -45,8 +46,8 @@ export interface VerifyConsumerOptions extends ReadingOptions {
   /** The most events that the report's `findings` list for each kind of problem, from 0 to 10,000. Default: 100. */
   readonly maxProblems?: number
   /**
-   * Called during the comparison with the current phase and its progress. The phase `order` can occur several times, or not
-   * at all.
+   * Called during the comparison so that you can show a progress bar. The comparison has several phases, and the progress starts
+   * again with each phase.
    */
   readonly onProgress?: (progress: { readonly phase: 'topics' | 'events' | 'order'; readonly share: number }) => void
   /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
