@@ -40,9 +40,9 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    */
   readonly schema?: string
   /**
-   * The largest payload that `enqueue` accepts, in bytes, up to 64 MiB. Keep it below the `maxEventBytes` of your publisher.
-   * An event that is too large for the broker is then refused when you write it, instead of failing later in the relay.
-   * Default: 1 MiB.
+   * The largest payload that `enqueue` accepts, in bytes, up to 64 MiB. If your broker accepts less, lower it to below the
+   * `maxEventBytes` of your publisher. An event that is too large for the broker is then refused when you write it, instead of
+   * failing later in the relay. Default: 1 MiB.
    */
   readonly maxPayloadBytes?: number
   /**
@@ -68,8 +68,8 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    * as the order's row.
    *
    * If you also write events from SQL, that code must take the lock too, as the page "Ordering" of the docs shows. The lock also
-   * keeps the order
-   * under REPEATABLE READ and SERIALIZABLE, but the transaction that waited may not see what the previous writer committed.
+   * keeps the order under REPEATABLE READ and SERIALIZABLE, but the transaction that waited may not see what the previous writer
+   * committed.
    *
    * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
    * other. In the ordering mode `total`, all writers share one lock. Pass all events of a transaction in one call: two
@@ -104,8 +104,7 @@ export interface RelayOptions {
   /**
    * The shortest wait between two polls (queries for new events), in milliseconds. The relay polls this often when your code
    * commits events without notifying it, as plain SQL does. `outbox.transaction` and `outbox.wake()` do notify the relay. Raise
-   * it to send fewer queries.
-   * The minimum is 1. Default: 10 ms.
+   * it to send fewer queries. The minimum is 1. Default: 10 ms.
    */
   readonly pollMinMs?: number
   /**
@@ -115,9 +114,9 @@ export interface RelayOptions {
    */
   readonly pollMaxMs?: number
   /**
-   * How many events one poll reads, from 1 to 1,000. Lower it for smaller query results. During a backlog, each poll also
-   * reads some of the newest events (200 if the limit is 1,000), so that other keys do not have to wait for the whole backlog.
-   * Default: 1,000.
+   * How many events one poll reads, from 1 to 1,000. Lower it for smaller query results. During a backlog, each poll also reads
+   * some of the newest events (200 if the limit is 1,000), so that other keys do not have to wait for the whole backlog. Default:
+   * 1,000.
    */
   readonly pollLimit?: number
   /**
@@ -131,17 +130,17 @@ export interface RelayOptions {
    */
   readonly batchBytes?: number
   /**
-   * The most events that this relay has in flight, which means sent and without a saved result. Lower it to get fewer
-   * duplicates after a crash. If slow calls use up the limit, each destination with nothing in flight may still send one
-   * event, so that a slow destination cannot stop the relay. Default: 10,000, or 16 with `handlerPublisher`.
+   * The most events that this relay has in flight, which means sent and without a saved result. Lower it to get fewer duplicates
+   * after a crash. If slow calls use up the limit, each destination with nothing in flight may still send one event, so that a
+   * slow destination cannot stop the relay. Default: 10,000, or 16 with `handlerPublisher`.
    */
   readonly maxInFlight?: number
   /**
    * The most payload bytes that this relay has in flight. Lower it to save memory. One destination can use at most half of
    * the limit.
    *
-   * There are two exceptions. If slow calls use up the limit, each destination with nothing in flight may still send one
-   * event. The relay may also exceed the limit by one very large event, so that such an event does not have to wait for room.
+   * There are two exceptions. If slow calls use up the limit, each destination with nothing in flight may still send one event.
+   * The relay may also exceed the limit by one very large event, so that such an event does not have to wait for room.
    *
    * Default: 64 MiB.
    */
@@ -231,8 +230,8 @@ export interface RelayOptions {
   readonly retainPublishedMs?: number
   /**
    * A relay keeps waiting events in memory, and regularly compares them with the table, in case someone has edited rows by hand.
-   * This option is the time between two such queries, in milliseconds. You rarely
-   * need to change this. The minimum is 10. Default: 1 second.
+   * This option is the time between two such queries, in milliseconds. You rarely need to change this. The minimum is 10.
+   * Default: 1 second.
    */
   readonly sweepIntervalMs?: number
   /**

@@ -50,9 +50,8 @@ export interface HttpPublisherOptions {
    */
   readonly headers?: 'standard' | 'all'
   /**
-   * How long an endpoint may take to answer, in milliseconds. After a timeout, the event is sent again with the same id.
-   * Before a request starts, it may also wait this long in total, for your `endpoint` function and for its turn among the
-   * requests to that endpoint. The relay's
+   * How long an endpoint may take to answer, in milliseconds. After a timeout, the event is sent again with the same id. A second
+   * limit of the same length applies to the time before the request is sent, which includes your `endpoint` function. The relay's
    * `publishTimeoutMs` therefore defaults to twice this time, plus 1 second. Default: 15 seconds.
    */
   readonly timeoutMs?: number

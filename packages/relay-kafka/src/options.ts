@@ -26,9 +26,8 @@ export type Compression = (typeof compressions)[number]
 export interface PublisherOptions<Config> {
   /**
    * How to reach Kafka, in the format of your Kafka client: brokers, TLS, SASL, logging and client id. Settings for retries,
-   * request timeouts and serializers are refused, and
-   * other settings are ignored with a process warning. You cannot pass an existing producer, because a producer that is
-   * shared with other code can lose acknowledged events.
+   * request timeouts and serializers are refused, and other settings are ignored with a process warning. You cannot pass an
+   * existing producer, because a producer that is shared with other code can lose acknowledged events.
    */
   readonly config: Config
   /** The name of the publisher in logs. Default: `'kafka'`. */

@@ -36,8 +36,7 @@ export interface RabbitMqPublisherOptions {
   readonly socket?: Readonly<Record<string, unknown>>
   /**
    * The exchange to publish to, or a function that returns the exchange for an event. The publisher does not create the exchange,
-   * and events wait until it exists. An
-   * empty string means RabbitMQ's default exchange.
+   * and events wait until it exists. An empty string means RabbitMQ's default exchange.
    */
   readonly exchange: string | ((event: OutboxEvent) => string)
   /**
@@ -53,8 +52,8 @@ export interface RabbitMqPublisherOptions {
    */
   readonly shards?: number
   /**
-   * Set this to true to declare that your bindings route all events to one queue, which the ordering mode `total` needs. The
-   * option only changes the `capabilities` that the publisher reports. You have to set up the routing yourself. Default: `false`.
+   * Set this to true to declare that your bindings route all events to one queue, which the ordering mode `total` needs. It is
+   * only a declaration for tests of the adapter, and does not change how events are published. Default: `false`.
    */
   readonly oneQueue?: boolean
   /**

@@ -25,9 +25,8 @@ import type { Trim } from './record.ts'
 export interface RedisStreamsOptions {
   /**
    * How to reach Redis: a URL, an ioredis client whose settings are copied, the connection options of ioredis (also for
-   * Sentinel), or `{ cluster: [{ host, port }] }`.
-   * You can also pass a URL under the name `url` instead. Options of ioredis that affect order or delivery are refused,
-   * because the publisher sets them itself.
+   * Sentinel), or `{ cluster: [{ host, port }] }`. You can also pass a URL under the name `url` instead. Options of ioredis that
+   * affect order or delivery are refused, because the publisher sets them itself.
    */
   readonly connection: Connection
   /**

@@ -31,9 +31,9 @@ export interface TelemetryOptions {
    */
   readonly outbox?: string
   /**
-   * To observe all outboxes of `relayMany`, pass `() => relays.outboxes()`. The label `outbox` then has the name of each
-   * outbox. Every process measures the backlogs, and an idle outbox is measured only every sixth time. You cannot combine
-   * this option with `client`, `schema` or `outbox`.
+   * To observe all outboxes of `relayMany`, pass `() => relays.outboxes()`. The label `outbox` then has the name of each outbox.
+   * With this option, each of your processes counts the waiting events itself. It does so six times less often for an idle outbox
+   * than for a busy outbox. You cannot combine this option with `client`, `schema` or `outbox`.
    */
   readonly outboxes?: () => readonly Required<ListedOutbox>[]
   /**

@@ -16,7 +16,12 @@ export function addTailCommand(program: Command, runner: Runner): void {
       .description('follow events as their state changes, until Ctrl-C')
       .option('--topic <topic>', 'only events of this topic')
       .option('--key <key>', 'only events with this key')
-      .addOption(new Option('--state <state...>', 'only changes to one of these states').choices(states))
+      .addOption(
+        new Option(
+          '--state <state...>',
+          'show only these kinds of change. `enqueued` is a new event, and `ready` is an event that was requeued or whose delay has ended',
+        ).choices(states),
+      )
       .option('--since <time>', 'first show the changes since this time (ISO 8601)', parseTime)
       .option('--interval <ms>', 'time between two reads of the database', parseInterval, 1000),
     tail,

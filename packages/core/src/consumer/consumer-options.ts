@@ -121,9 +121,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly events?: EventRegistry<Schemas>
   /**
-   * How many handler calls run at the same time in this replica, from 1 to 1,000. Each call needs a database connection, so
-   * raise the size of the pool with it. If slow calls use up the limit, each handler that has no running call may still
-   * start one. Default: 10, or fewer if the pool has under 16 connections.
+   * How many handler calls run at the same time in this replica, from 1 to 1,000. Each call needs a database connection, so raise
+   * the size of the pool with it. If slow events of one type use up the limit, the consumer may still run one event of each other
+   * type. Default: 10, or fewer if the pool has under 16 connections.
    */
   readonly concurrency?: number
   /**
@@ -154,10 +154,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
-   * When the inbox has this many unhandled events and the replica runs as many handlers as `concurrency` allows, it stops
-   * receiving, and new messages wait at the broker. While it has room to run another handler, the replica keeps receiving, so
-   * that one blocked or slow key cannot stop
-   * other keys. The inbox can then grow beyond this number. Default: 100,000.
+   * The number of unhandled events in the inbox at which a busy consumer stops receiving. New messages then wait at the broker. A
+   * consumer whose handlers are idle keeps receiving, so that a blocked key cannot stop other keys. Its inbox can then grow
+   * beyond this number. Default: 100,000.
    */
   readonly maxBacklog?: number
   /**
@@ -189,8 +188,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly maxPerSecond?: number | Readonly<Record<string, number>>
   /**
    * How long the inbox keeps a handled event, in milliseconds. A duplicate that is published after this time, for example by a
-   * replay, takes effect again,
-   * so keep events longer than the outbox does. The value must be above 0. `Infinity` keeps all events. Default: 14 days.
+   * replay, takes effect again, so keep events longer than the outbox does. The value must be above 0. `Infinity` keeps all
+   * events. Default: 14 days.
    */
   readonly retainPublishedMs?: number
   /**

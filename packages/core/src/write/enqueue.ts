@@ -26,8 +26,8 @@ export interface Enqueued {
 export interface EnqueueOptions {
   /**
    * What happens if the outbox already has an event with the same `eventId`. With `'compare'`, the new event is dropped as a
-   * duplicate if its topic, key and payload are equal, and otherwise `enqueue` throws `EVENT_ID_CONFLICT`. With `'ignore'`,
-   * the new event is always dropped. Use `'ignore'` if a repeated call can have a slightly different payload, such as a new
+   * duplicate if its topic, key and payload are equal, and otherwise `enqueue` throws `EVENT_ID_CONFLICT`. With `'ignore'`, the
+   * new event is always dropped. Use `'ignore'` if a repeated call can have a slightly different payload, such as a new
    * timestamp. Default: `'compare'`.
    */
   readonly onDuplicate?: 'compare' | 'ignore'

@@ -44,8 +44,7 @@ export interface EventInput<Key = string> {
   readonly ordering?: Ordering
   /**
    * The UUID that identifies the event in every retry and every duplicate. Set it if your own code may enqueue the same event
-   * twice, as in a
-   * retried request. The second `enqueue` then writes nothing. Default: a new UUID.
+   * twice, as in a retried request. The second `enqueue` then writes nothing. Default: a new UUID.
    */
   readonly eventId?: string
   /**

@@ -27,10 +27,8 @@ import { DeliveryTally } from './tally.ts'
 /** Options of one comparison of an outbox with an inbox. */
 export interface VerifyConsumerOptions extends ReadingOptions {
   /**
-   * The topics whose events the consumer should have received. If you leave this out, the check covers every topic that appears
-   * in the inbox. If a handler has never been called, the check also includes the outbox's topics that contain events of that
-   * handler's type.
-   * Default: detected from the inbox.
+   * The topics whose events the consumer should have received. If you leave this out, Inorder guesses the topics from the events
+   * in the inbox and from the names of the handlers. Set it to be sure that a topic is checked. Default: detected from the inbox.
    */
   readonly topics?: readonly string[]
   /**
