@@ -67,9 +67,8 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    * which they were enqueued. Turn it on if two transactions can write the same key without first locking a common row, such
    * as the order's row.
    *
-   * If you also write events from SQL, that code must take the lock too, as the page "Ordering" of the docs shows. The lock also
-   * keeps the order under REPEATABLE READ and SERIALIZABLE, but the transaction that waited may not see what the previous writer
-   * committed.
+   * If you also write events from SQL, follow the steps on the page "Ordering" of the docs. The option works at every isolation
+   * level, but it does not refresh the snapshot of a REPEATABLE READ or SERIALIZABLE transaction.
    *
    * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
    * other. In the ordering mode `total`, all writers share one lock. Pass all events of a transaction in one call: two
@@ -102,7 +101,7 @@ export interface RelayOptions {
    */
   readonly topics?: readonly string[]
   /**
-   * The shortest wait between two polls (queries for new events), in milliseconds. The relay polls this often when your code
+   * The shortest wait between two polls (queries for new events), in milliseconds. A busy relay polls this often if your code
    * commits events without notifying it, as plain SQL does. `outbox.transaction` and `outbox.wake()` do notify the relay. Raise
    * it to send fewer queries. The minimum is 1. Default: 10 ms.
    */
@@ -235,10 +234,10 @@ export interface RelayOptions {
    */
   readonly sweepIntervalMs?: number
   /**
-   * How long one SQL statement of the relay may take before the relay replaces its connection, in milliseconds. If the
-   * network silently drops that connection, the relay's events wait this long, and `health().sinceLastFindMs` grows. No
-   * other relay takes over, because heartbeats use a separate connection. A lower value shortens that wait, but also ends
-   * statements that are only slow on a busy server. The minimum is 100. Default: 30 seconds.
+   * How long one SQL statement of the relay may take before the relay replaces its connection, in milliseconds. If the network
+   * silently drops that connection, the relay's events wait this long. No other relay takes over, because heartbeats use a
+   * separate connection. A lower value shortens that wait, but also ends statements that are only slow on a busy server. The
+   * minimum is 100. Default: 30 seconds.
    */
   readonly statementTimeoutMs?: number
   /**

@@ -62,7 +62,7 @@ export interface WatchedOutbox {
 export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
   /**
    * Leave this option out in your own code. `@inorder/telemetry` uses it to let only one of your processes query the backlog.
-   * Default: every call reads the backlog.
+   * Default: none.
    */
   readonly relays?: readonly string[]
 }

@@ -44,11 +44,10 @@ export interface InorderConsumerOptions {
    */
   readonly migrate?: boolean
   /**
-   * In NestJS, `enqueue` finds the current transaction by itself. This option lists the outboxes that use a handler's transaction
-   * when the handler calls them. List their injection tokens: `InorderOutbox`, or `outboxToken(name)` for a named outbox. They
-   * must use the same database and database library as the consumer. You need the option only if the consumer's `client` is built
-   * on a different pool or ORM object than your outboxes. The application then refuses to start without it. Default: the outboxes
-   * with the same `db` object as the consumer.
+   * Which outboxes a handler can enqueue into, as part of its transaction. Pass their injection tokens, such as
+   * `[InorderOutbox]`. They must use the same database and database library as the consumer. You need the option only if the
+   * consumer's `client` is built on a different pool or ORM object than your outboxes. The application then refuses to start
+   * without it. Default: the outboxes with the same `db` object as the consumer.
    */
   readonly outboxes?: readonly (Abstract<unknown> | string)[]
 }

@@ -52,8 +52,8 @@ export interface RabbitMqPublisherOptions {
    */
   readonly shards?: number
   /**
-   * Set this to true to declare that your bindings route all events to one queue, which the ordering mode `total` needs. It is
-   * only a declaration for tests of the adapter, and does not change how events are published. Default: `false`.
+   * You need this option only if you run `@inorder/conformance` on the publisher. It tells those tests that all events go to one
+   * queue. It does not change how events are published. Default: `false`.
    */
   readonly oneQueue?: boolean
   /**

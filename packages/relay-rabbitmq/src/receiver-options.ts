@@ -53,9 +53,9 @@ export interface RabbitMqReceiverOptions {
    */
   readonly shards?: number
   /**
-   * Set this to true if a RabbitMQ policy raises the delivery limit of your existing quorum queue. The receiver cannot see
-   * policies. So on RabbitMQ 4, which drops a message after 20 deliveries, it otherwise refuses a quorum queue without
-   * `x-delivery-limit`. Default: `false`.
+   * Set this to true if a RabbitMQ policy raises the delivery limit of your existing quorum queue. RabbitMQ 4 drops a message
+   * after 20 deliveries by default, and the receiver cannot see policies. Without this option, the receiver therefore refuses a
+   * quorum queue that has no `x-delivery-limit`. Default: `false`.
    */
   readonly hasDeliveryLimitPolicy?: boolean
   /**

@@ -97,7 +97,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'outbox.receiver.status',
     '{receiver}',
     ['status'],
-    'Is 1 for the status of the receiver in this process, and 0 for the others.',
+    'Has one series for each status of the receiver. The current status has the value 1, and every other status has 0.',
   ),
   operationDuration: {
     name: 'messaging.client.operation.duration',

@@ -32,8 +32,8 @@ export interface TelemetryOptions {
   readonly outbox?: string
   /**
    * To observe all outboxes of `relayMany`, pass `() => relays.outboxes()`. The label `outbox` then has the name of each outbox.
-   * With this option, each of your processes counts the waiting events itself. It does so six times less often for an idle outbox
-   * than for a busy outbox. You cannot combine this option with `client`, `schema` or `outbox`.
+   * Each process then queries the backlog of a busy outbox every 10 seconds (`sampleMs`), and the backlog of an idle outbox once
+   * a minute. You cannot combine this option with `client`, `schema` or `outbox`.
    */
   readonly outboxes?: () => readonly Required<ListedOutbox>[]
   /**

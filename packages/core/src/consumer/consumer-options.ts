@@ -133,9 +133,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly eventsPerTransaction?: number
   /**
-   * How many keys of the same handler may share one transaction, up to 100. Keys share a transaction only while more keys
-   * are waiting than `concurrency` allows. Raise it to work through a backlog faster. After a failure or a timeout, each
-   * event runs again alone, as with `eventsPerTransaction`.
+   * How many different keys may share one transaction, up to 100. Only events that go to the same handler are combined. Keys
+   * share a transaction only while more keys are waiting than `concurrency` allows. Raise it to work through a backlog faster.
+   * After a failure or a timeout, each event runs again alone, as with `eventsPerTransaction`.
    *
    * Row locks and `SET LOCAL` last until the shared transaction ends, so they also affect the events of other keys. Leave
    * this at 1 if your handler sets a tenant or a role with `SET LOCAL`.
