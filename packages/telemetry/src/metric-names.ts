@@ -97,7 +97,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'outbox.receiver.status',
     '{receiver}',
     ['status'],
-    'Has one series for each status of the receiver. The current status has the value 1, and every other status has 0.',
+    "The series of the receiver's current status has the value 1, and every other status has 0.",
   ),
   operationDuration: {
     name: 'messaging.client.operation.duration',
@@ -129,7 +129,7 @@ export const brokerMetricNames: Readonly<Record<'messages' | 'stalled', MetricNa
     'outbox.broker.stalled.seconds',
     's',
     [],
-    'How long messages have been stuck at the broker. It grows while the consumer is connected but does not receive them.',
+    'How long messages have been stuck at the broker although the consumer is connected.',
   ),
 }
 
