@@ -1,3 +1,5 @@
+import { subscribe } from 'node:diagnostics_channel'
+import type { Server, ServerResponse } from 'node:http'
 import { OutboxError } from './errors.ts'
 import { reasonOf } from './reason-of.ts'
 import { ifAliveAfter, within } from './waits.ts'
@@ -14,10 +16,16 @@ export type Closable =
 const signals = ['SIGTERM', 'SIGINT'] as const
 /** Kubernetes kills a process after 30 s, without a reason in its log. */
 const deadlineMs = 25_000
+/** The end of that time is kept for the later things, in case an earlier thing does not close. */
+const reservedMs = 5000
+/** A client that was promised an open connection may already be sending its next request, so it gets this long. */
+const lastKeepAliveMs = 500
 
 /**
- * At SIGTERM or Ctrl-C, closes these things in their order, so that the process ends. Name the pool last. After a failure it closes
- * the others, and the exit code is 1. After 25 s it ends the process with that code.
+ * At SIGTERM or Ctrl-C, closes these things from left to right, so that the process ends. Pass the pool last.
+ *
+ * If one of them fails, or is still open after 20 seconds, the remaining things are closed anyway. The exit code is 1 after a
+ * failure. If anything is still open after 25 seconds, the process is ended with that code.
  *
  * @example
  * closeOnSignal(server, billing, outbox, pool)
@@ -33,16 +41,36 @@ export function closeOnSignal(...things: readonly Closable[]): void {
 
 async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
   const endsAt = performance.now() + deadlineMs
-  const leftMs = (): number => Math.max(1, Math.ceil(endsAt - performance.now()))
+  const leftMs = (keptMs = 0): number => Math.max(1, Math.ceil(endsAt - keptMs - performance.now()))
+  endKeepAlive()
+  const open = new Map<string, Promise<unknown>>()
   for (const [index, close] of steps.entries()) {
     const name = `argument ${String(index + 1)}`
-    try {
-      if ((await within(close(), leftMs())) === undefined) exitDespite(name)
-    } catch (error) {
-      fail(`${name} could not be closed: ${reasonOf(error)}`)
-    }
+    const closed = (async () => close())()
+      .catch((error: unknown) => fail(`${name} could not be closed: ${reasonOf(error)}`))
+      .finally(() => open.delete(name))
+    open.set(name, closed)
+    await within(closed, leftMs(reservedMs * (1 - index / steps.length)))
   }
+  await within(Promise.all(open.values()), leftMs())
+  const [firstOpen] = open.keys()
+  if (firstOpen !== undefined) exitDespite(firstOpen)
   ifAliveAfter(leftMs(), () => exitDespite('something else'))
+}
+
+/**
+ * `server.close()` ends only the connections that are idle at that moment, and a load balancer keeps all others for a minute or more.
+ * Node's channels reach every HTTP server of the process, also one that a framework or a function hides from us.
+ */
+function endKeepAlive(): void {
+  subscribe('http.server.request.start', (message) => {
+    const { response } = message as { response: ServerResponse }
+    response.shouldKeepAlive = false
+  })
+  subscribe('http.server.response.finish', (message) => {
+    const { server } = message as { server: Server }
+    server.keepAliveTimeout = lastKeepAliveMs
+  })
 }
 
 function fail(what: string): void {
