@@ -2,7 +2,7 @@ import type { SqlConnector, Statement } from '../contract/sql-client.ts'
 import { within } from '../contract/waits.ts'
 import type { ServerSettings } from '../storage/session.ts'
 import { silenceError } from './connection.ts'
-import { type Reservation, reserveConnections } from './pool-budget.ts'
+import { type PoolUsers, type Reservation, reserveConnections } from './pool-budget.ts'
 import { type Lent, PooledConnection } from './pooled-connection.ts'
 
 /** Has at most one connection at a time. */
@@ -100,6 +100,11 @@ export class Pool implements Lender {
 
   notify(channel: string, payload?: string): void {
     for (const { onNotification } of this.#last.keys()) onNotification?.(channel, payload)
+  }
+
+  get users(): PoolUsers {
+    const borrowers = [...this.#last.keys()]
+    return { relays: borrowers.filter(({ lease }) => lease).length, sessions: borrowers.length }
   }
 
   get #size(): number {
@@ -207,7 +212,8 @@ const pools = new WeakMap<object, Pool>()
 /** The pool of all relays and consumers on this client's pool, except those of `relayMany`. */
 export function sharedPool(client: SqlConnector): Pool {
   const key = client.pool ?? client
-  const pool = pools.get(key) ?? new Pool({ reserve: () => reserveConnections(client, 'relays') })
+  const pool: Pool =
+    pools.get(key) ?? new Pool({ reserve: () => reserveConnections(client, 'relays', () => pool.users) })
   pools.set(key, pool)
   return pool
 }

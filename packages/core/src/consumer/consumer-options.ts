@@ -123,7 +123,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   /**
    * How many handler calls run at the same time in this replica, from 1 to 1,000. Each call needs a database connection, so raise
    * the size of the pool with it. If slow events of one type use up the limit, the consumer may still run one event of each other
-   * type. Default: 10, or fewer if the pool has under 16 connections.
+   * type, provided that the pool has connections to spare. Default: 10, or fewer if the pool is too small for that.
    */
   readonly concurrency?: number
   /**
@@ -155,8 +155,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
    * The number of unhandled events in the inbox at which a busy consumer stops receiving. New messages then wait at the broker. A
-   * consumer whose handlers are idle keeps receiving, so that a blocked key cannot stop other keys. Its inbox can then grow
-   * beyond this number. Default: 100,000.
+   * consumer whose handlers are idle keeps receiving, so that a blocked key or a rate limit cannot stop other keys. Its inbox can
+   * then grow beyond this number. Default: 100,000.
    */
   readonly maxBacklog?: number
   /**

@@ -36,6 +36,7 @@ import {
   relayOptionNames,
 } from './consumer-options.ts'
 import { effectsPublisher } from './effects.ts'
+import { HandlerConnections } from './handler-connections.ts'
 import { createInboxWriter } from './inbox-writer.ts'
 import { createNotices, observerOf } from './observer.ts'
 import { OtherReplicas } from './other-replicas.ts'
@@ -146,12 +147,23 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   const handlers = handlerSetOf(settings)
   const skipFix = `If they matter, add one and run \`inorder replay --skipped --schema ${names.schema}\`. It has handlers for ${handlerNames(handlers).slice(0, 20).join(', ')}.`
   const others = new OtherReplicas(handlers)
+  const connections = new HandlerConnections({
+    share: () => running?.reservation ?? { connections: settings.concurrency, spare: 0 },
+    handlers: Object.keys(settings.handlers).length + Number(handlers.otherwise),
+    onStalled: (until) =>
+      notices.warn(
+        `The consumer ${name} cannot start more handlers, because transactions that timed out still have its connections.`,
+        `Look in pg_stat_activity for a session that locks ${names.schema}.events. If there is none and the consumer does not continue, restart it.`,
+        until,
+      ),
+    onFreed: (): void => relay.wake(),
+  })
   const publisher = effectsPublisher(settings, names, {
     own: handlers,
     others,
     handled: (events) => void (own.handled += events),
     warn: notices.warn,
-    concurrency,
+    connections,
     isDatabaseAnswering: (): boolean => (relay.health().sinceLastFindMs ?? 0) < relaySettings.pollMaxMs + silentMs,
   })
   const relaySettings = readRelayOptions(
@@ -169,16 +181,13 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       state: () => ({ receiver: receiverState(), handlers, handled: own.handled }),
       see: (live) => others.see(live, performance.now(), relaySettings.leaseMs),
       skipped,
-      concurrency: () => concurrency() * settings.keysPerTransaction,
+      concurrency: () => connections.limit * settings.keysPerTransaction,
+      ceiling: () => connections.ceiling * settings.keysPerTransaction,
     },
     onRunning() {
       endTolerance ??= client.tolerateBreaks?.()
     },
   })
-
-  function concurrency(): number {
-    return running?.reservation.connections ?? settings.concurrency
-  }
 
   function skipped(event: EventKind): void {
     own.skipped += 1
@@ -243,7 +252,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
       owner: group === name ? undefined : name,
       startAt: startAt === 'now' ? firstStart : startAt && (() => Promise.resolve(startAt)),
       writer: createInboxWriter(session, names, settings, { onStored, notices }),
-      isBusy: () => relay.health().waitingKeys.destination > 0,
+      isBusy: () => connections.areBusy && relay.health().waitingKeys.destination > 0,
       emit,
       notice: notices.warn,
       // Not in the heartbeat, where it would outlast its discard.

@@ -13,6 +13,7 @@ import { undecoded } from '../handlers/named-handlers.ts'
 import { claimStatement, endClaimStatement } from '../storage/consumer/claim-for-handler.ts'
 import type { Names } from '../storage/names.ts'
 import type { ConsumerSettings, HandlerCall } from './consumer-options.ts'
+import type { HandlerConnections } from './handler-connections.ts'
 import { runHandlers } from './handler-transaction.ts'
 import type { OtherReplicas } from './other-replicas.ts'
 import { unreadableTopic } from './received-event.ts'
@@ -43,8 +44,7 @@ export interface EffectsParts {
   readonly handled: (events: number) => void
   readonly warn: (what: string, fix: string) => void
   readonly isDatabaseAnswering: () => boolean
-  /** How many transactions may run now. */
-  readonly concurrency: () => number
+  readonly connections: HandlerConnections
 }
 
 /**
@@ -55,7 +55,7 @@ export interface EffectsParts {
  */
 export function effectsPublisher(settings: ConsumerSettings, names: Names, replica: EffectsParts): Publisher {
   const { name: consumer, client, db, events: registry, otherwise, handlerTimeoutMs: timeoutMs } = settings
-  const { own, others, isDatabaseAnswering, concurrency } = replica
+  const { own, others, isDatabaseAnswering, connections } = replica
   const handlers = new Map(Object.entries(settings.handlers))
   const claimOf = claimStatement(names, timeoutMs + serverLaterMs)
   const claimForOtherwise = claimStatement(names, timeoutMs + serverLaterMs, 'otherwise')
@@ -63,8 +63,9 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
   /** Ids of events whose shared transaction failed. Only an event that fails alone spends an attempt. */
   const alone = new Set<string>()
   const { keysPerTransaction: mostKeys } = settings
+  const room = { concurrency: () => connections.limit, ceiling: () => connections.ceiling }
   const shared =
-    mostKeys > 1 ? new SharedTransactions({ mostKeys, timeoutMs, concurrency, apply, warn: replica.warn }) : undefined
+    mostKeys > 1 ? new SharedTransactions({ mostKeys, timeoutMs, ...room, apply, warn: replica.warn }) : undefined
   const nameOf = (event: OutboxEvent): string | undefined => handlerIn(own, event)
 
   function namedHandler(event: OutboxEvent): typeof otherwise {
@@ -109,8 +110,9 @@ export function effectsPublisher(settings: ConsumerSettings, names: Names, repli
       signal,
       isDatabaseAnswering,
       endStuck: (claimed) => void endStuck(claimed),
+      onAbandoned: (ended) => connections.abandon(ended),
     })
-    return outcome
+    return connections.running(outcome)
   }
 
   async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {

@@ -23,16 +23,19 @@ export interface HandlerTransaction {
   readonly isDatabaseAnswering: () => boolean
   /** Ends the transaction from another session. It gets the first row of the claim. */
   readonly endStuck: (claimed: readonly unknown[]) => void
+  /** Called if the transaction still has its connection after its time is up. `ended` resolves when that is back in the pool. */
+  readonly onAbandoned?: (ended: Promise<unknown>) => void
 }
 
 /**
+ * - `beginning`: it waits for a connection, or for the answer to its BEGIN.
  * - `claiming`: no handler has run, so a failure is not a fault of the event.
  * - `handling`: the handler runs. A library may abandon it when the connection breaks.
  * - `failed`: the handler has failed, and its connection has not.
  * - `disconnected`: the handler has failed, and so has its connection.
  * - `committing`: if the answer is lost, the row tells whether the event took effect.
  */
-type HandlerStep = 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
+type HandlerStep = 'beginning' | 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
 
 /** After its signal, a handler has this long to end with its own answer, in ms. */
 const lastWordMs = 100
@@ -55,7 +58,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   const { client, db, isolationLevel, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
   const began = performance.now()
   let waitedMs = 0
-  let step: HandlerStep = 'claiming'
+  let step = 'beginning' as HandlerStep
   let guard: HandlerGuard | undefined
   let claimed: readonly unknown[] | undefined
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
@@ -63,6 +66,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
 
   async function work(tx: unknown): Promise<void> {
     signal.throwIfAborted()
+    step = 'claiming'
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
     const opened = client.session(tx)
     const session = opened instanceof Promise ? await opened : opened
@@ -103,7 +107,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   }
 
   function failureAfter(cause: unknown): Failure {
-    if (step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
+    if (step === 'beginning' || step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
     if (answerOf(cause) !== undefined) return failureOf(cause)
     if (signal.reason instanceof DeadlineError) return afterTimeout()
     if (sqlState(cause) === failedBefore && !signal.aborted) return failureOf(unusable())
@@ -144,6 +148,8 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     },
   )
   if (outcome !== undefined) return outcome.value
+  // A transaction that has not begun has no connection yet, or a dead one. Counting that would stall the consumer after a failover.
+  if (step !== 'beginning') transaction.onAbandoned?.(ended)
   // A stream that a handler left open blocks its connection, and the server has no timeout for that.
   if (claimed !== undefined && isDatabaseAnswering()) endStuck(claimed)
   return failureAfter(signal.reason)

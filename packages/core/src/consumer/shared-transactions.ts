@@ -26,6 +26,8 @@ export interface SharingOptions {
   readonly mostKeys: number
   readonly timeoutMs: number
   readonly concurrency: () => number
+  /** The most transactions, including those that exceed `concurrency` next to a slow handler. */
+  readonly ceiling?: () => number
   readonly apply: Apply
   readonly warn: (what: string, fix: string) => void
 }
@@ -88,12 +90,14 @@ export class SharedTransactions {
     if (this.#isPlanned) return
     this.#isPlanned = true
     setImmediate(() => {
-      const { mostKeys, timeoutMs, concurrency } = this.#options
+      const { mostKeys, timeoutMs, concurrency, ceiling } = this.#options
       this.#isPlanned = false
       const tooEarly = performance.now() - timeoutMs
       for (const { since, leave } of this.#waiting) if (since < tooEarly) leave()
+      const [usual, most] = [concurrency(), ceiling?.() ?? Infinity]
       for (const first of this.#waiting) {
-        const idle = concurrency() - this.#running.size
+        if (this.#running.size >= most) break
+        const idle = usual - this.#running.size
         // While slow handlers have all connections, each other one may still run once.
         if (idle > 0 || ![...this.#running].some(({ handler }) => handler === first.part.handler))
           void this.#start(first, Math.min(mostKeys, Math.ceil(this.#waiting.size / Math.max(1, idle))))

@@ -40,6 +40,8 @@ export interface Replica {
   readonly skipped: (event: EventKind) => void
   /** How many batches its share of the pool allows now. */
   readonly concurrency: () => number
+  /** The most batches, including those that exceed `concurrency` next to a slow handler. */
+  readonly ceiling: () => number
 }
 
 export interface StageOptions {
@@ -112,6 +114,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     waitsUntilStored,
     countsCalls: isConsumer,
     cap: () => congestion?.limit ?? replica?.concurrency() ?? Infinity,
+    ceiling: replica?.ceiling,
     destinationOf: (row) => destinationOfRow(row, outbox, publisher),
   })
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs

@@ -1,12 +1,15 @@
-import { describe, expect, it } from 'vitest'
+import pg from 'pg'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import { createConsumer } from '../../src/consumer/consumer.ts'
 import type { TraceHandler } from '../../src/consumer/consumer-options.ts'
 import { defineEvents } from '../../src/contract/event-registry.ts'
 import { permanent } from '../../src/handlers/handler-answer.ts'
-import { consumerFixture, effect, handReceiver, message, thenForA1 } from '../support/consumer-fixture.ts'
+import { createOutbox } from '../../src/outbox.ts'
+import { consumerFixture, effect, handReceiver, message, type Replica, thenForA1 } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
+import { testPublisher } from '../support/test-publisher.ts'
 
 describe('handlers', () => {
   it.each([
@@ -55,6 +58,69 @@ describe('handlers', () => {
       release.open()
     }
     expect(fixture.signals.some((signal) => signal.kind === 'notice' && signal.what.includes('pool'))).toBe(warns)
+  })
+
+  /** Idle polls follow each other within 200 ms, and each starts every handler that may start. */
+  async function afterPolls(consumer: Replica, polls: number): Promise<void> {
+    let [left, last] = [polls, 0]
+    await expect
+      .poll(() => {
+        const { sinceLastFindMs = 0 } = consumer.health()
+        if (sinceLastFindMs < last) left -= 1
+        last = sinceLastFindMs
+        return left
+      })
+      .toBe(0)
+  }
+
+  it.each([
+    { max: 10, options: {}, running: 4 },
+    { max: 10, options: { keysPerTransaction: 3 }, running: 4 },
+    { max: 12, options: {}, running: 5 },
+    { max: 16, options: {}, running: 7 },
+    { max: 10, options: { concurrency: 3 }, running: 4 },
+    { max: 30, options: { concurrency: 3 }, running: 5 },
+  ])(
+    'of three slow types leave the application a connection next to a relay: %j',
+    async ({ max, options, running }) => {
+      await using fixture = await consumerFixture()
+      const pool = new pg.Pool({ connectionString: fixture.url, max })
+      onTestFinished(() => pool.end())
+      const client = fromPg(pool)
+      await using outbox = createOutbox({ client })
+      await outbox.migrate()
+      await outbox.relay({ publisher: testPublisher((run) => ({ acknowledged: run.length })) }).start()
+      await outbox.transaction((tx) => outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: 1 }))
+      let started = 0
+      const hang = (): unknown => ((started += 1), gate().opened)
+      const handlers = { placed: hang, paid: hang, shipped: hang }
+      const consumer = await fixture.started({ client, db: pool, handlers, handlerTimeoutMs: 60_000, ...options })
+      for (const type of Object.keys(handlers)) {
+        await consumer.store(Array.from({ length: 30 }, (_, n) => message('a', { key: `${type}-${String(n)}`, type })))
+        await afterPolls(consumer, 4)
+      }
+      await expect.poll(() => started).toBe(running)
+      expect((await pool.query('select')).rowCount).toBe(1)
+    },
+  )
+
+  it('that time out on a locked inbox count until their connections are back in the pool', async () => {
+    await using fixture = await consumerFixture()
+    const db = new pg.Pool({ connectionString: fixture.url, max: 30 })
+    onTestFinished(() => db.end())
+    await fixture.pool.query(`insert into inbox_billing.events (topic, key, payload)
+      select 'orders', n, 'a' from generate_series(1, 20) n`)
+    const locker = await fixture.pool.connect()
+    await locker.query('begin; lock table inbox_billing.events in share mode')
+    try {
+      const consumer = await fixture.started({ db, concurrency: 2, handlerTimeoutMs: 1000 })
+      await expect.poll(() => JSON.stringify(fixture.signals)).toContain('cannot start more handlers')
+      await afterPolls(consumer, 4)
+      expect(db.totalCount - db.idleCount).toBe(3)
+    } finally {
+      locker.release(true)
+    }
+    await expect.poll(() => fixture.effects()).toHaveLength(20)
   })
 
   it('that are missing skip their events with one notice, and a replay runs the one that was added', async () => {

@@ -145,23 +145,37 @@ describe('the inbox of a consumer', () => {
 })
 
 describe('maxBacklog', () => {
-  it('makes the receiver wait while keys wait for handlers', async () => {
+  it.each([
+    { types: 1, concurrency: 2 },
+    { types: 2, concurrency: 10 },
+  ])('makes the receiver wait while keys wait for handlers: %j', async ({ types, concurrency }) => {
     await using fixture = await consumerFixture()
     const release = gate()
     const consumer = await fixture.started({
-      handlers: { orders: () => release.opened },
+      handlers: { orders: () => release.opened, 1: () => release.opened },
       maxBacklog: 20,
-      concurrency: 2,
+      concurrency,
       handlerTimeoutMs: 60_000,
     })
-    await consumer.store(range(20).map((n) => message(String(n), { key: String(n) })))
-    await expect.poll(() => consumer.health().eventsInFlight).toBe(2)
+    await consumer.store(range(20).map((n) => message(String(n), { key: String(n), type: String(n % types) })))
+    await expect.poll(() => consumer.health().eventsInFlight).toBeGreaterThanOrEqual(concurrency)
     const stored = consumer.store([message('z1')])
     await fixture.when(() => statuses(fixture).includes('full'))
     expect(await fixture.rows()).not.toHaveProperty('z1')
     release.open()
     await stored
     expect(await consumer.drain()).toMatchObject({ handled: 21 })
+  })
+
+  it('stops no other handler for the backlog of a handler with a rate limit', async () => {
+    await using fixture = await consumerFixture()
+    const handlers = { newsletter: () => undefined, orders: effect }
+    const consumer = await fixture.started({ handlers, maxBacklog: 5, maxPerSecond: { newsletter: 0.1 } })
+    await consumer.store(range(20).map((n) => message(String(n), { key: String(n), type: 'newsletter' })))
+    await expect.poll(() => consumer.health().waitingKeys.destination).toBeGreaterThan(5)
+    consumer.store([message('b1')]).catch(() => undefined)
+    await expect.poll(() => fixture.effects()).toEqual(['b1'])
+    expect(statuses(fixture)).not.toContain('full')
   })
 
   it.each<[string, () => unknown]>([

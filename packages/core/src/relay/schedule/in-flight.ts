@@ -14,6 +14,8 @@ export interface InFlightLimits {
   readonly countsCalls?: boolean
   /** Takes the place of `maxInFlight` while it is lower. */
   readonly cap?: () => number
+  /** A limit that also holds for a destination with nothing in flight, because a consumer's pool has no more connections. */
+  readonly ceiling?: (() => number) | undefined
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
@@ -150,6 +152,7 @@ export function createInFlight(
   /** Whether a destination may send one event of this size although it has no share. */
   function mayBegin(destination: string, size: number): boolean {
     if ((perDestination.get(destination) ?? nothing).events > 0) return false
+    if (sent.events >= (limits.ceiling?.() ?? Infinity)) return false
     const { current, before } = recentLoads()
     const bytes = current.bytes + before.bytes
     return (
