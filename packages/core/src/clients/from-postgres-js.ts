@@ -48,9 +48,12 @@ export function fromPostgresJs<S extends PostgresJs>(
   sql: S,
   postgres?: PostgresJsFactory | SqlConnector,
 ): SqlClient<PostgresJsTransaction, PostgresJs | PostgresJsTransaction, PostgresJsTransactionOf<S>> {
+  // A connection string gives the option as text.
+  const max = Number((sql.options as { max?: unknown } | undefined)?.max)
   return {
     name: 'postgres.js',
     db: sql,
+    ...(max > 0 && { maxTransactions: max }),
     session,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,

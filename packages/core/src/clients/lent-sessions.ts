@@ -6,9 +6,10 @@ import type { SqlConnector } from '../contract/sql-client.ts'
  */
 export function lentSessions(connector: SqlConnector | undefined, library: string, remedy: string): SqlConnector {
   if (connector !== undefined) {
-    const { maxSessions, pool } = connector
+    const { maxSessions, maxTransactions, pool } = connector
     return {
       ...(maxSessions === undefined ? {} : { maxSessions }),
+      ...(maxTransactions === undefined ? {} : { maxTransactions }),
       ...(pool === undefined ? {} : { pool }),
       isEnding: () => connector.isEnding?.() ?? false,
       ...(connector.tolerateBreaks && { tolerateBreaks: connector.tolerateBreaks.bind(connector) }),

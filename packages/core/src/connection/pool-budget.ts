@@ -82,7 +82,12 @@ export interface HandlerReservation extends Reservation {
   /** How many more connections its handlers could take without taking the application's last one. */
   readonly spare: number
   /** Of all consumers on the pool: how many handlers may run, and the max that leaves the application one connection then. */
-  readonly all: { readonly consumers: number; readonly handlers: number; readonly neededMax: number }
+  readonly all: {
+    readonly consumers: number
+    readonly handlers: number
+    readonly max: number
+    readonly neededMax: number
+  }
 }
 
 interface HandlerDemand {
@@ -94,7 +99,8 @@ const consumersOf = new WeakMap<object, Set<HandlerDemand>>()
 
 /** Consumers with the default concurrency divide what all relays on the pool, the other consumers and the application leave. */
 export function reserveHandlers(client: SqlConnector, own: HandlerDemand): HandlerReservation {
-  const { pool = client, maxSessions: max = Infinity } = client
+  const { pool = client, maxSessions = Infinity, maxTransactions: max = maxSessions } = client
+  const hasRelaysOutside = client.maxTransactions !== undefined
   const consumers = (consumersOf.get(pool) ?? new Set()).add(own)
   consumersOf.set(pool, consumers)
 
@@ -105,6 +111,7 @@ export function reserveHandlers(client: SqlConnector, own: HandlerDemand): Handl
   }
   /** The connections that are not for handlers: those that relays keep, and one for the application. */
   function kept(): number {
+    if (hasRelaysOutside) return 1
     const ofConsumers = Math.min(
       consumers.size * sessionsOfAConsumer,
       Math.max(sessionsOfAConsumer, Math.floor(max / 2)),
@@ -134,8 +141,8 @@ export function reserveHandlers(client: SqlConnector, own: HandlerDemand): Handl
         ...[...(reservations.get(pool) ?? [])].map(({ users }) => users?.().relays ?? 0),
       )
       const keptOfLarger = Math.max(kept(), 1 + relays * sessionsOfARelay + consumers.size)
-      const neededMax = handlers + (handlers + kept() <= max ? kept() : keptOfLarger)
-      return { consumers: consumers.size, handlers, neededMax }
+      const neededMax = handlers + (hasRelaysOutside || handlers + kept() <= max ? kept() : keptOfLarger)
+      return { consumers: consumers.size, handlers, max, neededMax }
     },
     release: () => void consumers.delete(own),
   }

@@ -275,12 +275,11 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     if (current.halt.signal.aborted) return
     await relay.start()
     current.received = current.receiving.run()
-    const { maxSessions = Infinity } = client
-    const { consumers, handlers: all, neededMax } = current.reservation.all
-    if (all === 1 || neededMax <= maxSessions) return
+    const { consumers, handlers: all, max, neededMax } = current.reservation.all
+    if (all === 1 || neededMax <= max) return
     const who = consumers === 1 ? `The consumer ${name}` : `The consumer ${name} and the others on its pool`
     notices.warn(
-      `${who} may run ${String(all)} handlers, but its pool has only ${String(maxSessions)} connections.`,
+      `${who} may run ${String(all)} handlers, but its pool has only ${String(max)} connections.`,
       `Raise max of the pool to ${String(neededMax)}, or lower concurrency.`,
     )
   }

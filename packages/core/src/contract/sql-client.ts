@@ -43,6 +43,8 @@ export interface SqlConnection extends SqlSession {
 export interface SqlConnector {
   /** The limit of simultaneous sessions, if there is one. */
   readonly maxSessions?: number
+  /** The size of the pool for transactions, if the sessions are opened outside that pool. A consumer's handlers have to fit into it. */
+  readonly maxTransactions?: number
   /** The pool behind the sessions. Relays of clients with the same one share its connections. */
   readonly pool?: object
   /** Whether the application is closing the pool, which then waits for open sessions. */

@@ -1,7 +1,9 @@
 import pg from 'pg'
+import postgres from 'postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { fromPg } from '../../src/clients/from-pg.ts'
+import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { createConsumer } from '../../src/consumer/consumer.ts'
 import type { TraceHandler } from '../../src/consumer/consumer-options.ts'
 import { defineEvents } from '../../src/contract/event-registry.ts'
@@ -103,6 +105,21 @@ describe('handlers', () => {
       expect((await pool.query('select')).rowCount).toBe(1)
     },
   )
+
+  it('leave a connection of the default pool of postgres.js, whose relays connect outside that pool', async () => {
+    await using fixture = await consumerFixture()
+    const sql = postgres(fixture.url)
+    onTestFinished(() => sql.end({ timeout: 0 }))
+    const library = { client: fromPostgresJs(sql, postgres) as never, db: sql as never }
+    const consumer = await fixture.started({
+      ...library,
+      handlers: { orders: () => gate().opened },
+      handlerTimeoutMs: 60_000,
+    })
+    await consumer.store(Array.from({ length: 30 }, (_, n) => message('a', { key: String(n) })))
+    await expect.poll(() => consumer.health().lanesInFlight).toBe(9)
+    expect(await sql`select`).toHaveLength(1)
+  })
 
   it('that time out on a locked inbox count until their connections are back in the pool', async () => {
     await using fixture = await consumerFixture()
