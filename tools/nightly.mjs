@@ -9,6 +9,9 @@ const onOneClient = readdirSync(new URL(`../${kafka}`, import.meta.url))
   .filter((file) => /(?<!unit|conformance)\.test\.ts$/.test(file))
   .map((file) => `${kafka}/${file}`)
 
+/** `.ci/run` has already tested the RabbitMQ of the operating system. */
+const withRabbitMq4 = { INORDER_RABBITMQ_MAJOR: '4', ...process.env }
+
 // The longest part comes last, so that the others report early.
 runParts('nightly', {
   checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'] },
@@ -31,10 +34,11 @@ runParts('nightly', {
     run: ['tools/test.mjs', ...onOneClient],
     env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
   },
-  'node-24': { does: 'npm test on Node 24', run: ['tools/test-on-node-24.ts'] },
+  'node-24': { does: 'npm test on Node 24, with RabbitMQ 4', run: ['tools/test-on-node-24.ts'], env: withRabbitMq4 },
   tests: {
-    does: 'every *.release.test.ts, and the SQL on PostgreSQL 14',
+    does: 'every *.release.test.ts with RabbitMQ 4, and the SQL on PostgreSQL 14',
     run: ['tools/test.mjs', '--project=release*'],
+    env: withRabbitMq4,
   },
   effects: {
     does: 'on request: the full campaign from commit to effect: -- effects redis',

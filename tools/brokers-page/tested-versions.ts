@@ -16,8 +16,8 @@ export const testedVersions: readonly TestedVersions[] = [
   },
   {
     system: 'RabbitMQ',
-    suite: 'RabbitMQ 3.10 with amqplib 2.3, on classic and quorum queues',
-    once: 'The receiver on RabbitMQ 4.2. amqplib 0.10.',
+    suite: 'RabbitMQ 3.10 and 4.2 with amqplib 2.3, on classic and quorum queues',
+    once: 'amqplib 0.10',
   },
   {
     system: 'Redis',

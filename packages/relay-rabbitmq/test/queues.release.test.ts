@@ -43,6 +43,9 @@ describe.skipIf(!available('rabbitmq'))('queues of RabbitMQ', async () => {
 
   describe('the order of a key', () => {
     const ordered = { 'x-queue-type': 'quorum', 'x-single-active-consumer': true, 'x-delivery-limit': 20 }
+    // RabbitMQ 4 has a delivery limit by default, and -1 turns it off. RabbitMQ 3 refuses that value.
+    const hasDefaultLimit = Number.parseInt(observer.model.connection.serverProperties.version, 10) >= 4
+    const unlimited = { 'x-queue-type': 'quorum', ...(hasDefaultLimit && { 'x-delivery-limit': -1 }) }
 
     test('is kept by one active consumer of several, even when it is killed: the next one continues with its messages', async () => {
       await observer.createQueue('active', { arguments: ordered })
@@ -108,7 +111,7 @@ describe.skipIf(!available('rabbitmq'))('queues of RabbitMQ', async () => {
 
     test.each([
       ['is kept with a delivery limit: a returned message comes first', ordered, [0, 1, 1, 2, 3]],
-      ['is lost without one: a returned message comes last', { 'x-queue-type': 'quorum' }, [0, 1, 2, 3, 1]],
+      ['is lost without one: a returned message comes last', unlimited, [0, 1, 2, 3, 1]],
     ])('of a quorum queue %s', async (name, args, order) => {
       await observer.createQueue(name, { arguments: args })
       const events = run(4, { topic: name })

@@ -108,7 +108,7 @@ export function readerPromises({ server, observer, connected, idsIn }: Bench): v
       expect(words).toContain(`The queue quorum at amqp://127.0.0.1:${server.port} cannot be read`)
       expect(words).toContain('Use remove: true, or bind an additional classic queue')
       const message = await channel.get('quorum')
-      expect(message && message.properties.headers?.['x-delivery-count']).toBe(0)
+      expect(message).toMatchObject({ fields: { redelivered: false }, properties: { messageId: events[0]?.eventId } })
     })
 
     test('refuses a queue with consumers, a stream, and a missing queue, each by its name', async () => {

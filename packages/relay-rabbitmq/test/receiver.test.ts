@@ -91,9 +91,10 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   ])('refuses a queue of which %s', async (text, options) => {
     const { queue } = await observer.channel.assertQueue(newName(), options)
     await expect(replica(queue).check()).rejects.toMatchObject({ code: 'QUEUE_UNSAFE', message: saying(text) })
-    const [, risk] = /accept: \['(.*)']/.exec(String(await replica(queue).check().catch(String))) ?? []
-    expect(risk !== undefined).toBe(/^x-(?!queue-type)/.test(text))
-    if (risk !== undefined) await replica(queue, { accept: [risk as 'expiry'] }).check()
+    // On RabbitMQ 4, the default delivery limit of a quorum queue is a second risk.
+    const risks = /accept: \['(.*)']/.exec(String(await replica(queue).check().catch(String)))?.[1]?.split("', '")
+    expect(risks !== undefined).toBe(/^x-(?!queue-type)/.test(text))
+    if (risks !== undefined) await replica(queue, { accept: risks as 'expiry'[] }).check()
   })
 
   test.each<[string, object]>([

@@ -1,6 +1,7 @@
 import { elasticMqLibrary } from './elasticmq.ts'
 import { javaClassPath } from './java-library.ts'
 import { kafkaLibrary } from './kafka.ts'
+import { rabbitMqPrograms } from './rabbitmq.ts'
 
 /**
  * Fetches the servers that tests would fetch on demand, without their time limits. A failed download is not an error here: the
@@ -9,4 +10,5 @@ import { kafkaLibrary } from './kafka.ts'
 export async function fetchServers(): Promise<void> {
   // One at a time: Maven keeps all downloads in one place.
   for (const library of [kafkaLibrary, elasticMqLibrary]) await javaClassPath(library).catch(() => undefined)
+  await rabbitMqPrograms().catch(() => undefined)
 }

@@ -1,13 +1,14 @@
 import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { firstAnswer } from './first-answer.ts'
 import { freePort } from './free-port.ts'
 import { type OwnServer, startServer } from './own-server.ts'
 import { programOnPath } from './program-on-path.ts'
-import { createServerFolder, type ServerUser, unprivilegedUser } from './server-folder.ts'
+import { runtimeProgram } from './runtimes.ts'
+import { createServerFolder, isOpenToOthers, type ServerUser, unprivilegedUser } from './server-folder.ts'
 import { spawnServer } from './server-process.ts'
 
 const ANSWER_TIMEOUT_MS = 2_000
@@ -36,12 +37,15 @@ export interface RabbitMqServer extends OwnServer {
  * current process.
  */
 export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<RabbitMqServer> {
-  const [folderOfPrograms, user] = [programsFolder(), unprivilegedUser()]
-  const mapper = await startPortMapper(user)
+  const { folderOfPrograms, epmd } = await rabbitMqPrograms()
+  // The unprivileged user cannot read programs in root's cache, and RabbitMQ does not refuse to run as root.
+  const user = isOpenToOthers(folderOfPrograms) ? unprivilegedUser() : undefined
+  const mapper = await startPortMapper(epmd, user)
   const name = `inorder-${randomBytes(4).toString('hex')}@localhost`
   const tlsPort = options.tls === true ? await freePort() : undefined
   const [distribution, cookie] = [await freePort(), randomBytes(12).toString('hex')]
   const envIn = (folder: string, port: number): Record<string, string> => ({
+    PATH: [dirname(epmd), process.env.PATH].join(delimiter),
     HOME: folder,
     ERL_EPMD_PORT: String(mapper.port),
     // Erlang starts a port mapper on every address without a listener, and that one never ends.
@@ -60,7 +64,7 @@ export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<Rabb
     RABBITMQ_CTL_ERL_ARGS: `-setcookie ${cookie}`,
   })
   const ctl = async (folder: string, port: number, args: readonly string[]): Promise<string> => {
-    const environment = { PATH: process.env.PATH, LC_ALL: 'C.UTF-8', ...envIn(folder, port) }
+    const environment = { LC_ALL: 'C.UTF-8', ...envIn(folder, port) }
     const command = ['-q', '-n', name, ...args]
     return (await promisify(execFile)(join(folderOfPrograms, 'rabbitmqctl'), command, { env: environment, ...user }))
       .stdout
@@ -101,6 +105,24 @@ export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<Rabb
   }
 }
 
+/** Whether INORDER_RABBITMQ_MAJOR asks for RabbitMQ 4 from conda-forge instead of the installed RabbitMQ. */
+export function fetchesRabbitMq(): boolean {
+  const major = process.env.INORDER_RABBITMQ_MAJOR ?? ''
+  if (major === '' || major === '4') return major === '4'
+  throw new Error(`INORDER_RABBITMQ_MAJOR is '${major}'. Set it to 4, or leave it empty to use the installed RabbitMQ.`)
+}
+
+/** Finds or fetches RabbitMQ, and the port mapper of the Erlang that it runs on. */
+export async function rabbitMqPrograms(): Promise<{ folderOfPrograms: string; epmd: string }> {
+  if (fetchesRabbitMq()) {
+    const folderOfPrograms = dirname(await runtimeProgram('rabbitmq-4.2'))
+    return { folderOfPrograms, epmd: join(folderOfPrograms, '../../erlang/bin/epmd') }
+  }
+  const [folderOfPrograms, epmd] = [programsFolder(), programOnPath('epmd')]
+  if (epmd === undefined) throw new Error('epmd is not on PATH. It comes with Erlang, which RabbitMQ needs.')
+  return { folderOfPrograms, epmd }
+}
+
 /** The chosen programs, those below Debian's folder, or where a server of another origin has them. */
 function programsFolder(): string {
   const chosen = process.env.INORDER_RABBITMQ_PROGRAMS
@@ -115,9 +137,10 @@ function programsFolder(): string {
 }
 
 /** Erlang starts one automatically, which never ends. An existing one is used instead. */
-async function startPortMapper(user: ServerUser | undefined): Promise<{ port: number; stop(): Promise<void> }> {
-  const program = programOnPath('epmd')
-  if (program === undefined) throw new Error('epmd is not on PATH. It comes with Erlang, which RabbitMQ needs.')
+async function startPortMapper(
+  program: string,
+  user: ServerUser | undefined,
+): Promise<{ port: number; stop(): Promise<void> }> {
   const port = await freePort()
   const folder = createServerFolder('epmd', user)
   const args = ['-address', '127.0.0.1', '-port', String(port)]

@@ -1,5 +1,6 @@
 import { nativeFolder } from './postgres-majors.ts'
 import { programOnPath } from './program-on-path.ts'
+import { fetchesRabbitMq } from './rabbitmq.ts'
 import { type RedisServer, startRedis } from './redis.ts'
 
 export type ServerName =
@@ -27,6 +28,11 @@ interface Source {
 /** Servers that come from Maven Central as jars, see `java-library.ts`. */
 const fromMaven: Source = { programs: ['java', 'mvn'], howToGet: 'apt-get install default-jre-headless maven' }
 
+const fromCondaForge: Source = {
+  programs: ['micromamba'],
+  howToGet: 'see https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html',
+}
+
 const SOURCES: Record<ServerName, Source> = {
   postgres: {
     variable: 'INORDER_TEST_POSTGRES',
@@ -52,19 +58,15 @@ const SOURCES: Record<ServerName, Source> = {
   },
   kafka: fromMaven,
   elasticmq: fromMaven,
-  rabbitmq: {
-    programs: ['rabbitmq-server'],
-    howToGet: 'apt-get install rabbitmq-server',
-  },
+  rabbitmq: fetchesRabbitMq()
+    ? fromCondaForge
+    : { programs: ['rabbitmq-server'], howToGet: 'apt-get install rabbitmq-server' },
   nats: {
     programs: ['nats-server'],
     howToGet: 'apt-get install nats-server',
   },
   // It fetches other versions of Node from conda-forge.
-  micromamba: {
-    programs: ['micromamba'],
-    howToGet: 'see https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html',
-  },
+  micromamba: fromCondaForge,
   // A browser, for the pages of the dashboard.
   chromium: {
     programs: ['chromium'],

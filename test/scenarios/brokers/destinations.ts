@@ -58,7 +58,7 @@ export async function rabbitMqDestination(): Promise<Destination> {
   await channel.assertQueue('orders', { durable: true })
   await model.close()
   // RabbitMQ 3.10 can confirm a new queue and lose it when it is killed within the next seconds.
-  await server.ctl('eval', 'mnesia:sync_log().')
+  if (model.connection.serverProperties.version.startsWith('3.')) await server.ctl('eval', 'mnesia:sync_log().')
   return {
     server,
     publisher: rabbitMqPublisher({ url: server.url, exchange: '' }),
