@@ -15,7 +15,7 @@ concurrency:
 jobs:
   # With every broker. What takes longer runs every night.
   everything:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -34,7 +34,7 @@ jobs:
   # The library itself, on every Node and every PostgreSQL that it supports.
   versions:
     name: Node ${{ matrix.node }}, PostgreSQL ${{ matrix.postgres }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       fail-fast: false
@@ -59,7 +59,7 @@ jobs:
   changeset:
     # The release pull request uses the changesets up.
     if: github.event_name == 'pull_request' && github.head_ref != 'changeset-release/main'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5

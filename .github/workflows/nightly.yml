@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   everything:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
@@ -23,7 +23,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # It fetches other versions of Node from conda-forge.
+      # It fetches other versions of Node and RabbitMQ from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -31,7 +31,7 @@ jobs:
 
   # With Valkey in the place of Redis, which on these systems is too old for WAITAOF.
   valkey:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5

@@ -15,7 +15,7 @@ concurrency:
 jobs:
   # With no right to write anything, and without a credential that a test could use.
   everything:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:
       contents: read
@@ -28,7 +28,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # It fetches other versions of Node from conda-forge.
+      # It fetches other versions of Node and RabbitMQ from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -37,7 +37,7 @@ jobs:
 
   release:
     needs: everything
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     # The trusted publisher at npm is configured with this name. The environment can require reviewers.
     environment: release

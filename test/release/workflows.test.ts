@@ -33,17 +33,23 @@ interface Workflow {
 }
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
+/** The npm package of actionlint is older than this runner, and would report its label as unknown. */
+const forLinter = (name: string): string => read(name).replaceAll('ubuntu-24.04', 'ubuntu-latest')
 const workflow = (name: string): Workflow => parse(read(name)) as Workflow
 const stepsOf = (name: string): Step[] => Object.values(workflow(name).jobs).flatMap(({ steps }) => steps)
 
 test.each(names)('%s is a valid workflow', async (name) => {
   const lint = await createLinter()
-  expect(lint(read(name), `.github/workflows/${name}`)).toEqual([])
+  expect(lint(forLinter(name), `.github/workflows/${name}`)).toEqual([])
+})
+
+test.each(names)('%s names the version of its runner, which decides the versions of the servers', (name) => {
+  expect(read(name)).not.toMatch(/runs-on: .*latest/)
 })
 
 test('the workflow linter reports a fault', async () => {
   const lint = await createLinter()
-  const faulty = read('ci.yml').replace('runs-on:', 'run-on:')
+  const faulty = forLinter('ci.yml').replace('runs-on:', 'run-on:')
   expect(lint(faulty, '.github/workflows/ci.yml')).not.toEqual([])
 })
 
