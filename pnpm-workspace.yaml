@@ -29,9 +29,12 @@ catalog:
   "@octokit/webhooks-examples": 7.6.1
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/context-async-hooks": 2.12.0
+  "@opentelemetry/core": 2.12.0
   "@opentelemetry/exporter-prometheus": 0.223.0
   "@opentelemetry/instrumentation": 0.223.0
   "@opentelemetry/instrumentation-amqplib": 0.70.0
+  "@opentelemetry/instrumentation-aws-sdk": 0.78.0
+  "@opentelemetry/instrumentation-http": 0.223.0
   "@opentelemetry/instrumentation-kafkajs": 0.32.0
   "@opentelemetry/sdk-metrics": 2.12.0
   "@opentelemetry/sdk-trace-base": 2.12.0

@@ -14,7 +14,6 @@ import { peers } from './peers.ts'
 import { pipeline } from './pipeline.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
-import { telemetry } from './telemetry.ts'
 import { verify } from './verify.ts'
 import { webhooks } from './webhooks.ts'
 
@@ -26,7 +25,6 @@ const benchmarks: readonly Benchmark[] = [
   operate,
   verify,
   dashboard,
-  telemetry,
   brokersBenchmark,
   peers,
   everyday,

@@ -15,16 +15,21 @@ const repository = fileURLToPath(new URL('../..', import.meta.url))
 const kinds = ['redis', 'kafka', 'rabbitmq'] as const
 
 /** A way to run a part, with its least rate as a share of the hand-written code. */
-interface Variant {
-  readonly name: string
-  readonly atLeast: number
-  readonly options?: object
+interface Variant extends Pick<Entry, 'name' | 'options' | 'wrapper'> {
+  readonly atLeast?: number
 }
+
+/** The wrapper does the same work for every broker, so it is measured only with the quickest broker. */
+const wrapped: readonly Variant[] = [
+  { name: 'relay to Redis, wrapped', wrapper: 'without metrics' },
+  { name: 'relay to Redis, wrapped with metrics', wrapper: 'with metrics' },
+]
 
 const parts: Readonly<Record<string, Part & { readonly variants: readonly Variant[] }>> = {
   ...Object.fromEntries(
     kinds.map((broker) => {
-      const variants = [{ name: `relay to ${brokerNames[broker]}`, atLeast: broker === 'redis' ? 0.75 : 0.65 }]
+      const name = `relay to ${brokerNames[broker]}`
+      const variants = broker === 'redis' ? [{ name, atLeast: 0.75 }, ...wrapped] : [{ name, atLeast: 0.65 }]
       return [`relay ${broker}`, { task: 'relay', broker, events: 20_000, keys: 10_000, warmUps: 2, variants }]
     }),
   ),
@@ -106,11 +111,16 @@ async function measureShares(context: BenchmarkContext, other: string | undefine
     const played = await playRounds(server, part, entries, context, broken)
     // The speed of a shared core changes within seconds. Scaling takes that out for relays, and adds noise for the others.
     const rateOf = ({ rate, probe }: Measured): number => (part.task === 'relay' ? rate * probe : rate)
-    for (const [index, { name, atLeast }] of entries.entries()) {
+    for (const [index, { name, atLeast, wrapper }] of entries.entries()) {
       const rounds = played[index] ?? []
       const { ratio, error } = meanRatio(rounds.map(rateOf), played[0]?.map(rateOf) ?? [])
       const means = (['rate', 'node', 'postgres'] as const).map((of) => rounded(mean(rounds.map((round) => round[of]))))
-      rows.push([name, String(rounds.length), ...means, index === 0 ? '' : `${ratio.toFixed(2)} ± ${error.toFixed(2)}`])
+      const ofBare = wrapper && meanRatio(rounds.map(rateOf), played[1]?.map(rateOf) ?? [])
+      const shares = [index === 0 ? undefined : { ratio, error }, ofBare].map((share) =>
+        share ? `${share.ratio.toFixed(2)} ± ${share.error.toFixed(2)}` : '',
+      )
+      rows.push([name, String(rounds.length), ...means, ...shares])
+      if (ofBare) figures.push({ name: `${name}, share of the bare rate`, value: ofBare.ratio, unit: '' })
       if (atLeast !== undefined)
         figures.push({
           name: `${name}, share of the hand-written rate`,
@@ -120,7 +130,7 @@ async function measureShares(context: BenchmarkContext, other: string | undefine
         })
     }
   }
-  const head = ['', 'rounds', 'events/s', 'Node µs', 'server µs', 'share of the hand-written rate']
+  const head = ['', 'rounds', 'events/s', 'Node µs', 'server µs', 'share of the hand-written rate', 'of the bare rate']
   const title = 'Each stage compared with hand-written code, without fsync. The error is twice the standard error'
   return { tables: [{ title, head, rows }], figures, environment: server.environment, broken }
 }

@@ -5,8 +5,10 @@ import type * as Consumer from '@inorder/core/consumer'
 import type * as Kafka from '@inorder/relay-kafka'
 import type * as RabbitMq from '@inorder/relay-rabbitmq'
 import type * as Redis from '@inorder/relay-redis-streams'
+import type * as Telemetry from '@inorder/telemetry'
+import type * as Prometheus from '@inorder/telemetry/prometheus'
 import { readOrders } from '../../../test/chaos/parent-channel.ts'
-import type { BrokerAddress } from './orders.ts'
+import type { BrokerAddress, Turn } from './orders.ts'
 
 // The built packages of the checkout that this process measures.
 
@@ -28,6 +30,16 @@ export async function publisherTo({ kind, address }: BrokerAddress, destination:
       routingKey: to,
     })
   return (await load<typeof Redis>('relay-redis-streams')).redisStreamsPublisher({ connection: address, stream: to })
+}
+
+/** Creates the same telemetry as `inorder relay run`. */
+export async function telemetryOf(
+  { wrapper }: Turn,
+  client: Core.SqlConnector,
+): Promise<Telemetry.Telemetry | undefined> {
+  if (wrapper === undefined) return undefined
+  if (wrapper === 'without metrics') return (await load<typeof Telemetry>('telemetry')).createTelemetry()
+  return (await load<typeof Prometheus>('telemetry', 'prometheus')).createMetrics({ client })
 }
 
 export async function receiverOf({ kind, address }: BrokerAddress, destination: string): Promise<Core.Receiver> {

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type pg from 'pg'
 import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
-import { createConsumer, createOutbox, fromPg, publisherTo, receiverOf } from './built.ts'
+import { createConsumer, createOutbox, fromPg, publisherTo, receiverOf, telemetryOf } from './built.ts'
 import { applyEffect, consumeByHand, enqueueByHand, relayByHand } from './by-hand.ts'
 import { type Measured, type Order, payloadOf, type Task, type Turn } from './orders.ts'
 import { brokerOf, inTransaction, kept, keptPool, measured, until, warmPool } from './turn.ts'
@@ -26,12 +26,15 @@ const consumerOf = kept(async (turn) => {
 
 /** The clock runs from the end of `start` until the last outcome is stored. */
 async function relay(turn: Turn): Promise<Measured> {
-  const [pool, publisher] = await Promise.all([warmPool(turn.url, 4), publisherTo(brokerOf(turn), turn.destination)])
+  const [pool, bare] = await Promise.all([warmPool(turn.url, 4), publisherTo(brokerOf(turn), turn.destination)])
+  const telemetry = await telemetryOf(turn, fromPg(pool))
+  const publisher = telemetry?.publisher(bare) ?? bare
   await publisher.connect(AbortSignal.timeout(30_000))
   const running = createOutbox({ client: fromPg(pool) }).relay({ publisher, ...turn.options })
   await running.start()
   const result = await measured(turn, () => until('the relay', () => running.counts().published >= turn.events))
   await running.stop()
+  await telemetry?.close()
   await pool.end()
   return result
 }

@@ -20,6 +20,8 @@ export interface Turn {
   readonly keys: number
   /** More options of the relay or consumer. */
   readonly options: object
+  /** Whether the relay's publisher is wrapped as in `inorder relay run`, and whether that process serves metrics. */
+  readonly wrapper?: 'without metrics' | 'with metrics' | undefined
   /** Writers follow the clock, and not each other. */
   readonly perSecond?: number
 }

@@ -6,7 +6,7 @@ import { fill } from '../fill.ts'
 import { type BenchmarkServer, openClient } from '../server.ts'
 import { type Broker, startBroker } from './brokers.ts'
 import { type Contender, faultsOf, openContender } from './contender.ts'
-import { type BrokerAddress, type Measured, payloadBytes, payloadOf, type Step } from './orders.ts'
+import { type BrokerAddress, type Measured, payloadBytes, payloadOf, type Step, type Turn } from './orders.ts'
 
 /** One stage of the path, which Inorder and hand-written code run in turns. */
 export interface Part {
@@ -18,7 +18,7 @@ export interface Part {
   readonly warmUps: number
 }
 
-export interface Entry {
+export interface Entry extends Pick<Turn, 'wrapper'> {
   readonly name: string
   readonly checkout: string
   readonly isByHand?: true
@@ -45,7 +45,8 @@ export async function playRounds(
   const players: Player[] = []
   try {
     for (const [index, entry] of entries.entries()) {
-      const turn = { broker: broker?.address, events, keys, group: `group${index}`, options: entry.options ?? {} }
+      const { options = {}, wrapper } = entry
+      const turn = { broker: broker?.address, events, keys, group: `group${index}`, options, wrapper }
       const contender = await openContender(server, entry.checkout, turn)
       players.push({ ...entry, contender, rounds: [] })
       if (task === 'relay') await fillOutbox(contender, part)

@@ -1,5 +1,5 @@
 import type { Failure, OutboxEvent, Publisher, PublisherCapabilities, Receipt, Rejection } from '@inorder/core'
-import { firstAbort, publishInOrder } from '@inorder/core/adapter'
+import { firstAbort, keepTraces, publishInOrder } from '@inorder/core/adapter'
 import { admittedLookup } from './addresses.ts'
 import type { Target } from './endpoint.ts'
 import {
@@ -116,7 +116,9 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     const { destination, url, secrets } = target
     const send = (limit: AbortSignal): Promise<Answer | Silence> => {
       const headers = headersOf(event, secrets, settings.headers, Date.now())
-      return request({ method: 'POST', url, headers, body: bodyOf(event) }, connection.agents, limit)
+      return keepTraces([headers], () =>
+        request({ method: 'POST', url, headers, body: bodyOf(event) }, connection.agents, limit),
+      )
     }
     const outcome = await connection.turns.take(destination, () => limited(connection, [signal], send), turn)
     if (outcome === undefined) return withoutTurn(destination, signal.reason)

@@ -1,4 +1,4 @@
-import { orAbort, sleep } from '@inorder/core/adapter'
+import { keepTraces, orAbort, sleep } from '@inorder/core/adapter'
 import type { KafkaMessage } from './record.ts'
 
 /** A producer and its connections, used until its first fault. */
@@ -78,7 +78,9 @@ export async function openSession(client: SessionClient, signals: readonly Abort
     const end = performance.now() + triesLastMs
     for (;;) {
       try {
-        return offsetOf(batch, await orAbort(client.send(batch), signal))
+        const headers = batch.messages.map((message) => message.headers)
+        const sending = keepTraces(headers, () => client.send(batch))
+        return offsetOf(batch, await orAbort(sending, signal))
       } catch (error) {
         if (error === signal.reason) throw error
         tries.push(error)

@@ -1,4 +1,5 @@
 import { wireNames } from '@inorder/core'
+import { keepTraces } from '@inorder/core/adapter'
 import type { ChannelModel, Message, Options } from 'amqplib'
 
 /**
@@ -68,7 +69,7 @@ export async function openConfirms(model: ChannelModel, { onEnd, onDoubt }: Conf
     const { exchange, routingKey, body, properties } = message
     const id = idOf(properties)
     waiting.set(id, settle)
-    channel.publish(exchange, routingKey, body, properties, (error: unknown) => {
+    const onConfirm = (error: unknown): void => {
       // The server reports a missing queue before it confirms. An error here is a refusal or the end of the channel,
       // whose reason follows shortly.
       const refusal = isRefusal(error)
@@ -76,7 +77,9 @@ export async function openConfirms(model: ChannelModel, { onEnd, onDoubt }: Conf
       waiting.delete(id)
       const wasReturned = returned.delete(id)
       settle(refusal ? 'refused' : wasReturned ? 'returned' : 'confirmed')
-    })
+    }
+    const headers = (properties.headers ?? {}) as Record<string, string>
+    keepTraces([headers], () => channel.publish(exchange, routingKey, body, properties, onConfirm))
   }
 
   return {

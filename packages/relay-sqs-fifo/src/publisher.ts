@@ -9,7 +9,7 @@ import type {
   Rejection,
   RunResult,
 } from '@inorder/core'
-import { coalesce, firstAbort, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
+import { coalesce, firstAbort, keepTraces, publishInOrder, publishMany, type Submit } from '@inorder/core/adapter'
 import { type Attempts, changedField, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, isDenied } from './failure.ts'
 import { isFifo, type Settings } from './options.ts'
@@ -81,7 +81,10 @@ export function createPublisher(service: Service, settings: Settings, open: () =
         failure: failureBefore(limit.signal.aborted ? limit.signal.reason : error, destination),
       }))
       if (typeof target !== 'string') return batch.map(() => target)
-      const answer = await connection.client.send(target, batch.map(requestOf), attempts, limit.signal)
+      const answer = await keepTraces(
+        batch.map(({ entry }) => entry.attributes),
+        () => connection.client.send(target, batch.map(requestOf), attempts, limit.signal),
+      )
       warnOfChange(batch, attempts)
       return batch.map((_, index) => sentOf(answer, index, destination))
     } catch (error) {

@@ -7,6 +7,7 @@ import { creationOf } from './trace-context.ts'
 const systems: Readonly<Record<string, string>> = {
   inorder: 'rabbitmq',
   'sqs-fifo': 'aws_sqs',
+  'sns-fifo': 'aws.sns',
   'redis-streams': 'redis_streams',
 }
 

@@ -1,6 +1,6 @@
 import { guarded } from './guarded.ts'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { checkOptions, textOption } from '@inorder/core/adapter'
+import { checkOptions, textOption, wrapPublisher } from '@inorder/core/adapter'
 import {
   type Attributes,
   context,
@@ -81,7 +81,7 @@ export function observePublisher(
     })
   }
 
-  async function publish(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
+  async function around(run: readonly OutboxEvent[], send: () => Promise<RunResult>): Promise<RunResult> {
     const span = guarded(() => start(run))
     const began = performance.now()
     const end = (result: RunResult): void => {
@@ -93,7 +93,7 @@ export function observePublisher(
     }
     const where = guarded(() => whereToPublish(run, inner)) ?? ROOT_CONTEXT
     try {
-      const result = await context.with(where, () => inner.publish(run, signal))
+      const result = await context.with(where, send)
       end(result)
       return result
     } catch (cause) {
@@ -103,22 +103,14 @@ export function observePublisher(
   }
 
   const answering = inner.answering?.bind(inner)
-  return {
-    name: inner.name,
-    capabilities: inner.capabilities,
-    // A connection keeps the context in which it was opened for all later work.
-    connect: (signal) => context.with(quiet(ROOT_CONTEXT), () => inner.connect(signal)),
-    destination: (event) => inner.destination(event),
-    publish,
-    ...(inner.validate === undefined ? {} : { validate: (event) => inner.validate?.(event) }),
-    ...(inner.notices === undefined ? {} : { notices: () => inner.notices?.() ?? [] }),
-    ...(inner.formerName === undefined ? {} : { formerName: (destination) => inner.formerName?.(destination) }),
-    ...(answering === undefined
-      ? {}
-      : { answering: (event, signal) => context.with(quiet(ROOT_CONTEXT), () => answering(event, signal)) }),
-    check: () => context.with(quiet(ROOT_CONTEXT), () => inner.check()),
-    close: () => inner.close(),
-  }
+  // A connection keeps the context in which it was opened for all later work, and each of these calls can open one.
+  const quietly = <T>(work: () => T): T => context.with(quiet(ROOT_CONTEXT), work)
+  return wrapPublisher(inner, {
+    around,
+    connect: (signal) => quietly(() => inner.connect(signal)),
+    check: () => quietly(() => inner.check()),
+    ...(answering && { answering: (event, signal) => quietly(() => answering(event, signal)) }),
+  })
 }
 
 /** @throws OutboxError OPTIONS_INVALID */
@@ -128,10 +120,10 @@ export function checkWrapOptions(options: WrapOptions): void {
 
 /**
  * A publisher that processes events one by one, such as handlers, continues the trace of the transaction that enqueued
- * the event. One that publishes batches sends events of several transactions in one call, and puts several calls into
+ * the event. A publisher that takes batches, or has `many`, puts the events of several transactions into
  * one request to the broker. No single context is right for that, so it runs without one.
  */
-function whereToPublish(run: readonly OutboxEvent[], { capabilities }: Publisher): Context {
-  if (capabilities.maxRun > 1) return quiet(ROOT_CONTEXT)
+function whereToPublish(run: readonly OutboxEvent[], { capabilities, many }: Publisher): Context {
+  if (capabilities.maxRun > 1 || many !== undefined) return quiet(ROOT_CONTEXT)
   return enqueuedIn(run[0]?.headers ?? {})
 }

@@ -30,8 +30,8 @@ export interface Telemetry extends AsyncDisposable {
    * instrumentation of the broker's client is active, so its consumer continues the trace of the event's own
    * transaction.
    *
-   * A publisher of one event at a time (`capabilities.maxRun` 1: handlers) runs in the trace of that transaction
-   * itself.
+   * A publisher of one event at a time (`capabilities.maxRun` is 1, and it has no `many`), such as `handlerPublisher`,
+   * runs in the trace of that transaction itself.
    */
   publisher(inner: Publisher, options?: WrapOptions): Publisher
   /** The export `traceHandler`, with the `tracerProvider` of this telemetry. */

@@ -60,15 +60,20 @@ describe.each(brokers)('one trace over %s', (broker, present) => {
   )
 })
 
-/** Why telemetry has to wrap the publisher: this is what the test above would not see if no instrumentation were on. */
-describe.each(brokers.slice(0, 2))('without telemetry over %s', (broker, present) => {
-  it.skipIf(!present)(
-    'the instrumentation replaces the trace of the transaction with the active one',
-    { timeout: 120_000 },
-    async () => {
-      const { transactions, received } = await traced(broker, false)
-      for (const [payload, { traceId }] of Object.entries(transactions))
-        expect(received[payload]?.slice(3, 35), payload).not.toBe(traceId)
-    },
-  )
+describe.each<[BrokerName, boolean]>([...brokers, ['webhooks', true]])('a bare publisher to %s', (broker, present) => {
+  it.skipIf(!present)('sends the trace of each transaction, with all instrumentations on', async () => {
+    const { transactions, received } = await traced(broker, false)
+    for (const [payload, { traceId, spanId }] of Object.entries(transactions))
+      expect(received[payload], payload).toBe(`00-${traceId}-${spanId}-01`)
+    // Where each event has its own request, an event without a stored trace is still instrumented.
+    if (broker === 'rabbitmq' || broker === 'webhooks') expect(received.untraced).toBeDefined()
+  })
+})
+
+it("a webhook of a wrapped publisher is a span in its transaction's trace", async () => {
+  const { transactions, received } = await traced('webhooks', true)
+  for (const [payload, { traceId, spanId }] of Object.entries(transactions)) {
+    expect(received[payload], payload).toContain(traceId)
+    expect(received[payload], payload).not.toContain(spanId)
+  }
 })

@@ -1,17 +1,10 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import type { KafkaServer, RabbitMqServer } from '@inorder/harness'
 import { createTelemetry, traceContext } from '@inorder/telemetry'
 import { SpanKind, trace } from '@opentelemetry/api'
 import type { ReadableSpan } from '@opentelemetry/sdk-trace-node'
 import pg from 'pg'
-import {
-  type Destination,
-  kafkaDestination,
-  rabbitMqDestination,
-  redisDestination,
-  sqsDestination,
-} from '../brokers/destinations.ts'
-import { type Consume, kafkaConsumer, rabbitMqConsumer, readingConsumer, type Traceparents } from './consumers.ts'
+import type { Traceparents } from './consumers.ts'
+import { routes } from './routes.ts'
 
 // An application, its relay and a consumer in one process, started with instrument.cjs loaded before. It enqueues
 // events of one key in separate transactions, so that they are published in one batch, and reports what the consumer
@@ -33,26 +26,14 @@ export interface TracedReport {
   readonly links: readonly (readonly string[])[]
 }
 
-const scenes = {
-  kafka: {
-    open: kafkaDestination,
-    consume: ({ server }: Destination): Consume => kafkaConsumer((server as KafkaServer).broker),
-  },
-  rabbitmq: {
-    open: rabbitMqDestination,
-    consume: ({ server }: Destination): Consume => rabbitMqConsumer((server as RabbitMqServer).url),
-  },
-  sqs: { open: sqsDestination, consume: ({ reader }: Destination): Consume => readingConsumer(reader) },
-  redis: { open: redisDestination, consume: ({ reader }: Destination): Consume => readingConsumer(reader) },
-} as const
-export type BrokerName = keyof typeof scenes
+export type BrokerName = keyof typeof routes
 
 declare global {
   var finishedSpans: () => readonly ReadableSpan[]
 }
 
 const { url, broker, wrapped } = JSON.parse(process.argv[2] ?? '{}') as TracedOrders
-const destination = await scenes[broker].open()
+const route = await routes[broker]()
 const pool = new pg.Pool({ connectionString: url })
 const client = fromPg(pool)
 const outbox = createOutbox({ client, traceContext })
@@ -60,10 +41,11 @@ await outbox.migrate()
 const tracer = trace.getTracer('shop')
 const transactions: Record<string, { traceId: string; spanId: string }> = {}
 
+// An SQS message with a key has no room for more attributes, so the instrumentation would leave it alone.
+const key = broker === 'sqs' ? null : 'order-1'
+
 function enqueue(payload: string): Promise<unknown> {
-  return outbox.transaction(pool, (tx) =>
-    outbox.enqueue(tx, { topic: 'orders', key: 'order-1', payload: Buffer.from(payload) }),
-  )
+  return outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key, payload: Buffer.from(payload) }))
 }
 
 for (const payload of ['placed', 'paid', 'shipped']) {
@@ -77,18 +59,20 @@ for (const payload of ['placed', 'paid', 'shipped']) {
 await enqueue('untraced')
 
 const telemetry = createTelemetry({ client })
-const publisher = wrapped ? telemetry.publisher(destination.publisher) : destination.publisher
+const publisher = wrapped ? telemetry.publisher(route.publisher) : route.publisher
 await tracer.startActiveSpan('what happens to be active', async (span) => {
   await outbox.relay({ publisher }).drain({ signal: AbortSignal.timeout(60_000) })
   span.end()
 })
-const received = await scenes[broker].consume(destination)(4)
+const received = await route.consume(4)
 const spans = globalThis.finishedSpans()
 const report: TracedReport = {
   transactions,
   received,
   consumed: spans
     .filter(({ kind }) => kind === SpanKind.CONSUMER)
+    // The instrumentation of the AWS SDK has such a span for each request that asks for messages.
+    .filter(({ instrumentationScope }) => !instrumentationScope.name.endsWith('aws-sdk'))
     .map((span) => ({ traceId: span.spanContext().traceId, parent: span.parentSpanContext?.spanId })),
   links: spans
     .filter(({ instrumentationScope }) => instrumentationScope.name === '@inorder/telemetry')
@@ -98,5 +82,5 @@ process.send?.(report)
 await telemetry.close()
 await outbox.close()
 await pool.end()
-await destination.server.stop()
+await route.stop()
 process.disconnect()

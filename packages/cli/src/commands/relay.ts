@@ -142,8 +142,8 @@ async function metricsOf(
 }
 
 /**
- * Spans for the SDK that this process was started with. Needed even without one: an instrumentation of the broker's
- * client would overwrite the trace context of every message.
+ * Adds spans for the SDK that this process was started with. The wrapper also keeps an instrumentation from overwriting the
+ * trace of each message in a publisher that the user wrote.
  */
 async function tracesOf({ schema }: Context): Promise<Telemetry> {
   const { createTelemetry } = await import('@inorder/telemetry')

@@ -2,6 +2,7 @@
 
 export { coalesce, type CoalesceOptions, type Submit } from './coalesce.ts'
 export { errorText } from './error-text.ts'
+export { keepTraces } from './keep-traces.ts'
 export {
   checkOptions,
   choiceOption,
@@ -61,3 +62,4 @@ export {
   withoutPromise,
 } from './user-functions.ts'
 export { wireHeaders } from './wire.ts'
+export { type PublisherWrapper, wrapPublisher } from './wrap-publisher.ts'

@@ -2,6 +2,7 @@ import type { Publisher } from '../../contract/publisher.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import { retryPauseMs } from '../../connection/pace.ts'
 import { firstAbort, sleep, within } from '../../contract/waits.ts'
+import { innermostPublisher } from '../../contract/wrap-publisher.ts'
 
 interface Users {
   readonly links: Set<PublisherLink>
@@ -46,8 +47,9 @@ export class PublisherLink {
 
   constructor(options: PublisherLinkOptions) {
     this.#options = options
-    this.#users = usersOf.get(options.publisher) ?? { links: new Set() }
-    usersOf.set(options.publisher, this.#users)
+    const shared = innermostPublisher(options.publisher)
+    this.#users = usersOf.get(shared) ?? { links: new Set() }
+    usersOf.set(shared, this.#users)
   }
 
   /** Since when it is not ready. The outage of a replaced publisher lasts until an event is acknowledged. */
