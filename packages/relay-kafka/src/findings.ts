@@ -111,10 +111,14 @@ export interface GrownTopic {
   readonly now: number
 }
 
+/** A running relay may have cached the old number of partitions, so the steps include a restart. */
+export const howToAddPartitions =
+  'The next time, pause the topic, wait until all consumers have caught up, add the partitions, restart the relays, and then resume the topic'
+
 export function movedKeys({ topic, before, now }: GrownTopic): Finding {
   return {
     severity: 'warning',
     what: `${topic}: partitions were added while events are published (${before} before, ${now} now): keys have moved, their order across the change is lost`,
-    fix: 'Add partitions when the outbox is empty, or pin the old number with the option partitions',
+    fix: howToAddPartitions,
   }
 }

@@ -35,7 +35,10 @@ export interface TopicsSettings {
   readonly metadataMaxAgeMs: number
 }
 
-/** Caches the numbers of partitions, each read once and then again when it is old, without blocking publish calls. */
+/**
+ * Caches the numbers of partitions. An expired number never chooses a partition, because partitions may have been added while
+ * the topic was paused. A busy topic does not wait for that, because its number is read in the background at half its lifetime.
+ */
 export function createTopics(settings: TopicsSettings, sessions: Sessions): Topics {
   const topics = new Map<string, KnownTopic>()
   const doubtful = new Set<string>()
@@ -83,11 +86,13 @@ export function createTopics(settings: TopicsSettings, sessions: Sessions): Topi
   return {
     async partitionsOf(topic, signal) {
       const known = topics.get(topic)
-      if (known === undefined || doubtful.has(topic)) {
+      const ageMs = performance.now() - (known?.readAt ?? 0)
+      const isExpired = settings.partitions === undefined && ageMs > settings.metadataMaxAgeMs
+      if (known === undefined || isExpired || doubtful.has(topic)) {
         const outOfTime = (): Failure => ({ kind: 'unavailable', destination: topic, cause: signal.reason })
         return orAbort(read(topic, signal), signal).catch(outOfTime)
       }
-      if (performance.now() - known.readAt > settings.metadataMaxAgeMs) void read(topic, new AbortController().signal)
+      if (ageMs > settings.metadataMaxAgeMs / 2) void read(topic, new AbortController().signal)
       return usableCount(topic, known.partitions)
     },
     doubt: (topic) => void doubtful.add(topic),

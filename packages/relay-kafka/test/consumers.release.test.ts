@@ -2,7 +2,7 @@ import { exampleEvent as event } from '@inorder/conformance'
 import type { Publisher } from '@inorder/core'
 import { available, type KafkaServer, startKafka } from '@inorder/harness'
 import type { ConsumerRunConfig, KafkaMessage } from 'kafkajs'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { decodeRecord } from '../src/index.ts'
 import { kafkaPublisher } from './clients.ts'
 import { observe, type Observer } from './fixture.ts'
@@ -66,6 +66,20 @@ describe.skipIf(!available('kafka'))('the order of a key in a partition', () => 
     await expect.poll(() => done.length, { timeout: 20_000 }).toBe(4)
     await consumer.disconnect()
     expect(done).toEqual(order.map((index) => events[index]?.eventId))
+  })
+
+  test('is kept when partitions were added during a pause longer than metadataMaxAgeMs', async () => {
+    await direct.createTopic('paused', 1)
+    const publisher = kafkaPublisher({ config: { brokers: [server.broker] }, metadataMaxAgeMs: 1 })
+    onTestFinished(() => publisher.close())
+    await publisher.connect(AbortSignal.timeout(20_000))
+    const publish = () => publisher.publish([event({ topic: 'paused', key: 'order-1' })], AbortSignal.timeout(20_000))
+    await publish()
+    await direct.admin.createPartitions({ topicPartitions: [{ topic: 'paused', count: 4 }] })
+    await expect.poll(() => direct.admin.fetchTopicOffsets('paused')).toHaveLength(4)
+    await expect.poll(publish).toMatchObject({ acknowledged: 1 })
+    const used = (await direct.admin.fetchTopicOffsets('paused')).filter(({ high }) => high !== '0')
+    expect(used.map(({ high }) => high)).toEqual(['1', '1'])
   })
 
   test('is reported at risk when partitions were added under a running publisher, unless their number is pinned', async () => {

@@ -1,4 +1,5 @@
 import type { ReceiverContext } from '@inorder/core'
+import { howToAddPartitions } from '../findings.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, partitionOfKey } from '../record.ts'
 import { type GroupClient, inTime } from './group-client.ts'
@@ -37,7 +38,7 @@ export class MovedKeys {
     this.#reported.set(topic, ranges.length)
     await this.#damage?.(
       `The topic ${topic} grew to ${ranges.length} partitions while it had unread events, so those of a key may take effect out of order.`,
-      'Check the effects of that time. Before you add partitions, pause the topic until all consumers have caught up.',
+      `Check the effects of the events around that change. ${howToAddPartitions}.`,
       `${topic} has ${ranges.length} partitions`,
     )
   }
