@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import { isDeepStrictEqual } from 'node:util'
 import type { Problem } from '@inorder/core'
 import {
@@ -157,7 +158,20 @@ class RedisWithoutSecrets extends Redis {
 export async function clientOf(where: Where, connectionName: string, at?: Required<Address>): Promise<Redis> {
   const options = await optionsNow(where)
   const defaults = options.sentinels == null ? {} : sentinelDefaults
-  return new RedisWithoutSecrets({ ...defaults, ...options, ...at, ...safeOptions, connectionName })
+  const redis = new RedisWithoutSecrets({ ...defaults, ...options, ...at, ...safeOptions, connectionName })
+  setServerName(redis)
+  return redis
+}
+
+/**
+ * Makes a client send its host as the server name of TLS (SNI), which ioredis leaves to its caller. Hosted servers that share
+ * an address are found by that name. TLS allows no IP address there, and with Sentinel the host is not known yet.
+ */
+export function setServerName({ options }: Pick<Redis, 'options'>): void {
+  const { tls, path, sentinels } = options
+  const host = tls?.host ?? options.host
+  if (!tls || path || sentinels != null || host === undefined || isIP(host) !== 0) return
+  options.tls = { ...tls, servername: tls.servername ?? host }
 }
 
 /** With the current password. */

@@ -15,7 +15,7 @@ import {
 } from '@inorder/core/adapter'
 import { Cluster, type Redis, ReplyError } from 'ioredis'
 import { addressTable, whereOf, type WithUrl } from './address.ts'
-import { clientOf, type Connection, describe, optionsNow, type Where } from './connection.ts'
+import { clientOf, type Connection, describe, optionsNow, setServerName, type Where } from './connection.ts'
 import { shardCount } from './options.ts'
 import { decodeEntry, shardsOf } from './record.ts'
 import { destroy, mustHaveDatabase } from './session.ts'
@@ -130,7 +130,9 @@ async function readingClient(where: Where, connectionName: string): Promise<Redi
     redisOptions: { ...redisOptions, replyMapping: 'legacy', connectionName },
     lazyConnect: true,
     clusterRetryStrategy: null,
-  })
+    // ioredis would replace each host with its IP address, but TLS needs the name.
+    ...(redisOptions.tls && { dnsLookup: (host, found) => found(null, host) }),
+  }).on('+node', setServerName)
 }
 
 // A page has as many entries as fit into this, estimated from the previous ones.

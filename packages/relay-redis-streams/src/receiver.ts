@@ -4,11 +4,11 @@ import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages 
 import { firstAbort, noop, reasonOf, sleep } from '@inorder/core/adapter'
 import { nameOf } from './connection.ts'
 import { follow, messageOf } from './follow.ts'
+import { GroupClaims } from './group-claims.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
 import {
-  claimGroup,
   createGroup,
   isUnused,
   mustBeSafe,
@@ -48,6 +48,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   const firstEntries = new Map<string, AbortController>()
   /** Each group that a check has found or created, with its stream. */
   const known = new Set<string>()
+  const claims = new GroupClaims()
 
   async function withLink<T>(place: Place, signal: AbortSignal, use: (link: Link) => Promise<T>): Promise<T> {
     const link = await openLink(settings, place, signal)
@@ -122,7 +123,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
 
   /** Resolves with the streams that have never had an entry. */
   async function createGroups(context: Omit<ReceiverContext, 'store'>): Promise<Set<string>> {
-    const { name: group, owner = group, signal, notice, damage } = context
+    const { name: group, signal, notice, damage } = context
     const unused = new Set<string>()
     await onEachNode(streams, signal, async (link, own) => {
       for (const stream of own) {
@@ -132,7 +133,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
         if (!existed && known.has(`${group} ${stream}`))
           await (damage ?? notice)?.(`${lossOf(stream, group)}.`, `${afterLoss}.`)
         known.add(`${group} ${stream}`)
-        await claimGroup(link, group, owner, stream)
+        await claims.claim(link, context, stream)
         if (await isUnused(link, stream)) unused.add(stream)
       }
     })
@@ -154,13 +155,24 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     }
   }
 
+  async function claimAgain(context: ReceiverContext): Promise<void> {
+    const unclaimed = streams.filter((stream) => claims.isRefused(context, stream))
+    if (unclaimed.length === 0) return
+    await onEachNode(unclaimed, context.signal, async (link, own) => {
+      for (const stream of own) await claims.claim(link, context, stream)
+    })
+  }
+
   /** Rejects with a refusal. The connections that read report other faults. */
   async function keepChecking(context: ReceiverContext): Promise<never> {
     for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, longestCheckPauseMs)) {
       await delay(pauseMs, undefined, { signal: context.signal })
-      await check(context).catch((error: unknown) => {
+      try {
+        await check(context)
+        await claimAgain(context)
+      } catch (error) {
         if (isRefusal(error)) throw error
-      })
+      }
     }
   }
 

@@ -108,11 +108,12 @@ export async function openConnection<T>(
 
 /** When the server refuses SELECT, ioredis only emits the error, and continues in database 0. */
 export function mustHaveDatabase(emitted: unknown): void {
-  if (emitted instanceof Error && isOfSelect(emitted)) throw emitted
+  if (emitted instanceof Error && commandOf(emitted) === 'select') throw emitted
 }
 
-function isOfSelect(error: unknown): boolean {
-  return (error as { command?: { name?: string } } | null | undefined)?.command?.name === 'select'
+/** The command that the server refused with this error. */
+function commandOf(error: unknown): string | undefined {
+  return (error as { command?: { name?: string } } | null | undefined)?.command?.name
 }
 
 function connectingError(where: Where, at: Required<Address> | undefined, cause: unknown, tls: boolean): Error {
@@ -129,7 +130,9 @@ function isLate(cause: unknown): boolean {
 function hintAt(cause: unknown, tls: boolean): string {
   if (/CERT|UNABLE_TO_VERIFY/.test(String((cause as { code?: unknown } | null)?.code)))
     return '; the certificate is not trusted: give its authority in connection.tls.ca'
-  if (isOfSelect(cause)) return '; correct connection.db, or the path of the URL'
+  if (commandOf(cause) === 'select') return '; correct connection.db, or the path of the URL'
+  if (commandOf(cause) === 'client' && ['NOPERM', 'ERR'].includes(replyCode(reasonOf(cause))))
+    return "; allow the command CLIENT. If your provider blocks it, set the publisher's option fence: 'none'. A write that timed out can then arrive late, as a duplicate"
   if (tls && isLate(cause)) return '; a server without TLS never answers a client with it (connection.tls, rediss://)'
   if (!tls && /ECONNRESET|Connection is closed/.test(reasonOf(cause)))
     return '; a server with TLS ends a connection without it (connection.tls, rediss://)'

@@ -115,27 +115,6 @@ export async function createGroup(link: Link, { name: group, startAt }: Group, s
   return false
 }
 
-/**
- * Records the owner of a group as an idle member. A full Redis refuses that, and must still be read.
- *
- * @throws OutboxError QUEUE_UNSAFE if it has another one.
- */
-export async function claimGroup(link: Link, group: string, owner: string, stream: string): Promise<void> {
-  const prefix = 'inorder-owner:'
-  const members = ((await ask(link, 'XINFO', 'CONSUMERS', stream, group)) ?? []) as unknown[][]
-  const owners = members.map(([, name]) => String(name)).filter((name) => name.startsWith(prefix))
-  const other = owners.find((name) => name !== prefix + owner)
-  if (other !== undefined)
-    throw new OutboxError(
-      'QUEUE_UNSAFE',
-      `The group ${group} belongs to a consumer with another name, so each would get only some messages. Give this one its own group. If the other has stopped permanently, run XGROUP DELCONSUMER ${stream} ${JSON.stringify(group)} ${other}`,
-    )
-  if (owners.length > 0) return
-  const created = await ask(link, 'XGROUP', 'CREATECONSUMER', stream, group, prefix + owner)
-  // Another one may have started at the same time.
-  if (Number(created) === 1) await claimGroup(link, group, owner, stream)
-}
-
 /** Never past the end of the stream, because the clock of Redis may be behind. */
 async function idBefore(link: Link, stream: string, time: Date): Promise<string> {
   if (time.getTime() === 0 || Number(await link.call('EXISTS', [stream])) === 0) return '0'

@@ -1,8 +1,11 @@
+import { once } from 'node:events'
+import type { AddressInfo } from 'node:net'
+import { createServer } from 'node:tls'
 import type { Publisher } from '@inorder/core'
 import { startRedis } from '@inorder/harness'
 import { Redis } from 'ioredis'
-import { afterAll, afterEach, describe, expect, test } from 'vitest'
-import { redisStreamsPublisher, type RedisStreamsOptions } from '../src/index.ts'
+import { afterAll, afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import { redisStreamsPublisher, type RedisStreamsOptions, redisStreamsReader } from '../src/index.ts'
 import { idsOf, observe, publishUntilAcknowledged, run } from './fixture.ts'
 
 const server = await startRedis()
@@ -68,9 +71,33 @@ describe('a password that changes under a running publisher', () => {
 test('a user without the command CLIENT publishes without a fence', async () => {
   await redis.acl('SETUSER', 'clientless', 'on', '>secret', '~*', '+@all', '-client')
   const connection = { ...address, username: 'clientless', password: 'secret' }
-  await expect(connected({ connection })).rejects.toThrow('NOPERM')
+  await expect(connected({ connection })).rejects.toThrow(/NOPERM.*fence: 'none'/)
   const publisher = await connected({ connection, fence: 'none' })
   await publishUntilAcknowledged(publisher, run(1))
+})
+
+test.each<[string, (port: number) => RedisStreamsOptions['connection'], string[]]>([
+  ['the host of a URL', (port) => `rediss://localhost:${port}`, ['localhost']],
+  ['the host of a cluster node', (port) => ({ cluster: [{ host: 'localhost', port }], tls: {} }), ['localhost']],
+  ['a given name', (port) => ({ host: 'localhost', port, tls: { servername: 'shop' } }), ['shop']],
+  ['no IP address', (port) => `rediss://127.0.0.1:${port}`, []],
+])('publisher and reader send %s as the server name of TLS', async (_, connectionAt, expected) => {
+  const names = new Set<string>()
+  const shared = createServer({
+    SNICallback(name, answer) {
+      names.add(name)
+      answer(new Error('No such server'))
+    },
+  })
+  await once(shared.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void shared.close())
+  const connection = connectionAt((shared.address() as AddressInfo).port)
+  const reading = redisStreamsReader({ connection, streams: ['orders'] }).read(AbortSignal.timeout(20_000))
+  for (const connect of [() => connected({ connection }), () => reading[Symbol.asyncIterator]().next()]) {
+    names.clear()
+    await expect(connect()).rejects.toThrow()
+    expect([...names]).toEqual(expected)
+  }
 })
 
 test.each([

@@ -50,6 +50,30 @@ test.each([
   await replica({ url, stream }, { owner: first }).check()
 })
 
+test.each(['xgroup|createconsumer', 'xinfo|consumers'])(
+  'without %s, a chosen group is not read unclaimed, and the default group gets a notice',
+  async (command) => {
+    await send(1)
+    await redis.acl('SETUSER', 'limited', 'on', '>secret', '~*', '+@all', `-${command}`)
+    const options = { url: url.replace('//', '//limited:secret@'), stream }
+    await expect(replica(options, { owner: 'mail' }).check()).rejects.toThrow('NOPERM')
+    const { check, notices } = replica(options)
+    await check()
+    expect(notices).toEqual([saying('NOPERM')])
+  },
+)
+
+test('a group in a full Redis is read with a notice, and claimed when there is memory again', async () => {
+  await send(1)
+  await redis.xgroup('CREATE', stream, 'billing', '0')
+  const { connect, until, notices } = replica({ url, stream }, { owner: 'mail' })
+  await redis.config('SET', 'maxmemory', '1')
+  void connect()
+  await until(1).finally(() => redis.config('SET', 'maxmemory', '0'))
+  expect(notices).toEqual([saying('OOM')])
+  await expect.poll(async () => String(await redis.xinfo('CONSUMERS', stream, 'billing'))).toContain('owner:mail')
+})
+
 test.each([
   [1, 4],
   [4, 1],
