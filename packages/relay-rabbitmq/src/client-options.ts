@@ -31,7 +31,7 @@ const addressTable: ClientOptionTable<keyof Options.Connect> = {
 
 /** amqplib reads these in the address only. Node's sockets get all other options, and none of those changes a message. */
 const socketTable: ClientOptionTable = Object.fromEntries(
-  [...Object.keys(addressTable), 'host'].map((name) => [name, 'ignored']),
+  [...Object.keys(addressTable), 'host'].filter((name) => name !== 'credentials').map((name) => [name, 'ignored']),
 )
 
 /** Other capabilities would replace those of amqplib, with which the server reports that it blocks a connection. */
