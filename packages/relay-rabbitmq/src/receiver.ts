@@ -179,6 +179,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
 
   return {
     name: settings.name,
+    ignoresGroup: true,
     messageOf,
     check: (context) => connected(context.signal, (reading) => check(reading, context)),
     receive: (context) =>

@@ -21,6 +21,9 @@ export interface Undeleted {
   readonly reason: string
 }
 
+/** How long the counts of a queue may still include deleted messages, in ms. AWS documents at least a minute. */
+export const staleCountsMs = 90_000
+
 const mostOfAReceive = 10
 /** Time for the answer after the wait of a long poll. */
 const answerMs = 5000

@@ -3,7 +3,7 @@ import type { Arrival, DestinationReader } from '@inorder/core'
 import { reasonOf } from '@inorder/core/adapter'
 import { failureOf } from './failure.ts'
 import { readerClientOf, type SqsFifoReaderOptions } from './options.ts'
-import { deletePage, type Page, putBack, receivePage } from './page.ts'
+import { deletePage, type Page, putBack, receivePage, staleCountsMs } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { decodeMessage } from './record.ts'
 
@@ -15,8 +15,6 @@ const waitS = 1
 const patience = 5
 /** The same while earlier messages are missing, because SQS returns groups in no guaranteed order. */
 const longPatience = 50
-/** How long the counts of a queue may still include deleted messages, in ms. AWS documents at least a minute. */
-const staleCountsMs = 90_000
 const putBackMs = 10_000
 
 /**

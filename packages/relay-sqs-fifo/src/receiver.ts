@@ -12,7 +12,7 @@ import {
   type SqsFifoQueueOptions,
   type SqsFifoReceiverOptions,
 } from './options.ts'
-import { deletePage, type Page, putBack, receivePage } from './page.ts'
+import { deletePage, type Page, putBack, receivePage, staleCountsMs } from './page.ts'
 import { addressOf, lookUpUrl } from './queue-url.ts'
 import { messageOf, receivedOf } from './received-message.ts'
 
@@ -56,14 +56,15 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOp
 
   return {
     name: settings.name,
+    ignoresGroup: true,
     messageOf,
-    async check({ name, signal, notice }) {
+    async check({ name, owner = name, signal, notice }) {
       const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)
       if (!isFifo(queue))
         throw unsafe('keeps no order. Create a queue with FifoQueue set to true, whose name ends with .fifo.')
       const attributes = await connected(signal, (page) => attributesOf(page, queue))
       const policy = attributes?.RedrivePolicy ?? ''
-      const unchecked = `The consumer ${name} cannot check that the queue ${queue} has no redrive policy.`
+      const unchecked = `The consumer ${owner} cannot check that the queue ${queue} has no redrive policy.`
       if (attributes === undefined) notice?.(unchecked, 'Allow sqs:GetQueueAttributes.')
       if (policy === '' || options.accept?.includes('redrive-policy') === true) return
       throw unsafe(
@@ -139,7 +140,9 @@ async function receiveAll(
     if (failures.length > 0) throw failures[0]
     // Hidden messages count, because they block their groups.
     const messages = Number(found?.ApproximateNumberOfMessages) + Number(found?.ApproximateNumberOfMessagesNotVisible)
-    return Number.isNaN(messages) ? undefined : [{ where: `the queue ${settings.queue}`, messages }]
+    return Number.isNaN(messages)
+      ? undefined
+      : [{ where: `the queue ${settings.queue}`, messages, staleMs: staleCountsMs }]
   })
   addLoop()
   while (loops.size > 0) await Promise.all(loops)

@@ -172,9 +172,9 @@ describe('sqsFifoReceiver', async () => {
     expect(error).not.toHaveProperty('code')
   })
 
-  test('counts visible and hidden messages', async (context) => {
+  test('counts visible and hidden messages, and says how late the count can be', async (context) => {
     await filled('counted', 25)
-    await expectCount(context, receiverOf('counted'), 'billing', 25)
+    expect(await expectCount(context, receiverOf('counted'), 'billing', 25)).toMatchObject([{ staleMs: 90_000 }])
   })
 
   test('gives a notice and continues when it may not read the settings', async () => {

@@ -3,7 +3,7 @@ import type { BrokerBacklog } from '../contract/relay-state.ts'
 
 /** Compares what a receiver counts at its broker with its earlier counts. No I/O. */
 export class BacklogCounts {
-  /** By place: where its messages have waited, and since when. */
+  /** By place: where its messages have waited, and from when that wait counts as a stall. */
   #waiting = new Map<string, { readonly position: string; readonly since: number }>()
 
   /** `received` is the number of messages that this connection has brought. */
@@ -11,9 +11,9 @@ export class BacklogCounts {
     const before = this.#waiting
     this.forget()
     let stalled: BrokerBacklog['stalled']
-    for (const { where, position = String(received) } of places.filter(({ messages }) => messages > 0)) {
+    for (const { where, position = String(received), staleMs = 0 } of places.filter(({ messages }) => messages > 0)) {
       const known = before.get(where)
-      const since = known?.position === position ? known.since : now
+      const since = known?.position === position ? known.since : now + staleMs
       this.#waiting.set(where, { position, since })
       if (now - since > (stalled?.forMs ?? 0)) stalled = { where, forMs: Math.round(now - since) }
     }

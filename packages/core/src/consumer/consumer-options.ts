@@ -90,7 +90,8 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly receiver: Receiver | readonly Receiver[]
   /**
    * The name of the consumer group on Kafka and Redis. Set it to continue an existing group, or to match an ACL. No other
-   * consumer may use the same group. Default: `name`.
+   * consumer may use the same group. RabbitMQ and SQS have no consumer groups, so the option only causes a warning there.
+   * Default: `name`.
    */
   readonly group?: string
   /**

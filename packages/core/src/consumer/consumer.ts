@@ -271,6 +271,11 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   }
 
   async function begin(current: Running): Promise<void> {
+    if (group !== name && receivers.every((each) => each.ignoresGroup === true))
+      notices.warn(
+        `The consumer ${name} has the option group: '${group}', which has no effect because its broker has no consumer groups.`,
+        'Remove the option. Give each consumer its own queue, because consumers that share a queue each get only some messages.',
+      )
     await current.receiving.check()
     if (current.halt.signal.aborted) return
     await relay.start()

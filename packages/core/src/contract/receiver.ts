@@ -9,6 +9,8 @@ export interface Receiver {
   readonly name?: string
   /** Its broker keeps messages that were read, and it follows `startAt` of the context. */
   readonly hasHistory?: boolean
+  /** Set this if the broker has no consumer groups. The consumer then warns a user who sets its option `group`. */
+  readonly ignoresGroup?: boolean
   /**
    * Turns `raw` of a message into what the consumer's `decode` gets. Undefined if it is of another broker. It may have been stored
    * as JSON, so read its bytes with `rawBytes` and `rawText`.
@@ -70,6 +72,11 @@ export interface WaitingMessages {
   readonly messages: number
   /** Changes when any replica reads there, as an offset does. Without one, each message for this replica counts as progress. */
   readonly position?: string
+  /**
+   * How long the broker may still count messages that were acknowledged, in milliseconds. Messages count as stalled only after
+   * this time. Default: 0.
+   */
+  readonly staleMs?: number
 }
 
 export interface ReceivedMessage {

@@ -17,3 +17,9 @@ it.each<[string, WaitingMessages[], WaitingMessages[], number, string | undefine
   counts.compare(first, 0, 1000)
   expect(counts.compare(second, received, 11_000).stalled).toEqual(where && { where, forMs: 10_000 })
 })
+
+it('a stall begins only when a late count can no longer explain it', () => {
+  const counts = new BacklogCounts()
+  const stalls = [0, 90_000, 100_000].map((now) => counts.compare([{ ...a, staleMs: 90_000 }], 0, now).stalled?.forMs)
+  expect(stalls).toEqual([undefined, undefined, 10_000])
+})

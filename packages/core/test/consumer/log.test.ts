@@ -2,7 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Logger } from '../../src/contract/logger.ts'
 import { permanent, transient } from '../../src/handlers/handler-answer.ts'
-import { consumerFixture, effect, labelOf, message, type Options } from '../support/consumer-fixture.ts'
+import { consumerFixture, effect, handReceiver, labelOf, message, type Options } from '../support/consumer-fixture.ts'
 
 /** `customer` is not a property of an event. */
 const withTypo = (event: object): unknown => (event as { customer: { address: string } }).customer.address
@@ -170,4 +170,15 @@ it('a drain before the start says that it receives nothing', async () => {
   await using fixture = await consumerFixture()
   await fixture.replica().drain()
   expect(JSON.stringify(fixture.signals)).toContain('call start() first')
+})
+
+it.each([
+  ['gets a warning if every receiver ignores it', [true, true], 1],
+  ['gets no warning if one receiver uses it', [true, false], 0],
+])('the option group %s', async (_, ignoring, count) => {
+  await using fixture = await consumerFixture()
+  const logger = textLogger()
+  const receiver = ignoring.map((ignoresGroup) => ({ ...handReceiver(), ignoresGroup }))
+  await fixture.started({ receiver, group: 'acme', logger })
+  expect(logger.lines.filter((line) => line.includes("group: 'acme'"))).toHaveLength(count)
 })

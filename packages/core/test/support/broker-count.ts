@@ -1,14 +1,17 @@
 import type { TestContext } from 'vitest'
-import type { CountWaiting, Receiver } from '../../src/contract/receiver.ts'
+import type { CountWaiting, Receiver, WaitingMessages } from '../../src/contract/receiver.ts'
 import { gate } from './gate.ts'
 
-/** Expects that a receiver counts `waiting` messages while its inbox stores nothing, and none after it has stored all. */
+/**
+ * Expects that a receiver counts `waiting` messages while its inbox stores nothing, and none after it has stored all.
+ * Resolves with the last count.
+ */
 export async function expectCount(
   { expect }: TestContext,
   receiver: Receiver,
   name: string,
   waiting: number,
-): Promise<void> {
+): Promise<readonly WaitingMessages[] | undefined> {
   const [stopping, inbox] = [new AbortController(), gate()]
   const { signal } = stopping
   let count: CountWaiting | undefined
@@ -19,6 +22,7 @@ export async function expectCount(
     await expect.poll(total).toBe(waiting)
     inbox.open()
     await expect.poll(total).toBe(0)
+    return await count?.(signal)
   } finally {
     inbox.open()
     stopping.abort()
