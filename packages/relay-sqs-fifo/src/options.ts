@@ -226,7 +226,7 @@ export interface Settings {
  */
 export function settingsOf(
   options: SharedOptions,
-  { owner, noun, mostBytes }: Service,
+  { owner, noun, mostBytes, hasFilters }: Service,
   table: Record<'name' | 'format' | 'binary' | 'maxRun' | 'concurrency', OptionRule & { default: unknown }>,
   [route, known]: readonly [route: SqsFifoPublisherOptions['queue'], known: readonly string[] | undefined],
 ): Settings {
@@ -246,6 +246,7 @@ export function settingsOf(
       binary,
       envelope: envelopeFor(cloudEvents),
       oneGroup: options.groupBy === 'queue',
+      hasFilters,
     },
     tombstones: cloudEvents !== undefined || options.binary === 'base64',
     maxEventBytes: options.maxEventBytes ?? mostBytes,

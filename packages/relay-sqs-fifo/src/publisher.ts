@@ -13,12 +13,14 @@ import { coalesce, firstAbort, keepTraces, publishInOrder, publishMany, type Sub
 import { type Attempts, changedField, type Pending, requestOf, type Sent, sentOf } from './batch.ts'
 import { failureBefore, failureOf, failureOfAttempts, failureOfClient, isDenied } from './failure.ts'
 import { isFifo, type Settings } from './options.ts'
-import { type Entry, entryOf } from './record.ts'
+import { type Entry, entryOf, packedHeaders } from './record.ts'
 import type { Service, ServiceClient } from './sqs-or-sns.ts'
 
 const entriesOfABatch = 10
 /** How long AWS drops a message with a known deduplication id. */
 const dedupeWindowMs = 300_000
+/** Writers choose the names of headers, so there may be countless names to warn about. */
+const mostHeaderWarnings = 100
 
 interface Connection {
   readonly client: ServiceClient
@@ -34,6 +36,7 @@ export function createPublisher(service: Service, settings: Settings, open: () =
   const { noun } = service
   let current: Connection | undefined
   let changed: string | undefined
+  const warnedHeaders = new Set<string>()
 
   const capabilities: PublisherCapabilities = {
     maxEventBytes: settings.maxEventBytes,
@@ -115,6 +118,18 @@ export function createPublisher(service: Service, settings: Settings, open: () =
     )
   }
 
+  /** The event is still published, because most subscriptions have no filter on that header. */
+  function warnOfPacked(event: OutboxEvent, entry: Entry): void {
+    for (const header of packedHeaders(event, entry)) {
+      if (warnedHeaders.has(header) || warnedHeaders.size >= mostHeaderWarnings) continue
+      warnedHeaders.add(header)
+      process.emitWarning(
+        `${service.owner} sends the header ${JSON.stringify(header)} of event ${event.eventId} inside the attribute outbox-headers, because all ten attributes are taken or ${service.title} refuses the header's name or value. A subscription whose filter policy needs that header does not get such events. Filter on outbox-type, outbox-topic or the message body instead.`,
+        'InorderWarning',
+      )
+    }
+  }
+
   function targetOf({ client, targets }: Connection, destination: string, signal: AbortSignal): Promise<string> {
     const known = targets.get(destination)
     if (known !== undefined && performance.now() < known.until) return known.looking
@@ -136,6 +151,7 @@ export function createPublisher(service: Service, settings: Settings, open: () =
       const entry = messageOf(event)
       if ('reason' in entry) return { kind: 'permanent', destination, cause: new Error(entry.reason) }
       if (current === undefined) return { kind: 'unavailable', cause: new Error('Not connected: call connect first') }
+      if (service.hasFilters) warnOfPacked(event, entry)
       const sent = await laneOf(current, destination)({ entry, signal }, signal)
       if (sent === undefined) return { kind: 'unavailable', destination, cause: signal.reason }
       return 'failure' in sent ? sent.failure : sent.receipt

@@ -18,6 +18,8 @@ export interface MessageForm {
   /** With the option `cloudEvents` the body is the CloudEvent, whatever `format` and `binary` are. */
   readonly envelope: Envelope
   readonly oneGroup: boolean
+  /** Where filters read the attributes, a trace must not take the attribute of another header. */
+  readonly hasFilters?: boolean
 }
 
 /** A message without the parts that depend on its queue. */
@@ -61,8 +63,8 @@ export function entryOf(event: OutboxEvent, form: MessageForm): Entry | Rejectio
   return { body, attributes, group, dedupeId: dedupeIdOf(event), bytes }
 }
 
-function contentOf(event: OutboxEvent, { format, binary, envelope }: MessageForm): Content | Rejection {
-  const headers = wireHeaders(event)
+function contentOf(event: OutboxEvent, { format, binary, envelope, hasFilters }: MessageForm): Content | Rejection {
+  const headers = wireHeaders(hasFilters === true ? withTraceLast(event) : event)
   const attributes = envelope.attributesOf(event)
   if (attributes !== undefined) {
     const takes = (text: string): boolean => refusedCharacter(text) === undefined
@@ -77,6 +79,19 @@ function contentOf(event: OutboxEvent, { format, binary, envelope }: MessageForm
   if ('reason' in content) return content
   if (format === 'structured') return structured(headers, event, content.encoding)
   return { body: content.body, attributes: attributesOf(headers, content.encoding) }
+}
+
+const traceHeaders: ReadonlySet<string> = new Set(['traceparent', 'tracestate', 'baggage'])
+
+function withTraceLast(event: OutboxEvent): OutboxEvent {
+  const rank = ([name]: [string, string]): number => (traceHeaders.has(name) ? 1 : 0)
+  return { ...event, headers: Object.fromEntries(Object.entries(event.headers).sort((a, b) => rank(a) - rank(b))) }
+}
+
+/** The event's own headers that went into the shared attribute, where no filter sees them. A trace does not count. */
+export function packedHeaders({ headers }: OutboxEvent, { attributes }: Entry): string[] {
+  if (!(moreName in attributes)) return []
+  return Object.keys(headers).filter((name) => !Object.hasOwn(attributes, name) && !traceHeaders.has(name))
 }
 
 /**
@@ -188,18 +203,23 @@ function jsonOf(value: object): string {
 }
 
 /**
- * Decodes a message, as `ReceiveMessage` returns it with `MessageAttributeNames: ['All']`. It may have come through SNS.
+ * Decodes a message, as `ReceiveMessage` returns it with `MessageAttributeNames: ['All']`, or as AWS Lambda passes it in
+ * `Records` of an SQS event. The message may have come through SNS.
  *
  * @throws Error when it was not written by this publisher.
  */
 export function decodeMessage(message: {
   readonly Body?: string | undefined
   readonly MessageAttributes?: Readonly<Record<string, { readonly StringValue?: string | undefined }>> | undefined
+  readonly body?: string | undefined
+  readonly messageAttributes?: Readonly<Record<string, { readonly stringValue?: string | undefined }>> | undefined
 }): SqsMessage {
-  const { Body = '', MessageAttributes: given = {} } = message
+  const given = Object.entries<Partial<Record<'StringValue' | 'stringValue', string | undefined>>>(
+    message.MessageAttributes ?? message.messageAttributes ?? {},
+  )
   const { body, attributes } = unwrapped({
-    body: Body,
-    attributes: Object.fromEntries(Object.entries(given).map(([name, { StringValue }]) => [name, StringValue ?? ''])),
+    body: message.Body ?? message.body ?? '',
+    attributes: Object.fromEntries(given.map(([name, value]) => [name, value.StringValue ?? value.stringValue ?? ''])),
   })
   const { [moreName]: more, [encodingName]: encoding, ...own } = attributes
   const headers = {

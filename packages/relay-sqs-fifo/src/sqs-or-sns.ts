@@ -13,6 +13,8 @@ export interface Service {
   readonly noun: 'queue' | 'topic'
   /** Of a batch, and by default of a message. */
   readonly mostBytes: number
+  /** Whether a subscription can drop a message because of its attributes. */
+  readonly hasFilters: boolean
   /** How long the result of `lookUp` counts. */
   readonly knownForMs: number
   readonly rightsOfCheck: string

@@ -12,6 +12,7 @@ const sqs: Service = {
   owner: 'sqsFifoPublisher',
   noun: 'queue',
   mostBytes: 1_048_576,
+  hasFilters: false,
   knownForMs: Infinity,
   rightsOfCheck: 'sqs:GetQueueUrl and sqs:GetQueueAttributes',
   findingsOf,

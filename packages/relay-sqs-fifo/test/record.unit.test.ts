@@ -78,6 +78,12 @@ describe('the attributes', () => {
     expect(traced.payload).toEqual(payload)
   })
 
+  it.each(['attributes', 'structured'] as const)('of the format %s are read from a record of Lambda', (format) => {
+    const made = entry({ headers: many }, format)
+    const given = Object.entries(made.attributes).map(([name, stringValue]) => [name, { stringValue }] as const)
+    expect(decodeMessage({ body: made.body, messageAttributes: Object.fromEntries(given) })).toEqual(readBack(made))
+  })
+
   it('count towards the size with name, type and value', () => {
     const [small, large] = [entry({}), entry({ headers: { abc: 'é'.repeat(10) } })]
     expect(large.bytes - small.bytes).toBe(3 + 'String'.length + 20)

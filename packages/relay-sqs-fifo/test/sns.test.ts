@@ -28,13 +28,13 @@ afterAll(async () => {
   await server.stop()
 })
 
-async function subscribe(name: string, RawMessageDelivery: string): Promise<void> {
+async function subscribe(name: string, RawMessageDelivery: string, more = {}): Promise<void> {
   await Promise.all([createTopic(name), direct.createQueue(`${name}.fifo`)])
   await sns.subscribe({
     TopicArn: arnOf(name),
     Protocol: 'sqs',
     Endpoint: arnOf(name, 'sqs'),
-    Attributes: { RawMessageDelivery },
+    Attributes: { RawMessageDelivery, ...more },
   })
 }
 
@@ -108,6 +108,44 @@ test('events wait while their topic has no subscription', async () => {
   const { Subscriptions: [subscription] = [] } = await sns.listSubscriptionsByTopic({ TopicArn: arnOf('lonely') })
   await sns.unsubscribe({ SubscriptionArn: subscription?.SubscriptionArn })
   await expect.poll(async () => (await publisher.publish(events, patience())).failure?.kind).toBe('unavailable')
+})
+
+test.each([
+  ['a subscription', 'listed', 1],
+  ['a subscription that it may not list', 'denied', 0],
+  ['only an unconfirmed subscription', 'pending', 0],
+])('where SNS counts none, the publisher judges a topic with %s by its list', async (_, topic, acknowledged) => {
+  await subscribe(topic, 'true')
+  const client = new SNS(configAt(server.port))
+  onTestFinished(() => client.destroy())
+  client.middlewareStack.add((next) => async (request) => {
+    const answer = await next(request)
+    const { output } = answer
+    // LocalStack and moto always count 0.
+    if ('Attributes' in output) output.Attributes = { SubscriptionsConfirmed: '0' }
+    if (!('Subscriptions' in output)) return answer
+    if (topic === 'denied') throw Object.assign(new Error('Not authorized'), { name: 'AuthorizationErrorException' })
+    if (topic === 'pending') output.Subscriptions = [{ SubscriptionArn: 'PendingConfirmation' }]
+    return answer
+  })
+  const publisher = await connected(snsFifoPublisher({ client, topic: arnOf(topic) }))
+  expect(await publisher.publish(run(1, { topic }), patience())).toMatchObject({ acknowledged })
+  expect((await publisher.check()).ok).toBe(acknowledged === 1)
+})
+
+test.each([
+  ['a trace', { traceparent: '00-1-2-01', tracestate: 'a=b', baggage: 'c=d' }, 2, 0],
+  ['another header', { tenant: 'a' }, 0, 1],
+])('a filter sees a header next to %s, or one warning names the header', async (_, others, arrived, warned) => {
+  const topic = `filtered-${arrived}`
+  await subscribe(topic, 'true', { FilterPolicy: '{"channel":["web"]}' })
+  const warnings: string[] = []
+  const note = ({ name, message }: Error): void => void (name === 'InorderWarning' && warnings.push(message))
+  process.on('warning', note)
+  onTestFinished(() => void process.off('warning', note))
+  await publishAll(await connected(), run(2, { topic, type: 'paid', headers: { ...others, channel: 'web' } }))
+  expect(await direct.read(`${topic}.fifo`)).toHaveLength(arrived)
+  expect(warnings).toEqual(Array(warned).fill(expect.stringContaining('the header "channel"')))
 })
 
 test('a name, another region and a large event are refused', async () => {

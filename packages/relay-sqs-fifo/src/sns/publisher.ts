@@ -1,5 +1,6 @@
 import {
   GetTopicAttributesCommand,
+  ListSubscriptionsByTopicCommand,
   ListTopicsCommand,
   PublishBatchCommand,
   SNSClient,
@@ -71,18 +72,39 @@ const sns: Service = {
   owner: 'snsFifoPublisher',
   noun: 'topic',
   mostBytes: 262_144,
+  hasFilters: true,
   knownForMs: 5000,
   rightsOfCheck: 'sns:GetTopicAttributes',
-  findingsOf: (topic, { SubscriptionsConfirmed, ArchivePolicy = '' }) =>
-    SubscriptionsConfirmed === '0' && !ArchivePolicy.includes('MessageRetentionPeriod')
+  findingsOf: (topic, attributes) =>
+    dropsMessages(attributes)
       ? [
           {
             severity: 'error',
             what: `The topic ${topic} has no subscription, so SNS would drop its events`,
-            fix: 'Subscribe a FIFO queue',
+            fix: 'Subscribe a FIFO queue. If the topic already has a subscription, allow sns:ListSubscriptionsByTopic',
           },
         ]
       : [],
+}
+
+function dropsMessages({ SubscriptionsConfirmed, ArchivePolicy = '' }: Attributes): boolean {
+  return SubscriptionsConfirmed === '0' && !ArchivePolicy.includes('MessageRetentionPeriod')
+}
+
+/** Whether SNS lists a confirmed subscription of the topic. The answer is false if the role may not read that list. */
+async function listsSubscription(client: SNSClient, TopicArn: string, abortSignal: AbortSignal): Promise<boolean> {
+  let NextToken: string | undefined
+  try {
+    do {
+      const page = await client.send(new ListSubscriptionsByTopicCommand({ TopicArn, NextToken }), { abortSignal })
+      // A subscription that gets no messages has a word such as PendingConfirmation in place of its ARN.
+      if (page.Subscriptions?.some(({ SubscriptionArn }) => SubscriptionArn?.startsWith('arn:'))) return true
+      NextToken = page.NextToken
+    } while (NextToken)
+  } catch (error) {
+    if (!isDenied(error, TopicArn)) throw error
+  }
+  return false
 }
 
 /**
@@ -111,7 +133,10 @@ function openClient({ client: given, config }: SnsFifoPublisherOptions): Service
       throw new Error(
         `The topic ${TopicArn} is in ${there}, but the client uses ${here}. Set the client's region to ${there}`,
       )
-    return (await client.send(new GetTopicAttributesCommand({ TopicArn }), { abortSignal })).Attributes ?? {}
+    const found = (await client.send(new GetTopicAttributesCommand({ TopicArn }), { abortSignal })).Attributes ?? {}
+    // The number of subscriptions is only a statistic, which LocalStack and moto always leave at 0.
+    const isMiscounted = dropsMessages(found) && (await listsSubscription(client, TopicArn, abortSignal))
+    return isMiscounted ? { ...found, SubscriptionsConfirmed: undefined } : found
   }
 
   return {
