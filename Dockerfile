@@ -6,8 +6,10 @@ WORKDIR /source
 COPY . .
 RUN mkdir ../app && npm run pack -- ../app cli $(printf 'relay-%s ' $BROKER)
 WORKDIR /app
-# npm adds the client of each adapter, except for Kafka, which has two.
-RUN npm install --prefix . --ignore-scripts --no-audit --no-fund ./vendor/*.tgz $(echo $BROKER | grep -q kafka && echo kafkajs@2)
+# npm adds the client of each adapter, except for Kafka, which has two, and for SNS, whose client is optional.
+RUN npm install --prefix . --ignore-scripts --no-audit --no-fund ./vendor/*.tgz \
+  $(echo $BROKER | grep -q kafka && echo kafkajs@2) \
+  $(echo $BROKER | grep -q sqs-fifo && echo @aws-sdk/client-sns@3)
 RUN find node_modules -type f \( -name '*.map' -o -name '*.ts' -o -name '*.cts' -o -name '*.mts' \) -delete
 
 FROM node:22-alpine

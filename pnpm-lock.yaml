@@ -1296,6 +1296,9 @@ importers:
 
   test:
     dependencies:
+      '@aws-sdk/client-sns':
+        specifier: 'catalog:'
+        version: 3.1169.0
       '@aws-sdk/client-sqs':
         specifier: 'catalog:'
         version: 3.1175.0

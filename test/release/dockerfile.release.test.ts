@@ -100,7 +100,12 @@ test.skipIf(!available('redis', { own: true }))(
 
     const dryRun = (broker: string): Promise<string> =>
       runCommand(entry, ['relay', 'run', '--dry-run'], { cwd, env: { ...env, INORDER_BROKER_URL: broker } })
-    for (const broker of ['kafka://127.0.0.1:1', 'amqp://127.0.0.1:1', 'http://127.0.0.1:1/1/orders.fifo'])
+    for (const broker of [
+      'kafka://127.0.0.1:1',
+      'amqp://127.0.0.1:1',
+      'http://127.0.0.1:1/1/orders.fifo',
+      'arn:aws:sns:eu-west-1:1:orders.fifo',
+    ])
       expect(await dryRun(broker)).toContain(broker)
     await rm(join(cwd, 'node_modules/@inorder/relay-rabbitmq'), { recursive: true })
     await expect(dryRun('amqp://127.0.0.1:1')).rejects.toThrow(

@@ -19,6 +19,7 @@ const dryRun = ['relay', 'run', '--dry-run']
 const redis = { BROKER_URL: 'redis://:hunter2@127.0.0.1:1' }
 const kafka = { BROKER_URL: 'kafka://shop:hunter2@127.0.0.1:1' }
 const sqs = { BROKER_URL: 'http://127.0.0.1:1/1/orders.fifo' }
+const sns = { BROKER_URL: 'arn:aws:sns:eu-west-1:1:orders.fifo' }
 const file = `import { handlerPublisher } from '@inorder/core/handlers'
 export default { relay: { publisher: () => handlerPublisher({ orders: async () => {} }), group: 'file' } }`
 
@@ -49,6 +50,9 @@ describe('a relay of variables', () => {
     [{ ...kafka, BROKER_SHARDS: '4' }, 'For kafka: INORDER_BROKER_SHARDS is not an option'],
     [{ ...kafka, BROKER_SASL: 'gssapi' }, 'INORDER_BROKER_SASL must be one of plain'],
     [{ ...sqs, BROKER_PASSWORD: 'hunter2' }, 'are not for SQS'],
+    [{ ...sns, BROKER_PASSWORD: 'hunter2' }, 'INORDER_BROKER_PASSWORD is not for SNS'],
+    [{ ...sns, BROKER_TOPIC: 'other' }, 'INORDER_BROKER_TOPIC cannot be set'],
+    [{ BROKER_URL: 'arn:aws:sns:eu-west-1:1:{topic}' }, 'must be the ARN of an SNS FIFO topic'],
     [{ BROKER_URL: 'kafka://shop@a' }, 'INORDER_BROKER_PASSWORD is missing'],
     [{ BROKER_URL: 'kafkas://a', BROKER_CA: 'ca.pem' }, 'path of such a file in INORDER_BROKER_CA_FILE'],
     [{ BROKER_URL: 'nats://shop:hunter2@a' }, 'INORDER_BROKER_URL must begin with kafka://'],
@@ -113,6 +117,7 @@ describe('a relay of variables', () => {
       },
     ],
     ['https://sqs.eu-west-1.amazonaws.com/1/a.fifo', { config: { region: 'eu-west-1' } }],
+    [sns.BROKER_URL, { config: { region: 'eu-west-1' }, topic: sns.BROKER_URL }],
     ['amqp://shop:p@s/s#@a/%2F?heartbeat=5', { url: ['amqp://shop:p%40s%2Fs%23@a/%2F?heartbeat=5'], exchange: '' }],
   ])('reads the address %s', (address, options) => {
     expect(brokerOptions({ url: address }, {}).options).toMatchObject(options)

@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { rootCertificates } from 'node:tls'
 import { promisify } from 'node:util'
+import { SNS } from '@aws-sdk/client-sns'
 import { CreateQueueCommand, SQSClient } from '@aws-sdk/client-sqs'
 import type { DestinationReader } from '@inorder/core'
 import {
@@ -12,6 +14,7 @@ import {
   type OwnServer,
   type ServerName,
   startElasticMq,
+  startFauxqs,
   startKafka,
   startRabbitMq,
   startRedis,
@@ -23,6 +26,8 @@ import { sqsFifoReader } from '@inorder/relay-sqs-fifo'
 import { connect } from 'amqplib'
 import kafkajs from 'kafkajs'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { publisherOf } from '../../../packages/cli/src/relay/environment-publisher.ts'
+import { relayVariables } from '../../../packages/cli/src/relay/variables.ts'
 import { databaseFixture } from '../../../packages/cli/test/database.ts'
 import { startInorder } from '../../../packages/cli/test/program.ts'
 import { readAll } from './read-all.ts'
@@ -53,21 +58,44 @@ async function kafka(): Promise<Broker> {
   return { server, variables, reader: kafkaReader({ config, topics: ['shop.orders'] }) }
 }
 
-async function sqs(): Promise<Broker> {
-  const server = await startElasticMq()
+async function queueAt(endpoint: string) {
   const credentials = { accessKeyId: 'x', secretAccessKey: password }
-  const config = { endpoint: server.endpoint, region: 'us-east-1', credentials }
+  const config = { endpoint, region: 'us-east-1', credentials }
   const client = new SQSClient(config)
   const queue = { QueueName: 'orders.fifo', Attributes: { FifoQueue: 'true' } }
   const { QueueUrl: url = '' } = await client.send(new CreateQueueCommand(queue))
   client.destroy()
-  const variables = {
-    INORDER_BROKER_URL: server.endpoint + new URL(url).pathname.replace('orders', '{topic}'),
-    INORDER_BROKER_QUEUES: 'orders.fifo',
+  const login = {
     AWS_REGION: config.region,
     AWS_ACCESS_KEY_ID: credentials.accessKeyId,
     AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey,
     AWS_EC2_METADATA_DISABLED: 'true',
+  }
+  return { config, login, url }
+}
+
+async function sqs(): Promise<Broker> {
+  const server = await startElasticMq()
+  const { config, login, url } = await queueAt(server.endpoint)
+  const variables = {
+    ...login,
+    INORDER_BROKER_URL: server.endpoint + new URL(url).pathname.replace('orders', '{topic}'),
+    INORDER_BROKER_QUEUES: 'orders.fifo',
+  }
+  return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'] }) }
+}
+
+async function sns(): Promise<Broker> {
+  const server = await startFauxqs()
+  const { config, login } = await queueAt(server.endpoint)
+  const client = new SNS(config)
+  const { TopicArn = '' } = await client.createTopic({ Name: 'orders.fifo', Attributes: { FifoTopic: 'true' } })
+  await client.subscribe({ TopicArn, Protocol: 'sqs', Endpoint: TopicArn.replace(':sns:', ':sqs:') })
+  client.destroy()
+  const variables = {
+    ...login,
+    INORDER_BROKER_URL: TopicArn.replace('orders', '{topic}'),
+    AWS_ENDPOINT_URL: server.endpoint,
   }
   return { server, variables, reader: sqsFifoReader({ config, queues: ['orders.fifo'] }) }
 }
@@ -119,13 +147,15 @@ async function redis(folder: string): Promise<Broker> {
   return { server, variables, reader: redisStreamsReader({ connection: `${server.url}/3`, streams: ['shop:orders'] }) }
 }
 
-describe.each<[ServerName, (folder: string) => Promise<Broker>]>([
+describe.each<[ServerName | 'fauxqs', (folder: string) => Promise<Broker>]>([
   ['kafka', kafka],
   ['elasticmq', sqs],
+  ['fauxqs', sns],
   ['rabbitmq', rabbitMq],
   ['redis', redis],
 ])('a relay of variables alone, with %s,', (name, start) => {
-  test.skipIf(!available(name, { own: true }))('publishes its topics in order, and shows no password', async () => {
+  const isInstalled = name === 'fauxqs' || available(name, { own: true })
+  test.skipIf(!isInstalled)('publishes its topics in order, and shows no password', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const { server, variables, reader } = await start(folder)
@@ -157,5 +187,31 @@ describe.each<[ServerName, (folder: string) => Promise<Broker>]>([
     const ended = await relay.end
     expect(ended.how).toBe(0)
     expect(JSON.stringify([ended, doctor])).not.toContain('hunter2')
+  })
+})
+
+describe.each<[ServerName, (folder: string) => Promise<Broker>, string]>([
+  ['kafka', kafka, 'INORDER_BROKER_PASSWORD'],
+  ['rabbitmq', rabbitMq, 'INORDER_BROKER_URL'],
+  ['redis', redis, 'INORDER_BROKER_PASSWORD'],
+])('the publisher of variables, with %s,', (name, start, secret) => {
+  test.skipIf(!available(name, { own: true }))('reads rotated files again, and outlasts their removal', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const { server, variables } = await start(folder)
+    onTestFinished(() => server.stop())
+    for (const variable of [secret, 'INORDER_BROKER_CA']) {
+      const { [variable]: given, ...others } = variables
+      const current = given ?? readFileSync(String(variables[`${variable}_FILE`]), 'utf8')
+      const file = join(folder, variable)
+      writeFileSync(file, variable === secret ? current.replace('hunter2', 'expired') : String(rootCertificates[0]))
+      const publisher = await publisherOf(relayVariables({ ...others, [`${variable}_FILE`]: file }))
+      const connectOnce = () => publisher.connect(AbortSignal.timeout(30_000)).finally(() => publisher.close())
+      await expect(connectOnce()).rejects.toThrow()
+      writeFileSync(file, current)
+      await connectOnce()
+      rmSync(file)
+      await connectOnce()
+    }
   })
 })

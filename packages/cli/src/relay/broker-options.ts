@@ -10,7 +10,7 @@ export type Access = Partial<Record<(typeof accessNames)[number], string>>
 type Options = Readonly<Record<string, unknown>>
 
 export interface BrokerOptions {
-  readonly broker: BrokerName
+  readonly broker: BrokerName | 'sns-fifo'
   /** Without user and password. */
   readonly address: string
   /** For the publisher of the adapter. */
@@ -42,10 +42,11 @@ const ofTheAddress = ['config', 'client', 'connection', 'socket', 'queue']
 
 /** No message shows the address or a part of it: a password with a special character can end up in any part. */
 export function brokerOptions(access: Access, given: Options): BrokerOptions {
+  if (access.url?.startsWith('arn:') === true) return snsOptions(access, given)
   const address = addressOf(access)
   const [broker, connectionOf] = brokers.get(address.scheme.replace(tlsScheme, '$1')) ?? refuseUrl(schemes)
   if (access.sasl !== undefined && broker !== 'kafka') refuse('sasl', `is for Kafka, and the broker is ${broker}`)
-  for (const name of ofTheAddress) if (name in given) refuse(name, 'cannot be set: INORDER_BROKER_URL decides it')
+  refuseGiven(ofTheAddress, given)
   const routes = ['topic', 'stream', 'routingKey', 'exchange'].flatMap((name) => {
     const text = given[name]
     if (typeof text !== 'string') return []
@@ -59,7 +60,7 @@ export function brokerOptions(access: Access, given: Options): BrokerOptions {
 }
 
 const schemes =
-  'must begin with kafka://, amqp://, redis:// or redis+cluster://, with TLS kafkas://, amqps://, rediss:// or rediss+cluster://, or be the https:// address of an SQS queue'
+  'must begin with kafka://, amqp://, redis:// or redis+cluster://, with TLS kafkas://, amqps://, rediss:// or rediss+cluster://, or be the https:// address of an SQS queue or the ARN of an SNS topic'
 
 /** `URL` cannot read several hosts. */
 function addressOf({ url = '', user, password, ca, cert, key }: Access): Address {
@@ -120,7 +121,10 @@ function rabbitMqOptions({ scheme, hosts, rest, login, tls }: Address): Options 
   if (!/^(\/[^/?#]*)?(\?((heartbeat|frameMax|channelMax)=\d+(&|$))+)?$/.test(rest))
     refuseUrl('of RabbitMQ may end with a virtual host, and with heartbeat, frameMax or channelMax in its query')
   const credentials = Object.keys(login).length === 0 ? '' : `${needBoth(login).map(encodeURIComponent).join(':')}@`
-  return { url: hosts.map((host) => `${scheme}://${credentials}${host}${rest}`), exchange: '', socket: tls }
+  // The adapter reads a URL once, but the socket's options for each connection. A rotated login can only arrive there.
+  const plain = { mechanism: 'PLAIN', response: () => Buffer.from(['', ...needBoth(login)].join('\0')) }
+  const socket = { ...tls, ...(credentials !== '' && { credentials: plain }) }
+  return { url: hosts.map((host) => `${scheme}://${credentials}${host}${rest}`), exchange: '', socket }
 }
 
 function redisOptions({ scheme, hosts, rest, login, tls }: Address): Options {
@@ -147,6 +151,24 @@ function sqsOptions({ scheme, hosts, rest, login, tls }: Address): Options {
   const [, region] = /\bsqs(?:-fips)?\.([\w-]+)\.(?:vpce\.)?(?:amazonaws\.com|api\.aws)\b/.exec(endpoint) ?? []
   const queue = endpoint + rest
   return { config: { endpoint, ...(region && { region }) }, queue: queue.includes('{') ? byTopic('url', queue) : queue }
+}
+
+/** An ARN names no host. The AWS SDK derives the endpoint from the region, or reads `AWS_ENDPOINT_URL`. */
+function snsOptions({ url = '', ...others }: Access, given: Options): BrokerOptions {
+  const [, region] =
+    /^arn:[\w-]+:sns:([\w-]+):\w+:(?:[\w-]|\{topic\})+\.fifo$/.exec(url) ??
+    refuseUrl(
+      'must be the ARN of an SNS FIFO topic, as in arn:aws:sns:eu-west-1:123456789012:orders.fifo. For SQS, give the https:// address of the queue',
+    )
+  for (const name of Object.keys(others))
+    refuse(name, 'is not for SNS. Give the process a role, or the AWS_* variables of a key')
+  refuseGiven([...ofTheAddress, 'topic'], given)
+  const topic = url.includes('{') ? byTopic('url', url) : url
+  return { broker: 'sns-fifo', address: url, options: { config: { region }, topic, ...given } }
+}
+
+function refuseGiven(names: readonly string[], given: Options): void {
+  for (const name of names) if (name in given) refuse(name, 'cannot be set: INORDER_BROKER_URL decides it')
 }
 
 function needBoth({ username, password }: Address['login']): string[] {

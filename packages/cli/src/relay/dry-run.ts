@@ -28,7 +28,7 @@ export async function dryRun(context: Context, { relay, schemas, dashboard }: Pl
     settings: isFromVariables ? 'variables' : 'configuration file',
     outboxes,
     publisher: publisher.name,
-    ...(isFromVariables && { broker: (await brokerOf(relayVariables(io.env))).address }),
+    ...(isFromVariables && { broker: brokerOf(relayVariables(io.env)).address }),
     group,
     topics: topics ?? 'all',
     ...Object.fromEntries(
