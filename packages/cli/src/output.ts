@@ -1,7 +1,7 @@
 import type { EventFacts } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
 import { redact } from '@inorder/core/redact'
-import { fineSpan } from '@inorder/core/wording'
+import { fineSpan, printable } from '@inorder/core/wording'
 import Table from 'cli-table3'
 import { createColors } from 'picocolors'
 import type { Io } from './io.ts'
@@ -75,11 +75,6 @@ function tableOf<T>(rows: readonly T[], columns: readonly Column<T>[], colors: C
     .split('\n')
     .map((line) => line.trimEnd())
     .join('\n')
-}
-
-/** Content of events must not reach a terminal as a command: control characters are escaped. */
-export function printable(text: string): string {
-  return text.replaceAll(/\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`)
 }
 
 /** A state for people. Flags and JSON say `published` also in an inbox. */

@@ -1,5 +1,5 @@
+import { printable } from '@inorder/core/wording'
 import type { Io } from './io.ts'
-import { printable } from './output.ts'
 
 /** Shows the progress of long work: a bar that is redrawn on a terminal, a line every two seconds in a pipe. */
 export interface Progress {

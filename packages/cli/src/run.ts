@@ -1,4 +1,5 @@
 import { redact } from '@inorder/core/redact'
+import { printable } from '@inorder/core/wording'
 import { Command, CommanderError, InvalidArgumentError } from 'commander'
 import { checkFlags, obeyedFlagsOf } from './check-flags.ts'
 import { createLocalRunner, createRunner } from './command.ts'
@@ -28,7 +29,6 @@ import { cleaned } from './environment.ts'
 import { explainError } from './explain-error.ts'
 import { groupedHelp } from './help-groups.ts'
 import { CliError, exitCodes, type Io } from './io.ts'
-import { printable } from './output.ts'
 import { parseTimeout } from './times.ts'
 import { version } from './version.ts'
 

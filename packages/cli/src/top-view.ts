@@ -1,7 +1,8 @@
 import type { Count, RelayFacts, BlockedKeys } from '@inorder/core'
 import type { Verdict, Vocabulary } from '@inorder/core/watch'
+import { printable } from '@inorder/core/wording'
 import type { Context } from './command.ts'
-import { age, printable, short, time } from './output.ts'
+import { age, short, time } from './output.ts'
 import type { ShortError } from './short-error.ts'
 import { brokerState, verdictLines } from './verdict-lines.ts'
 

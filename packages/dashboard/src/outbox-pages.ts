@@ -1,6 +1,7 @@
 import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
 import { reasonOf, syncResult } from '@inorder/core/adapter'
 import { unreadableTopic, vocabulary, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
+import { printable } from '@inorder/core/wording'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { findKey, findPath } from './find-key.ts'
 import { given, html } from './html.ts'
@@ -178,7 +179,7 @@ function redacted(
     throw new Error('it must return { headers, payload, bytes }, with a payload of bytes or null')
   } catch (error) {
     console.warn(
-      `The Inorder dashboard does not show event #${event.id}, because \`redact\` failed: ${reasonOf(error)}`,
+      `The Inorder dashboard does not show event #${event.id}, because \`redact\` failed: ${printable(reasonOf(error))}`,
     )
     return 'withheld'
   }

@@ -55,7 +55,10 @@ export function table<T>(caption: string, rows: readonly T[], columns: readonly 
 </table></div>`
 }
 
+/** A command ends at the first backtick outside the shell's quotes, because a quoted type or key can contain backticks. */
+const command = /`((?:'[^']*'|\\.|[^`'\\])*)`/
+
 /** Advice, whose commands are between backticks. */
 export function withCode(text: string): Html {
-  return html`${text.split('`').map((part, index) => (index % 2 === 0 ? given(part, 2000) : html`<code>${given(part, 600)}</code>`))}`
+  return html`${text.split(command).map((part, index) => (index % 2 === 0 ? given(part, 2000) : html`<code>${given(part, 600)}</code>`))}`
 }

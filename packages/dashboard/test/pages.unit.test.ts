@@ -1,8 +1,9 @@
 import type { EventFacts } from '@inorder/core'
-import type { History } from '@inorder/core/watch'
+import { type History, vocabularyOf } from '@inorder/core/watch'
 import { describe, expect, it } from 'vitest'
 import { given, html } from '../src/html.ts'
 import { lateEvents } from '../src/pages/key.ts'
+import { withCode } from '../src/parts.ts'
 import { isSimilar } from '../src/search.ts'
 import { latestGap, timelineOf } from '../src/timeline.ts'
 
@@ -84,4 +85,11 @@ it.each([
   ['-', false],
 ])('a search for %j means the key order-7: %s', (query, expected) => {
   expect(isSimilar('order-7', query)).toBe(expected)
+})
+
+it.each(['a`b', "it's `ls`"])('advice shows the whole command for the type %s', (type) => {
+  const command = `inorder replay --type ${vocabularyOf({ schema: 'outbox' }).word(type)}`
+  expect(withCode(`Run \`${command}\`.`)).toEqual(
+    html`${given('Run ', 100)}<code>${given(command, 100)}</code>${given('.', 100)}`,
+  )
 })

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { type OutboxEvent, readWireHeaders, type WireEvent } from '@inorder/core'
 import { type Envelope, envelopeFor } from '@inorder/core/cloudevents'
 
@@ -85,11 +86,15 @@ function entriesOf(headers: RecordHeaders): (readonly [unknown, unknown])[] {
 
 /**
  * A repeated header arrives as a list. For a header named like an inherited member (`constructor`, `toString`) kafkajs
- * also returns a list, with that member first.
+ * also returns a list, with that member first. Bytes that are not UTF-8, as an interceptor may add them, become hex.
  */
 function headerText(value: unknown): string {
+  if (Buffer.isBuffer(value)) return value.toString(isUtf8(value) ? 'utf8' : 'hex')
   if (!Array.isArray(value)) return String(value)
-  return value.filter((each) => typeof each === 'string' || Buffer.isBuffer(each)).join(',')
+  return value
+    .filter((each) => typeof each === 'string' || Buffer.isBuffer(each))
+    .map(headerText)
+    .join(',')
 }
 
 /**

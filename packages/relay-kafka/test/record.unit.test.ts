@@ -1,5 +1,5 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { readWireHeaders } from '@inorder/core'
+import { readWireHeaders, wireHeaders } from '@inorder/core'
 import fc from 'fast-check'
 import kafkajs from 'kafkajs'
 import { describe, expect, it } from 'vitest'
@@ -112,4 +112,9 @@ describe('the record of an event', () => {
   it('from another producer is refused', () => {
     expect(() => readWireHeaders({})).toThrow(/outbox-event-id is missing/)
   })
+})
+
+it('a header that is not UTF-8 arrives as hex', () => {
+  const headers = { ...wireHeaders(event()), span: Buffer.of(255, 1) }
+  expect(decodeRecord({ value: null, headers }).headers['span']).toBe('ff01')
 })

@@ -155,7 +155,12 @@ export function entryValues(
 export function decodeEntry(fields: readonly Buffer[]): StreamEntry {
   const values = new Map<string, Buffer>()
   for (let i = 0; i + 1 < fields.length; i += 2) values.set(String(fields[i]), fields[i + 1] ?? Buffer.alloc(0))
-  const optional = (name: string): string | null => values.get(name)?.toString() ?? null
+  const optional = (name: string): string | null => {
+    const value = values.get(name)
+    if (value === undefined) return null
+    if (!isUtf8(value)) throw new Error(`Not an entry of this publisher: the field ${name} is not valid UTF-8`)
+    return value.toString()
+  }
   const text = (name: string): string => {
     const value = optional(name)
     if (value === null) throw new Error(`Not an entry of this publisher: the field ${name} is missing`)

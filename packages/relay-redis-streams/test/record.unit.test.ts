@@ -72,3 +72,7 @@ test.each([
 ])('an entry of %s has the position %s, because shards repeat ids', (stream, position) => {
   expect(messageOf({ stream, id: '5-0', fields: ['body', '{}'] })).toMatchObject({ topic: 'orders', position })
 })
+
+test('an entry is refused if a field of its identity is not UTF-8', () => {
+  expect(() => decodeEntry([Buffer.from('outbox-event-id'), Buffer.of(255)])).toThrow('is not valid UTF-8')
+})

@@ -1,5 +1,5 @@
 import type { LogEntry } from '@inorder/core/watch'
-import { printable } from '../output.ts'
+import { printable } from '@inorder/core/wording'
 import type { Stream } from '../io.ts'
 
 export type { LogEntry }

@@ -107,6 +107,12 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly decode?: 'cloudevents' | 'debezium' | Decoder
   /**
+   * The topics, streams or queues whose messages go to `decode` even if they have Inorder's headers. Set it if their producer
+   * copies the headers of your events to its own messages, as Kafka Streams does. Use the names that `decode` receives as
+   * `topic`. Default: none.
+   */
+  readonly alwaysDecode?: readonly string[]
+  /**
    * Your handlers by event type, such as `{ 'order.placed': createInvoice }`. If no handler has the name of an event's type,
    * the event goes to the handler with the name of its topic.
    */
@@ -262,6 +268,7 @@ export const consumerTable: TableOf<
   | 'group'
   | 'startAt'
   | 'decode'
+  | 'alwaysDecode'
   | 'isolationLevel'
   | Exclude<(typeof relayOptionNames)[number], 'onExhausted' | 'retainPublishedMs'>
 > = {
@@ -302,6 +309,7 @@ export const consumerTable: TableOf<
             .check(value)
             ?.concat(', or a function'),
   },
+  alwaysDecode: listOption(textOption({ maxBytes: 2000 })),
   isolationLevel: choiceOption('read committed', 'repeatable read', 'serializable'),
   handlers: required(objectOption()),
   otherwise: functionOption(),
@@ -342,8 +350,10 @@ function withDb(options: AnyConsumerOptions): AnyConsumerOptions {
   return client?.db === undefined ? options : { db: client.db, ...options }
 }
 
-function receiverProblems({ receiver, decode, startAt }: AnyConsumerOptions): Problem[] {
+function receiverProblems({ receiver, decode, alwaysDecode, startAt }: AnyConsumerOptions): Problem[] {
   const problems: Problem[] = []
+  if (alwaysDecode !== undefined && decode === undefined)
+    problems.push({ path: 'alwaysDecode', message: 'needs the option decode, which reads those messages' })
   for (const each of [receiver].flat()) {
     const refusal = `does not work with ${each.name ?? 'this receiver'}`
     if (decode !== undefined && each.messageOf === undefined)

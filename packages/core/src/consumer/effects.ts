@@ -182,9 +182,10 @@ async function decoded(
   }
 }
 
-function unreadable({ type, headers: { problem = 'the reason was erased' } }: OutboxEvent): Failure {
+function unreadable({ type, headers }: OutboxEvent): Failure {
+  const { problem = 'the reason was erased' } = headers
   if (type === damageType) return { kind: 'permanent', cause: new Error(problem) }
-  const advice = 'Its payload has the message. Set or correct the option decode, or discard the message'
+  const { advice = 'Its payload has the message. Set or correct the option decode, or discard the message' } = headers
   return { kind: 'permanent', cause: new Error(`A message could not be read: ${problem}. ${advice}`) }
 }
 

@@ -1,3 +1,4 @@
+import { rawSize } from '../contract/raw-message.ts'
 import type { ReceivedMessage } from '../contract/receiver.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
@@ -6,6 +7,7 @@ import {
   countBacklogStatement,
   otherPayloadsStatement,
   readCount,
+  readOtherPayloads,
   readStored,
   type StoredEvents,
   type ReceivedEvent,
@@ -13,10 +15,18 @@ import {
 } from '../storage/consumer/store-events.ts'
 import type { Names } from '../storage/names.ts'
 import { maxPurge } from '../storage/purge.ts'
-import type { ConsumerSettings } from './consumer-options.ts'
-import { foreignReader } from './decode/foreign-event.ts'
+import { type ConsumerSettings, handlerSetOf } from './consumer-options.ts'
+import { brokerMessageOf, foreignReader } from './decode/foreign-event.ts'
+import { inBatches } from './message-size.ts'
 import type { Notices } from './observer.ts'
-import { problemOf, receivedEvent, unreadableEvent, unreadableTopic } from './received-event.ts'
+import {
+  copiedHeadersAdvice,
+  knownIdEvent,
+  problemOf,
+  receivedEvent,
+  unreadableEvent,
+  unreadableTopic,
+} from './received-event.ts'
 import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
 interface Written {
@@ -35,13 +45,12 @@ export interface InboxWriter {
 
 interface Entry {
   readonly message: ReceivedMessage
-  /** Becomes an unreadable one if the database refuses it. */
+  /** Becomes an unreadable one if the database refuses it, or if it has the id of another event. */
   event: ReceivedEvent
 }
 
-/** Of one statement, apart from a single larger event. */
+/** The most events that one statement stores. */
 const mostEvents = 1000
-const mostBytes = 8 * 1024 * 1024
 
 /** More come from a unique index of the user, or from a sequence that is behind. */
 const mostConflicts = 3
@@ -55,14 +64,27 @@ const forgetEveryMs = 3_600_000
 export function createInboxWriter(
   session: SqlSession,
   names: Names,
-  { maxBacklog, retainPublishedMs, onExhausted, decode, receivers }: ConsumerSettings,
+  settings: ConsumerSettings,
   { onStored, notices }: { onStored: (stored: StoredEvents) => void; notices: Notices },
 ): InboxWriter {
-  const readForeign = decode && foreignReader(decode, receivers)
-  const unreadable = new UnreadableMessages(session, names, notices.ofUsual)
+  const { maxBacklog, retainPublishedMs, onExhausted, decode, alwaysDecode = [], receivers } = settings
+  const isAlwaysDecoded = (message: ReceivedMessage): boolean =>
+    alwaysDecode.length > 0 && alwaysDecode.includes(sourceOf(message) ?? '')
+  const foreign = decode && { read: foreignReader(decode, receivers, handlerSetOf(settings)), isAlwaysDecoded }
+  const unreadable = new UnreadableMessages(session, names, notices.ofUsual, isAlwaysDecoded)
   const storeEvents = storeEventsStatement(names, onExhausted === 'block' ? 'held' : 'failed')
   let backlog = { events: 0, countedAt: -Infinity }
   let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
+
+  /** Returns the topic, stream or queue of a message, if its receiver can tell. */
+  function sourceOf({ raw }: ReceivedMessage): string | undefined {
+    try {
+      return brokerMessageOf(raw, receivers)?.topic
+    } catch {
+      // A receiver may expect only foreign messages in `messageOf`, and its error would stop the batch at every delivery.
+      return undefined
+    }
+  }
 
   /** A conflict means that a competing insert has committed. The next statement sees its rows. */
   async function insert(entries: readonly Entry[]): Promise<number> {
@@ -72,7 +94,6 @@ export function createInboxWriter(
         const stored = readStored((await session.run(storeEvents(events))).rows)
         backlog.events += stored.added
         onStored(stored)
-        if (stored.added < events.length) await warnOfWrongIds(events.filter(({ heldAs }) => heldAs !== undefined))
         return stored.added
       } catch (error) {
         if (sqlState(error) !== '23505' || conflicts >= mostConflicts) throw error
@@ -80,21 +101,58 @@ export function createInboxWriter(
     }
   }
 
-  /** Only a warning, because a producer may put a new time into each try. */
-  async function warnOfWrongIds(foreign: readonly ReceivedEvent[]): Promise<void> {
-    if (foreign.length === 0) return
-    for (const [topic] of (await session.run(otherPayloadsStatement(names, foreign))).rows)
-      notices.warn(
-        `A message of the topic ${topic as string} was dropped as a duplicate, but has another payload than the first with its id.`,
-        'Check that decode returns the id of the message, and not that of an order.',
-      )
+  /**
+   * Holds the messages that were dropped as duplicates although their payload differs. Our headers do not prove that a relay wrote a
+   * message, because stream processors copy them from their input to their output. Resolves with the number of new rows.
+   */
+  async function holdFalseDuplicates(entries: readonly Entry[]): Promise<number> {
+    const readable = entries.filter(({ event }) => event.topic !== unreadableTopic)
+    if (readable.length === 0) return 0
+    const events = readable.map(({ event }) => event)
+    const held: Entry[] = []
+    for (const { index, isDiscarded } of readOtherPayloads(
+      (await session.run(otherPayloadsStatement(names, events))).rows,
+    )) {
+      const entry = readable[index] as Entry
+      const { message, event } = entry
+      if (event.heldAs !== undefined) {
+        if (!isDiscarded) warnOfWrongId(event)
+      } else if (isDiscarded || event.payload === null) noteUncompared(entry)
+      else {
+        entry.event = knownIdEvent(message, event.eventId, sourceOf(message))
+        held.push(entry)
+      }
+    }
+    return insertEach(inBatches(held, mostEvents, sizeOf))
+  }
+
+  /** An id that `decode` chose gets only a warning, because a producer may put a new time into each try. */
+  function warnOfWrongId({ topic }: ReceivedEvent): void {
+    notices.warn(
+      `A message of the topic ${topic} was dropped as a duplicate, but has another payload than the first with its id.`,
+      'Check that decode returns the id of the message, and not that of an order.',
+    )
+  }
+
+  /**
+   * A discarded event leaves no payload to compare, and a relay repeats an erased event without its payload. So such messages stay
+   * duplicates. They are in doubt only if they come from another source than the topic that their headers name.
+   */
+  function noteUncompared({ message, event: { topic } }: Entry): void {
+    const source = sourceOf(message) ?? topic
+    if (source === topic) return
+    notices.ofUsual(
+      `A message from ${source} was dropped as a duplicate of an event of the topic ${topic}, by its headers alone: the message has no payload, or the event was discarded.`,
+      `That is right if a relay repeated an erased or discarded event. ${copiedHeadersAdvice}.`,
+    )
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */
   async function insertOrHalve(entries: readonly Entry[]): Promise<number> {
     const [first] = entries
     try {
-      return await insert(entries)
+      const added = await insert(entries)
+      return added < entries.length ? added + (await holdFalseDuplicates(entries)) : added
     } catch (error) {
       if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
       if (entries.length === 1) {
@@ -115,15 +173,15 @@ export function createInboxWriter(
   function entryOf(message: ReceivedMessage): Entry {
     const offeredMs = (message.storedAt?.getTime() ?? Number.NaN) - Math.min(skewMs, retainPublishedMs / 2)
     const offeredAt = Number.isNaN(offeredMs) ? undefined : new Date(offeredMs).toISOString()
-    return { message, event: { ...receivedEvent(message, readForeign), offeredAt } }
+    return { message, event: { ...receivedEvent(message, foreign), offeredAt } }
   }
 
   async function readAgain(): Promise<void> {
-    if (readForeign === undefined) return
+    if (foreign === undefined) return
     await unreadable.readAgain(async (messages) => {
       const entries = messages.map(entryOf)
       const readable = entries.filter(({ event }) => problemOf(event) === undefined)
-      await insertEach(inBatches(readable, mostEvents))
+      await insertEach(inBatches(readable, mostEvents, sizeOf))
       return entries.map(({ event }) => problemOf(event))
     })
   }
@@ -143,7 +201,7 @@ export function createInboxWriter(
       const problems = entries.map(({ event }) => problemOf(event))
       const problem = problems.includes(undefined) ? undefined : problems[0]
       let added = 0
-      for (const batch of inBatches(entries, problem === undefined ? mostEvents : mostUnreadable)) {
+      for (const batch of inBatches(entries, problem === undefined ? mostEvents : mostUnreadable, sizeOf)) {
         if (problem !== undefined) await unreadable.requireRoom(problem)
         added += await insertOrHalve(batch)
       }
@@ -160,18 +218,4 @@ export function createInboxWriter(
   }
 }
 
-function inBatches(entries: readonly Entry[], most: number): Entry[][] {
-  const batches: Entry[][] = []
-  let bytes = 0
-  for (const entry of entries) {
-    const size = entry.event.payload?.byteLength ?? 0
-    const last = batches.at(-1)
-    bytes += size
-    if (last !== undefined && last.length < most && bytes <= mostBytes) last.push(entry)
-    else {
-      batches.push([entry])
-      bytes = size
-    }
-  }
-  return batches
-}
+const sizeOf = ({ event }: Entry): number => rawSize(event)

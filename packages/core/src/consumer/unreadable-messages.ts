@@ -14,6 +14,7 @@ import {
   unreadableRowsStatement,
 } from '../storage/consumer/unreadable-rows.ts'
 import type { Names } from '../storage/names.ts'
+import { heapProblem, inBatches } from './message-size.ts'
 
 /** More than a few strays, in an inbox that has never had an event. */
 export const mostUnreadable = 100
@@ -26,14 +27,21 @@ export class UnreadableMessages {
   readonly #session: SqlSession
   readonly #names: Names
   readonly #notice: (what: string, fix: string) => void
+  readonly #isAlwaysDecoded: (message: ReceivedMessage) => boolean
   #hadEvent = false
   #lastLook: UnreadableLook | undefined
   #reading: Promise<void> = Promise.resolve()
 
-  constructor(session: SqlSession, names: Names, notice: (what: string, fix: string) => void) {
+  constructor(
+    session: SqlSession,
+    names: Names,
+    notice: (what: string, fix: string) => void,
+    isAlwaysDecoded: (message: ReceivedMessage) => boolean,
+  ) {
     this.#session = session
     this.#names = names
     this.#notice = notice
+    this.#isAlwaysDecoded = isAlwaysDecoded
   }
 
   /** @throws Error if the consumer would only empty its queue with more of them. */
@@ -55,9 +63,13 @@ export class UnreadableMessages {
     this.#reading = this.#reading.catch(noop).then(async () => {
       const { rows } = await this.#session.run(newUnreadableStatement(this.#names, this.#lastLook))
       const look = readUnreadableLook(rows)
-      const { ids } = look
-      for (let from = 0; from < ids.length; from += mostUnreadable)
-        await this.#replace(ids.slice(from, from + mostUnreadable), store)
+      for (const batch of inBatches(look.found, mostUnreadable, ({ bytes }) => bytes)) {
+        const ids = batch.map(({ id }) => id)
+        // A large message is alone in its batch.
+        const tooLarge = heapProblem('A held message', batch[0]?.bytes ?? 0)
+        if (tooLarge === undefined) await this.#replace(ids, store)
+        else this.#notice(`${tooLarge}.`, 'Start the consumer with a larger heap, or discard the message.')
+      }
       this.#lastLook = look
     })
     return this.#reading
@@ -65,7 +77,9 @@ export class UnreadableMessages {
 
   /** After a crash between the two steps, the events are duplicates. */
   async #replace(ids: readonly string[], store: Store): Promise<void> {
-    const rows = readUnreadableRows((await this.#session.run(unreadableRowsStatement(this.#names, ids))).rows)
+    const all = readUnreadableRows((await this.#session.run(unreadableRowsStatement(this.#names, ids))).rows)
+    // A message with a known id may only repeat that event. Under an id from `decode`, it would take effect a second time.
+    const rows = all.filter((row) => !row.hasKnownId || this.#isAlwaysDecoded(messageOf(row)))
     const problems = await store(rows.map(messageOf))
     const other = problems.find((problem, index) => problem !== undefined && problem !== rows[index]?.problem)
     if (other !== undefined)

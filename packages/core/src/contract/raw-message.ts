@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { StringDecoder } from 'node:string_decoder'
 import { inspect } from 'node:util'
 
 // How an inbox keeps `raw` of an unreadable message, and how a receiver reads it again.
@@ -20,8 +21,55 @@ function readable(this: Record<string, unknown>, name: string, value: unknown): 
   const given = this[name]
   if (typeof given === 'bigint') return String(given)
   if (!(given instanceof Uint8Array)) return value
-  const bytes = Buffer.from(given.buffer, given.byteOffset, Math.min(given.byteLength, mostBytes))
+  const bytes = asBuffer(given).subarray(0, mostBytes)
   return isUtf8(bytes) ? bytes.toString() : { base64: bytes.toString('base64') }
+}
+
+/** Returns a Buffer over the same memory, without a copy. */
+export function asBuffer({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer {
+  return Buffer.from(buffer, byteOffset, byteLength)
+}
+
+/** Adds up the lengths of all bytes and strings in a value, without copying them. */
+export function rawSize(value: unknown, seen: Set<unknown> = new Set()): number {
+  if (typeof value === 'string') return value.length
+  if (ArrayBuffer.isView(value)) return value.byteLength
+  if (typeof value !== 'object' || value === null || seen.has(value)) return 0
+  seen.add(value)
+  return Object.values(value).reduce((sum: number, member) => sum + rawSize(member, seen), 0)
+}
+
+const partBytes = 64 * 1024
+
+/**
+ * Yields the text of `rawJson` in parts, so that a large message is never on the heap as a whole. `JSON.stringify` needs 8 bytes of
+ * heap for each byte of a Buffer. Inboxes store hashes of this text, so the two functions must agree.
+ */
+export function* rawJsonParts(value: unknown, parents: readonly unknown[] = []): Generator<string> {
+  if (typeof value !== 'object' || value === null || rawSize(value) <= partBytes) yield rawJson(value)
+  else if (value instanceof Uint8Array) yield* bytesInParts(asBuffer(value).subarray(0, mostBytes))
+  else if ('toJSON' in value || parents.includes(value)) yield rawJson(value)
+  else {
+    const isList = Array.isArray(value)
+    const members = Object.entries(value).filter(
+      ([, member]) => isList || (member !== undefined && typeof member !== 'function'),
+    )
+    yield isList ? '[' : '{'
+    for (const [index, [name, member]] of members.entries()) {
+      yield (index === 0 ? '' : ',') + (isList ? '' : `${JSON.stringify(name)}:`)
+      yield* rawJsonParts(member, [...parents, value])
+    }
+    yield isList ? ']' : '}'
+  }
+}
+
+function* bytesInParts(bytes: Buffer): Generator<string> {
+  const isText = isUtf8(bytes)
+  const decoder = new StringDecoder(isText ? 'utf8' : 'base64')
+  yield isText ? '"' : '{"base64":"'
+  for (let at = 0; at < bytes.length; at += partBytes)
+    yield JSON.stringify(decoder.write(bytes.subarray(at, at + partBytes))).slice(1, -1)
+  yield decoder.end() + (isText ? '"' : '"}')
 }
 
 /** Bytes in `raw` of a message, also after an inbox has stored them as JSON. Numbers, lists and tables become their JSON. */

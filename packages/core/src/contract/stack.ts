@@ -1,4 +1,5 @@
 import { withCauses } from './reason-of.ts'
+import { printable } from './wording.ts'
 
 const mostFrames = 30
 const mostCharacters = 500
@@ -23,6 +24,7 @@ function framesOf(error: unknown): string[] {
     return lines
       .filter((line) => line.startsWith('    at ') && !/[ (]node:/.test(line) && !line.includes(ownFolder))
       .map((line) => line.slice(0, mostCharacters).toWellFormed().replaceAll('\0', '\uFFFD'))
+      .map(printable)
   } catch {
     return []
   }

@@ -10,6 +10,7 @@
  */
 import { functionOption, type OptionRule } from './option-table.ts'
 import { reasonOf } from './reason-of.ts'
+import { printable } from './wording.ts'
 
 /** Longer than a query with a connection to open, and shorter than the 60 s after which a proxy answers in our place. */
 const deadlineMs = 30_000
@@ -130,7 +131,10 @@ export function warnOnce(name: string): (cause: unknown) => void {
   return (cause) => {
     if (hasWarned) return
     hasWarned = true
-    process.emitWarning(`Inorder continues without the result of ${name}: ${reasonOf(cause)}`, 'InorderWarning')
+    process.emitWarning(
+      `Inorder continues without the result of ${name}: ${printable(reasonOf(cause))}`,
+      'InorderWarning',
+    )
   }
 }
 

@@ -7,6 +7,12 @@ export const damageType = 'inorder.damage'
 /** A header of an unreadable message: its row has the order of the broker. Earlier releases did not keep that. */
 export const inOrderHeader = 'in-order'
 
+/**
+ * A header of a message that is held because it has the id of another event. It stands in the place of `inOrderHeader`, so that
+ * replicas of earlier releases do not pass the message to `decode`.
+ */
+export const knownIdHeader = 'known-id'
+
 /** How the cause begins with which a consumer stops receiving. */
 export const readsNothing = 'No message so far could be read'
 

@@ -31,3 +31,11 @@ export function named(noun: string, names: readonly string[]): string {
   const more = names.length > 3 ? ` and ${String(names.length - 3)} more` : ''
   return `the ${noun}${names.length === 1 ? '' : 's'} ${names.slice(0, 3).join(', ')}${more}`
 }
+
+/** Escapes control characters and line breaks, so that the text of an event cannot forge a line of a log or command a terminal. */
+export function printable(text: string): string {
+  return text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, (character) => {
+    const code = character.charCodeAt(0).toString(16).padStart(2, '0')
+    return `\\${code.length === 2 ? 'x' : 'u'}${code}`
+  })
+}

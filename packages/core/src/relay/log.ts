@@ -3,6 +3,7 @@ import type { RelaySignal } from '../contract/signals.ts'
 import { stackOf } from '../contract/stack.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
 import type { Vocabulary } from '../contract/vocabulary.ts'
+import { printable } from '../contract/wording.ts'
 import { type LogEntry, logEntryOf } from './log-entry.ts'
 import { errorText } from '../contract/error-text.ts'
 
@@ -57,13 +58,13 @@ export class Log {
     const { name, terms } = origin
     const { eventId } = entry.fields
     const subject = signal.kind === 'notice' ? '' : `${terms.isInbox ? 'Consumer' : 'Outbox'} ${name}: `
-    const more = typeof eventId === 'string' ? `\nSee: ${terms.command(`inorder why ${eventId}`)}` : ''
+    const hints = typeof eventId === 'string' ? [`See: ${terms.command(`inorder why ${eventId}`)}`] : []
     const fields = { [terms.isInbox ? 'consumer' : 'outbox']: name, ...entry.fields }
-    this.write({ ...entry, message: `${subject}${entry.message}${more}`, fields }, thrownIn(signal))
+    this.write({ ...entry, message: `${subject}${entry.message}`, fields }, thrownIn(signal), hints)
   }
 
-  /** `thrown` gives the line its stack. */
-  write(entry: LogEntry, thrown?: unknown): void {
+  /** The message stays on one line, whatever it quotes. Each hint gets a line below it, and `thrown` gives the entry its stack. */
+  write(entry: LogEntry, thrown?: unknown, hints: readonly string[] = []): void {
     if (this.#isSilent) return
     const { level, message, fields } = entry
     const endedOutages = this.#endedOutages.get(fields['signal']) ?? 0
@@ -79,8 +80,8 @@ export class Log {
     const most = fields['signal'] === 'notice' ? mostNotices : mostLines
     if (written.has(series) || written.size >= most) return
     this.#written.set(kind, written.add(series))
-    const last = written.size === most ? '\nFor up to a minute, more lines of this kind are left out.' : ''
-    this.#send({ level, message: message + last, fields }, stackOf(thrown))
+    const last = written.size === most ? ['For up to a minute, more lines of this kind are left out.'] : []
+    this.#send({ level, message: [message, ...hints, ...last].map(printable).join('\n'), fields }, stackOf(thrown))
   }
 
   /** A deadlock or a moved key passes with the next try. So a failure that does not count is a fault only when it repeats. */

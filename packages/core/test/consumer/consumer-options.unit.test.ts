@@ -47,6 +47,8 @@ describe('the options of a consumer', () => {
     [{ receiver: capable, decode: 'toString', startAt: 'latest' }, ['decode', 'startAt']],
     [{ receiver: capable, decode: async () => ({}), startAt: new Date('2999-01-01') }, ['decode', 'startAt']],
     [{ receiver: capable, startAt: new Date('yesterday') }, ['startAt']],
+    [{ receiver: capable, decode: 'debezium', alwaysDecode: ['picks'] }, []],
+    [{ receiver: capable, alwaysDecode: ['picks'] }, ['alwaysDecode']],
     [{ handlers: {} }, ['handlers']],
     [{ handlers: null }, ['handlers']],
     [{ handlers: { placed: 'charge' } }, ['placed']],

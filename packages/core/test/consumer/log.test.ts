@@ -60,6 +60,17 @@ describe('the error of a handler', () => {
     )
   })
 
+  it('cannot forge a line of the log, and neither can a key or a type', async () => {
+    await using fixture = await consumerFixture()
+    const [logger, forged] = [textLogger(), '\u001b[31m\u2028\nERROR']
+    const consumer = await fixture.started({ handlers: { orders: () => permanent(forged) }, logger })
+    await consumer.store([message('a1', { key: forged }), message('b1', { topic: 'bills', type: forged })])
+    await consumer.drain()
+    expect(logger.lines.join('\n').match(/\S*ERROR/g)).toEqual(
+      Array.from({ length: 3 }, () => expect.stringContaining('\\x1b[31m\\u2028\\x0aERROR') as string),
+    )
+  })
+
   it('reaches pino as fields, without payload, password or properties of the error', async () => {
     await using fixture = await consumerFixture()
     const calls: unknown[][] = []

@@ -71,8 +71,9 @@ describe('the inbox of a consumer', () => {
     ['that refers to itself', { ...foreign, raw: circular }, /is missing/, '"<ref *1> [ [Circular *1] ]"'],
     ['whose id is no UUID', message('a0', { eventId: '17' }), /not a UUID: 17/, '"a0"'],
     ['without a valid time', message('a0', { createdAt: new Date(NaN) }), /not a date/, '"a0"'],
-    ['with a NUL in its key', message('a0', { key: 'a\0' }), /0x00/, '"a0"'],
-    ['with a NUL in a header', message('a0', { headers: { a: '\0' } }), /Unicode/, '"a0"'],
+    ['with a NUL in its key', message('a0', { key: 'a\0' }), /Its key contains a NUL/, '"a0"'],
+    ['with a NUL in a header', message('a0', { headers: { a: '\0' } }), /Its header a contains a NUL/, '"a0"'],
+    ['with half a character in its type', message('a0', { type: '\ud800' }), /Its type contains half/, '"a0"'],
     ['whose topic is too long', message('a0', { topic: 't'.repeat(256) }), /1 to 255 bytes/, '"a0"'],
   ])('holds a message %s once, and handles the rest of its batch', async (_, bad, reason, kept) => {
     await using fixture = await consumerFixture()

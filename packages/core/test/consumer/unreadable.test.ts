@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { fromPg } from '../../src/clients/from-pg.ts'
 import type { Decoder } from '../../src/consumer/index.ts'
 import type { ReceivedMessage } from '../../src/contract/receiver.ts'
@@ -6,6 +6,7 @@ import { overview } from '../../src/watch.ts'
 import {
   type ConsumerFixture,
   consumerFixture,
+  effect,
   handReceiver,
   message,
   type Options,
@@ -21,8 +22,8 @@ const decode: Decoder = ({ text }) => ({ id: text, key: text.replace(/\d+$/, '')
 async function start(fixture: ConsumerFixture, options: Options = {}) {
   const receiver = {
     ...handReceiver(),
-    messageOf: ({ label }: { label: string }) => ({
-      topic: 'orders',
+    messageOf: ({ label, topic = 'orders' }: { label: string; topic?: string }) => ({
+      topic,
       key: null,
       headers: {},
       body: Buffer.from(label),
@@ -121,4 +122,51 @@ it('a duplicate gets a warning only if its payload differs', async () => {
   expect(hasWarned()).toBe(false)
   await replica.store([foreign('a2')])
   expect(hasWarned()).toBe(true)
+})
+
+describe('a message with the headers of a known event', () => {
+  const original = message('a1')
+  const { eventId } = original
+  const copy = (label: string, more: Parameters<typeof message>[1] = {}, topic = 'picks'): ReceivedMessage => ({
+    ...message(label, { eventId, key: 'a', ...more }),
+    raw: { label, topic },
+  })
+  const copies = [copy('p1'), copy('p2')]
+
+  it.each([
+    ['in the same batch', [[original, ...copies]]],
+    ['in a later batch', [[original], copies]],
+    ['after the event got a second id', [[message('b1', { eventId })], [original], copies]],
+  ])('is held if it has another payload %s, until alwaysDecode lists its source', async (_, batches) => {
+    await using fixture = await consumerFixture()
+    const picks = async (): Promise<string[]> => (await fixture.effects()).filter((label) => label.startsWith('p'))
+    const before = await start(fixture, { decode, otherwise: effect })
+    for (const batch of [...batches, copies]) await before.store(batch)
+    expect(await before.drain()).toMatchObject({ duplicates: 2, failed: 2 })
+    expect(JSON.stringify(await fixture.rows())).toMatch(/from picks with the headers .* alwaysDecode/)
+    expect(await picks()).toEqual([])
+    await before.stop()
+
+    const after = await start(fixture, { decode, otherwise: effect, alwaysDecode: ['picks'] })
+    await after.store([original, copy('p3'), ...copies])
+    expect(await after.drain()).toMatchObject({ handled: 3 })
+    expect([await picks(), await held(fixture)]).toEqual([['p1', 'p2', 'p3'], 0])
+  })
+
+  it.each<[string, ReceivedMessage, number, ('erase' | 'discard')?]>([
+    ['if a mirror repeats the payload', copy('a1', { headers: { mirror: 'eu' } }), 0],
+    ['if the inbox has erased the event', copy('a1'), 0, 'erase'],
+    ['if the outbox has erased the event', copy('a1', { payload: null }, 'orders'), 0],
+    ['with a notice if another source sends no payload', copy('p1', { payload: null }), 1],
+    ['with a notice if another source sends it after a discard', copy('p1'), 1, 'discard'],
+  ])('is a duplicate %s', async (...[, again, notices, action]) => {
+    await using fixture = await consumerFixture()
+    const replica = await start(fixture, { maxAttempts: 1, handlers: { orders: () => new Error('no') } })
+    await replica.store([original])
+    await replica.drain()
+    if (action !== undefined) await replica.operator({ actor: 'jane' })[action]({ eventIds: [eventId] })
+    await replica.store([again])
+    expect(replica.counts()).toMatchObject({ duplicates: 1, unreadable: 0 })
+    expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toHaveLength(notices)
+  })
 })

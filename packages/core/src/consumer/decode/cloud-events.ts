@@ -1,6 +1,7 @@
 import { cloudEventPrefix } from '../../contract/wire.ts'
 import { type DecodedMessage, type ForeignMessage, headerIn } from './decoder.ts'
 import { membersOf, unquoted } from './json-members.ts'
+import { syntaxErrorAt } from './json-syntax.ts'
 
 /** Those of the bindings for Kafka, HTTP and AMQP. Producers use each on other brokers too. */
 const prefix = /^(ce[_-]|cloudEvents[_:])/i
@@ -52,6 +53,8 @@ function binary(message: ForeignMessage): Content | undefined {
 
 function structured({ text }: ForeignMessage): Content {
   const members = [...membersOf(text)].filter(([, json]) => json !== 'null')
+  const brokenAt = members.length === 0 && text.trimStart().startsWith('{') ? syntaxErrorAt(text) : undefined
+  if (brokenAt !== undefined) throw new Error(`Not a CloudEvent: its body is not valid JSON at position ${brokenAt}`)
   const { data, data_base64: base64, ...others } = Object.fromEntries(members)
   const attributes = new Map(Object.entries(others).map(([name, json]) => [name, unquoted(json)]))
   const contentType =
@@ -61,8 +64,8 @@ function structured({ text }: ForeignMessage): Content {
   return { attributes, contentType, payload: jsonType.test(contentType) ? data : unquoted(data) }
 }
 
-/** A Buffer leaves out what it does not understand. */
+/** A Buffer leaves out what it does not understand, and everything after the padding. */
 function fromBase64(text: string): Uint8Array {
-  if (/[^\w\s+/=-]/.test(text)) throw new Error('Not a CloudEvent: its data_base64 is not base64')
+  if (/[^\w\s+/=-]|=\s*[^\s=]/.test(text)) throw new Error('Not a CloudEvent: its data_base64 is not base64')
   return Buffer.from(text, 'base64')
 }

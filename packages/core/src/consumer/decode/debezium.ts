@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { canHandle, type HandlerSet } from '../../contract/handler-set.ts'
 import { type DecodedMessage, type ForeignMessage, headerIn } from './decoder.ts'
 import { membersOf, unquoted } from './json-members.ts'
 
@@ -6,16 +7,18 @@ import { membersOf, unquoted } from './json-members.ts'
 const typeNames = ['eventtype', 'type']
 
 /** Reads a message of Debezium's outbox event router. A payload that is not text stays as it is. */
-export function decodeDebezium(message: ForeignMessage): DecodedMessage {
-  const { body, text } = message
+export function decodeDebezium(message: ForeignMessage, handlers?: HandlerSet): DecodedMessage {
+  const { body, topic } = message
   // On RabbitMQ the key travels as the routing key, if at all. A coarser one still keeps the order.
   const key = message.key ?? headerIn(message, 'routingkey')
   const id = headerIn(message, 'id')
   if (id === undefined) throw new Error("Not a message of Debezium's outbox router: the header id is missing")
-  const value = converted(text)
+  const value = converted(message.text)
   const members = membersOf(value)
-  const inEnvelope = members.has('payload') ? members.get('eventType') : undefined
-  const type = typeNames.map((name) => headerIn(message, name)).find(Boolean) ?? inEnvelope
+  const inHeader = typeNames.map((name) => headerIn(message, name)).find(Boolean)
+  // If a header has the type, fields with the names of an envelope belong to the producer's own payload.
+  const inEnvelope = inHeader === undefined && members.has('payload') ? typeIn(members, topic, handlers) : undefined
+  const type = inHeader ?? inEnvelope
   // An envelope with more fields stays whole, or a handler would not get them.
   const payload = inEnvelope !== undefined && members.size === 2 ? members.get('payload') : undefined
   const plain = (json: string): string => unquoted(converted(json))
@@ -25,6 +28,17 @@ export function decodeDebezium(message: ForeignMessage): DecodedMessage {
     type: type === undefined ? null : plain(type),
     ...(body !== null && isUtf8(body) && { payload: unquoted(payload ?? value) }),
   }
+}
+
+/**
+ * Returns the type in an envelope, as JSON. `{ type, payload }` is also a common shape of a producer's own payload. So the handler
+ * of the topic and `otherwise` get such a message whole and without a type, unless the consumer knows that type by name.
+ */
+function typeIn(members: ReadonlyMap<string, string>, topic: string, handlers?: HandlerSet): string | undefined {
+  const type = members.get('type')
+  if (members.has('eventType') || type?.startsWith('"') !== true) return members.get('eventType')
+  if (handlers === undefined || Object.hasOwn(handlers.named, unquoted(type))) return type
+  return canHandle(handlers, { topic, type: null }) ? undefined : type
 }
 
 /** With `schemas.enable`, the JSON converter wraps every key and value. */

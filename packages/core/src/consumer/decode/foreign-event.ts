@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { DeliveredEvent } from '../../contract/destination-reader.ts'
 import { wireNames } from '../../contract/event.ts'
+import type { HandlerSet } from '../../contract/handler-set.ts'
 import {
   objectOption,
   optionProblems,
@@ -8,10 +9,12 @@ import {
   type OptionTable,
   textOption,
 } from '../../contract/option-table.ts'
-import type { ReceivedMessage, Receiver } from '../../contract/receiver.ts'
+import { asBuffer } from '../../contract/raw-message.ts'
+import type { BrokerMessage, ReceivedMessage, Receiver } from '../../contract/receiver.ts'
 import { syncResult } from '../../contract/user-functions.ts'
 import { isUuid } from '../../contract/uuid.ts'
 import { unreadableTopic } from '../../contract/vocabulary.ts'
+import { readWithText } from './body-text.ts'
 import { decodeCloudEvent } from './cloud-events.ts'
 import { decodeDebezium } from './debezium.ts'
 import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
@@ -21,19 +24,28 @@ type ForeignEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
 /** @throws Error with the reason, if `decode` cannot read the message. */
 export type ReadForeign = (message: Pick<ReceivedMessage, 'raw' | 'storedAt'>) => ForeignEvent
 
-export const decoders: Readonly<Record<'cloudevents' | 'debezium', Decoder>> = {
+type BuiltInDecoder = (message: ForeignMessage, handlers?: HandlerSet) => DecodedMessage
+
+export const decoders: Readonly<Record<'cloudevents' | 'debezium', BuiltInDecoder>> = {
   cloudevents: decodeCloudEvent,
   debezium: decodeDebezium,
 }
 
-export function foreignReader(given: Decoder | keyof typeof decoders, receivers: readonly Receiver[]): ReadForeign {
-  const decode = typeof given === 'string' ? decoders[given] : given
+/** Reads `raw` of a message with the receiver of its broker. Returns undefined if none of the receivers can. */
+export function brokerMessageOf(raw: unknown, receivers: readonly Receiver[]): BrokerMessage | undefined {
+  return receivers.map((receiver) => receiver.messageOf?.(Object(raw) as object)).find(Boolean)
+}
+
+export function foreignReader(
+  given: Decoder | keyof typeof decoders,
+  receivers: readonly Receiver[],
+  handlers?: HandlerSet,
+): ReadForeign {
+  const decode: Decoder = typeof given === 'string' ? (message) => decoders[given](message, handlers) : given
   return ({ raw, storedAt = new Date() }) => {
-    const found = receivers.map((receiver) => receiver.messageOf?.(Object(raw) as object)).find(Boolean)
+    const found = brokerMessageOf(raw, receivers)
     if (found === undefined) throw new Error('The consumer has no receiver for the broker of this message')
-    // Unlike a Buffer, it drops a byte order mark, which JSON.parse refuses.
-    const message = { ...found, text: new TextDecoder().decode(found.body ?? undefined) }
-    return { ...eventOf(message, checked(decode, message)), createdAt: storedAt }
+    return { ...readWithText(found, (message) => eventOf(message, checked(decode, message))), createdAt: storedAt }
   }
 }
 
@@ -111,6 +123,8 @@ function hashed(text: string, more: Uint8Array | string = ''): string {
 
 function bytesOf(payload: unknown): Uint8Array | null {
   if (payload === null) return null
-  if (ArrayBuffer.isView(payload)) return Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength)
+  if (ArrayBuffer.isView(payload)) return asBuffer(payload)
+  if (typeof payload === 'string' && !payload.isWellFormed())
+    throw new Error('Its payload contains half of a Unicode surrogate pair, which UTF-8 cannot express')
   return Buffer.from(typeof payload === 'string' ? payload : JSON.stringify(syncResult('decode', payload)))
 }

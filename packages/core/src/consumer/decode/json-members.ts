@@ -1,7 +1,9 @@
+import { syntaxErrorAt } from './json-syntax.ts'
+
 /** The members of a JSON object, each as its own text: `JSON.parse` would round long numbers. Empty for any other text. */
 export function membersOf(json: string): Map<string, string> {
   const members = new Map<string, string>()
-  if (!json.trimStart().startsWith('{') || parsed(json) === undefined) return members
+  if (!json.trimStart().startsWith('{') || syntaxErrorAt(json) !== undefined) return members
   let [depth, start, colon] = [0, json.indexOf('{') + 1, 0]
   for (let at = start, isInString = false; depth >= 0; at++) {
     const character = json.charAt(at)
@@ -20,13 +22,5 @@ export function membersOf(json: string): Map<string, string> {
 
 /** The value of a JSON string. Other text stays as it is. */
 export function unquoted(json: string): string {
-  return (json.startsWith('"') ? (parsed(json) as string | undefined) : undefined) ?? json
-}
-
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json)
-  } catch {
-    return undefined
-  }
+  return json.startsWith('"') && syntaxErrorAt(json) === undefined ? (JSON.parse(json) as string) : json
 }

@@ -1,4 +1,6 @@
+import { createHash } from 'node:crypto'
 import { wireNames } from '../../contract/event.ts'
+import { asBuffer } from '../../contract/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { forgottenError, unreadableTopic } from '../../contract/vocabulary.ts'
@@ -51,6 +53,7 @@ export interface StoredEvents {
  * - One statement and no BEGIN, so that a process that freezes here holds no lock.
  * - The snapshot has a discarded event in one of the two tables.
  * - `offset 0` and the subqueries keep the lookups in the indexes. A join may read a week of history.
+ * - A single payload is sent as plain hex, which Node.js keeps outside the heap. The text of a list is on the heap, at twice the size.
  * - The broker forgets a message after this commit, so the commit must be on disk whatever the role's default is.
  */
 export function storeEventsStatement(
@@ -58,9 +61,9 @@ export function storeEventsStatement(
   forgotten: 'held' | 'failed' = 'held',
 ): (events: readonly ReceivedEvent[]) => Statement {
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
-  const text = `with given as materialized (
+  const textWith = (payloads: string): string => `with given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
-    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
       listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, position)) listed
   where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
     or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
@@ -90,26 +93,45 @@ select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_a
   set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
 from stored`
-  const properties = ['eventId', 'topic', 'key', 'type', 'payload', 'contentType', 'headers', 'createdAt'] as const
-  return (given) => ({
-    text,
-    values: [
-      ...properties.map((property) => given.map((event) => event[property])),
-      given.map(({ offeredAt }) => offeredAt ?? null),
-      names.schema,
-      forgotten,
-      given.map(({ heldAs }) => heldAs ?? null),
-    ],
-  })
+  const [ofOne, ofMany] = [textWith("array[decode($5::text, 'hex')]"), textWith('$5::bytea[]')]
+  return (given) => {
+    const single = given.length === 1 ? given[0]?.payload : undefined
+    return {
+      text: single ? ofOne : ofMany,
+      values: [
+        ...listsOf(given, ['eventId', 'topic', 'key', 'type']),
+        single ? asBuffer(single).toString('hex') : given.map(({ payload }) => payload),
+        ...listsOf(given, ['contentType', 'headers', 'createdAt', 'offeredAt']),
+        names.schema,
+        forgotten,
+        ...listsOf(given, ['heldAs']),
+      ],
+    }
+  }
 }
 
-/** Lists the topics of those events that the inbox has with another payload. Index: that of the event ids. Locks: none. */
+function listsOf(events: readonly ReceivedEvent[], properties: readonly (keyof ReceivedEvent)[]): unknown[][] {
+  return properties.map((property) => events.map((event) => event[property] ?? null))
+}
+
+/**
+ * After events were stored, lists those that the inbox has with another payload, or has discarded. It leaves out erased events.
+ *
+ * Parameters: $1 to $4 one list for each property, $5 the hashes of the payloads. Index: that of the event ids. Locks: none.
+ */
 export function otherPayloadsStatement(names: Names, events: readonly ReceivedEvent[]): Statement {
-  const text = `select distinct e.topic from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[]) given(event_id, topic, key, type, payload),
-  lateral (select * from ${names.table('events')} where event_id = given.event_id offset 0) e
-where (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type) and e.payload is distinct from given.payload and (${isErasedSql}) is not true`
-  const properties = ['eventId', 'topic', 'key', 'type', 'payload'] as const
-  return { text, values: properties.map((property) => events.map((event) => event[property])) }
+  const text = `select position - 1, (e.id is null)::int from (select *, ${secondIdSql} second_id
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[]) with ordinality listed(event_id, topic, key, type, hash, position)) given
+  left join lateral (select * from ${names.table('events')} where event_id = any(array[given.event_id, given.second_id]) offset 0) e
+    on (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type)
+where e.id is null or sha256(e.payload) is distinct from given.hash and (${isErasedSql}) is not true order by position`
+  const hashes = events.map(({ payload }) => payload && createHash('sha256').update(payload).digest())
+  return { text, values: [...listsOf(events, ['eventId', 'topic', 'key', 'type']), hashes] }
+}
+
+/** `index` is the place of an event in the list that the statement got. */
+export function readOtherPayloads(rows: readonly Row[]): { index: number; isDiscarded: boolean }[] {
+  return rows.map(([index, discarded]) => ({ index: Number(index), isDiscarded: discarded === '1' }))
 }
 
 export function readStored(rows: readonly Row[]): StoredEvents {

@@ -1,5 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { inOrderHeader, unreadableTopic } from '../../contract/vocabulary.ts'
+import { inOrderHeader, knownIdHeader, unreadableTopic } from '../../contract/vocabulary.ts'
 import type { Names } from '../names.ts'
 
 /** A report of damage has a type. */
@@ -19,7 +19,7 @@ export function countOnlyUnreadableStatement(names: Names, limit: number): State
 
 /** What a look for unreadable messages has found, and how far it saw. */
 export interface UnreadableLook {
-  readonly ids: readonly string[]
+  readonly found: readonly { readonly id: string; readonly bytes: number }[]
   readonly snapshot: string
   readonly at: string
 }
@@ -33,9 +33,11 @@ export interface UnreadableLook {
  * - Rows of earlier releases are not in order, so they count only after a requeue.
  */
 export function newUnreadableStatement(names: Names, last: UnreadableLook | undefined): Statement {
-  const rows = `select id from ${names.table('events')} where ${isUnreadableSql} and (headers ->> '${inOrderHeader}' is not null or requeues > 0)
+  const rows = `select id, coalesce(octet_length(payload), 0) bytes from ${names.table('events')} where ${isUnreadableSql}
+    and (coalesce(headers ->> '${inOrderHeader}', headers ->> '${knownIdHeader}') is not null or requeues > 0)
     and (xid >= pg_snapshot_xmax($1::text::pg_snapshot) or xid = any(array(select pg_snapshot_xip($1::text::pg_snapshot))))`
-  const text = `select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'at', now(), 'ids', coalesce(jsonb_agg(id::text order by id), '[]')) from (
+  const text = `select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'at', now(),
+  'found', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'bytes', bytes) order by id), '[]')) from (
   ${rows} and (status = 'pending') is true
   union all ${rows} and status in ('failed', 'held') and failed_at >= $2::text::timestamptz - interval '1 min') unreadable`
   return { text, values: [last?.snapshot ?? '1:1:', last?.at ?? '-infinity'] }
@@ -50,20 +52,23 @@ export interface UnreadableRow {
   /** `raw` of the message. */
   readonly json: string
   readonly problem: string
+  /** The message is held because it has the id of another event. */
+  readonly hasKnownId: boolean
 }
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem' from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', headers ->> '${knownIdHeader}' from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }
 
 export function readUnreadableRows(rows: readonly Row[]): UnreadableRow[] {
-  return rows.map(([id, payload, problem]) => ({
+  return rows.map(([id, payload, problem, knownId]) => ({
     id: id as string,
     json: Buffer.from(payload as Uint8Array).toString(),
     problem: problem as string,
+    hasKnownId: knownId !== null,
   }))
 }
 
