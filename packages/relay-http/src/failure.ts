@@ -5,6 +5,8 @@ import type { Failure, FailureKind } from '@inorder/core'
 export interface Answer {
   readonly status: number
   readonly retryAfter: string | undefined
+  /** The address that a redirect points to, without the parts that may be secret. */
+  readonly location?: string | undefined
   /** The beginning of the body, which often gives the reason. */
   readonly text: string
 }
@@ -20,13 +22,16 @@ export interface Silence {
 export class RequestTimeoutError extends Error {}
 
 /** What an answer means for its event; undefined when the receiver accepted it. */
-export function failureOfAnswer({ status, retryAfter, text }: Answer, destination: string): Failure | undefined {
+export function failureOfAnswer(
+  { status, retryAfter, location, text }: Answer,
+  destination: string,
+): Failure | undefined {
   if (status >= 200 && status < 300) return undefined
   const waitAtLeastMs = waitMs(retryAfter, Date.now())
   const asked = waitAtLeastMs === undefined ? '' : `it asks for a wait of ${Math.ceil(waitAtLeastMs / 1000)} s`
   const words = [
     `${destination} answered ${status} ${STATUS_CODES[status] ?? ''}`.trimEnd(),
-    hintOf(status),
+    hintOf(status, location),
     asked,
     text,
   ]
@@ -60,8 +65,11 @@ export function showsReceiver({ status }: Answer): boolean {
   return status < 300 || status === 501 || ['rejected', 'permanent'].includes(kindOf(status, false))
 }
 
-function hintOf(status: number): string {
-  if (status >= 300 && status < 400) return 'Redirects are not followed. Use the new address as the url of the endpoint'
+function hintOf(status: number, location: string | undefined): string {
+  if (status >= 300 && status < 400)
+    return location === undefined
+      ? 'Redirects are not followed, and this one has no valid address. Ask the owner of the endpoint for its url'
+      : `Redirects are not followed. If you trust the new address ${location} (shown without secrets or query), use it as the url of the endpoint`
   return status === 410 ? 'It wants no more events. Remove the endpoint' : ''
 }
 

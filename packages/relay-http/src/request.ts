@@ -47,7 +47,7 @@ export function request(
           connected = true
         })
     })
-    sending.once('response', (response) => resolve(answerOf(response)))
+    sending.once('response', (response) => resolve(answerOf(response, url)))
     sending.on('error', (error) => resolve({ connected, cause: signal.aborted ? signal.reason : error }))
     // Without an error when the receiver wants to speak another protocol.
     sending.once('close', () => resolve({ connected, cause: new Error('The receiver ended the connection') }))
@@ -59,7 +59,7 @@ export function request(
 const mostRead = 65_536
 const mostShown = 200
 
-async function answerOf(response: IncomingMessage): Promise<Answer> {
+async function answerOf(response: IncomingMessage, url: URL): Promise<Answer> {
   const { statusCode: status = 0, headers } = response
   let text = ''
   try {
@@ -70,5 +70,23 @@ async function answerOf(response: IncomingMessage): Promise<Answer> {
   } catch {
     // The status is the answer, whatever happens to the rest.
   }
-  return { status, retryAfter: headers['retry-after'], text: text.slice(0, mostShown).trim() }
+  const location = shownLocation(headers.location, url)
+  return { status, retryAfter: headers['retry-after'], location, text: text.slice(0, mostShown).trim() }
+}
+
+/** Matches a part of a path that is no token, such as `hooks` or `v2`. */
+const plainWord = /^[a-z-]{0,15}\d?$/
+
+/**
+ * Credentials, query and fragment may be secrets. So may a token in the endpoint's own path, which a redirect often repeats.
+ * An address that no endpoint could have is not shown at all.
+ */
+function shownLocation(location: string | undefined, base: URL): string | undefined {
+  if (location === undefined || !URL.canParse(location, base.href)) return undefined
+  const { protocol, origin, pathname } = new URL(location, base)
+  if (protocol !== 'http:' && protocol !== 'https:') return undefined
+  const tokens = base.pathname.split('/').filter((part) => !plainWord.test(part))
+  const address =
+    origin + pathname.replace(/[^/]+/g, (part) => (tokens.some((token) => part.includes(token)) ? '***' : part))
+  return address.length > mostShown ? `${address.slice(0, mostShown)}…` : address
 }

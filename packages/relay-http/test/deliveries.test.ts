@@ -29,6 +29,20 @@ describe('a delivery', () => {
     expect(other.connections()).toBe(0)
   })
 
+  test.each([
+    ['http://jane:secret@HOST/new?code=secret#secret', 'http://HOST/new ('],
+    ['/v2/hooks/', 'http://HOST/v2/hooks/ ('],
+    ['https://HOST/hooks/T0secret/', 'https://HOST/hooks/***/ ('],
+    ['http://', 'has no valid address'],
+    ['data:,secret', 'has no valid address'],
+  ])('shows where a redirect to %s leads, without its secrets', async (location, shown) => {
+    const receiver = await receiverFor()
+    const { host } = new URL(receiver.url)
+    receiver.reply = () => ({ status: 308, headers: { location: location.replace('HOST', host) } })
+    const { failure } = await publish(await publisherFor(`${receiver.url}/hooks/T0secret`))
+    expect(String(failure?.cause)).toContain(shown.replace('HOST', host))
+  })
+
   test('with a body that the receiver finds too large fails, with its words', async () => {
     const receiver = await receiverFor()
     receiver.reply = () => ({ status: 413, body: 'At most 1 kB' })
