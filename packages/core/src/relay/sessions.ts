@@ -13,7 +13,7 @@ export interface Sessions {
   readonly read: Session
   readonly settle: Session
   readonly lease: Session
-  /** Large payloads, the purge, and the look for old due times. */
+  /** Large payloads, the purge, the survey of gained slots, and the look for old due times. */
   readonly load: Session
 }
 

@@ -66,7 +66,7 @@ export interface StageEvents
   readonly onWakeUp: (wakeUp: WakeUp) => void
   /** Another relay has released slots or asks for some, or the connection of the heartbeats has ended. */
   readonly onSlotsFreed: () => void
-  /** The slots have changed, or the publisher has connected. */
+  /** The slots have changed, a part of their survey has arrived, or the publisher has connected. */
   readonly onChange: () => void
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { aroundStatements, purposeOf } from '../support/around-statements.ts'
 import { gate } from '../support/gate.ts'
 import { type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
+import { pause } from '../support/pause.ts'
 
 /** Without sweeps, an event that nothing marks is not found. */
 const lease = { leaseMs: 3000, sweepIntervalMs: 3_600_000 }
@@ -117,6 +118,29 @@ async function keyOfEverySlot({ pool }: OutboxFixture): Promise<string[]> {
   )
   return rows.map(({ key }) => key)
 }
+
+it('a relay goes on publishing during the survey of a slot that it has gained', async () => {
+  const surveyed = pause()
+  let surveys = 0
+  await using fixture = await outboxFixture(undefined, {
+    alter: (client) =>
+      aroundStatements(client, async (statement, run) => {
+        const answer = await run()
+        if (statement.name?.includes('begin') === true && ++surveys === 2) await surveyed.stop()
+        return answer
+      }),
+  })
+  const [gained = '', kept = ''] = await keyOfEverySlot(fixture)
+  await fixture.polling({ ...lease, statementTimeoutMs: 3_600_000 })
+  await fixture.pool.query('update outbox.slots set epoch = epoch + 1 where slot = 0')
+  await surveyed.reached
+  await fixture.enqueue({ key: gained, payload: 'gained' }, { key: kept, payload: 'kept' })
+  expect(await fixture.deliveries(1)).toEqual(['kept'])
+  surveyed.goOn()
+  expect(await fixture.deliveries(2)).toEqual(['kept', 'gained'])
+  // The survey's snapshot is older than the last poll's, which must not count as a change of the server.
+  expect(surveys).toBe(2)
+})
 
 describe('a slot that is being given up', () => {
   it('stays until its events in flight are settled, and moves then', async () => {

@@ -7,6 +7,7 @@ it.each([
   { keys: 20_000, due: 0, found: 6000, slots: 256, waitMs: 1000 },
   { keys: 20_000, due: 0, found: 0, slots: 25, waitMs: 10_000 },
   { keys: 0, due: 20_000, found: 0, slots: 256, waitMs: 1000 },
+  { keys: 200_000, due: 0, found: 200_000, slots: 25, waitMs: 1000 },
   { keys: 1_000_000, due: 0, found: 0, slots: 1, waitMs: 60_000 },
 ])(
   'after $keys dead keys, $due dead due times and $found new events, a sweep covers $slots slots in $waitMs ms',
@@ -17,6 +18,13 @@ it.each([
     expect([plan.slots, plan.isDue(waitMs - 1), plan.isDue(waitMs)]).toEqual([slots, false, true])
   },
 )
+
+it('the sweep after a backlog covers few slots, because a snapshot may pin all its rows', () => {
+  const plan = new SweepPlan(1000, usualLimits)
+  plan.swept({ passed: { keys: 0, due: 0 }, nextDueMs: null }, 256, 0, 0)
+  plan.polled(1_000_000, null, 0)
+  expect(plan.slots).toBe(6)
+})
 
 it('polls look back to the oldest due event that is known, and leave older times to a look that comes when it is paid for', () => {
   const plan = new SweepPlan(1000, usualLimits)

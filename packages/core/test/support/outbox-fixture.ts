@@ -33,7 +33,7 @@ export interface OutboxFixture extends AsyncDisposable {
   limited(limits: Partial<Limits>, options?: Partial<RelayOptions>): Promise<Relay>
   /** Resolves when a relay has the answer to a poll that it sent after this call. */
   polled(): Promise<void>
-  /** Starts a relay that has swept all its slots: from now on it learns of events only from its polls. */
+  /** Starts a relay that has read all its slots: from now on it learns of events only from its polls. */
   polling(options?: Partial<RelayOptions>): Promise<Relay>
   enqueue(...events: Partial<EventInput>[]): Promise<void>
   /** Resolves with the first signal, past or future, for which the predicate holds. */

@@ -2,7 +2,7 @@ import { slotOf } from '../../contract/lane.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import { sqlFault } from '../../contract/sql-state.ts'
 import { within } from '../../contract/waits.ts'
-import { beginSlotsStatement, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
+import { beginSlotsStatement } from '../../storage/relay/begin-slots.ts'
 import { dueStatement } from '../../storage/relay/due.ts'
 import type { EventRow } from '../../storage/relay/event-row.ts'
 import { type Polled, type PollParameters, pollStatement, readPolled } from '../../storage/relay/poll.ts'
@@ -12,7 +12,7 @@ import type { Key } from '../schedule/key.ts'
 import { KeyReader, type KeyReaderOptions } from './key-reader.ts'
 import { ReadPlan } from './read-plan.ts'
 import { createSlotGroups, type SlotGroups } from './slot-groups.ts'
-import { decideBeginning } from './survey.ts'
+import { decideBeginning, Survey } from './survey.ts'
 import { SweepPlan } from './sweep-plan.ts'
 
 export interface ReaderOptions extends KeyReaderOptions {
@@ -21,6 +21,8 @@ export interface ReaderOptions extends KeyReaderOptions {
   /** Rejects when this server's outbox must not be published. */
   readonly checkServer: () => Promise<void>
   readonly mayPublish: () => boolean
+  /** An answer has arrived on the slow session, so the next round is due. */
+  readonly onChange: () => void
   readonly emit: (signal: RelaySignal) => void
 }
 
@@ -70,8 +72,7 @@ export class Reader {
     isChecked: true,
   }
   #changes: string | undefined
-  /** Gained slots whose pending events are being located, with the parts that were read so far. */
-  #survey: { readonly gained: ReadonlyMap<number, string>; readonly parts: SlotsBegin[] } | undefined
+  #survey: Survey | undefined
   /** The last poll, if a short one may follow it. */
   #ordinary: LastPoll | undefined
   /** The last id that was given out. Polls read it from the sequence if their role may. Otherwise sweeps estimate it. */
@@ -122,7 +123,8 @@ export class Reader {
     // Only now, so that a slot that is kept after all is read from the start.
     slots.keepStuck(performance.now())
     const gained = this.#groups.unknown(slots.usable())
-    if (gained.size > 0) yield* this.#begin(gained)
+    if (gained.size > 0) this.#survey ??= new Survey(gained)
+    if (this.#survey !== undefined) yield* this.#begin(this.#survey)
     await this.#lookBack()
     if (this.#isOnCheckedServer())
       yield* this.#pollSlots(forDrain ? undefined : this.#sweeps.dueWithinMs(performance.now()))
@@ -136,8 +138,9 @@ export class Reader {
     const { dueAt, pollAt } = this.#plan
     const reading = places.toRead.size + places.woken.size
     const wantsRoom = this.#wantsRoom()
-    const hasMore = this.#hasWorked || !this.#knowsAllSlots() || reading > 0 || this.canContinue
-    const mayBeDue = dueAt <= now || this.#look !== undefined
+    const canSurvey = !this.#knowsAllSlots() && this.#survey?.isWaiting !== true
+    const hasMore = this.#hasWorked || canSurvey || reading > 0 || this.canContinue
+    const mayBeDue = dueAt <= now || this.#look !== undefined || this.#survey !== undefined
     return {
       hasMore,
       nextAt: Math.min(dueAt, places.nextAt, wantsRoom ? pollAt : Infinity),
@@ -150,11 +153,15 @@ export class Reader {
     return this.#server.isChecked && (await this.#byKey.confirm(key, copies, this.#server.name))
   }
 
-  /** False when an answer comes from another server, or from this one after a crash. All that was read is then void. */
-  #meet({ server: name, snapshot }: { readonly server: string; readonly snapshot: string }): boolean {
+  /**
+   * False when an answer comes from another server, or from this one after a crash. All that was read is then void.
+   *
+   * @param xmaxBefore what was known when the statement was sent. Later polls may overtake a statement on the slow session.
+   */
+  #meet({ server: name, snapshot }: Pick<Polled, 'server' | 'snapshot'>, xmaxBefore = this.#server.xmax): boolean {
     const xmax = BigInt(snapshot.split(':')[1] ?? '0')
-    const isSame = name === (this.#server.name ?? name) && xmax >= this.#server.xmax
-    this.#server = { name, xmax, isChecked: isSame }
+    const isSame = name === (this.#server.name ?? name) && xmax >= xmaxBefore
+    if (!isSame || xmax >= this.#server.xmax) this.#server = { name, xmax, isChecked: isSame }
     if (isSame) return true
     this.#options.scheduler.keys.changed([], performance.now())
     this.#groups.clear()
@@ -164,15 +171,22 @@ export class Reader {
     return false
   }
 
-  /** Reads one more part of the survey, so that other slots are polled in between. After the last, polls include its slots. */
-  async *#begin(unknown: ReadonlyMap<number, string>): AsyncGenerator<Read, void> {
-    const { session, names, topics, limits, scheduler, pollLimit } = this.#options
-    const { gained, parts } = (this.#survey ??= { gained: unknown, parts: [] })
+  /** A part passes every dead row that an old snapshot pins. So it runs on the slow session if there are slots to poll meanwhile. */
+  async #askForPart(survey: Survey): Promise<void> {
+    const { session, slowSession, names, topics, limits, onChange } = this.#options
     const rows = limits.scan * scansOfASurvey
-    const statement = beginSlotsStatement(names)([...gained.keys()], topics, rows, parts.at(-1)?.next)
-    const part = readSlotsBegin((await session.run(statement)).rows)
-    if (!this.#meet(part)) return
-    parts.push(part)
+    const statement = beginSlotsStatement(names)([...survey.gained.keys()], topics, rows, survey.parts.at(-1)?.next)
+    if (this.#groups.polled().length === 0) await survey.asked(session.run(statement), this.#server.xmax)
+    else void survey.asked(slowSession.run(statement), this.#server.xmax).then(onChange)
+  }
+
+  /** Takes one more part of the survey. After the last, polls include its slots. */
+  async *#begin(survey: Survey): AsyncGenerator<Read, void> {
+    const { limits, scheduler, pollLimit } = this.#options
+    const { gained, parts } = survey
+    if (!survey.hasAsked) await this.#askForPart(survey)
+    const part = await survey.take()
+    if (part === undefined || !this.#meet(part, part.xmaxBefore)) return
     if (part.next !== null) return limits.onReached?.('scan')
     this.#survey = undefined
     // What changed since the first part is late in its snapshot.

@@ -1,5 +1,45 @@
 import { compareIds, idAfter } from '../../contract/lane.ts'
-import type { PendingRange } from '../../storage/relay/begin-slots.ts'
+import type { RowSet } from '../../contract/sql-client.ts'
+import { type PendingRange, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
+
+/** Locates the pending events of gained slots, one part of the table at a time. */
+export class Survey {
+  /** The slots, each with its epoch. */
+  readonly gained: ReadonlyMap<number, string>
+  readonly parts: SlotsBegin[] = []
+  #asked: { readonly answer: Promise<RowSet>; readonly xmaxBefore: bigint } | undefined
+  #isWaiting = false
+
+  constructor(gained: ReadonlyMap<number, string>) {
+    this.gained = gained
+  }
+
+  get hasAsked(): boolean {
+    return this.#asked !== undefined
+  }
+
+  get isWaiting(): boolean {
+    return this.#isWaiting
+  }
+
+  /** Notes the statement for the next part, and the server's `xmax` before it was sent. Resolves when it ends or fails. */
+  async asked(answer: Promise<RowSet>, xmaxBefore: bigint): Promise<void> {
+    this.#asked = { answer, xmaxBefore }
+    this.#isWaiting = true
+    await answer.catch(() => undefined)
+    this.#isWaiting = false
+  }
+
+  /** Adds the next part and returns it, if it has arrived. Rejects if its statement failed, which may then be sent again. */
+  async take(): Promise<(SlotsBegin & { readonly xmaxBefore: bigint }) | undefined> {
+    if (this.#asked === undefined || this.#isWaiting) return undefined
+    const { answer, xmaxBefore } = this.#asked
+    this.#asked = undefined
+    const part = readSlotsBegin((await answer).rows)
+    this.parts.push(part)
+    return { ...part, xmaxBefore }
+  }
+}
 
 /** To read a key separately costs about as much as to pass this many published rows. */
 const rowsPerEvent = 8

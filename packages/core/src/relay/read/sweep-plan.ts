@@ -6,23 +6,27 @@ import type { Limits } from '../limits.ts'
 const freeEntries = 2000
 const entriesOfAnEvent = 3
 
+/** Polls wait for a sweep, so it should pass no more entries than this, however many events they found. */
+const mostEntries = 20_000
+
 /** The longest wait after a costly sweep, and after a costly look back, in intervals. */
 const mostIntervals = { sweep: 60, look: 300 }
 
 /** Next to many dead entries, polls still look back this long, in ms: a transaction may commit after its event became due. */
-const lateCommitMs = 2000
+export const lateCommitMs = 2000
 
 /**
  * Keeps the cost of dead rows bounded, such as those that a backup or a long report pins. No I/O and no clock.
  *
  * A sweep counts the dead index entries that it passes. After many keys, the next one comes later and covers fewer slots.
+ * The first sweep covers one slot, because nothing has been counted yet.
  * After many due times, and at the start, polls and sweeps leave old due times to a look back that runs on another session.
  */
 export class SweepPlan {
   readonly #intervalMs: number
   readonly #limits: Pick<Limits, 'deadDue' | 'onReached'>
   #at = 0
-  #slots = slotCount
+  #slots = 1
   #found = 0
   #allowed = freeEntries
   #due: { from: number; readonly lookAt: number } | undefined = { from: Infinity, lookAt: 0 }
@@ -32,9 +36,9 @@ export class SweepPlan {
     this.#intervalMs = intervalMs
   }
 
-  /** How many slots the next sweep may cover. */
+  /** How many slots the next sweep may cover. They are few after a backlog, because each of its events may have left a dead entry. */
   get slots(): number {
-    return this.#slots
+    return Math.min(this.#slots, Math.ceil((slotCount * mostEntries) / this.#found))
   }
 
   isDue(now: number): boolean {
@@ -65,10 +69,8 @@ export class SweepPlan {
     this.#allowed = freeEntries + entriesOfAnEvent * this.#found
     this.#found = 0
     this.#at = now + this.#waitAfter(swept.passed.keys, mostIntervals.sweep)
-    this.#slots = Math.max(
-      1,
-      Math.min(slotCount, 2 * this.#slots, Math.floor((slots * this.#allowed) / swept.passed.keys)),
-    )
+    const affordable = Math.floor((slots * Math.min(this.#allowed, mostEntries)) / swept.passed.keys)
+    this.#slots = Math.max(1, Math.min(slotCount, 2 * Math.max(this.#slots, slots), affordable))
     if (this.#due === undefined) this.lookedBack(swept, sentAt, now)
   }
 
