@@ -46,6 +46,20 @@ describe('slots that a relay gives up', () => {
     expect(table.usable()).toEqual([2, 4])
   })
 
+  it('work on after a second with a slow call, and drain again later and for longer if they are never idle', () => {
+    const table = createSlotTable({ leaseMs: 10_000 })
+    table.gain(owned(1), 0)
+    const drainingAt: number[] = []
+    for (let second = 0; second < 40; second++) {
+      table.keepStuck(second * 1000)
+      table.drain(1, second * 1000, () => false)
+      if (table.draining > 0) drainingAt.push(second)
+    }
+    expect(drainingAt).toEqual([0, 11, 12, 33, 34, 35, 36])
+    table.drain(1, 40_000, () => true)
+    expect(table.drainingSlots()).toEqual([1])
+  })
+
   it('are kept and given up last when that takes too long', () => {
     const table = createSlotTable({ leaseMs: 1000 })
     table.gain(owned(1, 2, 3), 0)

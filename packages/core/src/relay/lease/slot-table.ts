@@ -7,6 +7,9 @@ import type { OwnedSlot } from '../../storage/relay/slots.ts'
  * owned: its keys may be published.
  * draining: it is being given up, so none of its keys is published. It is released once nothing of it is in flight, and
  * kept when that takes too long.
+ *
+ * Healthy keys wait while their slot drains, and a move is not urgent. So a slot with a slow call is soon kept, and moves when a
+ * heartbeat finds it idle. A slot that is never idle must move too: it drains again after a while, each time for twice as long.
  */
 export interface SlotTable {
   readonly size: number
@@ -32,7 +35,7 @@ export interface SlotTable {
   forgive(slots: readonly number[]): void
   /** The event did not crash the process: it is no longer suspected. */
   acquit(slot: number, eventId: string): void
-  /** Starts to give up `count` slots, first those with nothing in flight. */
+  /** Starts to give up at most `count` slots, first those with nothing in flight. With 0, it forgets which slots were kept. */
   drain(count: number, now: number, isIdle: (slot: number) => boolean): void
   /** Starts to give up every slot, however long that takes. */
   drainAll(): void
@@ -50,6 +53,11 @@ export interface SlotTable {
 /** How many leases a suspected event has for its turn; it may have been deleted. */
 const leasesForSuspects = 6
 
+/** How long a slot drains the first time before it is kept, in ms. No slot drains for longer than a lease. */
+const firstDrainMs = 1000
+/** A kept slot that stays busy works this many times as long as it has drained, before it drains again. */
+const workPerDrain = 10
+
 interface Owned {
   readonly epoch: string
   readonly since: number
@@ -61,7 +69,7 @@ export function createSlotTable({ leaseMs }: { readonly leaseMs: number }): Slot
   const owned = new Map<number, Owned>()
   /** Since when. */
   const draining = new Map<number, number>()
-  const stuck = new Set<number>()
+  const stuck = new Map<number, { readonly nextDrainMs: number; readonly worksUntil: number }>()
   let usable: readonly number[] | undefined
 
   function lose(slot: number): void {
@@ -125,8 +133,10 @@ export function createSlotTable({ leaseMs }: { readonly leaseMs: number }): Slot
       entry.suspicions = others
     },
     drain(count, now, isIdle) {
+      if (count === 0) return stuck.clear()
+      const mayDrain = (slot: number): boolean => isIdle(slot) || now >= (stuck.get(slot)?.worksUntil ?? now)
       // From the top, because relays take slots from the bottom: the remaining slots stay one range.
-      const candidates = [...owned.keys()].filter((slot) => !draining.has(slot)).sort((a, b) => b - a)
+      const candidates = [...owned.keys()].filter((slot) => !draining.has(slot) && mayDrain(slot)).sort((a, b) => b - a)
       const rank = (slot: number): number => (isIdle(slot) ? 0 : stuck.has(slot) ? 2 : 1)
       for (const slot of candidates.sort((a, b) => rank(a) - rank(b)).slice(0, count)) draining.set(slot, now)
       usable = undefined
@@ -144,9 +154,10 @@ export function createSlotTable({ leaseMs }: { readonly leaseMs: number }): Slot
     },
     keepStuck(now) {
       for (const [slot, since] of draining) {
-        if (now - since < leaseMs) continue
+        const drainMs = Math.min(leaseMs, stuck.get(slot)?.nextDrainMs ?? firstDrainMs)
+        if (now - since < drainMs) continue
         draining.delete(slot)
-        stuck.add(slot)
+        stuck.set(slot, { nextDrainMs: 2 * drainMs, worksUntil: now + workPerDrain * drainMs })
         usable = undefined
       }
     },
