@@ -8,6 +8,7 @@ import { purgeIntervalMs } from '../relay/index.ts'
 import { findWorkStatement, readFoundWork, workSettings } from '../storage/many/find-work.ts'
 import type { Names } from '../storage/names.ts'
 import { lockTimeoutMs, type LockWaits } from './lock-waits.ts'
+import { beginning, positionAfter, rangeFrom, type SearchPosition } from './search-position.ts'
 
 /** Finds the outboxes of a database that need a relay, and listens for the wake-ups of all, on one connection. */
 export interface WorkFinder {
@@ -43,8 +44,7 @@ export function createWorkFinder(
   locks: LockWaits,
   onNotification: (channel: string, payload?: string) => void,
 ): WorkFinder {
-  /** The first transaction whose events may be unknown, where nothing was found. */
-  const since = new WeakMap<Names, string>()
+  const lastSearch = new WeakMap<Names, { readonly position: SearchPosition; readonly hasWork: boolean }>()
   /** Outboxes whose part of the statement was refused. They have no part in the next ones. */
   const refused = new Set<Names>()
   const purges = retainPublishedMs > 0 && retainPublishedMs < Infinity
@@ -79,18 +79,21 @@ export function createWorkFinder(
   async function findIn(part: readonly Names[], asked: ReadonlySet<Names>, found: Set<Names>): Promise<void> {
     const outboxes = part.filter((names) => !isLocked(names))
     if (!outboxes.some((names) => asked.has(names))) return
-    const from = outboxes.map((names) =>
-      asked.has(names) ? ((isThorough ? undefined : since.get(names)) ?? '0') : null,
-    )
-    const statement = (from.includes('0') ? thoroughly : briefly)(outboxes)(from)
+    const sentAt = performance.now()
+    const positionOf = (names: Names): SearchPosition =>
+      isThorough ? beginning : (lastSearch.get(names)?.position ?? beginning)
+    const ranges = outboxes.map((names) => (asked.has(names) ? rangeFrom(positionOf(names), sentAt) : undefined))
+    // A relay may stop only after a search that included expired events.
+    const wereIdle = outboxes.every((names) => !asked.has(names) || lastSearch.get(names)?.hasWork === false)
+    const statement = (wereIdle && !isThorough ? briefly : thoroughly)(outboxes)(ranges)
     try {
       const answer = readFoundWork((await session.run(statement)).rows)
       for (const [place, names] of outboxes.entries()) {
-        if (!asked.has(names)) continue
-        if (answer.found.has(place) || needsPurge(names, answer.expired.get(place))) {
-          since.delete(names)
-          found.add(names)
-        } else since.set(names, answer.ended)
+        const work = answer.get(place)
+        if (work === undefined) continue
+        const hasWork = work.firstPending !== undefined || work.hasDue || needsPurge(names, work.expired)
+        lastSearch.set(names, { position: positionAfter(positionOf(names), work, sentAt), hasWork })
+        if (hasWork) found.add(names)
       }
     } catch (error) {
       if (sqlFault(error) === 'connection') throw error

@@ -1,22 +1,28 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { insertEvents, type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
+import { fromPg } from '../../src/clients/from-pg.ts'
+import { type FixtureClient, insertEvents, type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
 import type { SqlConnection } from '../../src/contract/sql-client.ts'
+import { relayMany } from '../../src/many/relay-many.ts'
+import { testPublisher } from '../support/test-publisher.ts'
 
 const rows = 30_000
 const entriesSql = `select sum(pg_stat_get_xact_tuples_returned(indexrelid)) from pg_index where indrelid = 'outbox.events'::regclass`
 
 /**
- * Counts the index entries that each poll and each sweep reads, except the look back that runs on another session.
+ * Counts the index entries that each poll and each sweep reads, except the look back that runs on another session. A search
+ * of `relayMany` counts as a poll.
  * Inside a transaction the server does not reset that number.
  */
-async function countingFixture(): Promise<OutboxFixture & { readonly read: Record<'polls' | 'sweeps', number[]> }> {
+async function countingFixture(): Promise<
+  OutboxFixture & { readonly client: FixtureClient; readonly read: Record<'polls' | 'sweeps', number[]> }
+> {
   const read = { polls: [] as number[], sweeps: [] as number[] }
   const counting = (connection: SqlConnection): SqlConnection => ({
     ...connection,
     async run(statement) {
       const isLookBack = statement.values[0] === '1' && statement.values[1] === '0'
-      if (isLookBack || !/find|sweep|due/.test(statement.name ?? '')) return connection.run(statement)
+      if (isLookBack || !/find|sweep|due|work/.test(statement.name ?? '')) return connection.run(statement)
       const run = async (text: string) => Number((await connection.run({ text, values: [] })).rows[0]?.[0])
       await run('begin')
       const before = await run(entriesSql)
@@ -30,10 +36,12 @@ async function countingFixture(): Promise<OutboxFixture & { readonly read: Recor
       return answer
     },
   })
-  const fixture = await outboxFixture(undefined, {
-    alter: (client) => ({ ...client, connect: async () => counting(await client.connect()) }),
+  const alter = (client: FixtureClient): FixtureClient => ({
+    ...client,
+    connect: async () => counting(await client.connect()),
   })
-  return Object.assign(fixture, { read })
+  const fixture = await outboxFixture(undefined, { alter })
+  return Object.assign(fixture, { read, client: alter(fromPg(fixture.pool)) })
 }
 
 async function openTransaction({ url }: OutboxFixture, sql: string): Promise<pg.Client & AsyncDisposable> {
@@ -79,10 +87,13 @@ describe('an idle relay does not keep reading', () => {
   })
 })
 
-it('no poll or sweep passes the old due times that a snapshot keeps, from the start of a relay on', async () => {
+it.each([
+  ['keys', {}],
+  ['due times', delayed],
+])('no poll or sweep passes the old %s that a snapshot keeps, from the start of a relay on', async (_, columns) => {
   await using fixture = await countingFixture()
   await using _dump = await openTransaction(fixture, snapshot)
-  await insertEvents(fixture.pool, rows, { key: 'n::text', ...delayed })
+  await insertEvents(fixture.pool, rows, { key: 'n::text', ...columns })
   await fixture.pool.query(publishAll)
   await fixture.polling({ sweepIntervalMs: 20, pollMaxMs: 20 })
   await fixture.when(() => fixture.read.sweeps.length >= 3)
@@ -102,3 +113,34 @@ it.each([
   await (finder === 'a drain' ? relay.drain() : fixture.deliveries(1))
   expect(fixture.delivered).toEqual(['1'])
 })
+
+it.each([
+  ['events that were published', {}, publishAll],
+  ['delayed events that were published', delayed, publishAll],
+  ['events that were scheduled', { ...delayed, available_at: `now() + interval '1 hour'` }, 'select'],
+])(
+  'relayMany does not keep reading the %s during a long transaction, and finds the event of that transaction',
+  async (_, columns, change) => {
+    await using fixture = await countingFixture()
+    await using long = await openTransaction(fixture, `begin; insert into outbox.events (topic) values ('late')`)
+    await insertEvents(fixture.pool, 1000, { key: 'n::text', ...columns })
+    await fixture.pool.query(change)
+    const topics: string[] = []
+    const publisher = testPublisher((run) => {
+      topics.push(...run.map(({ topic }) => topic))
+      return { acknowledged: run.length }
+    })
+    await using relays = relayMany({ outboxes: [{ client: fixture.client }], publisher, idleMs: 50, pollMaxMs: 20 })
+    await relays.start()
+    const { polls } = fixture.read
+    await expect.poll(() => polls.length > 3 && Object.keys(relays.health().relays)).toEqual([])
+    polls.length = 0
+    await expect.poll(() => polls.length).toBeGreaterThan(3)
+    expect(Math.max(...polls)).toBeLessThan(10)
+    await long.query('commit')
+    await expect.poll(() => topics).toEqual(['late'])
+    await expect.poll(() => Object.keys(relays.health().relays)).toEqual([])
+    await insertEvents(fixture.pool, 1, { ...delayed, available_at: `now() + interval '100 ms'` })
+    await expect.poll(() => topics).toEqual(['late', 'orders'])
+  },
+)

@@ -1,54 +1,99 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { ServerSettings } from '../session.ts'
 import { type Names, statementName } from '../names.ts'
+import { dueFromSql } from '../relay/due.ts'
+import { entriesReadSql } from '../relay/read-keys.ts'
 
+/** The part of an outbox that a search reads. */
+export interface SearchRange {
+  /** The search reads the events of this transaction and of later ones. `0` stands for all events. */
+  readonly from: string
+  /** These transactions were running during the last search, so their events are read once they have committed. */
+  readonly running: readonly string[]
+  /** How far the search looks back for due events. Undefined is without a limit. */
+  readonly dueWithinMs?: number | undefined
+}
+
+/** What a search found in one outbox. */
 export interface FoundWork {
-  /** All transactions before this one had ended. */
-  readonly ended: string
-  /** Positions of the outboxes for which a relay has something to do. */
-  readonly found: ReadonlySet<number>
-  /** For the outboxes with published events older than `purgeMs`, by position: the time of the oldest. */
-  readonly expired: ReadonlyMap<number, string>
+  /** The `xmax` and the running transactions of the search's snapshot. */
+  readonly xmax: string
+  readonly running: readonly string[]
+  /** The first transaction that has a pending event. */
+  readonly firstPending: string | undefined
+  readonly hasDue: boolean
+  /** How many index entries the search for a due event has read. */
+  readonly passedDue: number
+  /** The time of the oldest published event, if that is older than `purgeMs`. */
+  readonly expired: string | undefined
 }
 
 /**
  * Finds the outboxes of a database for which a relay has something to do: a pending event or a due one. With `purgeMs`
  * it also finds published events older than that.
  *
- * Parameters: $1 for each outbox the first transaction whose events may be unknown, `0` for all events, or null to leave the
- * outbox out. $2 `purgeMs`, if it is given. Locks: none. Indexes: `arrival`, `waiting` and `published`, one probe each.
+ * Parameters: $1 `from` of each outbox, or null to leave the outbox out, $2 `running` of all outboxes, $3 `dueWithinMs` of each
+ * outbox, $4 `purgeMs`, if it is given. Locks: none. Indexes: two probes of `arrival`, and one each of `waiting` and `published`.
  *
- * - $1 skips the index entries of published events, which an old snapshot may keep for hours.
- * - An outbox takes 0.02 ms of CPU time, and a poll of a relay 0.1 ms.
+ * - $1 and $3 skip the index entries of published events, which an old snapshot may keep for hours. The `xmin` of the last
+ *   snapshot cannot replace $1 and $2, because one long transaction keeps it from moving.
+ * - The upper end skips the rows of a running import. A search of all events has none, because the rows of a restored
+ *   database have transaction ids that this server has yet to give.
  */
 export function findWorkStatement(
   outboxes: readonly Names[],
   purgeMs?: number,
-): (since: readonly (string | null)[]) => Statement {
+): (ranges: readonly (SearchRange | undefined)[]) => Statement {
   const parts = outboxes.map((names, index) => {
     const events = names.table('events')
     const place = String(index + 1)
-    const purge = `
-union all (select ${place}, published_at::text from ${events}
-  where ($1::text[])[${place}] is not null and status = 'published' and published_at < now() - $2::float8 * interval '1 ms' order by published_at limit 1)`
-    return `select ${place}, null where ($1::text[])[${place}] is not null and (
-  exists (select from ${events} where (status = 'pending') is true and available_at is null and xid >= (($1::text[])[${place}])::xid8)
-  or exists (select from ${events} where available_at is not null and available_at <= clock_timestamp()))${purgeMs === undefined ? '' : purge}`
+    const from = `($1::text[])[${place}]`
+    const below = `case ${from} when '0' then '18446744073709551615' else pg_snapshot_xmax(pg_current_snapshot()) end`
+    const firstPending = (condition: string): string =>
+      `(select xid from ${events} where (status = 'pending') is true and available_at is null and ${condition} order by xid limit 1)`
+    const expired = `(select published_at from ${events}
+    where status = 'published' and published_at < now() - $4::float8 * interval '1 ms' order by published_at limit 1)`
+    return `select ${place}, least(
+  ${firstPending(`xid >= (${from})::xid8 and xid < ${below}`)},
+  ${firstPending('xid = any((select xids from committed)::xid8[])')})::text,
+  ${entriesReadSql(names, 'waiting')},
+  (select true from ${events} where available_at <= now() and ${dueFromSql(`($3::float8[])[${place}]`)} order by available_at, id limit 1),
+  ${entriesReadSql(names, 'waiting')}, ${purgeMs === undefined ? 'null' : expired}::text
+where ${from} is not null`
   })
-  const text = ['select 0, pg_snapshot_xmin(pg_current_snapshot())::text', ...parts].join('\nunion all ')
+  const text = `with committed as materialized (select array(select xid from unnest($2::text[]::xid8[]) xid
+  where case when pg_visible_in_snapshot(xid, pg_current_snapshot()) then pg_xact_status(xid) is distinct from 'aborted' end) xids)
+${['select 0, pg_current_snapshot()::text, 0::bigint, false, 0::bigint, null::text', ...parts].join('\nunion all ')}`
   const name = statementName('work', text)
-  return (since) => ({ name, text, values: purgeMs === undefined ? [since] : [since, purgeMs] })
+  return (ranges) => ({
+    name,
+    text,
+    values: [
+      ranges.map((range) => range?.from ?? null),
+      [...new Set(ranges.flatMap((range) => range?.running ?? []))],
+      ranges.map((range) => range?.dueWithinMs ?? null),
+      ...(purgeMs === undefined ? [] : [purgeMs]),
+    ],
+  })
 }
 
-export function readFoundWork(rows: readonly Row[]): FoundWork {
-  const ended = rows.find(([place]) => place === '0')?.[1]
-  const found = new Set<number>()
-  const expired = new Map<number, string>()
-  for (const [place, oldest] of rows) {
-    if (oldest === null) found.add(Number(place) - 1)
-    else if (place !== '0') expired.set(Number(place) - 1, oldest as string)
+/** Returns the result of each outbox that was searched, by its position. */
+export function readFoundWork(rows: readonly Row[]): ReadonlyMap<number, FoundWork> {
+  const snapshot = rows.find(([place]) => place === '0')?.[1] as string
+  const [, xmax = '0', ...running] = snapshot.match(/\d+/g) ?? []
+  const found = new Map<number, FoundWork>()
+  for (const [place, firstPending, entriesBefore, hasDue, entriesAfter, expired] of rows) {
+    if (place === '0') continue
+    found.set(Number(place) - 1, {
+      xmax,
+      running,
+      firstPending: (firstPending ?? undefined) as string | undefined,
+      hasDue: hasDue === 't',
+      passedDue: Number(entriesAfter) - Number(entriesBefore),
+      expired: (expired ?? undefined) as string | undefined,
+    })
   }
-  return { ended: ended as string, found, expired }
+  return found
 }
 
 /**

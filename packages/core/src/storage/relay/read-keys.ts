@@ -101,8 +101,8 @@ export function firstEventsStatement(
   return (from, to, keys, server) => ({ name, text, values: [from, to, keys, server ?? null] })
 }
 
-/** `before` and `after` are more branches of the union, which the server runs in their order. */
-function firstEventsSql(names: Names, before = '', after = ''): string {
+/** Defines `first_events`, which has the first event of at most $3 keys from lane $1 to lane $2. */
+export function withFirstEventsSql(names: Names): string {
   const columns = 'lane, id, topic, ordering, status, available_at'
   const next = (from: string): string => `select ${columns} from ${names.table('events')}
    where status in ('pending', 'held') and (lane, id) ${from} and lane <= $2::bigint order by lane, id limit 1`
@@ -110,7 +110,12 @@ function firstEventsSql(names: Names, before = '', after = ''): string {
   (select first_event.*, 1 number from (${next('>= ($1::bigint, 0::bigint)')}) first_event)
   union all
   select next_event.*, previous.number + 1
-  from first_events previous cross join lateral (${next('> (previous.lane, 9223372036854775807)')}) next_event where previous.number < $3::int)
+  from first_events previous cross join lateral (${next('> (previous.lane, 9223372036854775807)')}) next_event where previous.number < $3::int)`
+}
+
+/** `before` and `after` are more branches of the union, which the server runs in their order. */
+function firstEventsSql(names: Names, before = '', after = ''): string {
+  return `${withFirstEventsSql(names)}
 ${before}select lane, id, case when ordering <> 'total' then topic end, ${waitsSql(names, 'e')} is not null from first_events e${after}`
 }
 
@@ -121,6 +126,11 @@ export function readFirstEvents(rows: readonly Row[]): FirstEvent[] {
     topic: topic as string | null,
     waits: waits === 't',
   }))
+}
+
+/** Counts the entries of an index that this session has read, including dead ones. Only the difference of two counts has a meaning. */
+export function entriesReadSql(names: Names, index: string): string {
+  return `pg_stat_get_xact_tuples_returned(to_regclass(${quoteLiteral(`${quoteIdentifier(names.schema)}.${index}`)}))`
 }
 
 export interface Swept {
@@ -148,12 +158,7 @@ export function sweepStatement(
 ): (from: string, to: string, keys: number, server?: string, unreadFrom?: string, dueWithinMs?: number) => Statement {
   const fact = (values: readonly string[]): string =>
     `select 0, null::bigint, json_build_array(${values.join(', ')})::text, false`
-  const entries = fact(
-    ['lane', 'waiting', 'events_pkey'].map(
-      (index) =>
-        `pg_stat_get_xact_tuples_returned(to_regclass(${quoteLiteral(`${quoteIdentifier(names.schema)}.${index}`)}))`,
-    ),
-  )
+  const entries = fact(['lane', 'waiting', 'events_pkey'].map((index) => entriesReadSql(names, index)))
   const lastRow = `(select id::text from ${names.table('events')} last_row
   where (last_row.id, 0) >= ((select $5::bigint), 0) order by last_row.id desc limit 1)`
   const after = `\nunion all ${fact([nextDueSql(names, '$6'), lastRow])}\nunion all ${entries}`
