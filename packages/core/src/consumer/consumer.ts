@@ -8,7 +8,7 @@ import { type EventKind, handlerNames, kindText } from '../contract/handler-set.
 import type { ReceiverState } from '../contract/relay-state.ts'
 import { forgottenError } from '../contract/vocabulary.ts'
 import { notify, warnOnce } from '../contract/user-functions.ts'
-import { within } from '../contract/waits.ts'
+import { noop, orAbort, within } from '../contract/waits.ts'
 import { inboxHistory } from '../migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
@@ -140,6 +140,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   const notices = createNotices(tell)
   const warnOfOnFailed = warnOnce('onFailed')
   let running: Running | undefined
+  let drains = 0
   let stopping: Promise<void> | undefined
   let stoppedAt = performance.now()
   let endTolerance: (() => void) | undefined
@@ -331,6 +332,7 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
     async drain(given) {
       // With fewer, the relay would leave no connection for a handler.
       requireSessions(client, leastSessions)
+      if (stopping !== undefined) await orAbort(stopping, given?.signal ?? new AbortController().signal).catch(noop)
       const current = running
       if (current !== undefined) await current.started
       else if (own.received === 0)
@@ -338,8 +340,11 @@ export function createConsumer<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
           `The consumer ${name} has not started, so drain() receives nothing and only handles its inbox.`,
           'To receive, call start() first.',
         )
-      if (current?.halt.signal.aborted !== true) await relay.drain(given)
-      if (running === undefined) await stop()
+      if (current?.halt.signal.aborted === true) return counts()
+      drains += 1
+      await relay.drain(given).finally(() => (drains -= 1))
+      // A stop would end the other drains before their events are handled.
+      if (running === undefined && drains === 0) await stop()
       return counts()
     },
     counts,

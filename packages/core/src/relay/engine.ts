@@ -6,6 +6,7 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { EventRow } from '../storage/relay/event-row.ts'
 import type { WakeUp } from '../storage/wake.ts'
 import type { Outcome } from './publish/outcome.ts'
+import { DrainCheck } from './read/drain-check.ts'
 import { PollTimer } from './read/poll-timer.ts'
 import type { Batch } from './schedule/in-flight.ts'
 import { acknowledgedEntries, decideBatch, type Judgement, oneMoreTry, withStack } from './settle/decide-outcome.ts'
@@ -43,6 +44,8 @@ export class Engine {
   readonly #halt = new AbortController()
   /** Calls of `drain` that wait until nothing is due. */
   readonly #drains = new Set<() => void>()
+  /** These drains have nothing left to publish here, and wait for the events in the slots of other relays. */
+  #waiting: { readonly drains: readonly (() => void)[]; readonly check: DrainCheck } | undefined
   #loop: Promise<void> = Promise.resolve()
   #isStopping = false
   #isStartPlanned = false
@@ -105,7 +108,7 @@ export class Engine {
   }
 
   /** Resolves when nothing is due, when the signal aborts, or with `endDrains`. */
-  async untilIdle(signal: AbortSignal): Promise<void> {
+  async untilDrained(signal: AbortSignal): Promise<void> {
     let done = (): void => undefined
     const idle = new Promise<void>((resolve) => this.#drains.add((done = resolve)))
     this.#timer.expectMore()
@@ -173,6 +176,7 @@ export class Engine {
       const drains = [...this.#drains]
       try {
         await this.#readRound({ forDrain: drains.length > 0 })
+        await this.#checkOtherSlots()
         if (failures > 0) emit({ kind: 'database', use: 'find', ok: true, cause: undefined })
         if (!this.#isStopping && client.isEnding?.() === true) emit(endingPool)
         failures = 0
@@ -203,16 +207,39 @@ export class Engine {
   }
 
   async #rest(drains: readonly (() => void)[]): Promise<void> {
-    const { lease, reader, scheduler, settler } = this.stages
+    const { reader, scheduler, settler } = this.stages
     const { hasMore, nextAt, isIdle } = reader.resultOfRound(performance.now())
     if (drains.length > 0) settler.hurry()
     if (hasMore) return
     if (isIdle && settler.isIdle) {
       this.#options.emit({ kind: 'idle' })
-      // A drain also waits for unavailable destinations, and for the slots of dead relays.
-      if (scheduler.keys.places.lines.size === 0 && lease.isComplete()) for (const resolve of drains) resolve()
+      // A drain also waits for unavailable destinations.
+      if (drains.length > 0 && scheduler.keys.places.lines.size === 0) this.#ownSlotsDrained(drains)
     }
     await this.#timer.untilNextRound(Math.min(nextAt, this.#startBatches()))
+  }
+
+  #ownSlotsDrained(drains: readonly (() => void)[]): void {
+    const { lease, sessions } = this.stages
+    if (lease.hasAllSlots()) for (const resolve of drains) resolve()
+    else if (this.#waiting === undefined) {
+      this.#waiting = { drains, check: new DrainCheck(sessions.read, this.#options) }
+      this.#timer.wake()
+    }
+  }
+
+  /** Each round continues the check with one statement, so that polls go on in between. */
+  async #checkOtherSlots(): Promise<void> {
+    if (this.#waiting?.drains.some((drain) => this.#drains.has(drain)) !== true) {
+      this.#waiting = undefined
+      return
+    }
+    const { drains, check } = this.#waiting
+    const found = await check.next()
+    if (found === 'nothing') for (const resolve of drains) resolve()
+    if (found === 'nothing' || found === 'nothing-yet') this.#timer.wake()
+    // The notice that a relay has released its slots may be lost, as it is behind a pooler.
+    if (found === 'event-without-relay') this.stages.lease.hurry()
   }
 
   /** The one place that starts keys. Returns when more may start. */

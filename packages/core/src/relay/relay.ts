@@ -4,7 +4,7 @@ import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
 import { notify } from '../contract/user-functions.ts'
 import { vocabularyOf } from '../contract/vocabulary.ts'
-import { within } from '../contract/waits.ts'
+import { noop, orAbort, within } from '../contract/waits.ts'
 import type { RelaySettings } from '../options.ts'
 import type { Names } from '../storage/names.ts'
 import type { WakeUp } from '../storage/wake.ts'
@@ -40,6 +40,9 @@ export interface Relay extends AsyncDisposable {
    * afterwards: for tests, cron and serverless. A pool of one connection is enough. Events that wait for a later time
    * stay. While the broker is down, `drain` waits until `signal` aborts. Before it stops, it deletes some 10,000 events
    * past their retention, and two more for each that it published.
+   *
+   * Each call covers the events that were committed before it, and waits for them if another relay publishes them. Calls
+   * may overlap: the last one to end stops the relay. A later call of `stop` ends the drain early.
    */
   drain(options?: { readonly signal?: AbortSignal }): Promise<RelayCounts>
   /** Polls immediately, because an event may have been committed. A hint: without it events are only delayed. */
@@ -87,6 +90,9 @@ export function createRelay(parts: RelayParts): Relay {
   let engine: Engine | undefined
   let starting: Promise<void> | undefined
   let stopping: Promise<void> | undefined
+  let stopCalls = 0
+  /** This is set while the relay runs only because `drain` started it. */
+  let forDrains: { calls: number; readonly publishedBefore: number } | undefined
   let lastId = ''
   let lastFindAt: number | undefined
   let observerFault: unknown
@@ -133,7 +139,7 @@ export function createRelay(parts: RelayParts): Relay {
       await starting
     } catch (error) {
       state = 'stopped'
-      engine = undefined
+      engine = forDrains = undefined
       onRunning?.(false, announce)
       throw error
     } finally {
@@ -153,7 +159,7 @@ export function createRelay(parts: RelayParts): Relay {
   }
 
   /** Waits for a start in progress first: a starting relay is stopped as soon as it runs. */
-  async function stop(graceMs: number): Promise<void> {
+  async function stopNow(graceMs: number): Promise<void> {
     const graceEndsAt = performance.now() + graceMs
     const started = starting?.catch(() => undefined)
     if (started !== undefined && !(await within(started, leftToStop(graceEndsAt)))) await engine?.close()
@@ -161,32 +167,48 @@ export function createRelay(parts: RelayParts): Relay {
     const current = running()
     if (current === undefined) return
     state = 'stopping'
-    onRunning?.(false, announce)
     await current.stop(Math.max(0, graceEndsAt - performance.now()))
     state = 'stopped'
     lastId = current.stages.lease.relay
-    engine = undefined
+    engine = forDrains = undefined
+    onRunning?.(false, announce)
     current.endDrains()
     emit({ kind: 'stopped', relay: lastId })
   }
 
+  function stop(graceMs = 10_000): Promise<void> {
+    return (stopping ??= stopNow(graceMs).finally(() => (stopping = undefined)))
+  }
+
+  async function drain(signal: AbortSignal): Promise<void> {
+    const stopCallsBefore = stopCalls
+    // A relay that is stopping publishes nothing more, so it has to start again for this call.
+    while (stopping !== undefined) {
+      await orAbort(stopping, signal).catch(noop)
+      if (signal.aborted || stopCalls > stopCallsBefore) return
+    }
+    const mustStart = state === 'new' || state === 'stopped'
+    if (mustStart) forDrains = { calls: 0, publishedBefore: counts.published }
+    const shared = forDrains
+    if (shared !== undefined) shared.calls += 1
+    await (mustStart ? start(1) : starting)
+    await running()?.untilDrained(signal)
+    if (shared === undefined) return
+    const isLast = (): boolean => shared === forDrains && shared.calls === 1
+    if (isLast()) await running()?.stages.purger.once(counts.published - shared.publishedBefore, signal)
+    // Another call may have begun during the purge.
+    if (isLast()) await stop()
+    shared.calls -= 1
+  }
+
   const relay: Relay = {
     start: () => start(),
-    async stop({ graceMs = 10_000 } = {}) {
-      stopping ??= stop(graceMs).finally(() => {
-        stopping = undefined
-      })
-      await stopping
+    async stop({ graceMs } = {}) {
+      stopCalls += 1
+      await stop(graceMs)
     },
     async drain(options = {}) {
-      const signal = options.signal ?? new AbortController().signal
-      const own = state === 'new' || state === 'stopped'
-      const before = counts.published
-      if (own) await start(1)
-      else await starting
-      await running()?.untilIdle(signal)
-      if (own) await running()?.stages.purger.once(counts.published - before, signal)
-      if (own) await relay.stop()
+      await drain(options.signal ?? new AbortController().signal)
       return countsOf(counts)
     },
     wake: () => running()?.wake(),

@@ -355,6 +355,20 @@ describe('a consumer', () => {
     expect(await fixture.effects()).toEqual(['a1', 'a2'])
   })
 
+  it.each(['another drain', 'a stop'])('handles its inbox in a drain that is called during %s', async (other) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started()
+    const operator = consumer.operator({ actor: 'jane' })
+    await operator.pause({ topic: 'orders' }, { reason: 'a test' })
+    await consumer.store([message('a1')])
+    await consumer.stop()
+    await operator.resume({ topic: 'orders' })
+    if (other === 'a stop') await consumer.start()
+    const ending = other === 'a stop' ? consumer.stop() : consumer.drain({ signal: AbortSignal.abort() })
+    await Promise.all([ending, consumer.drain()])
+    expect([await fixture.effects(), consumer.health().state]).toEqual([['a1'], 'stopped'])
+  })
+
   it('ends a drain when it stops', async () => {
     await using fixture = await consumerFixture()
     const entered = gate()

@@ -5,7 +5,7 @@ import { LeaseClock } from '../../src/relay/lease/lease-clock.ts'
 function joined(process?: string, otherExpiresAt = Infinity): LeaseClock {
   const clock = new LeaseClock(9000)
   clock.renewed(0, process)
-  clock.joined(0)
+  clock.joined()
   clock.endBeat(otherExpiresAt, 100)
   return clock
 }

@@ -146,6 +146,30 @@ describe('drain', () => {
     expect(fixture.delivered).toEqual(['x'])
   })
 
+  it.each([
+    ['publishes its event', false, ['x']],
+    ['ends when the outbox is closed', true, []],
+  ])('that is called while another drain stops the relay %s', async (_, isClosed, delivered) => {
+    const closing = pause()
+    await using fixture = await outboxFixture(undefined, { publisher: { close: () => closing.stop() } })
+    const relay = fixture.relay()
+    const first = relay.drain()
+    await closing.reached
+    await fixture.enqueue({ payload: 'x' })
+    const calls = Promise.all([first, relay.drain(), isClosed ? fixture.outbox.close() : Promise.resolve()])
+    closing.goOn()
+    await calls
+    expect([fixture.delivered, relay.health().state]).toEqual([delivered, 'stopped'])
+  })
+
+  it('continues when the drain that started the relay ends first', async () => {
+    await using fixture = await outboxFixture()
+    await fixture.enqueue({ payload: 'x' })
+    const relay = fixture.relay()
+    await Promise.all([relay.drain({ signal: AbortSignal.abort() }), relay.drain()])
+    expect([fixture.delivered, relay.health().state]).toEqual([['x'], 'stopped'])
+  })
+
   it('waits for the lease of a dead relay', async () => {
     await using fixture = await outboxFixture()
     const { outbox: crashing, die } = crashingOutbox(fixture.pool)

@@ -20,7 +20,7 @@ export class LeaseClock {
   #expiresAt = 0
   /** When the server process that the heartbeat named was last known to run. Infinity while it names none. */
   #ranAt = Infinity
-  #joinedAt: number | undefined
+  #hasJoined = false
   #askedAt: number | undefined
   #nextBeat = 0
   #nextLook = Infinity
@@ -32,7 +32,7 @@ export class LeaseClock {
   }
 
   get hasJoined(): boolean {
-    return this.#joinedAt !== undefined
+    return this.#hasJoined
   }
 
   /** A heartbeat renews the lease. A look finds dead relays, and shows that the process of this one still runs. */
@@ -47,14 +47,10 @@ export class LeaseClock {
     return this.hasJoined && now < Math.min(this.#expiresAt, this.#ranAt + goneMs)
   }
 
-  /** Whether the lease of every relay that died before this one joined has expired, and a heartbeat has followed. */
-  hasOutlivedOthers(now: number): boolean {
-    return now > (this.#joinedAt ?? Infinity) + this.#leaseMs + this.beatMs
-  }
-
   /** It holds nothing until it has registered and joined again. */
   reset(): void {
-    this.#joinedAt = this.#askedAt = undefined
+    this.#hasJoined = false
+    this.#askedAt = undefined
     this.#expiresAt = 0
   }
 
@@ -78,8 +74,8 @@ export class LeaseClock {
   }
 
   /** It has read its slots. */
-  joined(sent: number): void {
-    this.#joinedAt ??= sent
+  joined(): void {
+    this.#hasJoined = true
   }
 
   /** Another lease that expires before the next heartbeat is checked when it does: its owner may be dead. */

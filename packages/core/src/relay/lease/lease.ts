@@ -65,7 +65,6 @@ export class Lease {
   /** Only next to other relays does a heartbeat name its process. That saves a lone relay the search for dead ones. */
   #hasOthers = false
   #isLeaving = false
-  #free = 0
   #isolatedSlots = 0
   #seen: SeenProcesses = new Map()
   #last: Promise<unknown> = Promise.resolve()
@@ -86,12 +85,9 @@ export class Lease {
     return !this.#isAbandoned && this.#clock.holds(performance.now())
   }
 
-  /** True when every due event belongs to this relay or to a live one. */
-  isComplete(): boolean {
-    if (!this.holds()) return false
-    return (
-      this.#options.slots.size === slotCount || (this.#free === 0 && this.#clock.hasOutlivedOthers(performance.now()))
-    )
+  /** True while this relay may publish every key of its group. */
+  hasAllSlots(): boolean {
+    return this.holds() && this.#options.slots.usable().length === slotCount
   }
 
   /** Registers, takes the first slots and keeps renewing until `stopped` aborts. */
@@ -201,7 +197,7 @@ export class Lease {
     await this.#share(answer, sent)
     // They must learn of its handlers, or their `otherwise` would try its events until their next heartbeat.
     if (!clock.hasJoined && answer.replicas.length > 0) await this.#announce()
-    clock.joined(sent)
+    clock.joined()
     await this.#forgive(sent)
     await this.#releaseDrained()
     clock.endBeat(sent + answer.nextExpiryMs, performance.now())
@@ -239,10 +235,9 @@ export class Lease {
     const statement = claim > 0 ? claimStatement(names)(group, this.#relay, claim, this.#formerIds, only) : undefined
     const claimed = statement === undefined ? [] : readClaimed((await session.run(statement)).rows)
     slots.gain(claimed, sent)
-    this.#free = answer.free - claimed.length
     const gained = found + claimed.length
     const givesUp = giveUp > 0 && slots.draining === 0
-    if (givesUp) slots.drain(giveUp, performance.now(), (slot) => !inFlight.hasIn(slot))
+    if (slots.draining === 0) slots.drain(giveUp, performance.now(), (slot) => !inFlight.hasIn(slot))
     if (gained > 0 || givesUp) onChange()
     if (gained + lost > 0) emit({ kind: 'slots', owned: slots.size, gained, lost })
   }
