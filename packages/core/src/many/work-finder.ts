@@ -5,7 +5,7 @@ import type { SqlConnector } from '../contract/sql-client.ts'
 import { sqlFault } from '../contract/sql-state.ts'
 import type { RelaySettings } from '../options.ts'
 import { purgeIntervalMs } from '../relay/index.ts'
-import { findWorkStatement, readFoundWork, workSettings } from '../storage/many/find-work.ts'
+import { findWorkStatement, readFoundWork, type ThoroughSearch, workSettings } from '../storage/many/find-work.ts'
 import type { Names } from '../storage/names.ts'
 import { lockTimeoutMs, type LockWaits } from './lock-waits.ts'
 import { beginning, positionAfter, rangeFrom, type SearchPosition } from './search-position.ts'
@@ -51,7 +51,8 @@ export function createWorkFinder(
   /** The oldest expired event of each outbox, and when its relay was first asked to delete it. */
   const expired = new WeakMap<Names, { readonly oldest: string; readonly at: number }>()
   const briefly = rememberStatements()
-  const thoroughly = purges ? rememberStatements(retainPublishedMs + purgeSlackMs(retainPublishedMs)) : briefly
+  const purgeMs = purges ? retainPublishedMs + purgeSlackMs(retainPublishedMs) : undefined
+  const thoroughly = rememberStatements({ purgeMs })
   let channels: readonly string[] = []
   let thoroughAt = 0
   let isThorough = false
@@ -83,14 +84,14 @@ export function createWorkFinder(
     const positionOf = (names: Names): SearchPosition =>
       isThorough ? beginning : (lastSearch.get(names)?.position ?? beginning)
     const ranges = outboxes.map((names) => (asked.has(names) ? rangeFrom(positionOf(names), sentAt) : undefined))
-    // A relay may stop only after a search that included expired events.
+    // A relay may stop only after a search that included expired events, and counted the dead due times that it left.
     const wereIdle = outboxes.every((names) => !asked.has(names) || lastSearch.get(names)?.hasWork === false)
     const statement = (wereIdle && !isThorough ? briefly : thoroughly)(outboxes)(ranges)
     try {
-      const answer = readFoundWork((await session.run(statement)).rows)
+      const workAt = readFoundWork((await session.run(statement)).rows)
       for (const [place, names] of outboxes.entries()) {
-        const work = answer.get(place)
-        if (work === undefined) continue
+        if (!asked.has(names)) continue
+        const work = workAt(place)
         const hasWork = work.firstPending !== undefined || work.hasDue || needsPurge(names, work.expired)
         lastSearch.set(names, { position: positionAfter(positionOf(names), work, sentAt), hasWork })
         if (hasWork) found.add(names)
@@ -134,7 +135,9 @@ export function createWorkFinder(
 }
 
 /** The text for many outboxes is long, and the same each time. */
-function rememberStatements(purgeMs?: number): (outboxes: readonly Names[]) => ReturnType<typeof findWorkStatement> {
+function rememberStatements(
+  thorough?: ThoroughSearch,
+): (outboxes: readonly Names[]) => ReturnType<typeof findWorkStatement> {
   type Remembered = { readonly outboxes: readonly Names[]; readonly statement: ReturnType<typeof findWorkStatement> }
   const remembered = new WeakMap<Names, Remembered>()
   return (outboxes) => {
@@ -143,7 +146,7 @@ function rememberStatements(purgeMs?: number): (outboxes: readonly Names[]) => R
     const isSame =
       last?.outboxes.length === outboxes.length && outboxes.every((names, at) => names === last.outboxes[at])
     if (last !== undefined && isSame) return last.statement
-    const statement = findWorkStatement(outboxes, purgeMs)
+    const statement = findWorkStatement(outboxes, thorough)
     if (first !== undefined) remembered.set(first, { outboxes, statement })
     return statement
   }

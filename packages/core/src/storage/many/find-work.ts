@@ -1,14 +1,13 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { ServerSettings } from '../session.ts'
 import { type Names, statementName } from '../names.ts'
-import { dueFromSql } from '../relay/due.ts'
 import { entriesReadSql } from '../relay/read-keys.ts'
 
 /** The part of an outbox that a search reads. */
 export interface SearchRange {
   /** The search reads the events of this transaction and of later ones. `0` stands for all events. */
   readonly from: string
-  /** These transactions were running during the last search, so their events are read once they have committed. */
+  /** These transactions were running during the last search. If one has committed since, the search begins there. */
   readonly running: readonly string[]
   /** How far the search looks back for due events. Undefined is without a limit. */
   readonly dueWithinMs?: number | undefined
@@ -22,48 +21,56 @@ export interface FoundWork {
   /** The first transaction that has a pending event. */
   readonly firstPending: string | undefined
   readonly hasDue: boolean
-  /** How many index entries the search for a due event has read. */
+  /** How many index entries the search for a due event has read. It is 0 unless the search is thorough. */
   readonly passedDue: number
   /** The time of the oldest published event, if that is older than `purgeMs`. */
   readonly expired: string | undefined
 }
 
+/** A thorough search also counts dead due times. With `purgeMs`, it finds published events that are older than that. */
+export interface ThoroughSearch {
+  readonly purgeMs: number | undefined
+}
+
 /**
- * Finds the outboxes of a database for which a relay has something to do: a pending event or a due one. With `purgeMs`
- * it also finds published events older than that.
+ * Finds the outboxes of a database for which a relay has something to do: a pending event or a due one.
  *
  * Parameters: $1 `from` of each outbox, or null to leave the outbox out, $2 `running` of all outboxes, $3 `dueWithinMs` of each
- * outbox, $4 `purgeMs`, if it is given. Locks: none. Indexes: two probes of `arrival`, and one each of `waiting` and `published`.
+ * outbox, $4 `purgeMs`, if it is given. Locks: none. Indexes: `arrival`, `waiting` and `published`, one probe each.
  *
  * - $1 and $3 skip the index entries of published events, which an old snapshot may keep for hours. The `xmin` of the last
  *   snapshot cannot replace $1 and $2, because one long transaction keeps it from moving.
  * - The upper end skips the rows of a running import. A search of all events has none, because the rows of a restored
  *   database have transaction ids that this server has yet to give.
+ * - The bounds of all outboxes are computed in one place. With subqueries for each outbox, a search took 3.8 ms for 50 outboxes.
  */
 export function findWorkStatement(
   outboxes: readonly Names[],
-  purgeMs?: number,
+  thorough?: ThoroughSearch,
 ): (ranges: readonly (SearchRange | undefined)[]) => Statement {
-  const parts = outboxes.map((names, index) => {
-    const events = names.table('events')
+  const purgeMs = thorough?.purgeMs
+  const parts = outboxes.flatMap((names, index) => {
     const place = String(index + 1)
-    const from = `($1::text[])[${place}]`
-    const below = `case ${from} when '0' then '18446744073709551615' else pg_snapshot_xmax(pg_current_snapshot()) end`
-    const firstPending = (condition: string): string =>
-      `(select xid from ${events} where (status = 'pending') is true and available_at is null and ${condition} order by xid limit 1)`
-    const expired = `(select published_at from ${events}
-    where status = 'published' and published_at < now() - $4::float8 * interval '1 ms' order by published_at limit 1)`
-    return `select ${place}, least(
-  ${firstPending(`xid >= (${from})::xid8 and xid < ${below}`)},
-  ${firstPending('xid = any((select xids from committed)::xid8[])')})::text,
-  ${entriesReadSql(names, 'waiting')},
-  (select true from ${events} where available_at <= now() and ${dueFromSql(`($3::float8[])[${place}]`)} order by available_at, id limit 1),
-  ${entriesReadSql(names, 'waiting')}, ${purgeMs === undefined ? 'null' : expired}::text
-where ${from} is not null`
+    const first = (fact: string, column: string, condition: string): string =>
+      `(select '${fact} ${place}', ${column}::text found from ${names.table('events')} where ${condition} order by ${column} limit 1)`
+    const entries = (fact: string): string => `select '${fact} ${place}', ${entriesReadSql(names, 'waiting')}::text`
+    const isReady = `(status = 'pending') is true and available_at is null`
+    const pending = first('pending', 'xid', `${isReady} and xid >= firsts[${place}] and xid < ends[${place}]`)
+    const due = first('due', 'available_at', `available_at >= due_from[${place}] and available_at <= now()`)
+    if (thorough === undefined) return [pending, due]
+    const isExpired = `status = 'published' and published_at < now() - $4::float8 * interval '1 ms'`
+    const expired = first('expired', 'published_at', `firsts[${place}] is not null and ${isExpired}`)
+    return [pending, entries('before'), due, entries('after'), ...(purgeMs === undefined ? [] : [expired])]
   })
-  const text = `with committed as materialized (select array(select xid from unnest($2::text[]::xid8[]) xid
-  where case when pg_visible_in_snapshot(xid, pg_current_snapshot()) then pg_xact_status(xid) is distinct from 'aborted' end) xids)
-${['select 0, pg_current_snapshot()::text, 0::bigint, false, 0::bigint, null::text', ...parts].join('\nunion all ')}`
+  const ofEach = (bound: string): string => `array_agg(case when first is not null then ${bound} end order by place)`
+  const text = `with first_committed as materialized (select xid from unnest($2::text[]::xid8[]) xid
+  where case when pg_visible_in_snapshot(xid, pg_current_snapshot()) then pg_xact_status(xid) is distinct from 'aborted' end order by xid limit 1),
+bounds as materialized (select ${ofEach('least(first, (select xid from first_committed))')} firsts,
+    ${ofEach(`case first when '0' then '18446744073709551615' else pg_snapshot_xmax(pg_current_snapshot()) end`)} ends,
+    ${ofEach(`coalesce(now() - within_ms * interval '1 ms', '-infinity')`)} due_from
+  from unnest($1::text[]::xid8[], $3::float8[]) with ordinality ranges(first, within_ms, place))
+select facts.* from bounds cross join lateral (
+${[`select 'snapshot'::text, pg_current_snapshot()::text`, ...parts].join('\nunion all ')}) facts`
   const name = statementName('work', text)
   return (ranges) => ({
     name,
@@ -77,23 +84,21 @@ ${['select 0, pg_current_snapshot()::text, 0::bigint, false, 0::bigint, null::te
   })
 }
 
-/** Returns the result of each outbox that was searched, by its position. */
-export function readFoundWork(rows: readonly Row[]): ReadonlyMap<number, FoundWork> {
-  const snapshot = rows.find(([place]) => place === '0')?.[1] as string
-  const [, xmax = '0', ...running] = snapshot.match(/\d+/g) ?? []
-  const found = new Map<number, FoundWork>()
-  for (const [place, firstPending, entriesBefore, hasDue, entriesAfter, expired] of rows) {
-    if (place === '0') continue
-    found.set(Number(place) - 1, {
+/** Returns a function that gives the result of the outbox at an index. */
+export function readFoundWork(rows: readonly Row[]): (index: number) => FoundWork {
+  const facts = new Map(rows as readonly (readonly [string, string])[])
+  const [, xmax = '0', ...running] = facts.get('snapshot')?.match(/\d+/g) ?? []
+  return (index) => {
+    const fact = (name: string): string | undefined => facts.get(`${name} ${String(index + 1)}`)
+    return {
       xmax,
       running,
-      firstPending: (firstPending ?? undefined) as string | undefined,
-      hasDue: hasDue === 't',
-      passedDue: Number(entriesAfter) - Number(entriesBefore),
-      expired: (expired ?? undefined) as string | undefined,
-    })
+      firstPending: fact('pending'),
+      hasDue: fact('due') !== undefined,
+      passedDue: Number(fact('after') ?? 0) - Number(fact('before') ?? 0),
+      expired: fact('expired'),
+    }
   }
-  return found
 }
 
 /**

@@ -6,7 +6,7 @@ import { updateEventsSql } from '../event-sql.ts'
 const maxDue = 1000
 
 /** Due times from this many ms ago on. Null is all. Older ones may be dead rows that an old snapshot pins. */
-export const dueFromSql = (withinMs: string): string =>
+const dueFromSql = (withinMs: string): string =>
   `(available_at, id) >= ((select coalesce(now() - ${withinMs}::float8 * interval '1 ms', '-infinity')), 0)`
 
 /** Ms until the next event is due, or null. Index: `waiting`. */
