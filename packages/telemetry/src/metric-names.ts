@@ -65,7 +65,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'Age of the oldest transaction that keeps vacuum from removing dead rows.',
   ),
   relaysAlive: gauge('outbox.relays.alive', '{relay}', [], 'Relays with a current lease.'),
-  listed: gauge('outbox.listed', '{outbox}', [], 'Is 1 for each outbox of `relayMany`, also for an idle one.'),
+  listed: gauge('outbox.listed', '{outbox}', [], 'Always 1 for each outbox that `relayMany` serves.'),
   slotsOwned: gauge('outbox.slots.owned', '{slot}', ['relay'], 'Slots that a relay of this process owns.'),
   breakerOpen: gauge(
     'outbox.breaker.open',

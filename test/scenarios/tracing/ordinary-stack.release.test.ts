@@ -18,7 +18,7 @@ const patience = { timeout: 120_000 }
 
 async function startService(env: NodeJS.ProcessEnv) {
   const PORT = String(await freePort())
-  const program = startCommand([...node, `${folder}/service-process.ts`], { ...process.env, ...env, PORT })
+  const program = startCommand([...node, `${folder}/shop-process.ts`], { ...process.env, ...env, PORT })
   onTestFinished(() => void program.process.kill('SIGKILL'))
   const ask = async (path: string, method = 'GET'): Promise<string> =>
     (await fetch(`http://127.0.0.1:${PORT}${path}`, { method })).text()

@@ -54,7 +54,7 @@ export function reserveConnections(
   const others = reservations.get(pool) ?? new Set()
   const all = Math.max(1, max - Math.ceil(max / 5))
   const least = user === 'relayMany' ? leastOfMany : 1
-  const sum = (of: keyof Reserved): number => [...others].reduce((total, other) => total + other[of], 0)
+  const sum = (of: 'connections' | 'kept'): number => [...others].reduce((total, other) => total + other[of], 0)
   if (all - sum('kept') < least)
     throw new OutboxError(
       'OPTIONS_INVALID',
