@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { keepOpenFor, transactionInTurn } from './connection/open-transactions.ts'
 import { OutboxError } from './contract/errors.ts'
 import type { EventSchemas, SchemasOf } from './contract/event-registry.ts'
+import type { Logger } from './contract/logger.ts'
 import type { SqlClient } from './contract/sql-client.ts'
 import { withoutPromise } from './contract/user-functions.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from './migrations/migrate.ts'
@@ -50,6 +51,8 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /** The pool or ORM of the client, on which `transaction` runs by default. */
   readonly db?: unknown
+  /** The `logger` that the outbox was created with, if any. Its relays use it by default. */
+  readonly logger?: Logger | undefined
   /** Notifies relays of a commit, those of this process immediately and others by one coalesced NOTIFY. */
   wake(): void
   /** Creates a relay of this outbox. It does nothing until `start` or `drain`. */
@@ -168,6 +171,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       return result
     },
     db: client.db,
+    logger: settings.logger,
     wake,
     relay(given) {
       const own = readRelayOptions(given)

@@ -1,6 +1,7 @@
 import { type EventSchemas, OutboxError } from '@inorder/core'
 import { type Consumer, type ConsumerHandler, type ConsumerOptions, createConsumer } from '@inorder/core/consumer'
 import type { OpenConsumer, OpenOutbox } from './life-cycle.ts'
+import { withNestLogger } from './logger.ts'
 import type { InorderConsumerOptions } from './options.ts'
 import { outboxToken } from './outbox.ts'
 
@@ -44,7 +45,7 @@ export function openConsumer(
 
   const { handlers, otherwise } = given
   const injectable = createConsumer({
-    ...options,
+    ...withNestLogger(options),
     name,
     ...(typeof handlers === 'object'
       ? { handlers: Object.fromEntries(Object.entries({ ...handlers }).map(([type, each]) => [type, sharing(each)])) }

@@ -12,6 +12,7 @@ import { ModuleRef, ModulesContainer } from '@nestjs/core'
 import { consumerToken, openConsumer, refusal, type UnnamedConsumerOptions } from './consumer.ts'
 import { refuseCycle } from './dependency-cycle.ts'
 import { type LifeCycle, lifeCycleModules, lifeCycleToken } from './life-cycle.ts'
+import { withNestLogger } from './logger.ts'
 import {
   checkConsumerOptions,
   checkFactoryOptions,
@@ -98,7 +99,7 @@ export class InorderModule {
                 'OPTIONS_INVALID',
                 'InorderModule.forRelay: the outbox already has a relay. Keep either the option relay or one forRelay.',
               )
-            open.relay = outbox.core.relay(options)
+            open.relay = outbox.core.relay(withNestLogger(options, outbox.core))
             return {}
           },
         },

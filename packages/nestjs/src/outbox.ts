@@ -10,6 +10,7 @@ import type {
 } from '@inorder/core'
 import { currentTransaction } from './current-transaction.ts'
 import type { OpenOutbox } from './life-cycle.ts'
+import { withNestLogger } from './logger.ts'
 import { checkModuleOptions, type InorderModuleOptions } from './options.ts'
 
 /** `never` and not `undefined`, which extends every type in a project without `strictNullChecks`. */
@@ -73,7 +74,7 @@ export function openOutbox(
       return Promise.reject(error)
     }
   }
-  const relay = options.relay === undefined ? undefined : core.relay(options.relay)
+  const relay = options.relay === undefined ? undefined : core.relay(withNestLogger(options.relay, core))
   const open: OpenOutbox = { name, db, relay, adopt: current.adopt, close: () => core.close() }
   const injectable = {
     [tokenKey]: outboxToken(name),
