@@ -157,7 +157,10 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
   readonly handlerTimeoutMs?: number
   /**
    * The isolation level for the transactions of handlers. After a serialization failure the event is retried, and this does
-   * not count towards `maxAttempts`. Default: the level that `db` uses.
+   * not count towards `maxAttempts`. With `'serializable'`, even handlers that share no rows conflict, because their
+   * transactions all use the inbox. In one test, about 10% of such handlers ran again, and none did with `'repeatable read'`.
+   * Writes through `tx` still take effect once, but other effects, such as an HTTP call, are repeated.
+   * Default: the level that `db` uses.
    */
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
