@@ -1,10 +1,12 @@
 import { OutboxError } from '../contract/errors.ts'
+import { unlessCursorBlocks } from '../contract/forgotten-cursor.ts'
 import { behindHandle } from '../contract/handle.ts'
 import type { SqlClient, SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
 import { guardPg } from './guard-pg.ts'
-import { guardedSession, type TextQuery } from './guarded-session.ts'
+import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { saysConnectionLost } from './lost-connection.ts'
+import { openCursors, pgCursors } from './pg-cursors.ts'
 import { connectPg, giveBack, isPgPool, type PgPool, type PgPoolClient, takeClient, tolerateBreaks } from './pg-pool.ts'
 import { knownStatus, type PgClient, queryPg, runPg } from './pg-statement.ts'
 import { type Calls, failedTransaction, notATransaction, notInTransaction, swallowedFailure } from './refusals.ts'
@@ -161,7 +163,13 @@ async function inTransaction<T>(
   const { begin, commit, rollback } = bounds
   await runPg(client, { text: begin, values: [] })
   try {
-    const result = await inScope({ calls }, (scope) => work(guardPg(client, scope)))
+    const watched = { cursors: new Set([pgCursors(client)]) }
+    const result = await inScope({ calls, watched }, async (scope) => {
+      const returned = await work(guardPg(client, scope))
+      // A COMMIT cannot be taken back once it is queued, so a harmless statement waits behind the cursors first.
+      if (openCursors(client).length > 0) await unlessCursorBlocks(watched, refuseSwallowed(textQuery(client)))
+      return returned
+    })
     if (bounds === whole) ending.add(client)
     // COMMIT of a failed transaction answers ROLLBACK without an error: nothing was committed.
     const failed =

@@ -1,6 +1,6 @@
 import { orAbort } from '../contract/waits.ts'
+import { guardRows } from './guard-rows.ts'
 import type { TextQuery } from './guarded-session.ts'
-import { notInTransaction } from './refusals.ts'
 import { type Guard, refuseIfOver, type Scope, sendGuarded } from './scope.ts'
 
 interface Compiled {
@@ -69,15 +69,7 @@ function guardConnection(connection: KyselyConnection, scope: Scope): KyselyConn
       ),
     async *streamQuery(...given: unknown[]) {
       refuseIfOver(scope)
-      const chunks = connection.streamQuery(...given)
-      const close = (): void => void chunks.return(undefined).catch(() => undefined)
-      scope.failed?.().addEventListener('abort', close)
-      try {
-        yield* chunks
-      } finally {
-        scope.failed?.().removeEventListener('abort', close)
-      }
-      if (scope.failed?.().aborted === true) throw notInTransaction(scope.calls)
+      yield* guardRows(connection.streamQuery(...given), scope)
     },
   }
   return new Proxy(connection, {

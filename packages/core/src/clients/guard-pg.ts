@@ -1,26 +1,7 @@
-import type { Duplex } from 'node:stream'
 import { noop } from '../contract/waits.ts'
+import { abandon, type Callback, failWith, type PgRequest } from './pg-cursors.ts'
 import { notInTransaction, refuseRelease } from './refusals.ts'
 import { type Call, type Guard, handleOf, type Scope, sendGuarded } from './scope.ts'
-
-type Callback = (error: unknown) => void
-
-/** The first argument of `query`. With `submit` it is a cursor, a stream or a COPY, which speaks to the server itself. */
-interface PgRequest
-  extends Partial<Pick<Duplex, 'destroy' | 'resume' | 'destroyed' | 'readableEnded' | 'writableEnded'>> {
-  readonly text?: unknown
-  readonly callback?: unknown
-  readonly submit?: unknown
-  on?(event: 'error', listener: () => void): unknown
-  handleError?(error: unknown): void
-  /** Of pg-copy-streams: null after its end. */
-  readonly connection?: unknown
-  /** Of pg-query-stream. */
-  readonly cursor?: PgRequest
-  /** Of pg-cursor. */
-  readonly state?: string
-  close?(callback: () => void): void
-}
 
 /** A client of pg that sends nothing after the end of its scope. */
 export const guardPg: Guard = (client, scope) => {
@@ -86,28 +67,4 @@ function refuse(request: PgRequest, callback: Callback | undefined, { calls }: S
   // The `pipeline` of Node 24 replaces the error of a destination that is already destroyed.
   process.nextTick(() => request.destroy?.(error))
   return request
-}
-
-/** Frees the connection from a request that is still open. Its reader or writer gets the error. */
-function abandon(request: PgRequest, error: Error): void {
-  const { cursor = request, connection, destroyed, readableEnded, writableEnded } = request
-  if ([destroyed, readableEnded, writableEnded].includes(true) || ['done', 'error'].includes(cursor.state ?? '')) return
-  request.on?.('error', noop)
-  if (cursor.close === undefined) {
-    // COPY TO cannot be stopped, only read to its end.
-    if (request.resume !== undefined) request.resume()
-    else if (connection !== null) request.destroy?.(error)
-    return
-  }
-  // If it is still queued, pg skips it.
-  Object.assign(request, { submit: () => error })
-  if (request.destroy !== undefined) return void request.destroy(error)
-  cursor.close(noop)
-  Object.assign(cursor, { read: (_: number, callback?: Callback) => failWith(error, callback) })
-}
-
-function failWith(error: Error, callback: Callback | undefined): Promise<never> | undefined {
-  if (callback === undefined) return Promise.reject(error)
-  process.nextTick(callback, error)
-  return undefined
 }

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { resultOf } from '../contract/handle.ts'
+import { noop } from '../contract/waits.ts'
+import { guardCopy, guardCursor } from './postgres-js-cursors.ts'
 import { notInTransaction } from './refusals.ts'
 import { type Call, type Guard, handleOf, inScope, refuseIfOver, type Scope, sendGuarded } from './scope.ts'
 
@@ -9,6 +11,9 @@ interface LazyQuery {
   readonly args: readonly unknown[]
   /** The queries of a batch. */
   readonly parts?: readonly LazyQuery[]
+  /** This is true for a COPY, which resolves with its stream. */
+  readonly streaming?: boolean
+  cursor?: Call
   handler: (query: LazyQuery) => void
   resolve(result: unknown): void
   reject(error: unknown): void
@@ -52,10 +57,12 @@ function guard<Tx extends object>(tx: Tx, scope: Scope, level: 'transaction' | '
       if (query instanceof Promise) refuseIfOver(scope)
       return query
     }
+    guardCursor(query, scope)
     const { handler } = query
     async function send(sent: LazyQuery): Promise<void> {
       if (path !== undefined) sent.strings = [readFileSync(path, 'utf8')]
       rejectAfterClose(sent, scope)
+      if (sent.streaming === true) guardCopy(sent, scope).catch(noop)
       const answer = sendGuarded(scope.user === 'handler' && textOf(sent), scope, (instead) =>
         instead === undefined ? handler(sent) : call('unsafe', instead),
       )

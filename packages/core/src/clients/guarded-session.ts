@@ -3,7 +3,7 @@ import type { SqlSession } from '../contract/sql-client.ts'
 import { sqlState } from '../contract/sql-state.ts'
 import { guardedStatement, markStatement, readRecord } from '../storage/guarded-statement.ts'
 import { asParameter } from './array-literal.ts'
-import { type Calls, explainStatement, notInTransaction, swallowedFailure } from './refusals.ts'
+import { type Calls, explainStatement, hasCode, notInTransaction, swallowedFailure } from './refusals.ts'
 
 /** Runs a statement in the user's transaction and returns the only column of its rows, which is text. */
 export type TextQuery = (text: string, values: readonly unknown[], directName?: string) => Promise<readonly unknown[]>
@@ -20,6 +20,8 @@ export function guardedSession(query: TextQuery, calls: Calls): SqlSession {
       await query(markStatement.text, markStatement.values)
     } catch (error) {
       if (error instanceof OutboxError) throw error
+      // postgres.js refuses statements during a COPY, although the transaction is open.
+      if (hasCode(error, 'COPY_IN_PROGRESS')) throw error
       // Not an error of the server: the library knows that the transaction or its connection has ended.
       throw sqlState(error) === undefined ? notInTransaction(calls, error) : explainStatement(error, calls)
     }

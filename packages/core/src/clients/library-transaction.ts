@@ -1,5 +1,8 @@
 import { OutboxError } from '../contract/errors.ts'
+import { unlessCursorBlocks } from '../contract/forgotten-cursor.ts'
+import { addCursor, cursorsOf } from '../contract/handle.ts'
 import { LateFailure } from './late-failure.ts'
+import { pgCursors } from './pg-cursors.ts'
 import type { Calls } from './refusals.ts'
 import { inScope, type Scope } from './scope.ts'
 import { watchDriver } from './watch-driver.ts'
@@ -51,10 +54,14 @@ export async function libraryTransaction<Tx extends object, T>(
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
         const own = { ...scope, onError: late.onError }
         const handle = guard?.(tx, own) ?? tx
-        if (driver !== undefined) watchDriver(handle, scope.watched, () => driver(tx))
+        if (driver !== undefined || guard !== undefined) watchDriver(handle, scope.watched, () => driver?.(tx))
+        const client = await driver?.(tx)
+        if (typeof client === 'object' && client !== null) addCursor(scope.watched, pgCursors(client))
         const result = await work(handle)
+        for (const { ended } of cursorsOf(scope.watched))
+          if (ended !== undefined) await unlessCursorBlocks(scope.watched, ended)
         if (!over) late.watch(await driver?.(tx))
-        if (!over) await check(handle)
+        if (!over) await unlessCursorBlocks(scope.watched, check(handle))
         return result
       })
       return new Promise((resolve, reject) => {

@@ -62,3 +62,7 @@ export function explainStatement(error: unknown, calls: Calls): unknown {
   if (state === '25P02') return failedTransaction(error)
   return error
 }
+
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && 'code' in error && error.code === code
+}

@@ -1,4 +1,4 @@
-import { behindHandle, realHandle, type Watched, watchedHandle } from '../contract/handle.ts'
+import { behindHandle, cursorsOf, realHandle, type Watched, watchedHandle, watchedOf } from '../contract/handle.ts'
 import { refusedEndSql } from '../storage/guarded-statement.ts'
 import { endOf } from './ending-statement.ts'
 import { type Calls, notInTransaction } from './refusals.ts'
@@ -30,7 +30,11 @@ export function revocableBy(
   guard: Guard,
   calls: Calls,
 ): <Tx extends object>(tx: Tx, isOver: () => boolean, failed?: () => AbortSignal) => Tx {
-  return (tx, isOver, failed) => guard(tx, { calls, watched: {}, user: 'handler', isOver, failed })
+  return (tx, isOver, failed) => {
+    const outer = watchedOf(tx)
+    if (outer !== undefined) outer.hasDeadline = true
+    return guard(tx, { calls, watched: { hasDeadline: true }, user: 'handler', isOver, failed })
+  }
 }
 
 /** Runs `work` in a scope that ends with it, or earlier with `outer`. */
@@ -39,19 +43,24 @@ export async function inScope<T>(
   work: (scope: Scope) => T | PromiseLike<T>,
 ): Promise<T> {
   const failure = new AbortController()
+  const { watched = {} } = outer
   let hasEnded = false
   const isOver = (): boolean => hasEnded || outer.isOver?.() === true
   try {
     return await work({
       user: 'writer',
-      watched: {},
       ...outer,
+      watched,
       isOver,
       failed: () => failure.signal,
       onError: undefined,
     })
   } catch (error) {
-    failure.abort(notInTransaction(outer.calls))
+    hasEnded = true
+    const refusal = notInTransaction(outer.calls)
+    failure.abort(refusal)
+    // If the library has already ended the transaction, the connection and its cursors may belong to another transaction.
+    if (outer.isOver?.() !== true) for (const cursor of cursorsOf(watched)) await cursor.close?.(refusal)
     throw error
   } finally {
     hasEnded = true

@@ -1,4 +1,4 @@
-import { type Watched, watchedHandle } from '../contract/handle.ts'
+import { type Watched, watchedHandle, watchedOf } from '../contract/handle.ts'
 
 const listener = Symbol.for('inorder.statement-listener')
 
@@ -12,8 +12,11 @@ interface Driver {
  * by the guard that has `watched`.
  */
 export function watchDriver(tx: object, watched: Watched, driver: () => unknown): void {
-  if ((tx as { readonly [watchedHandle]?: Watched })[watchedHandle] !== undefined) return
+  if (watchedOf(tx) !== undefined) return
   const value: Watched = {
+    get cursors() {
+      return watched.cursors
+    },
     get onStatement() {
       return watched.onStatement
     },

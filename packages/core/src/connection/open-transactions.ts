@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { OutboxError } from '../contract/errors.ts'
-import { behindHandle, resultOf, type Watched, watchedHandle } from '../contract/handle.ts'
+import { unlessCursorBlocks } from '../contract/forgotten-cursor.ts'
+import { behindHandle, resultOf, watchedOf } from '../contract/handle.ts'
 import type { SqlClient } from '../contract/sql-client.ts'
 import { noop } from '../contract/waits.ts'
 
@@ -68,7 +69,8 @@ export async function holdOpen<T>(tx: unknown, work: () => PromiseLike<T>, level
     const result = await resultOf(work())
     do {
       if (level.last !== undefined) await level.last
-      for (const [enqueue, { isAwaited, hasFailed }] of level.enqueues) if (!hasFailed || !isAwaited) await enqueue
+      for (const [enqueue, { isAwaited, hasFailed }] of level.enqueues)
+        if (!hasFailed || !isAwaited) await unlessCursorBlocks(watchedOf(tx), enqueue)
     } while (level.last !== undefined)
     if (level.loss !== undefined) throw level.loss
     return result
@@ -116,7 +118,8 @@ export async function transactionInTurn<Db, Given, T>(
   const hold = (tx: Given): Promise<T> =>
     holdOpen(tx, () => work(tx), level).catch(async (error: unknown) => {
       // A proxy refuses a late statement. Without one, it could follow the ROLLBACK and commit alone.
-      if (client.revocable === undefined) await Promise.allSettled(level.enqueues.keys())
+      if (client.revocable === undefined)
+        await unlessCursorBlocks(watchedOf(tx), Promise.allSettled(level.enqueues.keys())).catch(noop)
       throw error
     })
   if (parent === undefined) return client.transaction(db, hold)
@@ -136,7 +139,7 @@ export async function transactionInTurn<Db, Given, T>(
 /** Fails the transaction if the rollback of this savepoint has undone other work, which has reported success. */
 async function inSavepoint<T>(db: unknown, level: Level, run: () => Promise<T>): Promise<T> {
   const { open, root = level } = level
-  const watched = (db as { readonly [watchedHandle]?: Watched })[watchedHandle]
+  const watched = watchedOf(db)
   if (watched !== undefined) watched.onStatement ??= () => noteWork(open, inside.getStore())
   open.push(level)
   try {

@@ -10,6 +10,35 @@ export const watchedHandle: unique symbol = Symbol.for('inorder.watched-handle')
 export interface Watched {
   /** Called before each statement of the handle. */
   onStatement?: (() => void) | undefined
+  /** The consumer sets this for the transaction of a handler, whose cursors it closes after `handlerTimeoutMs`. */
+  hasDeadline?: true
+  cursors?: Set<OpenCursor> | undefined
+}
+
+/** A cursor, a stream or a COPY. As long as it is open, neither COMMIT nor ROLLBACK reaches the server. */
+export interface OpenCursor {
+  /**
+   * Returns a value while the cursor waits for the application, and a different value after the cursor has moved on. Returns
+   * undefined while the cursor waits for the server.
+   */
+  position(): string | number | undefined
+  /** The transaction waits for this promise if its library lets other statements pass the cursor, and holds back only the COMMIT. */
+  readonly ended?: Promise<void> | undefined
+  /** Frees the connection for a ROLLBACK, unless the guard of the handle does that itself. It never rejects. */
+  close?(error: Error): unknown
+}
+
+export function cursorsOf(watched: Watched | undefined): OpenCursor[] {
+  return [...(watched?.cursors ?? [])]
+}
+
+export function addCursor(watched: Watched, cursor: OpenCursor): void {
+  watched.cursors ??= new Set()
+  watched.cursors.add(cursor)
+}
+
+export function watchedOf(tx: unknown): Watched | undefined {
+  return (tx as { readonly [watchedHandle]?: Watched } | undefined)?.[watchedHandle]
 }
 
 /** The library's own object behind a handle, or `tx` itself. @throws OutboxError NOT_IN_TRANSACTION after the end of the handle. */

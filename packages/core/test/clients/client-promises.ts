@@ -1,6 +1,7 @@
 import { describe } from 'vitest'
 import { consumePromises } from './consume-promises.ts'
 import { contentPromises } from './content-promises.ts'
+import { cursorPromises } from './cursor-promises.ts'
 import { handlePromises } from './handle-promises.ts'
 import { handlerPromises } from './handler-promises.ts'
 import type { Features, OpenLibrary } from './library.ts'
@@ -16,6 +17,11 @@ export function clientPromises(name: string, features: Features, open: OpenLibra
   describe(`${name}: the handle of outbox.transaction`, () => {
     handlePromises(open, features)
   })
+  const { openStream } = features
+  if (openStream !== undefined)
+    describe(`${name}: a writer that leaves a stream open`, () => {
+      cursorPromises(open, openStream)
+    })
   describe(`${name}: without an open transaction, enqueue`, () => {
     refusalPromises(open)
   })

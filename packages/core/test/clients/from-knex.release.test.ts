@@ -2,6 +2,7 @@ import knexFactory, { type Knex } from 'knex'
 import { describe, expect, it } from 'vitest'
 import { fromKnex } from '../../src/clients/from-knex.ts'
 import { clientPromises } from './client-promises.ts'
+import { cursorPromises } from './cursor-promises.ts'
 import { event, type Library, openShop } from './library.ts'
 
 const inside = (tx: unknown): Knex.Transaction => tx as Knex.Transaction
@@ -72,4 +73,8 @@ describe('Knex: a transaction that the application ends itself', () => {
       { id: expect.stringMatching(/^\d+$/) as string, eventId: expect.any(String) as string, duplicate: false },
     ])
   })
+})
+
+describe('Knex: a writer that leaves a stream open without ever reading it', () => {
+  cursorPromises(open, (tx) => inside(tx).raw('select generate_series(1, 5000)').stream())
 })

@@ -14,6 +14,7 @@ import { createOutbox } from '../../src/outbox.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 import { clientPromises } from './client-promises.ts'
+import { cursorPromises } from './cursor-promises.ts'
 import { handlerPromises } from './handler-promises.ts'
 import { consume, event, type Library, openShop, patientPool } from './library.ts'
 
@@ -108,19 +109,47 @@ describe('pg: the handle of a transaction', () => {
     for (const { tx } of used) await expect(use(inside(tx))).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
   })
 
-  it.each<[string, (tx: pg.PoolClient) => unknown]>([
+  const leftOpen: [string, (tx: pg.PoolClient) => unknown][] = [
     ['a cursor', (tx) => tx.query(new Cursor(series)).read(1)],
     ['two cursors', (tx) => [1, 2].map(() => tx.query(new Cursor(series)))[0]?.read(1)],
     ['a stream', (tx) => tx.query(new QueryStream(series))[Symbol.asyncIterator]().next()],
     ['COPY TO', (tx) => tx.query(copy.to('copy (select generate_series(1, 200000)) to stdout'))],
     ['COPY FROM', (tx) => tx.query(copy.from('copy orders from stdin')).write('1\n')],
-  ])('gives its connection back if a writer or a handler fails and leaves %s open', async (_, begin) => {
+  ]
+
+  describe.concurrent.each(leftOpen)('a writer that leaves %s open', (_, begin) => {
+    cursorPromises(open, (tx) => begin(inside(tx)))
+  })
+
+  it.concurrent('commits after a slow stream that the writer reads without awaiting it', async ({ expect }) => {
+    await using shop = await openShop(open)
+    let rows: Promise<unknown[]> | undefined
+    await shop.outbox.transaction(shop.library.db, async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      rows = inside(tx)
+        .query(new QueryStream(`${series} from pg_sleep(4)`))
+        .toArray()
+    })
+    expect(await rows).toHaveLength(1000)
+    expect(await shop.take()).toMatchObject({ events: 1 })
+  })
+
+  it.concurrent('closes the cursor that a handler has left open at handlerTimeoutMs, and commits', async ({
+    expect,
+  }) => {
+    await using shop = await openShop(open, 8)
+    await using consumer = await consume(shop, ['a1'], (_, { tx }) => inside(tx).query(new Cursor(series)).read(1), {
+      maxAttempts: 1,
+    })
+    expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 0 })
+  })
+
+  it.each(leftOpen)('gives its connection back if a handler fails and leaves %s open', async (_, begin) => {
     await using shop = await openShop(open, 8)
     async function work(tx: unknown): Promise<void> {
       await begin(inside(tx))
       throw new Error('no stock')
     }
-    await expect(shop.outbox.transaction(shop.library.db, work)).rejects.toThrow('no stock')
     await using consumer = await consume(shop, ['a1'], (_, { tx }) => work(tx), { maxAttempts: 1 })
     await expect.poll(() => consumer.counts().failed).toBe(1)
     const { rows } = await shop.admin.query('select last_error from inbox_billing.events')

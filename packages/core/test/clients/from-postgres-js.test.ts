@@ -3,9 +3,10 @@ import { pipeline } from 'node:stream/promises'
 import { fileURLToPath } from 'node:url'
 import older from 'postgres'
 import newer from 'postgres-4'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { fromPostgresJs } from '../../src/clients/from-postgres-js.ts'
 import { clientPromises } from './client-promises.ts'
+import { cursorPromises } from './cursor-promises.ts'
 import { type Library, openShop, orderIds } from './library.ts'
 
 const inside = (tx: unknown): older.TransactionSql => tx as older.TransactionSql
@@ -59,6 +60,22 @@ for (const [name, postgres] of [
     },
     open,
   )
+
+  describe.concurrent.each<[string, (tx: older.TransactionSql) => Promise<unknown>]>([
+    ['a cursor', (tx) => tx`select generate_series(1, 50)`.cursor()[Symbol.asyncIterator]().next()],
+    ['COPY TO', (tx) => tx`copy (select generate_series(1, 200000)) to stdout`.readable()],
+    ['COPY FROM', async (tx) => (await tx`copy orders from stdin`.writable()).write('2\n')],
+  ])(`${name}: a writer that leaves %s open`, (_, begin) => {
+    cursorPromises(open, (tx) => begin(inside(tx)), /COPY_IN_PROGRESS|left a cursor or stream open/)
+  })
+
+  it(`${name}: a writer commits if it stops reading a cursor at the last batch`, async () => {
+    await using shop = await openShop(open)
+    await shop.outbox.transaction(shop.library.db, (tx) =>
+      inside(tx)`insert into orders values (1) returning id`.cursor(10)[Symbol.asyncIterator]().next(),
+    )
+    expect(await orderIds(shop)).toEqual([1])
+  })
 
   it.each<[string, (tx: older.TransactionSql) => Promise<unknown>]>([
     ['a cursor', (tx) => Readable.from(tx`insert into orders values (1) returning id`.cursor()).toArray()],
