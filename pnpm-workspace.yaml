@@ -42,6 +42,7 @@ catalog:
   "@platformatic/kafka": 1.35.0
   "@prisma/adapter-pg": 7.10.1
   "@prisma/client": 7.10.0
+  "@prisma/orm-postgres": 8.0.1
   "@types/express": 5.0.6
   "@types/node": 20.19.43
   "@types/pg": 8.23.1

@@ -22,6 +22,7 @@ export {
 } from './clients/from-postgres-js.ts'
 export type { PostgresJsFactory, PostgresJsSession } from './clients/postgres-js-session.ts'
 export { fromPrisma, type PrismaDb, type PrismaTransaction, type PrismaTransactionOf } from './clients/from-prisma.ts'
+export type { Prisma8Db, Prisma8Transaction } from './clients/prisma-8-transactions.ts'
 export {
   type DrizzleDb,
   type DrizzleTransaction,

@@ -6,9 +6,10 @@ import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-sessi
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
+import { type Prisma8Db, type Prisma8Transaction, prisma8Transactions } from './prisma-8-transactions.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 
-/** The part of a Prisma client that is used. */
+/** The part of a Prisma 6 or 7 client that is used. */
 export interface PrismaDb {
   $transaction(...given: never[]): unknown
 }
@@ -19,7 +20,7 @@ export interface PrismaTransaction {
   readonly $connect?: never
 }
 
-/** The transaction type of a Prisma client, with its models. */
+/** The transaction type of a Prisma 6 or 7 client, with its models. */
 export type PrismaTransactionOf<P extends PrismaDb> = P extends {
   $transaction(work: (tx: infer T extends PrismaTransaction) => Promise<unknown>): unknown
 }
@@ -33,42 +34,57 @@ const calls: Calls = {
 }
 
 /**
- * Uses Prisma with a driver adapter for PostgreSQL for transactions, and another client for the sessions of migrate,
- * wake-ups and relays, which Prisma cannot open: `fromPg(pool)`, with the pool of the adapter or another one.
+ * Uses the client of Prisma 8 (`@prisma/orm-postgres`) for transactions. Prisma cannot open the connections that migrations,
+ * wake-ups and relays need, so pass `fromPg(pool)` as well. It can be the pool that you gave Prisma as `pg`.
+ */
+export function fromPrisma<Tx>(
+  db: Prisma8Db<Tx>,
+  connector?: SqlConnector,
+): SqlClient<Prisma8Transaction, Prisma8Db<Tx>, Extract<Tx, Prisma8Transaction>>
+/**
+ * Uses the client of Prisma 6 or 7, with a driver adapter for PostgreSQL, for transactions. Prisma cannot open the connections
+ * that migrations, wake-ups and relays need, so pass `fromPg(pool)` as well. It can be the pool of the adapter.
  */
 export function fromPrisma<P extends PrismaDb>(
   prisma: P,
   connector?: SqlConnector,
-): SqlClient<PrismaTransaction, PrismaDb, PrismaTransactionOf<P>> {
+): SqlClient<PrismaTransaction, PrismaDb, PrismaTransactionOf<P>>
+export function fromPrisma(prisma: unknown, connector?: SqlConnector): SqlClient<unknown, unknown> {
+  const { $transaction, transaction } = (prisma ?? {}) as Record<string, unknown>
+  const isVersion8 = $transaction === undefined && typeof transaction === 'function'
   return {
     name: 'prisma',
     db: prisma,
-    session(tx) {
-      const { $queryRawUnsafe, $connect } = (tx as Partial<Record<keyof PrismaTransaction, unknown>> | null) ?? {}
-      if (typeof $queryRawUnsafe !== 'function') throw notATransaction(calls, 'something without $queryRawUnsafe')
-      if ($connect !== undefined) throw notATransaction(calls, 'prisma itself, whose statements run on any connection')
-      refuseEnded(tx)
-      return guardedSession(textQuery(tx), calls)
-    },
-    async transaction(db, work) {
-      let isClosed = false
-      const isOutermost = (db as { readonly $connect?: unknown }).$connect !== undefined
-      try {
-        return await libraryTransaction(beginner(db, '$transaction'), {
-          calls,
-          // The savepoint of one of our handles is guarded already.
-          work: (tx: PrismaTransactionOf<P>) =>
-            behindHandle(tx) === tx ? withPrismaHandle(tx, { calls }, work, { isClosed: () => isClosed }) : work(tx),
-          check,
-        })
-      } finally {
-        isClosed = isOutermost
-      }
-    },
     saysConnectionLost,
-    saysRolledBack: (error) => isExpiry(error instanceof OutboxError ? error.cause : error),
+    ...(isVersion8 ? prisma8Transactions : olderTransactions),
     ...lentSessions(connector, 'fromPrisma(prisma)', 'fromPrisma(prisma, fromPg(pool))'),
   }
+}
+
+const olderTransactions: Pick<SqlClient<PrismaTransaction, PrismaDb>, 'session' | 'transaction' | 'saysRolledBack'> = {
+  session(tx) {
+    const { $queryRawUnsafe, $connect } = (tx as Partial<Record<keyof PrismaTransaction, unknown>> | null) ?? {}
+    if (typeof $queryRawUnsafe !== 'function') throw notATransaction(calls, 'something without $queryRawUnsafe')
+    if ($connect !== undefined) throw notATransaction(calls, 'prisma itself, whose statements run on any connection')
+    refuseEnded(tx)
+    return guardedSession(textQuery(tx), calls)
+  },
+  async transaction(db, work) {
+    let isClosed = false
+    const isOutermost = (db as { readonly $connect?: unknown }).$connect !== undefined
+    try {
+      return await libraryTransaction(beginner(db, '$transaction'), {
+        calls,
+        // The savepoint of one of our handles is guarded already.
+        work: (tx: PrismaTransaction) =>
+          behindHandle(tx) === tx ? withPrismaHandle(tx, { calls }, work, { isClosed: () => isClosed }) : work(tx),
+        check,
+      })
+    } finally {
+      isClosed = isOutermost
+    }
+  },
+  saysRolledBack: (error) => isExpiry(error instanceof OutboxError ? error.cause : error),
 }
 
 function check(tx: PrismaTransaction): Promise<void> {

@@ -2,7 +2,7 @@ import { withCauses } from '../contract/reason-of.ts'
 
 /** Of a socket that was open, of postgres.js and its like, and of Prisma. */
 const codes =
-  /^(ECONNRESET|ECONNABORTED|EPIPE|ETIMEDOUT|E(HOST|NET)UNREACH|P1017)$|CONNECTION_(CLOSED|ENDED|DESTROYED)$/
+  /^(ECONNRESET|ECONNABORTED|EPIPE|ETIMEDOUT|E(HOST|NET)UNREACH|P1017|DRIVER\.NOT_CONNECTED)$|CONNECTION_(CLOSED|ENDED|DESTROYED)$/
 
 /** pg, libpq and TypeORM give these errors no code, and some libraries keep only the text of an error. */
 const texts =

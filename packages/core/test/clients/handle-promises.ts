@@ -8,7 +8,10 @@ import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop }
 const reason = new Error('no stock')
 
 /** A handle works as long as its transaction or savepoint, and no longer. */
-export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, detour, lazyInsert }: Features): void {
+export function handlePromises(
+  open: OpenLibrary,
+  { savepoints, sharesHandle, detour, lazyInsert, refusesDuringSavepoint }: Features,
+): void {
   let shop: Shop
   let inbox: Inbox<unknown>
   beforeAll(async () => {
@@ -117,11 +120,12 @@ export function handlePromises(open: OpenLibrary, { savepoints, sharesHandle, de
           await opened.opened
           await Promise.resolve(
             step === 'an enqueue' ? shop.outbox.enqueue(tx, event) : (built ?? shop.library.insertOrder(tx, 1)),
-          )
-          written.open()
-          await savepoint.catch(() => undefined)
+          ).finally(async () => {
+            written.open()
+            await savepoint.catch(() => undefined)
+          })
         })
-        await expect(done).rejects.toThrow('undid that work too')
+        await expect(done).rejects.toThrow(refusesDuringSavepoint ? /savepoint.* is open/i : 'undid that work too')
       },
     )
 

@@ -34,6 +34,8 @@ export interface Features {
   readonly isUnguarded?: true
   /** Its savepoints pass on the handle of their transaction, so only those of `outbox.transaction` have their own. */
   readonly sharesHandle?: true
+  /** The library refuses the statements of a transaction while one of its savepoints is open. */
+  readonly refusesDuringSavepoint?: true
   /** A query for this order that runs only when it is awaited. */
   readonly lazyInsert?: (tx: unknown, id: number) => unknown
   /** Makes the library itself fail the transaction after the work, on a sound connection. With the text of its error. */
