@@ -1,8 +1,10 @@
+import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import * as older from '@mikro-orm/postgresql'
 import type { SqlEntityManager } from '@mikro-orm/postgresql'
 import * as newer from 'mikro-orm-postgresql-7'
 import { fromMikroOrm } from '../../src/clients/from-mikro-orm.ts'
+import { createInbox } from '../../src/consume/inbox.ts'
 import { clientPromises } from './client-promises.ts'
 import { consume, event, type Library, openShop, orderIds, type Shop } from './library.ts'
 
@@ -51,9 +53,30 @@ for (const [name, { EntitySchema, MikroORM }, quiet] of [
         (tx) => inside(tx).create(accounts, { id: 1 } as Account, { persist: true }),
         /balance is required/,
       ],
+      openStream(tx) {
+        const series = 'select generate_series(1, 5000)'
+        const rows =
+          MikroORM === older.MikroORM
+            ? (inside(tx).getTransactionContext() as older.Knex).raw(series).stream()
+            : (tx as newer.SqlEntityManager).getConnection().stream(series, [], inside(tx).getTransactionContext())
+        return rows[Symbol.asyncIterator]().next()
+      },
       isUnguarded: true,
     },
     open,
+  )
+
+  it.each(['use-your-database-library', 'your-migration-tool'])(
+    `${name}: with the setting on the page %s, a schema update keeps the outbox and both kinds of inbox`,
+    async (page) => {
+      const text = readFileSync(new URL(`../../../../docs/how-to/${page}.md`, import.meta.url), 'utf8')
+      const ignoreSchema = /ignoreSchema: \[(.*?)\]/.exec(text)?.[1]?.match(/\w+/g) ?? []
+      await using shop = await openShop(open, 8)
+      await createInbox({ client: shop.library.client }).migrate()
+      await (await consume(shop, [], () => undefined)).stop()
+      const orm = await MikroORM.init({ clientUrl: shop.url, entities: [orders], schemaGenerator: { ignoreSchema } })
+      expect(await orm.schema.getUpdateSchemaSQL().finally(() => orm.close())).not.toMatch(/outbox|inbox/)
+    },
   )
 
   describe(`${name}: a unit of work`, () => {

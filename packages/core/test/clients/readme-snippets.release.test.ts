@@ -10,7 +10,7 @@ const page = readFileSync(join(root, 'docs/how-to/use-your-database-library.md')
 const snippets = new Map(
   [...page.matchAll(/## (.+)\n\n```ts\n([^]*?)```/g)].map(([, library = '', code = '']) => [library, code]),
 )
-const libraries = [...page.matchAll(/\[([\w.]+)\]\(#/g)].map(([, library = '']) => library)
+const libraries = [...page.matchAll(/\[([\w. ]+)\]\(#/g)].map(([, library = '']) => library)
 
 /** Next to the libraries that they import, and outside the files that the repository checks. */
 const folder = join(root, 'packages/core/test/.cache', `snippets-${String(process.pid)}`)
@@ -23,7 +23,12 @@ afterAll(async () => {
 
 function write(library: string, code: string): string {
   const file = join(folder, `${library}.ts`)
-  writeFileSync(file, code.replace("'./generated/prisma/client.ts'", JSON.stringify(prisma.file)))
+  writeFileSync(
+    file,
+    code
+      .replace("'./generated/prisma/client.ts'", JSON.stringify(prisma.file))
+      .replace('./prisma/contract.ts', '../../clients/prisma-8-contract.ts'),
+  )
   return file
 }
 
@@ -39,8 +44,8 @@ function problemsOf(files: readonly string[]): string[] {
 }
 
 describe('the page about libraries', () => {
-  it('has a snippet for each of the nine libraries that it lists', () => {
-    expect(libraries).toHaveLength(9)
+  it('has a snippet for each of the nine libraries that it lists, and a second snippet for Prisma', () => {
+    expect(libraries).toHaveLength(10)
     expect([...snippets.keys()]).toEqual(libraries)
   })
 
