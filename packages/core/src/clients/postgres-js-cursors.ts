@@ -6,7 +6,7 @@ import { guardRows } from './guard-rows.ts'
 import type { Call, Scope } from './scope.ts'
 
 /** Only the last batch of a cursor has the name of its command. */
-interface Batch {
+interface CursorRows {
   readonly command?: unknown
 }
 
@@ -17,9 +17,9 @@ export function guardCursor(query: { cursor?: Call }, scope: Scope): void {
   query.cursor = (...given) => {
     const batches = cursor.apply(query, given)
     if (batches === query) return query
-    const isLast = ({ command }: Batch): boolean => typeof command === 'string'
+    const isLast = ({ command }: CursorRows): boolean => typeof command === 'string'
     // Every iterator of one query reads from the same cursor.
-    const guarded = guardRows(batches as AsyncIterable<Batch>, scope, isLast)
+    const guarded = guardRows(batches as AsyncIterable<CursorRows>, scope, isLast)
     return { [Symbol.asyncIterator]: () => guarded }
   }
 }
