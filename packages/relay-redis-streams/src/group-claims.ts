@@ -11,8 +11,8 @@ export class GroupClaims {
 
   /**
    * Claims the group. Only two refusals become a notice instead of an error. A full Redis must still be read, because only
-   * entries that were read can be trimmed. And a group with the consumer's own name is rarely shared, so it may be read
-   * by a user who lacks the commands for a claim.
+   * entries that were read can be trimmed. And a user who lacks only the commands for a claim can still read safely, as long as no
+   * other consumer has the group.
    *
    * @throws OutboxError QUEUE_UNSAFE if the group has another owner.
    */
@@ -29,9 +29,8 @@ export class GroupClaims {
       if (!isFull && !/^(NOPERM|ERR unknown)/i.test(reply)) throw cause
       const what = `The consumer ${owner} cannot keep other consumers out of its group ${group}: ${reply.replace(/\.?$/, '.')}`
       const fix = isFull ? 'Raise maxmemory of Redis.' : 'Allow XINFO CONSUMERS and XGROUP CREATECONSUMER.'
-      if (!isFull && owner !== group) throw new Error(`${what} ${fix}`, { cause })
       this.#refused.set(id, outdated)
-      notice?.(what, `${fix} Meanwhile the consumer receives, and keeps trying.`, outdated.signal)
+      notice?.(what, `${fix} Until then the consumer receives, and keeps trying.`, outdated.signal)
     }
   }
 

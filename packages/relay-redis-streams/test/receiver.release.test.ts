@@ -51,13 +51,12 @@ test.each([
 })
 
 test.each(['xgroup|createconsumer', 'xinfo|consumers'])(
-  'without %s, a chosen group is not read unclaimed, and the default group gets a notice',
+  'without %s, a notice says that the group is not claimed',
   async (command) => {
     await send(1)
     await redis.acl('SETUSER', 'limited', 'on', '>secret', '~*', '+@all', `-${command}`)
     const options = { url: url.replace('//', '//limited:secret@'), stream }
-    await expect(replica(options, { owner: 'mail' }).check()).rejects.toThrow('NOPERM')
-    const { check, notices } = replica(options)
+    const { check, notices } = replica(options, { owner: 'mail' })
     await check()
     expect(notices).toEqual([saying('NOPERM')])
   },
