@@ -72,7 +72,11 @@ export function createInboxWriter(
     alwaysDecode.length > 0 && alwaysDecode.includes(sourceOf(message) ?? '')
   const foreign = decode && { read: foreignReader(decode, receivers, handlerSetOf(settings)), isAlwaysDecoded }
   const unreadable = new UnreadableMessages(session, names, notices.ofUsual, isAlwaysDecoded)
-  const storeEvents = storeEventsStatement(names, onExhausted === 'block' ? 'held' : 'failed')
+  const storeEvents = storeEventsStatement(
+    names,
+    onExhausted === 'block' ? 'held' : 'failed',
+    decode === 'debezium' ? 'may be missing' : 'fixed',
+  )
   let backlog = { events: 0, countedAt: -Infinity }
   let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
 

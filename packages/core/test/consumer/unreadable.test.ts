@@ -22,10 +22,10 @@ const decode: Decoder = ({ text }) => ({ id: text, key: text.replace(/\d+$/, '')
 async function start(fixture: ConsumerFixture, options: Options = {}) {
   const receiver = {
     ...handReceiver(),
-    messageOf: ({ label, topic = 'orders' }: { label: string; topic?: string }) => ({
+    messageOf: ({ label, topic = 'orders', id }: { label: string; topic?: string; id?: string }) => ({
       topic,
       key: null,
-      headers: {},
+      headers: id === undefined ? {} : { id },
       body: Buffer.from(label),
       position: null,
     }),
@@ -169,4 +169,16 @@ describe('a message with the headers of a known event', () => {
     expect(replica.counts()).toMatchObject({ duplicates: 1, unreadable: 0 })
     expect(fixture.signals.filter(({ kind }) => kind === 'notice')).toHaveLength(notices)
   })
+})
+
+it('a message of Debezium stays a duplicate when a new handler makes the consumer read its type', async () => {
+  await using fixture = await consumerFixture()
+  const envelope = { ...foreign(''), raw: { id: '7', label: '{"type":"placed","payload":1}' } }
+  for (const name of ['orders', 'placed']) {
+    const consumer = await start(fixture, { decode: 'debezium', handlers: { [name]: effect } })
+    await consumer.store([envelope])
+    await consumer.drain()
+    await consumer.stop()
+  }
+  expect(await fixture.effects()).toHaveLength(1)
 })

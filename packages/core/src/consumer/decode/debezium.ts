@@ -6,6 +6,9 @@ import { membersOf, unquoted } from './json-members.ts'
 /** The router sends the column `type` only with `table.fields.additional.placement`, usually under one of these names. */
 const typeNames = ['eventtype', 'type']
 
+/** Marks a result whose type depends on the consumer's handlers. A deployment can change those, so the event id must not include it. */
+export const hasOptionalType: unique symbol = Symbol('hasOptionalType')
+
 /** Reads a message of Debezium's outbox event router. A payload that is not text stays as it is. */
 export function decodeDebezium(message: ForeignMessage, handlers?: HandlerSet): DecodedMessage {
   const { body, topic } = message
@@ -23,6 +26,7 @@ export function decodeDebezium(message: ForeignMessage, handlers?: HandlerSet): 
   const payload = inEnvelope !== undefined && members.size === 2 ? members.get('payload') : undefined
   const plain = (json: string): string => unquoted(converted(json))
   return {
+    ...(inEnvelope !== undefined && !members.has('eventType') && { [hasOptionalType]: true }),
     id: plain(id),
     key: key === undefined ? null : plain(key),
     type: type === undefined ? null : plain(type),

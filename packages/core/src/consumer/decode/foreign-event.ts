@@ -16,7 +16,7 @@ import { isUuid } from '../../contract/uuid.ts'
 import { unreadableTopic } from '../../contract/vocabulary.ts'
 import { readWithText } from './body-text.ts'
 import { decodeCloudEvent } from './cloud-events.ts'
-import { decodeDebezium } from './debezium.ts'
+import { decodeDebezium, hasOptionalType } from './debezium.ts'
 import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
 
 type ForeignEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
@@ -97,10 +97,11 @@ function eventOf(message: ForeignMessage, decoded: DecodedMessage): Omit<Foreign
   } = decoded
   const id = decoded.id?.toString()
   const kind = { topic, key: key?.toString() ?? null, type }
+  const identity = hasOptionalType in decoded ? { ...kind, type: null } : kind
   const ofBody = payload === message.body ? headerIn(message, 'content-type') : undefined
   return {
     ...kind,
-    eventId: id === undefined ? positionId(message, topic) : isUuid(id) ? id : hashed(JSON.stringify([id, kind])),
+    eventId: id === undefined ? positionId(message, topic) : isUuid(id) ? id : hashed(JSON.stringify([id, identity])),
     payload: bytesOf(payload),
     contentType: decoded.contentType ?? ofBody ?? 'application/json',
     headers: id === undefined || id.includes('\0') ? headers : { ...headers, [wireNames.eventId]: id },

@@ -171,7 +171,7 @@ export class Reader {
     return false
   }
 
-  /** A part passes every dead row that an old snapshot pins. So it runs on the slow session if there are slots to poll meanwhile. */
+  /** A part passes every dead row that an old snapshot pins. So it runs on the slow session if there are other slots to poll. */
   async #askForPart(survey: Survey): Promise<void> {
     const { session, slowSession, names, topics, limits, onChange } = this.#options
     const rows = limits.scan * scansOfASurvey

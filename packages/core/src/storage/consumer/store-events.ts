@@ -45,6 +45,7 @@ export interface StoredEvents {
  * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
+ * - With Debezium, the handlers decide whether a message's type is read. So its duplicate may lack the type, or be the first to have it.
  * - A message that was discarded or erased while it was unreadable stays so.
  * - No conflict clause: it would drop such an event if its rival has not committed yet.
  * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
@@ -59,8 +60,11 @@ export interface StoredEvents {
 export function storeEventsStatement(
   names: Names,
   forgotten: 'held' | 'failed' = 'held',
+  foreignTypes: 'fixed' | 'may be missing' = 'fixed',
 ): (events: readonly ReceivedEvent[]) => Statement {
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
+  const orLacksType =
+    foreignTypes === 'fixed' ? '' : ' or given.held_as is not null and (e.type is null or given.type is null)'
   const textWith = (payloads: string): string => `with given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
     from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
@@ -70,7 +74,8 @@ export function storeEventsStatement(
   order by second_id, position),
 compared as materialized (
   select given.*, coalesce(
-      (select (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type) from ${events} e where e.event_id = given.event_id),
+      (select (e.topic, e.key) is not distinct from (given.topic, given.key) and (e.type is not distinct from given.type${orLacksType})
+        from ${events} e where e.event_id = given.event_id),
       (select p.second_id = given.second_id is not false from ${discarded} p where p.consumer = $10::text and p.event_id = given.event_id)) is_same,
     exists (select from ${names.quotedSchema}.purged_topics t
       where t.topic = given.topic and t.newest_created_at >= given.created_at and t.newest_published_at >= given.offered_at) is_forgotten
