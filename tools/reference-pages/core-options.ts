@@ -98,7 +98,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'migrate',
-    text: 'The method `migrate` of an outbox, an inbox or a consumer creates its tables, or brings them up to date.',
+    text: 'The method `migrate` creates the tables, or brings them up to date. The results of `createOutbox`, `createConsumer` and `createInbox` all have it.',
     file: `${core}/migrations/migrate.ts`,
     interface: 'MigrateOptions',
     table: migrateTable,

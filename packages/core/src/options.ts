@@ -68,7 +68,7 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    * as the order's row.
    *
    * If you also write events from SQL, follow the steps on the page "Ordering" of the docs. The option works at every isolation
-   * level, but it does not refresh the snapshot of a REPEATABLE READ or SERIALIZABLE transaction.
+   * level.
    *
    * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
    * other. In the ordering mode `total`, all writers share one lock. Pass all events of a transaction in one call: two
@@ -194,9 +194,9 @@ export interface RelayOptions {
    */
   readonly backoffMaxMs?: number
   /**
-   * How often the relay tries to publish an event, including the first attempt, before `onExhausted` applies. Tries during
-   * an outage of the broker are not counted. With `Infinity`, the relay never stops retrying, and later events of the same
-   * key keep waiting. Default: 10, or 27 with `httpPublisher`.
+   * How often the relay tries to publish an event, including the first attempt, before `onExhausted` applies. Tries during an
+   * outage of the broker are not counted. With `Infinity`, the relay keeps retrying any event that could still succeed, and later
+   * events of the same key keep waiting. Default: 10, or 27 with `httpPublisher`.
    */
   readonly maxAttempts?: number
   /**

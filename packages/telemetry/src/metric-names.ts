@@ -50,7 +50,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
     'outbox.oldest.blocked.lane.age.seconds',
     's',
     [],
-    'How long the first blocked key has been blocked.',
+    'The longest time for which a currently blocked key has been waiting.',
   ),
   retentionOverdue: gauge(
     'outbox.retention.overdue.seconds',
