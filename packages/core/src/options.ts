@@ -177,9 +177,9 @@ export interface RelayOptions {
    */
   readonly publishGraceMs?: number
   /**
-   * How long a relay keeps its keys after its last heartbeat, in milliseconds. It sends three heartbeats in this time. If a
-   * relay freezes or loses its machine, its events wait this long until another relay takes over. A killed relay is replaced
-   * sooner, unless it connected through a pooler such as PgBouncer. The minimum is 300. Default: 10 seconds.
+   * How long a relay keeps its keys after its last heartbeat, in milliseconds. A healthy relay sends a heartbeat after each third
+   * of this time. If a relay freezes or loses its machine, its events wait this long until another relay takes over. A killed
+   * relay is usually replaced sooner. The minimum is 300. Default: 10 seconds.
    */
   readonly leaseMs?: number
   /**

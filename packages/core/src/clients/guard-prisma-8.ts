@@ -36,7 +36,7 @@ export class Statements {
 
 /**
  * Guards a transaction of Prisma 8 in place. A proxy would miss the queries of `tx.orm`, because the models call the prototype
- * of `tx` directly. Prisma makes that prototype anew for each transaction and savepoint.
+ * of `tx` directly. Prisma makes that prototype again for each transaction and savepoint.
  */
 export function guardPrisma8<Tx extends object>(tx: Tx, scope: Scope, statements: Statements): Tx {
   const context = Object.hasOwn(tx, 'query') ? tx : (Object.getPrototypeOf(tx) as object)

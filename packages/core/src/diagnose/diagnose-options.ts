@@ -80,8 +80,8 @@ export interface DiagnoseOptions {
    */
   readonly inboxes?: readonly InboxUse[]
   /**
-   * The database roles whose permissions should be checked, such as `[{ role: 'shop', use: 'writer' }]`. The `use` is
-   * `'writer'`, `'relay'`, `'consumer'` or `'operator'`. Default: the current role, as an operator.
+   * The database roles whose permissions should be checked, such as `[{ role: 'shop', use: 'writer' }]`. The `use` is `'writer'`,
+   * `'relay'`, `'consumer'` or `'operator'`. Default: the role of the connection.
    */
   readonly roles?: readonly RoleUse[]
   /**
