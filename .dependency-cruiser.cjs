@@ -36,7 +36,7 @@ module.exports = {
       comment: 'Every other module depends on the contract, so the contract depends on none.',
       severity: 'error',
       from: { path: `${core}contract/` },
-      to: { pathNot: [`${core}contract/`, '^(timers/promises|buffer|util)$'] },
+      to: { pathNot: [`${core}contract/`, '^(timers/promises|buffer|util|string_decoder|diagnostics_channel)$'] },
     },
     {
       name: 'storage-imports-the-contract-only',

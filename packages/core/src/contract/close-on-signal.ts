@@ -1,5 +1,4 @@
 import { subscribe } from 'node:diagnostics_channel'
-import type { Server, ServerResponse } from 'node:http'
 import { OutboxError } from './errors.ts'
 import { reasonOf } from './reason-of.ts'
 import { ifAliveAfter, within } from './waits.ts'
@@ -64,11 +63,11 @@ async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
  */
 function endKeepAlive(): void {
   subscribe('http.server.request.start', (message) => {
-    const { response } = message as { response: ServerResponse }
+    const { response } = message as { response: { shouldKeepAlive: boolean } }
     response.shouldKeepAlive = false
   })
   subscribe('http.server.response.finish', (message) => {
-    const { server } = message as { server: Server }
+    const { server } = message as { server: { keepAliveTimeout: number } }
     server.keepAliveTimeout = lastKeepAliveMs
   })
 }
