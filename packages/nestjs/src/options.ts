@@ -46,8 +46,8 @@ export interface InorderConsumerOptions {
   /**
    * Which outboxes a handler can enqueue into, as part of its transaction. Pass their injection tokens, such as
    * `[InorderOutbox]`. They must use the same database and database library as the consumer. You need the option only if the
-   * consumer's `client` is built on a different pool or ORM object than your outboxes. The application then refuses to start
-   * without it. Default: the outboxes with the same `db` object as the consumer.
+   * consumer uses a different pool or ORM object than your outboxes. The application then refuses to start without it. Default:
+   * the outboxes on the consumer's pool or ORM object.
    */
   readonly outboxes?: readonly (Abstract<unknown> | string)[]
 }
