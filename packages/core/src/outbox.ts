@@ -3,6 +3,8 @@ import { keepOpenFor, transactionInTurn } from './connection/open-transactions.t
 import { OutboxError } from './contract/errors.ts'
 import type { EventSchemas, SchemasOf } from './contract/event-registry.ts'
 import type { Logger } from './contract/logger.ts'
+import { warnIfCursorBlocks } from './contract/forgotten-cursor.ts'
+import { watchedOf } from './contract/handle.ts'
 import type { SqlClient } from './contract/sql-client.ts'
 import { withoutPromise } from './contract/user-functions.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from './migrations/migrate.ts'
@@ -94,6 +96,8 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const relays = new Map<Relay, typeof announce>()
   const writtenSlots = new WrittenSlots()
   const log = new Log(settings)
+  const notice = (message: string): void =>
+    log.write({ level: 'warn', message, fields: { outbox: schema, signal: 'notice' } })
 
   function announce(slots: readonly number[] | undefined): void {
     for (const toRelay of relays.values()) toRelay(slots)
@@ -129,11 +133,13 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
     for (const event of events) {
       const message = registry && separateTopicsNotice(registry, event)
-      if (message !== undefined) log.write({ level: 'warn', message, fields: { outbox: schema, signal: 'notice' } })
+      if (message !== undefined) notice(message)
     }
     writtenSlots.wrote(tx, events)
     const opened = session instanceof Promise ? await session : session
-    const enqueued = await enqueueEvents(opened, names, events, { ...given, serializeWrites })
+    const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites })
+    warnIfCursorBlocks(watchedOf(tx), writing, notice)
+    const enqueued = await writing
     return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
   }
 

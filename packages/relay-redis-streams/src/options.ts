@@ -90,8 +90,8 @@ export interface RedisStreamsOptions {
    */
   readonly fence?: 'same-relay' | 'none'
   /**
-   * How long a publish call that timed out waits for `fence` to close the old connection, in milliseconds. The call then
-   * returns, but no new call is sent until the connection is closed. Keep it below the relay's `publishGraceMs`.
+   * After a timeout, the publisher asks Redis to close the old connection. This option is how long it waits for that before it
+   * reports the failure to the relay, in milliseconds. You rarely need to change it. Keep it below the relay's `publishGraceMs`.
    * Default: 500 ms.
    */
   readonly fenceTimeoutMs?: number

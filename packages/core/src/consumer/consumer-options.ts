@@ -164,9 +164,9 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    */
   readonly isolationLevel?: 'read committed' | 'repeatable read' | 'serializable'
   /**
-   * The number of unhandled events in the inbox at which a busy consumer stops receiving. New messages then wait at the broker.
-   * If the events are waiting only because of a blocked key or a rate limit, the consumer keeps receiving, so that other keys can
-   * continue. Its inbox can then grow beyond this number. Default: 100,000.
+   * The number of unhandled events in the inbox at which the consumer stops receiving, provided that its handlers are busy. New
+   * messages then wait at the broker. If the events are waiting only because of a blocked key or a rate limit, the consumer keeps
+   * receiving, so that other keys can continue. Its inbox can then grow beyond this number. Default: 100,000.
    */
   readonly maxBacklog?: number
   /**

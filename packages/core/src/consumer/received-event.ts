@@ -37,19 +37,26 @@ function readEvent(message: ReceivedMessage, foreign: ForeignReading | undefined
   const bytes = rawSize(raw)
   const tooLarge = heapProblem('The message', bytes)
   // The payload of a relay's message is never turned into text, so it may be larger than what `decode` gets.
-  if (bytes > mostPublishedBytes) refuse(tooLarge)
+  if (bytes > mostPublishedBytes) refuse(tooLarge, heapAdvice)
   if (foreign === undefined || message.isDamage === true) return message.decode()
   try {
     if (!foreign.isAlwaysDecoded(message)) return message.decode()
   } catch {
     // No relay wrote the message, so `decode` reads it.
   }
-  refuse(tooLarge)
+  refuse(tooLarge, heapAdvice)
   return { ...foreign.read(message), heldAs: idOf(raw) }
 }
 
-function refuse(problem: string | undefined): void {
-  if (problem !== undefined) throw new Error(problem)
+const heapAdvice = 'Restart the consumer with a larger heap, or discard the message'
+
+/** A reason to hold a message. `advice` replaces the usual advice to correct `decode`. */
+class MessageRefusal extends Error {
+  advice: string | undefined
+}
+
+function refuse(problem: string | undefined, advice?: string): void {
+  if (problem !== undefined) throw Object.assign(new MessageRefusal(problem), { advice })
 }
 
 /** Finds what the database would garble, or would refuse without naming the field. */
@@ -123,7 +130,8 @@ function heldEvent({ raw, isDamage }: ReceivedMessage, reason: string, headers: 
 
 /** Returns the row that holds a message which could not be read or stored. */
 export function unreadableEvent(message: ReceivedMessage, cause: unknown): ReceivedEvent {
-  return heldEvent(message, reasonOf(cause), message.isDamage === true ? {} : { [inOrderHeader]: 'true' })
+  const advice = cause instanceof MessageRefusal ? cause.advice : undefined
+  return heldEvent(message, reasonOf(cause), message.isDamage === true ? {} : { [inOrderHeader]: 'true', advice })
 }
 
 export const copiedHeadersAdvice =
@@ -132,7 +140,7 @@ export const copiedHeadersAdvice =
 /** Returns the row that holds a message which has the headers of a known event, but not its payload. */
 export function knownIdEvent(message: ReceivedMessage, eventId: string, source: string | undefined): ReceivedEvent {
   const reason = `It came from ${source ?? 'the broker'} with the headers of the known event ${eventId}, but with another payload`
-  const advice = `${copiedHeadersAdvice}. If the message only repeats the event, discard it`
+  const advice = `${copiedHeadersAdvice}. If this message is the real event and a copy came first, correct the copy's effect, and enqueue the event again with a new id. Then discard this message, as you can if it only repeats the event`
   return heldEvent(message, reason, { [knownIdHeader]: eventId, advice })
 }
 

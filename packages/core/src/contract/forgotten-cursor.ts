@@ -1,6 +1,6 @@
 import { OutboxError } from './errors.ts'
 import { cursorsOf, type Watched } from './handle.ts'
-import { within } from './waits.ts'
+import { noop, within } from './waits.ts'
 
 /** The transaction keeps its locks and its connection for this long, so the limit is short. */
 const longestPauseMs = 3000
@@ -25,5 +25,22 @@ export async function unlessCursorBlocks<T>(watched: Watched | undefined, statem
   throw new OutboxError(
     'NOT_IN_TRANSACTION',
     `The transaction was rolled back, because its function left a cursor or stream open, and nothing used it for ${String(longestPauseMs)} ms. Read each cursor or stream to its end, or close it, before the function returns.`,
+  )
+}
+
+/**
+ * Warns if a cursor blocks an enqueue while the function of its transaction is still running. The enqueue is not rejected, because
+ * its statement is already queued, and would still run if the application caught the error and closed the cursor.
+ */
+export function warnIfCursorBlocks(
+  watched: Watched | undefined,
+  enqueue: Promise<unknown>,
+  warn: (text: string) => void,
+): void {
+  if (watched === undefined) return
+  unlessCursorBlocks(watched, enqueue.catch(noop)).catch(() =>
+    warn(
+      `An enqueue has waited ${String(longestPauseMs)} ms behind an open cursor or stream of its transaction, and cannot continue until that is closed. Read the cursor to its end, or close it, before you await enqueue.`,
+    ),
   )
 }

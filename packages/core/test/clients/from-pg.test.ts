@@ -245,3 +245,23 @@ describe('a client of the pool', () => {
     expect(rows).toEqual([{ status: 'published' }])
   })
 })
+
+it('an enqueue that waits behind an open cursor says so, and continues when the cursor is closed', async () => {
+  const pool = new pg.Pool({ connectionString: await freshOutbox() })
+  const lines: string[] = []
+  const log = (line: string): number => lines.push(line)
+  const outbox = createOutbox({ client: fromPg(pool), logger: { warn: log, error: log } })
+  try {
+    await outbox.transaction(async (tx) => {
+      const cursor = tx.query(new Cursor('select generate_series(1, 5)'))
+      await cursor.read(1)
+      const enqueued = outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: 1 })
+      await expect.poll(() => lines).toEqual([expect.stringContaining('open cursor')])
+      await cursor.close()
+      expect(await enqueued).toMatchObject({ duplicate: false })
+    })
+  } finally {
+    await outbox.close()
+    await pool.end()
+  }
+})

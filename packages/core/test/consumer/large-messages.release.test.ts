@@ -11,7 +11,7 @@ it.each([
   ['handles', 'an event', 64, /^published, 64 MiB$/],
   ['handles', 'a CloudEvent', 30, /^published, 30 MiB$/],
   ['handles', 'empty objects', 30, /^published, 30 MiB$/],
-  ['holds all of', 'a CloudEvent', 60, /^held, 60 MiB, .*too large.*max-old-space-size/],
+  ['holds all of', 'a CloudEvent', 60, /^held, 60 MiB, .*too large.*max-old-space-size.*larger heap/],
   ['holds the beginning of', 'a CloudEvent', 70, /^held, 0 MiB, .*too large.*first 64 KiB/],
   ['holds the beginning of', 'an event', 64.5, /^held, 0 MiB, .*payload is too large.*first 64 KiB/],
   ['holds the beginning of', 'control characters', 30, /^held, 0 MiB, .*not valid JSON.*first 64 KiB/],

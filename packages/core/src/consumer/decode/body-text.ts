@@ -33,7 +33,7 @@ export function readWithText<Event extends { readonly payload: Uint8Array | null
   }
   if (hasReadInvalidText() && isGarbled(event, body))
     throw new Error(
-      'Its body is not valid UTF-8, so its text would arrive garbled. A decode function can convert the bytes in body',
+      'Its body is not valid UTF-8, so its text would arrive garbled. Let a decode function convert the bytes in body, and return the converted text as payload',
     )
   return event
 }
