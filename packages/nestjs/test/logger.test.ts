@@ -20,7 +20,9 @@ test.each([
 ] as const)('%s with %s logs a failed event to %j', async (method, setup, expected) => {
   const written = new Set<string>()
   function loggerNamed(name: string) {
-    const write = (text: unknown): void => void (String(text).includes('no stock') && written.add(name))
+    const write = (text: unknown): void => {
+      if (String(text).includes('no stock')) written.add(name)
+    }
     return { log: write, warn: write, error: write }
   }
   const { warn } = loggerNamed('process warnings')

@@ -1,5 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { readWireHeaders, wireHeaders } from '@inorder/core'
+import { readWireHeaders } from '@inorder/core'
+import { wireHeaders } from '@inorder/core/adapter'
 import fc from 'fast-check'
 import kafkajs from 'kafkajs'
 import { describe, expect, it } from 'vitest'

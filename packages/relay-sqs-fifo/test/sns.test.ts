@@ -140,7 +140,9 @@ test.each([
   const topic = `filtered-${arrived}`
   await subscribe(topic, 'true', { FilterPolicy: '{"channel":["web"]}' })
   const warnings: string[] = []
-  const note = ({ name, message }: Error): void => void (name === 'InorderWarning' && warnings.push(message))
+  const note = ({ name, message }: Error): void => {
+    if (name === 'InorderWarning') warnings.push(message)
+  }
   process.on('warning', note)
   onTestFinished(() => void process.off('warning', note))
   await publishAll(await connected(), run(2, { topic, type: 'paid', headers: { ...others, channel: 'web' } }))

@@ -133,7 +133,10 @@ export function createSlotTable({ leaseMs }: { readonly leaseMs: number }): Slot
       entry.suspicions = others
     },
     drain(count, now, isIdle) {
-      if (count === 0) return stuck.clear()
+      if (count === 0) {
+        stuck.clear()
+        return
+      }
       const mayDrain = (slot: number): boolean => isIdle(slot) || now >= (stuck.get(slot)?.worksUntil ?? now)
       // From the top, because relays take slots from the bottom: the remaining slots stay one range.
       const candidates = [...owned.keys()].filter((slot) => !draining.has(slot) && mayDrain(slot)).sort((a, b) => b - a)
