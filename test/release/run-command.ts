@@ -16,7 +16,9 @@ const longestMs = 600_000
  * @throws Error with all its output when its exit code is not 0.
  */
 export async function runCommand(program: string, args: readonly string[], place: CommandPlace): Promise<string> {
-  const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, ...place.env }
+  // The settings of a test run begin with INORDER_ too, and `inorder relay run` refuses variables that it does not know.
+  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('INORDER_'))
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', FORCE_COLOR: undefined, ...place.env }
   try {
     const options = { cwd: place.cwd, env, timeout: longestMs, maxBuffer: 2 ** 26 }
     const { stdout } = await promisify(execFile)(program, args, options)
