@@ -1,17 +1,18 @@
-// Imports run one way: contract <- storage <- connection <- migrations <- write, relay, consume, operate <- outbox <- index. The doctor is a
-// use case with its own index. So are the parts that adapters share: CloudEvents and handlers.
 const core = '^packages/core/src/'
-const useCases = ['write', 'relay', 'consume', 'operate', 'diagnose']
-/** The folders of storage/ that a module may use. The doctor explains the statements of all others. */
-const storageFolders = {
-  write: ['write'],
-  relay: ['relay'],
-  consume: ['consume'],
-  operate: ['operate'],
-  health: ['operate'],
-  many: ['many', 'relay'],
-  consumer: ['consumer', 'consume', 'relay'],
-}
+
+/** The parts of core. A part may import only the parts above it in this table, and no part may import an entry point. */
+const parts = [
+  ['contract', 'the types that users implement or receive'],
+  ['kit', 'waits, option tables, error texts and help for adapters'],
+  ['postgres', 'connections, database libraries, migrations and the schema'],
+  ['write', 'checking and inserting events'],
+  ['relay', 'publishing events in order'],
+  ['operate', 'the questions and actions of operators'],
+  ['consumer', 'receiving messages and running handlers'],
+]
+const entryPoints = Object.values(require('./packages/core/package.json').exports)
+  .flatMap((conditions) => conditions['@inorder/source'] ?? [])
+  .map((file) => `^packages/core/${file.slice('./'.length)}$`)
 const kafka = '^packages/relay-kafka/src/'
 const adapter = '^packages/(relay-[^/]+)/'
 
@@ -31,206 +32,28 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true },
     },
-    {
-      name: 'contract-imports-nothing',
-      comment: 'Every other module depends on the contract, so the contract depends on none.',
+    ...parts.map(([part, subject], place) => ({
+      name: `${part}-imports-only-the-parts-above-it`,
+      comment: `${part}/ is for ${subject}. Move what it needs from a later part up to the first part that uses it.`,
       severity: 'error',
-      from: { path: `${core}contract/` },
-      to: { pathNot: [`${core}contract/`, '^(timers/promises|buffer|util|string_decoder|diagnostics_channel)$'] },
-    },
-    {
-      name: 'storage-imports-the-contract-only',
-      comment: 'SQL depends on the contract, never on the code that runs it.',
-      severity: 'error',
-      from: { path: `${core}storage/` },
-      to: { path: core, pathNot: `${core}(contract|storage)/` },
-    },
-    {
-      name: 'health-imports-contract-and-storage-only',
-      comment: 'The verdict, why and the doctor share the causes, so the causes depend on none of them.',
-      severity: 'error',
-      from: { path: `${core}health/` },
-      to: { path: core, pathNot: `${core}(contract|storage|health)/` },
-    },
-    {
-      name: 'only-operators-judge-health',
-      comment: 'Writers and relays report facts, and do not judge them.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}((health|operate|diagnose)/|(watch|index)\\.ts$)` },
-      to: { path: `${core}health/` },
-    },
-    {
-      name: 'migrations-import-no-use-case',
-      comment: 'Migrations need a connection, the table names and the schema state, and no other statement.',
-      severity: 'error',
-      from: { path: `${core}migrations/` },
-      to: {
-        path: core,
-        pathNot: [`${core}(contract|connection|migrations)/`, `${core}storage/(names|schemas)\\.ts$`],
-      },
-    },
-    ...useCases.map((useCase) => ({
-      name: `${useCase}-imports-no-other-use-case`,
-      comment: 'Move code that two use cases share to the contract or to storage.',
-      severity: 'error',
-      from: { path: `${core}${useCase}/` },
-      to: { path: `${core}(${useCases.filter((other) => other !== useCase).join('|')})/` },
-    })),
-    ...Object.entries(storageFolders).map(([module, folders]) => ({
-      name: `${module}-runs-its-own-statements`,
-      comment: 'Move a statement that two modules need to the top of storage/.',
-      severity: 'error',
-      from: { path: `${core}(storage/)?${module}/` },
-      to: { path: `${core}storage/(?!(${folders.join('|')})/)[^/]+/` },
+      from: { path: `${core}${part}/` },
+      to: { path: core, pathNot: parts.slice(0, place + 1).map(([above]) => `${core}${above}/`) },
     })),
     {
-      name: 'shared-statements-import-no-folder',
-      comment: 'The files at the top of storage/ and the connections serve every module, so they depend on none.',
-      severity: 'error',
-      from: { path: `${core}(storage/[^/]+$|connection/)` },
-      to: { path: `${core}storage/[^/]+/` },
-    },
-    {
-      name: 'connections-are-below-the-use-cases',
-      comment: 'Every module that opens a connection uses this layer.',
-      severity: 'error',
-      from: { path: `${core}connection/` },
-      to: { path: core, pathNot: `${core}(contract|storage|connection)/` },
-    },
-    {
-      name: 'parts-of-the-relay-import-no-wiring',
-      comment: 'The files of relay/ put the parts in its folders together. Those know only its limits.',
-      severity: 'error',
-      from: { path: `${core}relay/[^/]+/` },
-      to: { path: `${core}relay/[^/]+$`, pathNot: `${core}relay/limits\\.ts$` },
-    },
-    {
-      name: 'the-relay-has-one-entry',
-      comment: 'Other modules use a relay through relay/index.ts, so that its stages can change freely.',
-      severity: 'error',
-      from: { path: `${core}(many|consumer)/` },
-      to: { path: `${core}relay/`, pathNot: `${core}relay/index\\.ts$` },
-    },
-    {
-      name: 'clients-import-the-contract-only',
+      name: 'the-main-entry-stays-small',
       comment:
-        'A client adapts a driver to the contract. It needs no use case, and no SQL except the guard around a statement.',
+        'A program that only writes or relays events must not load the features that have their own entry points.',
       severity: 'error',
-      from: { path: `${core}clients/` },
-      to: { path: core, pathNot: [`${core}(contract|clients)/`, `${core}storage/guarded-statement\\.ts$`] },
+      from: { path: `${core}index\\.ts$` },
+      to: { path: `${core}(consumer/(receive|handle)|operate/doctor|relay/many)/`, reachable: true },
     },
     {
-      name: 'only-the-index-imports-a-client',
-      comment: 'The application chooses its database library and passes a client as an option.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}(clients/|index\\.ts$)` },
-      to: { path: `${core}clients/` },
-    },
-    {
-      name: 'options-import-the-contract-only',
-      comment: 'Options are read before anything runs, so they depend on no running code.',
-      severity: 'error',
-      from: { path: `${core}options\\.ts$` },
-      to: { path: core, pathNot: `${core}contract/` },
-    },
-    {
-      name: 'use-cases-are-wired-in-one-place',
-      comment:
-        'Only outbox.ts, watch.ts, testing.ts, many and consumer wire the use cases together and only index.ts publishes them.',
-      severity: 'error',
-      from: {
-        path: core,
-        pathNot: `${core}((outbox|watch|testing|index)\\.ts$|(many|consumer|${useCases.join('|')})/)`,
-      },
-      to: { path: `${core}(${useCases.join('|')})/` },
-    },
-    {
-      name: 'the-doctor-has-its-own-entry-point',
-      comment: 'Writers and relays do not load the code that only diagnoses faults.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}diagnose/` },
-      to: { path: `${core}diagnose/` },
-    },
-    {
-      name: 'watching-has-its-own-entry-point',
-      comment: 'Writers and relays do not load the code that samples the outbox.',
-      severity: 'error',
-      from: { path: core },
-      to: { path: `${core}watch\\.ts$` },
-    },
-    {
-      name: 'many-runs-relays-alone',
-      comment: 'A process with many outboxes starts and stops relays, and does nothing else with an outbox.',
-      severity: 'error',
-      from: { path: `${core}many/` },
-      to: { path: `${core}(${useCases.filter((useCase) => useCase !== 'relay').join('|')})/` },
-    },
-    {
-      name: 'many-is-an-entry-point-of-its-own',
-      comment: 'A program with one outbox does not load what serves many.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}many/` },
-      to: { path: `${core}many/` },
-    },
-    {
-      name: 'the-consumer-is-an-entry-point-of-its-own',
-      comment: 'A program that only writes or relays events does not load the consumer.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}(consumer/|testing\\.ts$)` },
-      to: { path: `${core}consumer/` },
-    },
-    {
-      name: 'the-consumer-has-its-own-inbox',
-      comment: 'A consumer runs a relay and an operator. It neither enqueues events nor uses processOnce.',
-      severity: 'error',
-      from: { path: `${core}consumer/` },
-      to: { path: `${core}(write|consume|cloudevents)/` },
-    },
-    {
-      name: 'adapter-parts-import-the-contract-only',
-      comment: 'A CloudEvents envelope needs only an event, and handlers are a publisher.',
-      severity: 'error',
-      from: { path: `${core}(cloudevents|handlers)/` },
-      to: { path: core, pathNot: `${core}(contract|$1)/` },
-    },
-    {
-      name: 'adapter-parts-have-their-own-entry-points',
-      comment: 'The outbox works without CloudEvents and handlers, so only programs that use them load them.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}(cloudevents|handlers|consumer)/` },
-      to: { path: `${core}(cloudevents|handlers)/` },
-    },
-    {
-      name: 'no-module-imports-the-wiring',
-      comment: 'index.ts and outbox.ts import all other modules, so importing them would create a cycle.',
-      severity: 'error',
-      from: { path: core, pathNot: `${core}(outbox|index)\\.ts$` },
-      to: { path: `${core}(outbox|index)\\.ts$` },
-    },
-    {
-      name: 'testing-has-its-own-entry-point',
-      comment: 'Only the tests of users load it.',
-      severity: 'error',
-      from: { path: core },
-      to: { path: `${core}testing\\.ts$` },
-    },
-    {
-      name: 'the-index-is-for-others',
-      comment: 'An index is for other packages. Import the file that defines the name.',
-      severity: 'error',
-      from: { path: core },
-      to: { path: `${core}((diagnose|many|cloudevents|handlers|consumer)/)?index\\.ts$` },
-    },
-    {
-      name: 'core-only-through-its-index',
-      comment: 'Code that no index exports may change without notice. Import an entry point.',
+      name: 'core-only-through-its-entry-points',
+      comment: 'Code that no entry point exports may change without notice. Import an entry point.',
       severity: 'error',
       // Core's own tests may look inside, and the reference reads its tables of options.
       from: { pathNot: ['^packages/core/', '^tools/reference-pages/core-options'] },
-      to: {
-        path: core,
-        pathNot: `${core}(((diagnose|many|cloudevents|handlers|consumer)/)?index|watch|testing|contract/(redact|wording|adapter))\\.ts$`,
-      },
+      to: { path: core, pathNot: entryPoints },
     },
     {
       name: 'adapters-are-islands',

@@ -34,7 +34,7 @@ const noTestSwitches = [
 
 const timerNames = ['setTimeout', 'setInterval']
 const noTimers =
-  'Only connection/pace.ts, contract/user-functions.ts, contract/waits.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
+  'Only postgres/connection/pace.ts, kit/user-functions.ts, kit/waits.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
 
 export default defineConfig(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/.turbo/**', '**/generated/**'] },
@@ -104,9 +104,9 @@ export default defineConfig(
   {
     files: ['packages/core/src/**/*.ts'],
     ignores: [
-      'packages/core/src/connection/pace.ts',
-      'packages/core/src/contract/user-functions.ts',
-      'packages/core/src/contract/waits.ts',
+      'packages/core/src/postgres/connection/pace.ts',
+      'packages/core/src/kit/user-functions.ts',
+      'packages/core/src/kit/waits.ts',
       'packages/core/src/relay/publish/deadlines.ts',
     ],
     rules: {

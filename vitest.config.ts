@@ -15,7 +15,11 @@ const [unit, release] = [named('.unit.test.ts'), named('.release.test.ts')]
 const timed = ['test/scenarios/orders/scenarios.release.test.ts']
 
 /** What is SQL and differs between the versions of PostgreSQL. */
-const onOldest = ['packages/core/test/{statements,migrations,operate,consume}/**/*.test.ts']
+const onOldest = [
+  'packages/core/test/{relay/statements,postgres/migrations,consumer/process-once}/*.test.ts',
+  'packages/core/test/operate/{,actions/,inspect/,verify/,why/}*.test.ts',
+  'packages/core/test/consumer/handle/handler-relay.test.ts',
+]
 
 /** These files start a Redis as they are loaded, so none of their tests could skip itself. */
 const withoutRedis = available('redis', { own: true }) ? [] : ['packages/relay-redis-streams/test/**']

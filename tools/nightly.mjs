@@ -17,7 +17,7 @@ runParts('nightly', {
   checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'] },
   released: {
     does: "the latest release's own tests against today's sources",
-    run: ['test/releases/released-tests.ts'],
+    run: ['test/compatibility/released-tests.ts'],
   },
   mutants: {
     does: 'makes one line of the engine wrong at a time; a test must fail',
@@ -26,7 +26,7 @@ runParts('nightly', {
   },
   scripts: {
     does: 'checks relays against a model with random scripts, for 3 minutes',
-    run: ['tools/test.mjs', 'packages/core/test/random-scripts/model'],
+    run: ['tools/test.mjs', 'packages/core/test/relay/random-scripts/model'],
     env: { INORDER_SCRIPTS_MINUTES: '3', ...process.env },
   },
   kafka: {
@@ -62,5 +62,5 @@ runParts('nightly', {
     run: ['test/scenarios/orders/scenario.ts'],
     onRequest: true,
   },
-  rehearsal: { does: 'on request: a release on its own registry', run: ['test/release/rehearsal.ts'], onRequest: true },
+  rehearsal: { does: 'on request: a release on its own registry', run: ['test/install/rehearsal.ts'], onRequest: true },
 })

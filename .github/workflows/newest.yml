@@ -31,7 +31,7 @@ jobs:
       - run: npm test
       - name: Test the database libraries and the instrumentations
         if: ${{ !cancelled() }}
-        run: npm test -- packages/core/test/clients test/scenarios/tracing
+        run: npm test -- packages/core/test/postgres/clients test/scenarios/tracing
       - name: Test the second Kafka client
         if: ${{ !cancelled() }}
         run: npm run nightly -- kafka

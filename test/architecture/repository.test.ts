@@ -28,7 +28,7 @@ test('the repository has files to check', () => {
   expect(manifests.length).toBeGreaterThan(3)
 })
 
-test('SQL appears only in storage and migrations', () => {
+test('SQL appears only in .sql.ts files and migrations', () => {
   expect(faults(sqlFaults, sources)).toEqual([])
 })
 

@@ -5,7 +5,7 @@ import { literalsIn, statementsBesideReExports } from './source-text.ts'
 export type Rule = (path: string, content: string) => string[]
 
 // The demo of the command line is a shop with its own tables: its SQL is that of a user.
-const SQL_HOMES = /^packages\/(core\/src\/(storage|migrations)|cli\/src\/demo)\//
+const SQL_HOMES = /^packages\/(core\/src\/.*(\.sql\.ts$|\bmigrations\/)|cli\/src\/demo\/)/
 
 // In capitals a word is enough. In small letters it takes more of the statement, because prose begins with the same
 // words. BEGIN, COMMIT, SET, LISTEN and their like are free: sessions and transactions are what a client is for.
@@ -18,7 +18,10 @@ export const sqlFaults: Rule = (path, content) => {
   if (!/^packages\/[^/]+\/src\//.test(path) || SQL_HOMES.test(path)) return []
   return literalsIn(content)
     .filter((literal) => SQL_IN_CAPITALS.test(literal) || SQL_IN_SMALL_LETTERS.test(literal))
-    .map((literal) => `${path}: SQL outside storage and migrations: ${literal.trim().split('\n')[0] ?? ''}`)
+    .map(
+      (literal) =>
+        `${path}: SQL belongs in a file NAME.sql.ts next to this one: ${literal.trim().split('\n')[0] ?? ''}`,
+    )
 }
 
 const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/

@@ -31,8 +31,8 @@ describe('the SQL rule', () => {
   })
 
   test('knows which folders may contain SQL', () => {
-    expect(sqlFaults('packages/core/src/storage/find.ts', "'SELECT 1'")).toEqual([])
-    expect(sqlFaults('packages/core/src/migrations/0001-tables.ts', "'CREATE TABLE t ()'")).toEqual([])
+    expect(sqlFaults('packages/core/src/relay/find.sql.ts', "'SELECT 1'")).toEqual([])
+    expect(sqlFaults('packages/core/src/postgres/migrations/0001-tables.ts', "'CREATE TABLE t ()'")).toEqual([])
     expect(sqlFaults('packages/relay-memory/src/publisher.ts', "run('SELECT 1')")).toHaveLength(1)
   })
 })

@@ -20,7 +20,7 @@ test('the page about options matches the sources', () => {
 
 test('every exported options type is on the page', () => {
   const indexes = readdirSync(`${root}packages`).map((name) => `packages/${name}/src/index.ts`)
-  const exported = [...indexes, 'packages/core/src/diagnose/index.ts'].flatMap((path) =>
+  const exported = [...indexes, 'packages/core/src/entries/doctor.ts'].flatMap((path) =>
     [...read(path).matchAll(/\b(\w+Options)\b/g)].map(([, type = '']) => type),
   )
   const told = new Set(described.map(({ interface: type }) => type))
@@ -75,7 +75,7 @@ test('the page of the doctor has exactly one row for each check', () => {
 })
 
 test('every state of why has a row, with its meaning and what to do', () => {
-  const source = read('packages/core/src/health/why-answer.ts')
+  const source = read('packages/core/src/operate/health/why-answer.ts')
   const [, union = ''] = /^export type WhyState =\n([^]*?)\n\n/m.exec(source) ?? []
   const states = [...union.matchAll(/'([\w-]+)'/g)].map(([, state]) => state)
   const rows = [...read('docs/reference/states.md').matchAll(/^\| `([\w-]+)` \| .+ \| .+ \|$/gm)]

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { available } from '@inorder/harness'
 import { expect, test } from 'vitest'
-import { openEmptyProject, pressCtrlC } from '../release/readme-install.ts'
+import { openEmptyProject, pressCtrlC } from '../install/readme-install.ts'
 import { emptyServers, expectReadmeOutput, readme } from '../scenarios/readme-programs.ts'
 import type { Program } from '../scenarios/run-program.ts'
 import { printedPage, shownOutput } from './printed-page.ts'

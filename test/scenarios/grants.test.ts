@@ -9,8 +9,8 @@ import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-me
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { hasReleasedCores, releases } from '../chaos/released-core.ts'
-import { exceptedIn } from '../releases/exceptions.ts'
-import { releasedFile } from '../releases/release-copy.ts'
+import { exceptedIn } from '../compatibility/exceptions.ts'
+import { releasedFile } from '../compatibility/release-copy.ts'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
 const grantsIn = (text: string): string => /```sql\n([\s\S]+?)```/.exec(text)?.[1] ?? ''

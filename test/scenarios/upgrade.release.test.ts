@@ -80,7 +80,7 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
     const upgraded = { ...current, ...currentConsumer }
     const old = {
       ...(await import(entry)),
-      ...(await import(new URL('consumer/index.ts', entry).href)),
+      ...(await import(new URL('entries/consumer.ts', entry).href)),
     } as typeof upgraded
     const url = new URL(await freshDatabase())
     function connect(): pg.Pool {

@@ -1,36 +1,37 @@
-import { inboxPurgeTable, inboxTable } from '../../packages/core/src/consume/inbox.ts'
+import { inboxPurgeTable, inboxTable } from '../../packages/core/src/consumer/process-once.ts'
 import { consumerTable } from '../../packages/core/src/consumer/consumer-options.ts'
-import { diagnoseTable, limitTable } from '../../packages/core/src/diagnose/diagnose-options.ts'
-import { handlerTable } from '../../packages/core/src/handlers/handler-publisher.ts'
-import { listedTable, manyTable } from '../../packages/core/src/many/many-options.ts'
-import { migrateTable } from '../../packages/core/src/migrations/migrate.ts'
-import { countsTable } from '../../packages/core/src/operate/counts.ts'
-import { verifyConsumerTable } from '../../packages/core/src/operate/delivery/verify-consumer.ts'
-import { contentTable } from '../../packages/core/src/operate/explain-event.ts'
-import { failuresTable } from '../../packages/core/src/operate/failures.ts'
-import { followTable } from '../../packages/core/src/operate/follow.ts'
-import { pauseTable } from '../../packages/core/src/operate/holds.ts'
-import { blockedKeysTable, pageTable } from '../../packages/core/src/operate/lists.ts'
+import { diagnoseTable, limitTable } from '../../packages/core/src/operate/doctor/diagnose-options.ts'
+import { handlerTable } from '../../packages/core/src/consumer/handle/handler-publisher.ts'
+import { listedTable, manyTable } from '../../packages/core/src/relay/many/many-options.ts'
+import { migrateTable } from '../../packages/core/src/postgres/migrations/migrate.ts'
+import { countsTable } from '../../packages/core/src/operate/inspect/counts.ts'
+import { verifyConsumerTable } from '../../packages/core/src/operate/verify/verify-consumer.ts'
+import { contentTable } from '../../packages/core/src/operate/why/explain-event.ts'
+import { failuresTable } from '../../packages/core/src/operate/inspect/failures.ts'
+import { followTable } from '../../packages/core/src/operate/inspect/follow.ts'
+import { pauseTable } from '../../packages/core/src/operate/actions/pause.ts'
+import { blockedKeysTable, pageTable } from '../../packages/core/src/operate/inspect/lists.ts'
 import { operatorTable } from '../../packages/core/src/operate/operator.ts'
-import { purgeTable } from '../../packages/core/src/operate/purge.ts'
+import { purgeTable } from '../../packages/core/src/operate/actions/purge.ts'
 import { readingTable } from '../../packages/core/src/operate/reading.ts'
-import { recentTable } from '../../packages/core/src/operate/recent.ts'
-import { recoverTable } from '../../packages/core/src/operate/recover.ts'
-import { setOrderingTable } from '../../packages/core/src/operate/set-ordering.ts'
-import { verbTable } from '../../packages/core/src/operate/verb-options.ts'
-import { verifyTable } from '../../packages/core/src/operate/verify.ts'
-import { outboxTable, relayTable } from '../../packages/core/src/options.ts'
+import { recentTable } from '../../packages/core/src/operate/inspect/recent.ts'
+import { recoverTable } from '../../packages/core/src/operate/actions/recover.ts'
+import { setOrderingTable } from '../../packages/core/src/operate/actions/set-ordering.ts'
+import { verbTable } from '../../packages/core/src/operate/actions/action-options.ts'
+import { verifyTable } from '../../packages/core/src/operate/verify/verify.ts'
+import { outboxTable } from '../../packages/core/src/write/outbox-options.ts'
+import { relayTable } from '../../packages/core/src/relay/relay-options.ts'
 import { enqueueTable } from '../../packages/core/src/write/enqueue.ts'
 import type { Described } from './read-options.ts'
 
 const core = 'packages/core/src'
-const many = `${core}/many/many-options.ts`
+const many = `${core}/relay/many/many-options.ts`
 
 export const coreOptions: readonly Described[] = [
   {
     title: 'createOutbox',
     text: 'Creates the outbox, to which your application writes events. Import it from `@inorder/core`.',
-    file: `${core}/options.ts`,
+    file: `${core}/write/outbox-options.ts`,
     interface: 'OutboxOptions',
     table: outboxTable,
     usual: ['client', 'schema', 'events', 'logger'],
@@ -44,19 +45,19 @@ export const coreOptions: readonly Described[] = [
   {
     title: 'defineEvents',
     text: '`defineEvents(types, options)` defines your [typed events](../how-to/typed-events.md). Import it from `@inorder/core`. The options in its second argument apply to all types.',
-    file: `${core}/contract/event-registry.ts`,
+    file: `${core}/write/event-registry.ts`,
     interface: 'DefineEventsOptions',
   },
   {
     title: 'defineEvents, types',
     text: 'The first argument of `defineEvents` maps the name of each type, such as `order.placed`, to an object with these fields.',
-    file: `${core}/contract/event-registry.ts`,
+    file: `${core}/write/event-registry.ts`,
     interface: 'EventDefinition',
   },
   {
     title: 'outbox.relay',
     text: 'Creates a relay, which reads committed events from the outbox and publishes them to your broker. A publisher can bring its own defaults for retries, timeouts and `maxInFlight`. The tables show these defaults for the built-in publishers.',
-    file: `${core}/options.ts`,
+    file: `${core}/relay/relay-options.ts`,
     interface: 'RelayOptions',
     table: relayTable,
     usual: ['publisher', 'onExhausted', 'maxAttempts', 'onFailed', 'retainPublishedMs'],
@@ -85,28 +86,28 @@ export const coreOptions: readonly Described[] = [
   {
     title: 'createInbox',
     text: 'If you read from the broker with your own loop, `createInbox` gives you the function `processOnce`, which drops duplicate events. Despite its name, it is unrelated to the inbox of `createConsumer`.',
-    file: `${core}/consume/inbox.ts`,
+    file: `${core}/consumer/process-once.ts`,
     interface: 'InboxOptions',
     table: inboxTable,
   },
   {
     title: 'inbox.purge',
     text: 'Deletes old event ids that `processOnce` has stored.',
-    file: `${core}/consume/inbox.ts`,
+    file: `${core}/consumer/process-once.ts`,
     interface: 'InboxPurgeOptions',
     table: inboxPurgeTable,
   },
   {
     title: 'migrate',
     text: 'The method `migrate` creates the tables, or brings them up to date. The results of `createOutbox`, `createConsumer` and `createInbox` all have it.',
-    file: `${core}/migrations/migrate.ts`,
+    file: `${core}/postgres/migrations/migrate.ts`,
     interface: 'MigrateOptions',
     table: migrateTable,
   },
   {
     title: 'createMigrator',
     text: 'Migrates an outbox or an inbox from a script that runs no relay or consumer.',
-    file: `${core}/migrations/migrator.ts`,
+    file: `${core}/postgres/migrations/migrator.ts`,
     interface: 'MigratorOptions',
   },
   {
@@ -120,7 +121,7 @@ export const coreOptions: readonly Described[] = [
   {
     title: 'handlerPublisher',
     text: '`handlerPublisher(handlers, options)` lets a relay call your functions instead of a broker. Import it from `@inorder/core/handlers`.',
-    file: `${core}/handlers/handler-publisher.ts`,
+    file: `${core}/consumer/handle/handler-publisher.ts`,
     interface: 'HandlerPublisherOptions',
     table: handlerTable,
   },
@@ -134,40 +135,40 @@ export const coreOptions: readonly Described[] = [
   {
     title: 'requeue, discard, reschedule, replay',
     text: 'These methods of the operator, and `erase`, take the following options as their second argument.',
-    file: `${core}/operate/verb-options.ts`,
+    file: `${core}/operate/actions/action-options.ts`,
     interface: 'VerbOptions',
     table: verbTable,
   },
   {
     title: 'requeue',
     text: '`operator.requeue` gives dead letters new attempts. It has one option in addition to [the common options](#requeue-discard-reschedule-replay).',
-    file: `${core}/operate/verb-options.ts`,
+    file: `${core}/operate/actions/action-options.ts`,
     interface: 'RequeueOptions',
   },
   {
     title: 'reschedule',
     text: '`operator.reschedule` changes when waiting events are published. It has one option in addition to [the common options](#requeue-discard-reschedule-replay).',
-    file: `${core}/operate/verbs.ts`,
+    file: `${core}/operate/actions/event-actions.ts`,
     interface: 'RescheduleOptions',
   },
   {
     title: 'purge',
     text: '`operator.purge` deletes old published events. Running relays already do this for you.',
-    file: `${core}/operate/purge.ts`,
+    file: `${core}/operate/actions/purge.ts`,
     interface: 'PurgeOptions',
     table: purgeTable,
   },
   {
     title: 'pause',
     text: '`operator.pause` stops the publishing of a topic or a key until you call `operator.resume`.',
-    file: `${core}/operate/holds.ts`,
+    file: `${core}/operate/actions/pause.ts`,
     interface: 'PauseOptions',
     table: pauseTable,
   },
   {
     title: 'counts',
     text: '`operator.counts` counts the events in each state. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/counts.ts`,
+    file: `${core}/operate/inspect/counts.ts`,
     interface: 'CountsOptions',
     table: countsTable,
   },
@@ -181,91 +182,91 @@ export const coreOptions: readonly Described[] = [
   {
     title: 'events, audit',
     text: '`operator.events` lists events, and `operator.audit` lists the audit log, one page at a time. Both also take [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/lists.ts`,
+    file: `${core}/operate/inspect/lists.ts`,
     interface: 'PageOptions',
     table: pageTable,
   },
   {
     title: 'follow',
     text: 'Reports events as their state changes, in a `for await` loop. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/follow.ts`,
+    file: `${core}/operate/inspect/follow.ts`,
     interface: 'FollowOptions',
     table: followTable,
   },
   {
     title: 'recent',
     text: 'Counts the events of the last seconds or minutes. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/recent.ts`,
+    file: `${core}/operate/inspect/recent.ts`,
     interface: 'RecentOptions',
     table: recentTable,
   },
   {
     title: 'blockedKeys',
     text: '`operator.blockedKeys` lists the keys whose events have to wait, for example behind a held event. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/lists.ts`,
+    file: `${core}/operate/inspect/lists.ts`,
     interface: 'BlockedKeysOptions',
     table: blockedKeysTable,
   },
   {
     title: 'content',
     text: '`operator.content` returns the headers and the payload of an event. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/explain-event.ts`,
+    file: `${core}/operate/why/explain-event.ts`,
     interface: 'ContentOptions',
     table: contentTable,
   },
   {
     title: 'failures',
     text: '`operator.failures` groups the failed events by their error. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/failures.ts`,
+    file: `${core}/operate/inspect/failures.ts`,
     interface: 'FailuresOptions',
     table: failuresTable,
   },
   {
     title: 'recover',
     text: '`operator.recover` requeues a group of failed events in growing steps, and waits for the result of each step. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/recover.ts`,
+    file: `${core}/operate/actions/recover.ts`,
     interface: 'RecoverOptions',
     table: recoverTable,
   },
   {
     title: 'verify',
     text: '`operator.verify` compares the messages at the broker with the outbox. It reads them with a reader, such as [`kafkaReader`](#kafkareader).',
-    file: `${core}/operate/verify.ts`,
+    file: `${core}/operate/verify/verify.ts`,
     interface: 'VerifyOptions',
     table: verifyTable,
   },
   {
     title: 'verifyConsumer',
     text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled, or were handled out of order. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/operate/delivery/verify-consumer.ts`,
+    file: `${core}/operate/verify/verify-consumer.ts`,
     interface: 'VerifyConsumerOptions',
     table: verifyConsumerTable,
   },
   {
     title: 'setOrdering',
     text: '`operator.setOrdering` changes the [ordering mode](../explanation/ordering.md) of the outbox.',
-    file: `${core}/operate/set-ordering.ts`,
+    file: `${core}/operate/actions/set-ordering.ts`,
     interface: 'SetOrderingOptions',
     table: setOrderingTable,
   },
   {
     title: 'diagnose',
     text: 'Runs the checks of [`inorder doctor`](doctor.md) from your code. Import it from `@inorder/core/doctor`.',
-    file: `${core}/diagnose/diagnose-options.ts`,
+    file: `${core}/operate/doctor/diagnose-options.ts`,
     interface: 'DiagnoseOptions',
     table: diagnoseTable,
   },
   {
     title: 'diagnose, limits',
     text: 'The option `limits` of `diagnose` has these fields.',
-    file: `${core}/diagnose/diagnose-options.ts`,
+    file: `${core}/operate/doctor/diagnose-options.ts`,
     interface: 'DiagnoseLimits',
     table: limitTable,
   },
   {
     title: 'readBacklog',
     text: 'Measures the backlog of an outbox, for your own monitoring. Import it from `@inorder/core/watch`. It also takes `client` and `schema`, as `createOutbox` does, and [`statementTimeoutMs`](#why-relays).',
-    file: `${core}/watch.ts`,
+    file: `${core}/entries/watch.ts`,
     interface: 'BacklogOptions',
   },
 ]

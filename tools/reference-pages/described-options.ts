@@ -126,7 +126,7 @@ export const described: readonly Described[] = [
   {
     title: 'cloudEvents',
     text: 'The option `cloudEvents` of a publisher has these fields. [CloudEvents](messages.md#cloudevents) describes the resulting messages.',
-    file: 'packages/core/src/cloudevents/envelope.ts',
+    file: 'packages/core/src/kit/adapter/cloud-events-envelope.ts',
     interface: 'CloudEventsOptions',
   },
   {

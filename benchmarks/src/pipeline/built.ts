@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type * as Core from '@inorder/core'
@@ -13,11 +14,20 @@ import type { BrokerAddress, Turn } from './orders.ts'
 // The built packages of the checkout that this process measures.
 
 const { checkout } = readOrders() as { readonly checkout: string }
-const load = <Module>(name: string, entry = 'index'): Promise<Module> =>
-  import(pathToFileURL(join(checkout, 'packages', name, 'dist', `${entry}.js`)).href) as Promise<Module>
+
+/** The checkout's own package.json says where an entry point is, because the file may differ between versions. */
+async function load<Module>(name: string, entry = '.'): Promise<Module> {
+  const folder = join(checkout, 'packages', name)
+  const { exports } = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as {
+    exports: Record<string, { default: string } | undefined>
+  }
+  const file = exports[entry]?.default
+  if (file === undefined) throw new Error(`The package in ${folder} has no entry point ${entry}.`)
+  return (await import(pathToFileURL(join(folder, file)).href)) as Module
+}
 
 export const { createOutbox, fromPg } = await load<typeof Core>('core')
-export const { createConsumer } = await load<typeof Consumer>('core', 'consumer/index')
+export const { createConsumer } = await load<typeof Consumer>('core', './consumer')
 
 export async function publisherTo({ kind, address }: BrokerAddress, destination: string): Promise<Core.Publisher> {
   const to = (): string => destination
@@ -39,7 +49,7 @@ export async function telemetryOf(
 ): Promise<Telemetry.Telemetry | undefined> {
   if (wrapper === undefined) return undefined
   if (wrapper === 'without metrics') return (await load<typeof Telemetry>('telemetry')).createTelemetry()
-  return (await load<typeof Prometheus>('telemetry', 'prometheus')).createMetrics({ client })
+  return (await load<typeof Prometheus>('telemetry', './prometheus')).createMetrics({ client })
 }
 
 export async function receiverOf({ kind, address }: BrokerAddress, destination: string): Promise<Core.Receiver> {

@@ -1,9 +1,10 @@
 // The public surface. Nothing else of this package may be imported from outside.
 
 // For every application
-export { createOutbox, type Outbox, type OutboxFor } from './outbox.ts'
-export { type Closable, closeOnSignal } from './contract/close-on-signal.ts'
-export type { OutboxOptions, RelayOptions, RetryRules } from './options.ts'
+export { createOutbox, type Outbox, type OutboxFor } from './entries/outbox.ts'
+export { type Closable, closeOnSignal } from './kit/close-on-signal.ts'
+export type { OutboxOptions } from './write/outbox-options.ts'
+export type { RelayOptions, RetryRules } from './relay/relay-options.ts'
 export {
   type ClientOf,
   fromPg,
@@ -13,25 +14,35 @@ export {
   type PgPoolClient,
   type PgQuery,
   type PgResult,
-} from './clients/from-pg.ts'
+} from './postgres/clients/from-pg.ts'
 export {
   fromPostgresJs,
   type PostgresJs,
   type PostgresJsTransaction,
   type PostgresJsTransactionOf,
-} from './clients/from-postgres-js.ts'
-export type { PostgresJsFactory, PostgresJsSession } from './clients/postgres-js-session.ts'
-export { fromPrisma, type PrismaDb, type PrismaTransaction, type PrismaTransactionOf } from './clients/from-prisma.ts'
-export type { Prisma8Db, Prisma8Transaction } from './clients/prisma-8-transactions.ts'
+} from './postgres/clients/from-postgres-js.ts'
+export type { PostgresJsFactory, PostgresJsSession } from './postgres/clients/postgres-js-session.ts'
+export {
+  fromPrisma,
+  type PrismaDb,
+  type PrismaTransaction,
+  type PrismaTransactionOf,
+} from './postgres/clients/from-prisma.ts'
+export type { Prisma8Db, Prisma8Transaction } from './postgres/clients/prisma-8-transactions.ts'
 export {
   type DrizzleDb,
   type DrizzleTransaction,
   type DrizzleTransactionOf,
   fromDrizzle,
-} from './clients/from-drizzle.ts'
-export { fromKysely, type KyselyDb, type KyselyTransaction, type KyselyTransactionOf } from './clients/from-kysely.ts'
-export { fromKnex, type KnexDb, type KnexTransactionOf } from './clients/from-knex.ts'
-export type { KnexQuery, KnexTransaction } from './clients/knex-session.ts'
+} from './postgres/clients/from-drizzle.ts'
+export {
+  fromKysely,
+  type KyselyDb,
+  type KyselyTransaction,
+  type KyselyTransactionOf,
+} from './postgres/clients/from-kysely.ts'
+export { fromKnex, type KnexDb, type KnexTransactionOf } from './postgres/clients/from-knex.ts'
+export type { KnexQuery, KnexTransaction } from './postgres/clients/knex-session.ts'
 export {
   fromTypeOrm,
   type TypeOrmDataSource,
@@ -39,23 +50,23 @@ export {
   type TypeOrmEntityManager,
   type TypeOrmManagerOf,
   type TypeOrmQueryRunner,
-} from './clients/from-typeorm.ts'
-export { fromMikroOrm, type MikroOrmEntityManager } from './clients/from-mikro-orm.ts'
+} from './postgres/clients/from-typeorm.ts'
+export { fromMikroOrm, type MikroOrmEntityManager } from './postgres/clients/from-mikro-orm.ts'
 export {
   fromSequelize,
   type SequelizeDb,
   type SequelizeTransaction,
   type SequelizeTransactionOf,
-} from './clients/from-sequelize.ts'
+} from './postgres/clients/from-sequelize.ts'
 export { OutboxError, type OutboxErrorCode, type Problem } from './contract/errors.ts'
 
 // Writing
 export type { Enqueued, EnqueueOptions } from './write/enqueue.ts'
 export type { InputFor, TypedInput } from './write/typed-event.ts'
 export type { EventInput } from './write/validate-event.ts'
-export type { MigrateOptions, MigrationResult } from './migrations/migrate.ts'
-export { createMigrator, type Migrator, type MigratorOptions } from './migrations/migrator.ts'
-export type { SchemaKind } from './migrations/schema-kind.ts'
+export type { MigrateOptions, MigrationResult } from './postgres/migrations/migrate.ts'
+export { createMigrator, type Migrator, type MigratorOptions } from './postgres/migrations/migrator.ts'
+export type { SchemaKind } from './postgres/migrations/schema-kind.ts'
 
 // Naming events once, for writing and for consuming
 export {
@@ -72,8 +83,8 @@ export {
   type Parse,
   readJson,
   type SchemasOf,
-} from './contract/event-registry.ts'
-export type { InputOf, OutputOf, StandardIssue, StandardResult, StandardSchema } from './contract/standard-schema.ts'
+} from './write/event-registry.ts'
+export type { InputOf, OutputOf, StandardIssue, StandardResult, StandardSchema } from './write/standard-schema.ts'
 
 // Publishing
 export {
@@ -105,8 +116,14 @@ export type {
 } from './contract/publisher.ts'
 
 // Consuming
-export { createInbox, type Inbox, type InboxOptions, type InboxPurgeOptions, type Processed } from './consume/inbox.ts'
-export type { Claim } from './storage/consume/processed-events.ts'
+export {
+  createInbox,
+  type Inbox,
+  type InboxOptions,
+  type InboxPurgeOptions,
+  type Processed,
+} from './consumer/process-once.ts'
+export type { Claim } from './consumer/processed-events.sql.ts'
 
 // Operating
 export type { Operator, OperatorOptions } from './operate/operator.ts'
@@ -124,25 +141,31 @@ export type {
   RescheduleFilter,
   SkippedFilter,
 } from './operate/filter.ts'
-export type { RequeueOptions, VerbOptions, VerbProgress, VerbReport } from './operate/verb-options.ts'
-export type { ReplayReport, RescheduleOptions } from './operate/verbs.ts'
+export type { RequeueOptions, VerbOptions, VerbProgress, VerbReport } from './operate/actions/action-options.ts'
+export type { ReplayReport, RescheduleOptions } from './operate/actions/event-actions.ts'
 export type {
   PauseOptions,
   PauseReport,
   ResumeOptions,
-} from './operate/holds.ts'
-export type { Count, Counts, CountsOptions, StateCounts } from './operate/counts.ts'
-export type { RelayRetention } from './contract/retention.ts'
-export type { PurgeOptions, PurgeReport, PurgeRetention } from './operate/purge.ts'
-export type { KeyProof, ProofTotals } from './operate/order-proof.ts'
-export type { VerifyOptions, VerifyProgress, VerifyReport } from './operate/verify.ts'
-export type { OrderingReport, SetOrderingOptions } from './operate/set-ordering.ts'
-export type { FailuresOptions } from './operate/failures.ts'
-export type { BlockedKeysOptions, Page, PageOptions } from './operate/lists.ts'
+} from './operate/actions/pause.ts'
+export type { Count, Counts, CountsOptions, StateCounts } from './operate/inspect/counts.ts'
+export type { RelayRetention } from './postgres/retention/retention.ts'
+export type { PurgeOptions, PurgeReport, PurgeRetention } from './operate/actions/purge.ts'
+export type { KeyProof, ProofTotals } from './operate/verify/order-proof.ts'
+export type { VerifyOptions, VerifyProgress, VerifyReport } from './operate/verify/verify.ts'
+export type { OrderingReport, SetOrderingOptions } from './operate/actions/set-ordering.ts'
+export type { FailuresOptions } from './operate/inspect/failures.ts'
+export type { BlockedKeysOptions, Page, PageOptions } from './operate/inspect/lists.ts'
 export type { ReadingOptions } from './operate/reading.ts'
-export type { RecoverEnd, RecoverOptions, RecoverProgress, RecoverReport, RecoverTarget } from './operate/recover.ts'
-export type { WhyState } from './health/why-answer.ts'
-export type { Why, WhyFacts, WhyVerdict } from './operate/why.ts'
+export type {
+  RecoverEnd,
+  RecoverOptions,
+  RecoverProgress,
+  RecoverReport,
+  RecoverTarget,
+} from './operate/actions/recover.ts'
+export type { WhyState } from './operate/health/why-answer.ts'
+export type { Why, WhyFacts, WhyVerdict } from './operate/why/why.ts'
 export type {
   BrokerBacklog,
   ReceiverState,
@@ -159,17 +182,17 @@ export type {
   LineFacts,
   OwnerFacts,
   PauseFacts,
-} from './storage/operate/event-facts.ts'
-export type { FailureGroup, FailureGroups } from './storage/operate/failure-groups.ts'
-export type { EventContent } from './storage/operate/event-facts.ts'
-export type { ContentOptions, ContentReference } from './operate/explain-event.ts'
-export type { AuditFacts } from './storage/operate/audit.ts'
-export type { RelayFacts } from './storage/operate/list-relays.ts'
-export type { BlockedKey, BlockedKeys } from './storage/operate/stopped-lanes.ts'
-export type { PauseTarget } from './storage/operate/hold-lane.ts'
-export type * from './operate/old-names.ts'
-export type { DuplicateRisk } from './operate/consequence.ts'
-export type { LaterPublished, Released } from './storage/operate/consequences.ts'
+} from './operate/inspect/event-facts.sql.ts'
+export type { FailureGroup, FailureGroups } from './operate/inspect/failure-groups.sql.ts'
+export type { EventContent } from './operate/inspect/event-facts.sql.ts'
+export type { ContentOptions, ContentReference } from './operate/why/explain-event.ts'
+export type { AuditFacts } from './operate/audit.sql.ts'
+export type { RelayFacts } from './operate/inspect/list-relays.sql.ts'
+export type { BlockedKey, BlockedKeys } from './operate/inspect/stopped-lanes.sql.ts'
+export type { PauseTarget } from './operate/actions/pause.sql.ts'
+export type * from './entries/old-names.ts'
+export type { DuplicateRisk } from './operate/actions/consequence.ts'
+export type { LaterPublished, Released } from './operate/actions/consequences.sql.ts'
 
 // What adapters and clients of databases give to an application. Their tools are in `@inorder/core/adapter`.
 export type { Arrival, DeliveredEvent, DestinationReader } from './contract/destination-reader.ts'
@@ -192,4 +215,4 @@ export type {
   Statement,
   TransactionFor,
 } from './contract/sql-client.ts'
-export * from './contract/moved-to-the-kit.ts'
+export * from './entries/moved-to-the-kit.ts'

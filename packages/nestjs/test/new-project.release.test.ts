@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshDatabase } from '@inorder/harness'
 import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest'
-import { runCommand } from '../../../test/release/run-command.ts'
+import { runCommand } from '../../../test/install/run-command.ts'
 import { buildPackages, packFolder } from '../../../tools/pack-packages.mjs'
 import { root } from '../../../tools/run-tool.mjs'
 

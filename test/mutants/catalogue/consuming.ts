@@ -1,12 +1,12 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const transaction = core('consumer/handler-transaction.ts')
-const claim = core('storage/consumer/claim-for-handler.ts')
-const store = core('storage/consumer/store-events.ts')
-const effects = (title: string): NamedTest => at('consumer/effects.test.ts', title)
-const receiving = (title: string): NamedTest => at('consumer/receiving.test.ts', title)
-const duplicates = (title: string): NamedTest => at('consumer/duplicates.test.ts', title)
-const skips = (title: string): NamedTest => at('consumer/skips.test.ts', title)
+const transaction = core('consumer/handle/handler-transaction.ts')
+const claim = core('consumer/handle/claim-for-handler.sql.ts')
+const store = core('consumer/receive/store-events.sql.ts')
+const effects = (title: string): NamedTest => at('consumer/handle/effects.test.ts', title)
+const receiving = (title: string): NamedTest => at('consumer/receive/receiving.test.ts', title)
+const duplicates = (title: string): NamedTest => at('consumer/receive/duplicates.test.ts', title)
+const skips = (title: string): NamedTest => at('consumer/handle/skips.test.ts', title)
 
 const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
@@ -36,7 +36,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'late-handler-keeps-its-session',
     breaks: 'A handler that outlives its timeout writes without a transaction.',
-    file: core('clients/guard-pg.ts'),
+    file: core('postgres/clients/guard-pg.ts'),
     text: 'const real = client as { query: Call }',
     becomes: 'const real = client as { query: Call }; scope = { ...scope, isOver: () => false }',
     test: effects('lets no statement of a handler take effect after its timeout'),
@@ -52,7 +52,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'discarded-id-forgotten',
     breaks: 'A duplicate of a discarded event takes effect, out of order.',
-    file: core('migrations/inbox.ts'),
+    file: core('postgres/migrations/inbox.ts'),
     text: "old.status <> 'published'",
     becomes: 'false',
     test: receiving('drops a duplicate of a discarded event until the retention ends'),
@@ -60,7 +60,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'batch-lost-in-an-outage',
     breaks: 'A batch is acknowledged although the database was away.',
-    file: core('consumer/receiving.ts'),
+    file: core('consumer/receive/receiving.ts'),
     text: 'await sleep(retryPauseMs(faults++), signal)',
     becomes: 'return',
     test: receiving('keeps a batch while the database is away, and spends no attempt'),
@@ -68,7 +68,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'skip-never-refused',
     breaks: 'An event is skipped although a replica with its handler has just started.',
-    file: core('storage/relay/settle.ts'),
+    file: core('relay/settle/settle.sql.ts'),
     text: "` and not ${hasHandlerSql(names, 'any')}`",
     becomes: "''",
     test: skips('waits with its key if that replica has started since the last heartbeat'),
@@ -84,7 +84,7 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'skip-without-its-mark',
     breaks: 'Only the trigger for earlier releases marks a skip, with a second write of its row.',
-    file: core('storage/relay/settle.ts'),
+    file: core('relay/settle/settle.sql.ts'),
     text: "', failed_at = clock_timestamp()'",
     becomes: "', failed_at = null'",
     test: skips('is marked by the statement that skips it, without the trigger for earlier releases'),

@@ -1,8 +1,8 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
 const settle = core('relay/settle/decide-outcome.ts')
-const decided = (title: string): NamedTest => at('relay/decide-outcome.unit.test.ts', title)
-const breaker = (title: string): NamedTest => at('relay/breaker.unit.test.ts', title)
+const decided = (title: string): NamedTest => at('relay/settle/decide-outcome.unit.test.ts', title)
+const breaker = (title: string): NamedTest => at('relay/schedule/breaker.unit.test.ts', title)
 
 /** Mutants of how the relay reads an answer of the broker. */
 export const failures: readonly Mutant[] = [
@@ -22,7 +22,7 @@ export const failures: readonly Mutant[] = [
     file: core('relay/publish/outcome.ts'),
     text: "return outside('acknowledged the whole run and reported a failure')",
     becomes: 'return { acknowledged }',
-    test: at('relay/outcome.unit.test.ts', 'a full count and a failure'),
+    test: at('relay/publish/outcome.unit.test.ts', 'a full count and a failure'),
   },
   {
     name: 'outage-spends-attempts',
@@ -67,7 +67,7 @@ export const failures: readonly Mutant[] = [
     file: core('relay/settle/backoff.ts'),
     text: 'maxMs: capMs',
     becomes: 'maxMs: Infinity',
-    test: at('relay/backoff.unit.test.ts', 'doubles from the base to the cap'),
+    test: at('relay/settle/backoff.unit.test.ts', 'doubles from the base to the cap'),
   },
   {
     name: 'every-lane-probes',
@@ -95,7 +95,7 @@ export const failures: readonly Mutant[] = [
     text: 'failure.destination === undefined ? wholePublisher : destination',
     becomes: 'wholePublisher',
     test: at(
-      'relay/broker-answers.test.ts',
+      'relay/publish/broker-answers.test.ts',
       'opens the breaker of the unavailable one, and the keys of the other continue',
     ),
   },

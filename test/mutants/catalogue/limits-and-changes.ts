@@ -1,6 +1,6 @@
 import { at, core, type Mutant } from '../mutant.ts'
 
-const test = at('random-scripts/model.test.ts', 'keep their promises in any order of steps')
+const test = at('relay/random-scripts/model.test.ts', 'keep their promises in any order of steps')
 /** `next` is the SQL after the audit, which tells the statements of the file apart. */
 const uncounted = (next: string) => ({
   text: `auditSql(names, idsDetail)}${next}`,
@@ -32,7 +32,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'erase-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes the content of erased events from its memory.',
-    file: core('storage/operate/verbs.ts'),
+    file: core('operate/actions/event-actions.sql.ts'),
     ...uncounted('\n'),
     test,
   },
@@ -40,7 +40,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'discard-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes discarded events from its memory.',
-    file: core('storage/operate/verbs.ts'),
+    file: core('operate/actions/event-actions.sql.ts'),
     ...uncounted(',\n'),
     test,
   },
@@ -90,7 +90,7 @@ export const limitsAndChanges: readonly Mutant[] = [
     file: core('relay/publish/timeouts.ts'),
     text: ' && isAlone)',
     becomes: ')',
-    test: at('relay/timeouts.test.ts', 'costs no attempt when %s'),
+    test: at('relay/publish/timeouts.test.ts', 'costs no attempt when %s'),
   },
   {
     name: 'timeout-fails-the-whole-batch',
@@ -99,6 +99,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     file: core('relay/publish/sender.ts'),
     text: 'isAlone ?',
     becomes: 'false ?',
-    test: at('relay/timeouts.test.ts', 'does not fail the events before it in its batch'),
+    test: at('relay/publish/timeouts.test.ts', 'does not fail the events before it in its batch'),
   },
 ]

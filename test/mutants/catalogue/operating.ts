@@ -1,7 +1,7 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const requeue = core('storage/operate/verbs.ts')
-const requeued = (title: string): NamedTest => at('operate/requeue.test.ts', title)
+const requeue = core('operate/actions/event-actions.sql.ts')
+const requeued = (title: string): NamedTest => at('operate/actions/requeue.test.ts', title)
 
 /** Mutants of operator actions. */
 export const operating: readonly Mutant[] = [
@@ -9,10 +9,10 @@ export const operating: readonly Mutant[] = [
     name: 'opened-key-is-not-stamped',
     promise: 'P2',
     breaks: 'A key whose first event was discarded stays blocked.',
-    file: core('operate/run-verb.ts'),
+    file: core('operate/actions/run-action.ts'),
     text: 'await stampLanes(session, parts, taken.opened)',
     becomes: '',
-    test: at('operate/interleavings.test.ts', 'delays a key that a discard unblocked by no more than the lock'),
+    test: at('operate/actions/interleavings.test.ts', 'delays a key that a discard unblocked by no more than the lock'),
   },
   {
     name: 'requeued-event-is-not-stamped',
@@ -45,7 +45,7 @@ export const operating: readonly Mutant[] = [
     name: 'requeue-passes-a-locked-event',
     promise: 'P3',
     breaks: 'Events behind a locked one of their key are requeued before it.',
-    file: core('storage/operate/take-events.ts'),
+    file: core('operate/actions/take-events.sql.ts'),
     text: "'locked and (first_skipped is null or id < first_skipped)'",
     becomes: "'locked'",
     test: requeued('skips locked rows, and the events behind them in their key'),
@@ -54,7 +54,7 @@ export const operating: readonly Mutant[] = [
     name: 'requeue-in-the-order-of-failures',
     promise: 'P3',
     breaks: 'A key is published in the order in which its events failed.',
-    file: core('operate/collect.ts'),
+    file: core('operate/actions/collect.ts'),
     text: 'all.sort()',
     becomes: '',
     test: requeued('publishes a whole key in order although it failed in another one, a few events at a time'),
@@ -72,7 +72,7 @@ export const operating: readonly Mutant[] = [
     name: 'dry-run-changes',
     promise: 'operator',
     breaks: 'A dry run changes events.',
-    file: core('operate/run-verb.ts'),
+    file: core('operate/actions/run-action.ts'),
     text: 'if (dryRun || signal.aborted) {',
     becomes: 'if (signal.aborted) {',
     test: requeued('publishes the failed events of a key in order, and names the events published before them'),
@@ -84,33 +84,33 @@ export const operating: readonly Mutant[] = [
     file: core('relay/schedule/keys.ts'),
     text: 'keys.forEach(wake)',
     becomes: 'continue',
-    test: at('relay/keys.unit.test.ts', 'its topic is resumed'),
+    test: at('relay/schedule/keys.unit.test.ts', 'its topic is resumed'),
   },
   {
     name: 'purge-exceeds-its-limit',
     promise: 'operator',
     breaks: 'A purge deletes more rows than its limit.',
-    file: core('operate/purge.ts'),
+    file: core('operate/actions/purge.ts'),
     text: 'Math.min(batchSize, maxRows - total)',
     becomes: 'batchSize',
-    test: at('operate/purge.test.ts', 'ends at its row limit, or when it is interrupted'),
+    test: at('operate/actions/purge.test.ts', 'ends at its row limit, or when it is interrupted'),
   },
   {
     name: 'purge-in-one-transaction',
     promise: 'P8',
     breaks: 'A purge of a million rows is one statement, whatever its batch size.',
-    file: core('storage/purge.ts'),
+    file: core('postgres/retention/purge.sql.ts'),
     text: '($5::int = 1) limit (select $2::int))',
     becomes: '($5::int = 1))',
-    test: at('operate/purge.test.ts', 'deletes only rows past their retention'),
+    test: at('operate/actions/purge.test.ts', 'deletes only rows past their retention'),
   },
   {
     name: 'purge-ignores-the-retention',
     promise: 'operator',
     breaks: 'Published events are deleted before their retention has expired.',
-    file: core('storage/purge.ts'),
+    file: core('postgres/retention/purge.sql.ts'),
     text: "status = 'published' and published_at < now() - $1::float8",
     becomes: "status = 'published' and published_at < now() + $1::float8",
-    test: at('operate/purge.test.ts', 'deletes only rows past their retention'),
+    test: at('operate/actions/purge.test.ts', 'deletes only rows past their retention'),
   },
 ]

@@ -1,10 +1,10 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const poll = core('storage/relay/poll.ts')
+const poll = core('relay/read/poll.sql.ts')
 const groups = core('relay/read/slot-groups.ts')
 const keys = core('relay/schedule/keys.ts')
 const reader = core('relay/read/reader.ts')
-const polls = (title: string): NamedTest => at('statements/poll.test.ts', title)
+const polls = (title: string): NamedTest => at('relay/statements/poll.test.ts', title)
 const everyEvent = polls('return each committed event once, in the order of its key, and no rolled back one')
 
 /** Mutants of polls and of the relay's memory. */
@@ -58,10 +58,10 @@ export const reading: readonly Mutant[] = [
     name: 'retry-blocks-no-key',
     promise: 'P3',
     breaks: 'The events behind a retrying one are published before it.',
-    file: core('storage/relay/event-row.ts'),
+    file: core('relay/read/event-row.sql.ts'),
     text: 'when ${event}.available_at is not null',
     becomes: 'when false',
-    test: at('statements/poll.test.ts', 'stop before a retrying or held one'),
+    test: at('relay/statements/poll.test.ts', 'stop before a retrying or held one'),
   },
   {
     name: 'late-key-accepts-new-events',
@@ -82,7 +82,7 @@ export const reading: readonly Mutant[] = [
     file: keys,
     text: "while (at > 0 && compareIds(queue[at - 1]?.id ?? '0', row.id) > 0) at -= 1",
     becomes: '',
-    test: at('relay/keys.unit.test.ts', 'publishes a late commit before the events behind it'),
+    test: at('relay/schedule/keys.unit.test.ts', 'publishes a late commit before the events behind it'),
   },
   {
     name: 'event-in-memory-is-accepted-again',
@@ -91,7 +91,7 @@ export const reading: readonly Mutant[] = [
     file: keys,
     text: 'if (held?.eventId === row.eventId &&',
     becomes: 'if (held?.eventId === row.topic &&',
-    test: at('relay/keys.unit.test.ts', 'accepts an event once, until no late answer can contain it'),
+    test: at('relay/schedule/keys.unit.test.ts', 'accepts an event once, until no late answer can contain it'),
   },
   {
     name: 'position-kept-over-a-failover',
@@ -100,7 +100,7 @@ export const reading: readonly Mutant[] = [
     file: reader,
     text: 'if (!this.#meet(polled)) return undefined',
     becomes: '',
-    test: at('relay/hidden-failovers.test.ts', 'finds what is committed on the new server'),
+    test: at('relay/read/hidden-failovers.test.ts', 'finds what is committed on the new server'),
   },
   {
     name: 'gained-slots-begin-at-the-end',
@@ -109,13 +109,13 @@ export const reading: readonly Mutant[] = [
     file: reader,
     text: 'decideBeginning(ranges,',
     becomes: 'decideBeginning([],',
-    test: at('relay/slots-that-move.test.ts', 'is published by the relay that takes the slot over'),
+    test: at('relay/lease/slots-that-move.test.ts', 'is published by the relay that takes the slot over'),
   },
   {
     name: 'due-does-not-stamp',
     promise: 'P2',
     breaks: 'No poll reads a scheduled event, or a retry, whose time has come.',
-    file: core('storage/relay/due.ts'),
+    file: core('relay/read/due.sql.ts'),
     text: 'available_at = null, xid = pg_current_xact_id(),',
     becomes: 'available_at = null,',
     test: at('relay/lifecycle.test.ts', 'publishes a scheduled event when its time comes'),
@@ -125,19 +125,19 @@ export const reading: readonly Mutant[] = [
     name: 'due-waits-for-locks',
     promise: 'P4',
     breaks: 'One row that another session has locked delays every due event.',
-    file: core('storage/relay/due.ts'),
+    file: core('relay/read/due.sql.ts'),
     text: 'limit ${String(maxDue)} for update skip locked',
     becomes: 'limit ${String(maxDue)} for update',
-    test: at('statements/locked-rows.test.ts', 'is skipped by due'),
+    test: at('relay/statements/locked-rows.test.ts', 'is skipped by due'),
   },
   {
     name: 'table-not-primed',
     promise: 'P6',
     breaks: 'A statement planned on a table without pages reads the whole table for as long as its plan is kept.',
-    file: core('migrations/0003-prime.ts'),
+    file: core('postgres/migrations/0003-prime.ts'),
     text: 'generate_series(1, 1000) number',
     becomes: 'generate_series(1, 0) number',
-    test: at('migrations/migrate.test.ts', 'has no event and no used id, and keeps the page counts'),
+    test: at('postgres/migrations/migrate.test.ts', 'has no event and no used id, and keeps the page counts'),
   },
   {
     name: 'publishes-while-stopping',

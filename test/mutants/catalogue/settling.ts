@@ -1,9 +1,9 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const settle = core('storage/relay/settle.ts')
-const acknowledge = core('storage/relay/settle.ts')
-const settled = (title: string): NamedTest => at('statements/due-and-settle.test.ts', title)
-const acknowledged = (title: string): NamedTest => at('statements/acknowledge.test.ts', title)
+const settle = core('relay/settle/settle.sql.ts')
+const acknowledge = core('relay/settle/settle.sql.ts')
+const settled = (title: string): NamedTest => at('relay/statements/due-and-settle.test.ts', title)
+const acknowledged = (title: string): NamedTest => at('relay/statements/acknowledge.test.ts', title)
 
 const matched =
   '((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true'
@@ -45,7 +45,7 @@ export const settling: readonly Mutant[] = [
     file: acknowledge,
     text: "set_config('lock_timeout', '${String(lockTimeoutMs)}', true)",
     becomes: "set_config('lock_timeout', '0', true)",
-    test: at('statements/locked-rows.test.ts', 'ends an acknowledgement soon, without a write'),
+    test: at('relay/statements/locked-rows.test.ts', 'ends an acknowledgement soon, without a write'),
   },
   {
     name: 'failure-counted-twice',
@@ -81,7 +81,7 @@ export const settling: readonly Mutant[] = [
     file: settle,
     text: 'order by e.id for update skip locked)',
     becomes: 'order by e.id for update)',
-    test: at('statements/locked-rows.test.ts', 'is skipped by settle'),
+    test: at('relay/statements/locked-rows.test.ts', 'is skipped by settle'),
   },
   {
     name: 'locked-row-taken-for-settled',
@@ -99,7 +99,7 @@ export const settling: readonly Mutant[] = [
     file: settle,
     text: 'case when (select count(*) from locked_events) < cardinality($5) then (',
     becomes: 'case when (select count(*) from locked_events) < 0 then (',
-    test: at('operate/discard.test.ts', 'of an event that the broker is rejecting leaves its key running'),
+    test: at('operate/actions/discard.test.ts', 'of an event that the broker is rejecting leaves its key running'),
   },
   {
     name: 'failure-not-signalled',

@@ -1,7 +1,7 @@
 import { at, core, type Mutant, type NamedTest } from '../mutant.ts'
 
-const table = core('storage/relay/slots.ts')
-const moved = (title: string): NamedTest => at('relay/slots-that-move.test.ts', title)
+const table = core('relay/lease/slots.sql.ts')
+const moved = (title: string): NamedTest => at('relay/lease/slots-that-move.test.ts', title)
 
 /** Mutants of slots: their owners, their moves, and events that crash relays. */
 export const slots: readonly Mutant[] = [
@@ -21,7 +21,7 @@ export const slots: readonly Mutant[] = [
     file: table,
     text: 'where id = $2 and expires_at > clock_timestamp() returning',
     becomes: 'where id = $2 returning',
-    test: at('relay/ownership.test.ts', 'stay untouched by a relay that could not renew its lease'),
+    test: at('relay/lease/ownership.test.ts', 'stay untouched by a relay that could not renew its lease'),
   },
   {
     name: 'dead-relays-keep-their-slots',
@@ -30,7 +30,7 @@ export const slots: readonly Mutant[] = [
     file: table,
     text: 'where r.id = s.owner and r.expires_at > clock_timestamp()))\n  order by s.slot',
     becomes: 'where r.id = s.owner))\n  order by s.slot',
-    test: at('relay/ownership.test.ts', 'of a dead relay move when its lease has expired'),
+    test: at('relay/lease/ownership.test.ts', 'of a dead relay move when its lease has expired'),
   },
   {
     name: 'batch-continues-without-its-slot',
@@ -48,7 +48,7 @@ export const slots: readonly Mutant[] = [
     file: core('relay/lease/slot-table.ts'),
     text: 'epoch: (slot) => (draining.has(slot) ? undefined : owned.get(slot)?.epoch)',
     becomes: 'epoch: (slot) => owned.get(slot)?.epoch',
-    test: at('relay/slot-table.unit.test.ts', 'that is being given up starts nothing, but is still owned'),
+    test: at('relay/lease/slot-table.unit.test.ts', 'that is being given up starts nothing, but is still owned'),
   },
   {
     name: 'slot-released-in-flight',
@@ -66,7 +66,7 @@ export const slots: readonly Mutant[] = [
     file: table,
     text: 'crashes = s.crashes + free_slots.crashed::int',
     becomes: 'crashes = s.crashes',
-    test: at('relay/ownership.test.ts', 'of a dead relay move when its lease has expired'),
+    test: at('relay/lease/ownership.test.ts', 'of a dead relay move when its lease has expired'),
   },
   {
     name: 'lost-lease-counts-as-a-crash',
@@ -76,7 +76,7 @@ export const slots: readonly Mutant[] = [
     text: 's.owner is not null and s.owner <> all($4::text[]) crashed',
     becomes: 's.owner is not null and $4::text[] is not null crashed',
     test: at(
-      'relay/crash-isolation.release.test.ts',
+      'relay/lease/crash-isolation.release.test.ts',
       'does not rise when a relay stops, or when a live one loses its lease',
     ),
   },
@@ -87,7 +87,7 @@ export const slots: readonly Mutant[] = [
     file: core('relay/lease/isolation.ts'),
     text: '!this.#trials.has(slot) &&',
     becomes: '',
-    test: at('relay/isolation.unit.test.ts', 'publishes one event at a time, next to other slots'),
+    test: at('relay/lease/isolation.unit.test.ts', 'publishes one event at a time, next to other slots'),
   },
   {
     name: 'suspect-is-not-alone',
@@ -96,7 +96,7 @@ export const slots: readonly Mutant[] = [
     file: core('relay/lease/isolation.ts'),
     text: '.some((other) => alone || other.alone)',
     becomes: '.some((other) => alone && other.alone)',
-    test: at('relay/isolation.unit.test.ts', 'is published without other events of the isolated slots'),
+    test: at('relay/lease/isolation.unit.test.ts', 'is published without other events of the isolated slots'),
   },
   {
     name: 'suspect-is-not-stored',
@@ -105,7 +105,7 @@ export const slots: readonly Mutant[] = [
     file: core('relay/lease/isolation.ts'),
     text: 'await this.#write(entry)))',
     becomes: 'await this.#write({ slot, epoch })))',
-    test: at('relay/suspected-events.test.ts', 'is stored as suspected before it is published'),
+    test: at('relay/lease/suspected-events.test.ts', 'is stored as suspected before it is published'),
   },
   {
     name: 'suspect-never-fails',
@@ -114,6 +114,6 @@ export const slots: readonly Mutant[] = [
     file: core('relay/lease/isolation.ts'),
     text: 'if (crashes >= crashesUntilFailed)',
     becomes: 'if (crashes >= crashesUntilFailed * 1000)',
-    test: at('relay/suspected-events.test.ts', 'fails without another attempt after three crashes'),
+    test: at('relay/lease/suspected-events.test.ts', 'fails without another attempt after three crashes'),
   },
 ]

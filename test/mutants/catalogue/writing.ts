@@ -1,6 +1,6 @@
 import { at, core, type Mutant } from '../mutant.ts'
 
-const tables = core('migrations/0001-tables.ts')
+const tables = core('postgres/migrations/0001-tables.ts')
 const orderings = at(
   'relay/order-and-failures.test.ts',
   'blocks everything behind a failing event with total ordering, and nothing behind one without ordering',
@@ -12,10 +12,10 @@ export const writing: readonly Mutant[] = [
     name: 'enqueue-without-a-transaction',
     promise: 'P1',
     breaks: 'An event is written without an open transaction that could roll it back.',
-    file: core('clients/from-pg.ts'),
+    file: core('postgres/clients/from-pg.ts'),
     text: "let prompt = status === 'T'",
     becomes: 'let prompt = status !== null',
-    test: at('clients/enqueue-in-transaction.test.ts', 'is refused outside a transaction and writes nothing'),
+    test: at('postgres/clients/enqueue-in-transaction.test.ts', 'is refused outside a transaction and writes nothing'),
   },
   {
     name: 'conflict-taken-for-a-duplicate',
@@ -24,7 +24,10 @@ export const writing: readonly Mutant[] = [
     file: core('write/enqueue.ts'),
     text: "onDuplicate === 'ignore' ? [] : existing.filter(({ same }) => !same)",
     becomes: 'existing.filter(() => false)',
-    test: at('consume/stored-inbox.test.ts', 'stores the first event with an id, and accepts another payload'),
+    test: at(
+      'consumer/process-once/stored-inbox.test.ts',
+      'stores the first event with an id, and accepts another payload',
+    ),
   },
   {
     name: 'writers-not-serialized',
@@ -48,7 +51,7 @@ export const writing: readonly Mutant[] = [
     name: 'locks-in-any-order',
     promise: 'P8',
     breaks: 'Two calls with the same keys in opposite order deadlock.',
-    file: core('migrations/0002-enqueue-function.ts'),
+    file: core('postgres/migrations/0002-enqueue-function.ts'),
     text: 'where e.stripe is not null order by e.stripe',
     becomes: 'where e.stripe is not null order by random()',
     test: at('write/serialize-writes-locks.test.ts', 'locks them in ascending order'),
@@ -76,19 +79,22 @@ export const writing: readonly Mutant[] = [
     name: 'payload-taken-for-text',
     promise: 'P7',
     breaks: 'Bytes that are not text arrive changed.',
-    file: core('storage/relay/event-row.ts'),
+    file: core('relay/read/event-row.sql.ts'),
     text: 'payload: row[from + 12] as Uint8Array | null',
     becomes: 'payload: row[from + 12] && Buffer.from(Buffer.from(row[from + 12] as Uint8Array).toString())',
-    test: at('relay/payload-bytes.test.ts', 'payloads arrive byte for byte, with bytea_output %s'),
+    test: at('relay/publish/payload-bytes.test.ts', 'payloads arrive byte for byte, with bytea_output %s'),
   },
   {
     name: 'duplicate-has-an-effect',
     promise: 'inbox',
     breaks: 'A duplicate is processed twice.',
-    file: core('consume/inbox.ts'),
+    file: core('consumer/process-once.ts'),
     text: 'if (affected === 0) return { duplicate: true }',
     becomes: '',
-    test: at('consume/inbox.test.ts', 'takes effect once, and is a duplicate afterwards, without an error'),
+    test: at(
+      'consumer/process-once/inbox.test.ts',
+      'takes effect once, and is a duplicate afterwards, without an error',
+    ),
   },
   {
     name: 'consumers-share-their-entries',
@@ -97,15 +103,18 @@ export const writing: readonly Mutant[] = [
     file: tables,
     text: 'primary key (consumer, event_id)',
     becomes: 'primary key (event_id)',
-    test: at('consume/inbox.test.ts', 'is handled once by every consumer'),
+    test: at('consumer/process-once/inbox.test.ts', 'is handled once by every consumer'),
   },
   {
     name: 'failed-effect-leaves-an-entry',
     promise: 'inbox',
     breaks: 'An event whose effect threw counts as a duplicate on redelivery, and never takes effect.',
-    file: core('consume/inbox.ts'),
+    file: core('consumer/process-once.ts'),
     text: 'await session.run(withdrawClaimStatement(names, claim)).catch(() => undefined)',
     becomes: '',
-    test: at('consume/inbox.test.ts', 'leaves no inbox entry even when the application catches the error and commits'),
+    test: at(
+      'consumer/process-once/inbox.test.ts',
+      'leaves no inbox entry even when the application catches the error and commits',
+    ),
   },
 ]

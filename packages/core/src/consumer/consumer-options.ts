@@ -1,8 +1,8 @@
 import { isDate } from 'node:util/types'
-import { sessionsOfAConsumer } from '../connection/pool-budget.ts'
+import { sessionsOfAConsumer } from '../postgres/connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
-import type { EventRegistry, EventSchemas, NamedEvent, SchemasOf } from '../contract/event-registry.ts'
+import type { EventRegistry, EventSchemas, NamedEvent, SchemasOf } from '../write/event-registry.ts'
 import type { HandlerSet } from '../contract/handler-set.ts'
 import type { Logger } from '../contract/logger.ts'
 import {
@@ -20,16 +20,16 @@ import {
   rulesOf,
   type TableOf,
   textOption,
-} from '../contract/option-table.ts'
+} from '../kit/option-table.ts'
 import type { Receiver } from '../contract/receiver.ts'
-import { retainOption } from '../contract/retention.ts'
+import { retainOption } from '../postgres/retention/retention.ts'
 import type { SignalEvent } from '../contract/signals.ts'
 import type { SqlClient, TransactionFor } from '../contract/sql-client.ts'
-import { syncFunctionOption } from '../contract/user-functions.ts'
-import { handlerProblems } from '../handlers/named-handlers.ts'
-import { relayTable } from '../options.ts'
-import type { Decoder } from './decode/decoder.ts'
-import { decoders } from './decode/foreign-event.ts'
+import { syncFunctionOption } from '../kit/user-functions.ts'
+import { handlerProblems } from './handle/named-handlers.ts'
+import { relayTable } from '../relay/relay-options.ts'
+import type { Decoder } from './receive/decode/decoder.ts'
+import { decoders } from './receive/decode/foreign-event.ts'
 import type { ConsumerSignal } from './signals.ts'
 
 /** What a handler of a consumer receives next to its event. */

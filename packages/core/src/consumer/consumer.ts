@@ -1,18 +1,18 @@
 import { randomUUID } from 'node:crypto'
-import { type HandlerReservation, reserveHandlers } from '../connection/pool-budget.ts'
-import { Session } from '../connection/session.ts'
+import { type HandlerReservation, reserveHandlers } from '../postgres/connection/pool-budget.ts'
+import { Session } from '../postgres/connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
 import { wireNames } from '../contract/event.ts'
-import type { EventSchemas } from '../contract/event-registry.ts'
+import type { EventSchemas } from '../write/event-registry.ts'
 import { type EventKind, handlerNames, kindText } from '../contract/handler-set.ts'
 import type { ReceiverState } from '../contract/relay-state.ts'
-import { forgottenError } from '../contract/vocabulary.ts'
-import { notify, warnOnce } from '../contract/user-functions.ts'
-import { noop, orAbort, within } from '../contract/waits.ts'
-import { inboxHistory } from '../migrations/history.ts'
-import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../migrations/migrate.ts'
+import { forgottenError } from '../postgres/schema/vocabulary.ts'
+import { notify, warnOnce } from '../kit/user-functions.ts'
+import { noop, orAbort, within } from '../kit/waits.ts'
+import { inboxHistory } from '../postgres/migrations/history.ts'
+import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../postgres/migrations/migrate.ts'
 import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
-import { readRelayOptions, type RelayOptions } from '../options.ts'
+import { readRelayOptions, type RelayOptions } from '../relay/relay-options.ts'
 import {
   createRelay,
   createWaker,
@@ -23,10 +23,10 @@ import {
   requireSessions,
   type Waker,
 } from '../relay/index.ts'
-import { errorText } from '../contract/error-text.ts'
-import { firstStartStatement, readCount, type StoredEvents } from '../storage/consumer/store-events.ts'
-import { namesOf } from '../storage/names.ts'
-import { receiveFromAll } from './all-receivers.ts'
+import { errorText } from '../kit/error-text.ts'
+import { firstStartStatement, readCount, type StoredEvents } from './receive/store-events.sql.ts'
+import { namesOf } from '../postgres/schema/names.ts'
+import { receiveFromAll } from './receive/all-receivers.ts'
 import {
   type AnyConsumerOptions,
   type ConsumerOptions,
@@ -35,13 +35,13 @@ import {
   readConsumerOptions,
   relayOptionNames,
 } from './consumer-options.ts'
-import { effectsPublisher } from './effects.ts'
-import { HandlerConnections } from './handler-connections.ts'
-import { createInboxWriter } from './inbox-writer.ts'
+import { effectsPublisher } from './handle/effects.ts'
+import { HandlerConnections } from './handle/handler-connections.ts'
+import { createInboxWriter } from './receive/inbox-writer.ts'
 import { createNotices, observerOf } from './observer.ts'
-import { OtherReplicas } from './other-replicas.ts'
-import type { ReceiverHealth, Receiving } from './receiving.ts'
-import { batchTimeoutMs } from './shared-transactions.ts'
+import { OtherReplicas } from './handle/other-replicas.ts'
+import type { ReceiverHealth, Receiving } from './receive/receiving.ts'
+import { batchTimeoutMs } from './handle/shared-transactions.ts'
 import { consumerChannel, type ReceiverSignal } from './signals.ts'
 
 /** One replica of a consumer. */

@@ -1,8 +1,8 @@
 import type { Finding } from '../contract/publisher.ts'
-import { notify, warnOnce } from '../contract/user-functions.ts'
-import { vocabularyOf } from '../contract/vocabulary.ts'
+import { notify, warnOnce } from '../kit/user-functions.ts'
+import { vocabularyOf } from '../postgres/schema/vocabulary.ts'
 import type { Log } from '../relay/index.ts'
-import { errorText } from '../contract/error-text.ts'
+import { errorText } from '../kit/error-text.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
 import type { ConsumerSignal } from './signals.ts'
 

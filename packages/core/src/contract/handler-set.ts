@@ -10,7 +10,7 @@ export interface HandlerSet {
 /** What decides which handler gets an event. */
 export type EventKind = Pick<OutboxEvent, 'topic' | 'type'>
 
-/** The named handler of an event: that of its type, or else of its topic. `storage/event-sql.ts` has the same rule in SQL. */
+/** The named handler of an event: that of its type, or else of its topic. `postgres/schema/events.sql.ts` has the same rule in SQL. */
 export function handlerIn({ named }: HandlerSet, { type, topic }: EventKind): string | undefined {
   const name = type !== null && Object.hasOwn(named, type) ? type : topic
   return named[name] === true ? name : undefined

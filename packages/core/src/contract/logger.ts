@@ -1,5 +1,3 @@
-import type { OptionRule } from './option-table.ts'
-
 /**
  * Where Inorder reports what needs a person: pino, `console`, or any object with these methods. pino and bunyan get fields and a
  * message. Every other logger gets one text.
@@ -11,15 +9,4 @@ export interface Logger {
   warn(text: string): unknown
   /** An operator has to act. */
   error(text: string): unknown
-}
-
-export function loggerOption(): OptionRule {
-  return {
-    check(value) {
-      const { warn, error } = (value ?? {}) as Partial<Record<keyof Logger, unknown>>
-      return typeof warn === 'function' && typeof error === 'function'
-        ? undefined
-        : 'must have the methods warn and error, like console or pino()'
-    },
-  }
 }

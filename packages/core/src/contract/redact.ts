@@ -1,5 +1,4 @@
-// The entry point `@inorder/core/redact`: the only code that removes secrets from texts. It imports nothing, so that the
-// command line can load it for its help.
+// This is the only code that removes secrets from texts. It imports nothing, so that the command line can load it for its help.
 
 /** The longest user name and password that are found, in characters. A token of AWS IAM has up to 2,000. */
 const longest = '4096'

@@ -1,4 +1,4 @@
-/** A statement with its values; `name` requests a prepared statement. Only files under `storage/` create them. */
+/** A statement with its values; `name` requests a prepared statement. Statements are written in files named `*.sql.ts`. */
 export interface Statement {
   readonly name?: string
   /**

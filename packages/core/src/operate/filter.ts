@@ -7,9 +7,9 @@ import {
   optionProblems,
   refuseProblems,
   textOption,
-} from '../contract/option-table.ts'
-import { isUuid } from '../contract/uuid.ts'
-import type { EventCriteria } from '../storage/operate/event-filter.ts'
+} from '../kit/option-table.ts'
+import { isUuid } from '../kit/uuid.ts'
+import type { EventCriteria } from './filter.sql.ts'
 
 /**
  * Which events an operator action changes. All given fields must match; times from (inclusive) and to (exclusive) are

@@ -1,23 +1,16 @@
 import type { DestinationReader } from '../contract/destination-reader.ts'
 import type { Ordering } from '../contract/event.ts'
-import {
-  checkOptions,
-  fillDefaults,
-  numberOption,
-  required,
-  type TableOf,
-  textOption,
-} from '../contract/option-table.ts'
-import type { EventContent, EventFacts, EventReference } from '../storage/operate/event-facts.ts'
-import type { FailureGroups } from '../storage/operate/failure-groups.ts'
-import type { PauseTarget } from '../storage/operate/hold-lane.ts'
-import type { AuditFacts } from '../storage/operate/audit.ts'
-import type { RelayFacts } from '../storage/operate/list-relays.ts'
-import type { BlockedKeys } from '../storage/operate/stopped-lanes.ts'
-import { type Counts, counts, type CountsOptions } from './counts.ts'
+import { checkOptions, fillDefaults, numberOption, required, type TableOf, textOption } from '../kit/option-table.ts'
+import type { EventContent, EventFacts, EventReference } from './inspect/event-facts.sql.ts'
+import type { FailureGroups } from './inspect/failure-groups.sql.ts'
+import type { PauseTarget } from './actions/pause.sql.ts'
+import type { AuditFacts } from './audit.sql.ts'
+import type { RelayFacts } from './inspect/list-relays.sql.ts'
+import type { BlockedKeys } from './inspect/stopped-lanes.sql.ts'
+import { type Counts, counts, type CountsOptions } from './inspect/counts.ts'
 import type { DiscardFilter, EraseFilter, ListFilter, ReplayFilter, RequeueFilter, RescheduleFilter } from './filter.ts'
-import { content, type ContentOptions, type ContentReference, why } from './explain-event.ts'
-import { failures, type FailuresOptions } from './failures.ts'
+import { content, type ContentOptions, type ContentReference, why } from './why/explain-event.ts'
+import { failures, type FailuresOptions } from './inspect/failures.ts'
 import {
   audit,
   blockedKeys,
@@ -27,17 +20,25 @@ import {
   type Page,
   type PageOptions,
   relays,
-} from './lists.ts'
+} from './inspect/lists.ts'
 import type { ReadingOptions } from './reading.ts'
-import { recover, type RecoverOptions, type RecoverReport, type RecoverTarget } from './recover.ts'
-import type { Why } from './why.ts'
-import { pause, type PauseOptions, type PauseReport, resume, type ResumeOptions } from './holds.ts'
-import { purge, type PurgeOptions, type PurgeReport } from './purge.ts'
+import { recover, type RecoverOptions, type RecoverReport, type RecoverTarget } from './actions/recover.ts'
+import type { Why } from './why/why.ts'
+import { pause, type PauseOptions, type PauseReport, resume, type ResumeOptions } from './actions/pause.ts'
+import { purge, type PurgeOptions, type PurgeReport } from './actions/purge.ts'
 import type { OperatorParts } from './session.ts'
-import { type OrderingReport, setOrdering, type SetOrderingOptions } from './set-ordering.ts'
-import type { RequeueOptions, VerbOptions, VerbReport } from './verb-options.ts'
-import { verify, type VerifyOptions, type VerifyReport } from './verify.ts'
-import { discard, erase, replay, type ReplayReport, requeue, reschedule, type RescheduleOptions } from './verbs.ts'
+import { type OrderingReport, setOrdering, type SetOrderingOptions } from './actions/set-ordering.ts'
+import type { RequeueOptions, VerbOptions, VerbReport } from './actions/action-options.ts'
+import { verify, type VerifyOptions, type VerifyReport } from './verify/verify.ts'
+import {
+  discard,
+  erase,
+  replay,
+  type ReplayReport,
+  requeue,
+  reschedule,
+  type RescheduleOptions,
+} from './actions/event-actions.ts'
 
 /** Identifies the operator. */
 export interface OperatorOptions {

@@ -1,11 +1,11 @@
-import { lookAgain } from '../connection/connection-errors.ts'
-import { answerMs, withConnection } from '../connection/connection.ts'
-import { inTransaction } from '../connection/transaction.ts'
+import { lookAgain } from '../postgres/connection/connection-errors.ts'
+import { answerMs, withConnection } from '../postgres/connection/connection.ts'
+import { inTransaction } from '../postgres/connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { fillDefaults, numberOption, type TableOf } from '../contract/option-table.ts'
+import { fillDefaults, numberOption, type TableOf } from '../kit/option-table.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
-import { queryCanceled, sqlState } from '../contract/sql-state.ts'
-import { backToMaybe, beforeMaybe } from '../storage/operate/reading.ts'
+import { queryCanceled, sqlState } from '../postgres/connection/sql-state.ts'
+import { backToMaybe, beforeMaybe } from './reading.sql.ts'
 import { explainingSchema, type ReadingParts } from './session.ts'
 
 /** Options of all reading calls. */

@@ -1,7 +1,7 @@
 import type { SqlSession } from '../contract/sql-client.ts'
-import { type FoundSchema, type Vocabulary, vocabularyOf } from '../contract/vocabulary.ts'
-import { findSchemaStatement, listSchemasStatement, readListedSchemas } from '../storage/schemas.ts'
-import type { Names } from '../storage/names.ts'
+import { type FoundSchema, type Vocabulary, vocabularyOf } from '../postgres/schema/vocabulary.ts'
+import { findSchemaStatement, listSchemasStatement, readListedSchemas } from '../postgres/schema/schemas.sql.ts'
+import type { Names } from '../postgres/schema/names.ts'
 
 /** Whether a schema is an outbox or an inbox, and the words for it. */
 export async function readVocabulary(session: SqlSession, { schema }: Names): Promise<Vocabulary> {

@@ -1,11 +1,11 @@
-import { answerMs, type Connection, withConnection } from '../connection/connection.ts'
-import { sleep } from '../contract/waits.ts'
-import { inTransaction } from '../connection/transaction.ts'
+import { answerMs, type Connection, withConnection } from '../postgres/connection/connection.ts'
+import { sleep } from '../kit/waits.ts'
+import { inTransaction } from '../postgres/connection/transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
-import { explainSchema } from '../contract/schema-fault.ts'
+import { explainSchema } from '../postgres/connection/schema-fault.ts'
 import type { SqlConnector, SqlSession, Statement } from '../contract/sql-client.ts'
-import { queryCanceled, sqlFault, sqlState } from '../contract/sql-state.ts'
-import type { Names } from '../storage/names.ts'
+import { queryCanceled, sqlFault, sqlState } from '../postgres/connection/sql-state.ts'
+import type { Names } from '../postgres/schema/names.ts'
 
 /** What reading an outbox needs. */
 export interface ReadingParts {

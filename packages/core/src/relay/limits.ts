@@ -1,5 +1,5 @@
-import { inlinePayloadBytes } from '../storage/relay/event-row.ts'
-import { usualScanRows } from '../storage/relay/poll.ts'
+import { inlinePayloadBytes } from './read/event-row.sql.ts'
+import { usualScanRows } from './read/poll.sql.ts'
 
 /** The bounds of a relay that are not options. Tests shrink them, so that a few events reach each one. */
 export interface Limits {

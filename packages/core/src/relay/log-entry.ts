@@ -1,7 +1,7 @@
-import { slotCount } from '../contract/lane.ts'
+import { slotCount } from '../postgres/schema/lane.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
-import type { Vocabulary } from '../contract/vocabulary.ts'
-import { plural } from '../contract/wording.ts'
+import type { Vocabulary } from '../postgres/schema/vocabulary.ts'
+import { plural } from '../kit/wording.ts'
 
 /** One line of a log. */
 export interface LogEntry {

@@ -1,11 +1,11 @@
 import type { Logger } from '../contract/logger.ts'
 import type { RelaySignal } from '../contract/signals.ts'
-import { stackOf } from '../contract/stack.ts'
-import { notify, warnOnce } from '../contract/user-functions.ts'
-import type { Vocabulary } from '../contract/vocabulary.ts'
-import { printable } from '../contract/wording.ts'
+import { stackOf } from '../kit/stack.ts'
+import { notify, warnOnce } from '../kit/user-functions.ts'
+import type { Vocabulary } from '../postgres/schema/vocabulary.ts'
+import { printable } from '../kit/wording.ts'
 import { type LogEntry, logEntryOf } from './log-entry.ts'
-import { errorText } from '../contract/error-text.ts'
+import { errorText } from '../kit/error-text.ts'
 
 /** Who a line is about: an outbox, or the inbox of a consumer. */
 export interface LogOrigin {

@@ -1,13 +1,13 @@
 import type { Finding, Publisher } from '../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../contract/relay-state.ts'
-import { syncResult } from '../contract/user-functions.ts'
+import { syncResult } from '../kit/user-functions.ts'
 import type { Keys } from './schedule/keys.ts'
 import type { Places } from './schedule/places.ts'
 import type { WaitingKey } from './schedule/waiting-for.ts'
 import { type Breakers, wholePublisher } from './schedule/breaker.ts'
 import type { RateBudget } from './schedule/rate-budget.ts'
 import type { RateLimits } from './schedule/rate-limits.ts'
-import { errorText } from '../contract/error-text.ts'
+import { errorText } from '../kit/error-text.ts'
 
 export interface RelayStateParts {
   readonly settings: { readonly maxAttempts: number; readonly retainPublishedMs: number }

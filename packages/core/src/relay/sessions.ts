@@ -1,11 +1,11 @@
-import { sessionsOfARelay } from '../connection/pool-budget.ts'
-import type { Borrower, Lender } from '../connection/pool.ts'
-import { Session } from '../connection/session.ts'
+import { sessionsOfARelay } from '../postgres/connection/pool-budget.ts'
+import type { Borrower, Lender } from '../postgres/connection/pool.ts'
+import { Session } from '../postgres/connection/session.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
-import type { RelaySettings } from '../options.ts'
-import type { Names } from '../storage/names.ts'
-import { readWakeUp, type WakeUp } from '../storage/wake.ts'
+import type { RelaySettings } from './relay-options.ts'
+import type { Names } from '../postgres/schema/names.ts'
+import { readWakeUp, type WakeUp } from '../postgres/connection/wake.sql.ts'
 
 /** One session for each use of the relay, so none waits behind another. */
 export interface Sessions {

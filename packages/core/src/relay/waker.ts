@@ -1,10 +1,10 @@
-import { createAllowance } from '../connection/allowance.ts'
-import { openConnection } from '../connection/connection.ts'
-import { noop, sleep, within } from '../contract/waits.ts'
-import { Session } from '../connection/session.ts'
+import { createAllowance } from '../postgres/connection/allowance.ts'
+import { openConnection } from '../postgres/connection/connection.ts'
+import { noop, sleep, within } from '../kit/waits.ts'
+import { Session } from '../postgres/connection/session.ts'
 import type { SqlConnector, Statement } from '../contract/sql-client.ts'
-import type { Names } from '../storage/names.ts'
-import { wakeUpStatement } from '../storage/wake.ts'
+import type { Names } from '../postgres/schema/names.ts'
+import { wakeUpStatement } from '../postgres/connection/wake.sql.ts'
 
 /** Wakes the relays of other processes. */
 export interface Waker {

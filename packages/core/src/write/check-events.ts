@@ -1,6 +1,6 @@
 import { OutboxError, type Problem } from '../contract/errors.ts'
-import type { EventRegistry } from '../contract/event-registry.ts'
-import type { NewEvent } from '../storage/write/insert-events.ts'
+import type { EventRegistry } from './event-registry.ts'
+import type { NewEvent } from './insert-events.sql.ts'
 import { readBack, typeEvent } from './typed-event.ts'
 import { checkEvent, type EventInput, type EventLimits } from './validate-event.ts'
 

@@ -1,6 +1,6 @@
 import { OutboxError } from '../contract/errors.ts'
-import { checkOptions, choiceOption, fillDefaults, type TableOf } from '../contract/option-table.ts'
-import { explainSchema } from '../contract/schema-fault.ts'
+import { checkOptions, choiceOption, fillDefaults, type TableOf } from '../kit/option-table.ts'
+import { explainSchema } from '../postgres/connection/schema-fault.ts'
 import type { SqlSession } from '../contract/sql-client.ts'
 import {
   type ExistingEvent,
@@ -10,9 +10,9 @@ import {
   readExisting,
   readInserted,
   withdrawEventsStatement,
-} from '../storage/write/insert-events.ts'
-import { lockKeysStatement } from '../storage/write/serialize-writes.ts'
-import type { Names } from '../storage/names.ts'
+} from './insert-events.sql.ts'
+import { lockKeysStatement } from './serialize-writes.sql.ts'
+import type { Names } from '../postgres/schema/names.ts'
 
 export interface Enqueued {
   /** Row id as decimal text; it orders the events of a key. */

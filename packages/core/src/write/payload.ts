@@ -1,6 +1,6 @@
 import { pointerStep, type Problem } from '../contract/errors.ts'
 import type { Serialize } from '../contract/event.ts'
-import { syncResult } from '../contract/user-functions.ts'
+import { syncResult } from '../kit/user-functions.ts'
 
 export interface EncodedPayload {
   readonly bytes: Uint8Array | null

@@ -1,6 +1,6 @@
-import type { EventRegistry } from '../contract/event-registry.ts'
-import { named } from '../contract/wording.ts'
-import type { NewEvent } from '../storage/write/insert-events.ts'
+import type { EventRegistry } from './event-registry.ts'
+import { named } from '../kit/wording.ts'
+import type { NewEvent } from './insert-events.sql.ts'
 
 /** The types that need no further check. This is module state, so that the outboxes of 1,000 tenants log one notice together. */
 const checkedTypes = new WeakMap<EventRegistry, Set<string>>()

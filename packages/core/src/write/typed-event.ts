@@ -7,10 +7,10 @@ import {
   nameIn,
   readPayload,
   textOf,
-} from '../contract/event-registry.ts'
-import { type InputOf, type StandardSchema, validate } from '../contract/standard-schema.ts'
-import { syncResult } from '../contract/user-functions.ts'
-import type { NewEvent } from '../storage/write/insert-events.ts'
+} from './event-registry.ts'
+import { type InputOf, type StandardSchema, validate } from './standard-schema.ts'
+import { syncResult } from '../kit/user-functions.ts'
+import type { NewEvent } from './insert-events.sql.ts'
 import { encodePayload } from './payload.ts'
 import type { EventInput, EventLimits } from './validate-event.ts'
 

@@ -1,7 +1,7 @@
 import { pointerStep, type Problem } from '../contract/errors.ts'
 import { keyText, type Ordering, type Serialize } from '../contract/event.ts'
-import { isUuid } from '../contract/uuid.ts'
-import type { NewEvent } from '../storage/write/insert-events.ts'
+import { isUuid } from '../kit/uuid.ts'
+import type { NewEvent } from './insert-events.sql.ts'
 import { newEventId } from './event-id.ts'
 import { encodePayload } from './payload.ts'
 

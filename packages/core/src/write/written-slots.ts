@@ -1,6 +1,6 @@
-import { slotsOf } from '../connection/open-transactions.ts'
-import { slotOfText } from '../contract/key-hash.ts'
-import type { NewEvent } from '../storage/write/insert-events.ts'
+import { slotsOf } from '../postgres/connection/open-transactions.ts'
+import { slotOfText } from '../postgres/schema/key-hash.ts'
+import type { NewEvent } from './insert-events.sql.ts'
 
 /** More events than this reach every relay anyway. */
 const mostNamed = 100

@@ -1,10 +1,10 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { fromPg } from '../../src/clients/from-pg.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
 import { createConsumer } from '../../src/consumer/consumer.ts'
 import { OutboxError } from '../../src/contract/errors.ts'
-import { defineEvents } from '../../src/contract/event-registry.ts'
+import { defineEvents } from '../../src/write/event-registry.ts'
 import { handReceiver } from '../support/consumer-fixture.ts'
 
 const pool = new pg.Pool()

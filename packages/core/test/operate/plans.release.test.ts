@@ -9,27 +9,27 @@ import {
   lanesOfEventsStatement,
   overtakenLanesStatement,
   overtakenRows,
-} from '../../src/storage/operate/collect-events.ts'
+} from '../../src/operate/actions/collect-events.sql.ts'
 import {
   countLaterPublishedStatement,
   countReleasedStatement,
   laterRows,
   oldestTriedStatement,
-} from '../../src/storage/operate/consequences.ts'
-import { countEventsStatement, estimatePublishedStatement } from '../../src/storage/operate/count-events.ts'
+} from '../../src/operate/actions/consequences.sql.ts'
+import { countEventsStatement, estimatePublishedStatement } from '../../src/operate/inspect/count-events.sql.ts'
 import {
   discardStatement,
   eraseInInboxStatement,
   eraseStatement,
   requeueStatement,
   rescheduleStatement,
-} from '../../src/storage/operate/verbs.ts'
-import type { EventCriteria } from '../../src/storage/operate/event-filter.ts'
-import { namesOf } from '../../src/storage/names.ts'
-import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/storage/purge.ts'
-import { purgeInboxStatement } from '../../src/storage/consume/processed-events.ts'
-import { orderingStateStatement } from '../../src/storage/operate/set-ordering.ts'
-import { stampLanesStatement, type TakeParameters } from '../../src/storage/operate/take-events.ts'
+} from '../../src/operate/actions/event-actions.sql.ts'
+import type { EventCriteria } from '../../src/operate/filter.sql.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
+import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/postgres/retention/purge.sql.ts'
+import { purgeInboxStatement } from '../../src/consumer/processed-events.sql.ts'
+import { orderingStateStatement } from '../../src/operate/actions/set-ordering.sql.ts'
+import { stampLanesStatement, type TakeParameters } from '../../src/operate/actions/take-events.sql.ts'
 import type { Plan, PlanSession } from '../plans/explain.ts'
 import { type Expectation, pages, problemsOf } from '../plans/gate.ts'
 import { readingCases } from './reading-cases.ts'

@@ -5,14 +5,14 @@ import {
   eventFailuresStatement,
   lineFactsStatement,
   maxBefore,
-} from '../../src/storage/operate/event-facts.ts'
-import type { EventCriteria } from '../../src/storage/operate/event-filter.ts'
+} from '../../src/operate/inspect/event-facts.sql.ts'
+import type { EventCriteria } from '../../src/operate/filter.sql.ts'
 import {
   failureGroupsStatement,
   groupMembersStatement,
   progressStatement,
-} from '../../src/storage/operate/failure-groups.ts'
-import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/storage/operate/count-history.ts'
+} from '../../src/operate/inspect/failure-groups.sql.ts'
+import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/operate/inspect/count-history.sql.ts'
 import {
   findEventsStatement,
   type ListedState,
@@ -21,14 +21,14 @@ import {
   sampledRows,
   scannedRows,
   searchedInState,
-} from '../../src/storage/operate/list-events.ts'
-import { listAuditStatement } from '../../src/storage/operate/audit.ts'
-import { listArrivedStatement, listEndedStatement } from '../../src/storage/operate/list-changes.ts'
-import { countUnreadableStatement } from '../../src/storage/operate/collect-events.ts'
-import { milestonesStatement, sightTopicsStatement } from '../../src/storage/operate/verdict-facts.ts'
-import { namesOf } from '../../src/storage/names.ts'
-import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/storage/operate/backlog.ts'
-import { stoppedLanesStatement } from '../../src/storage/operate/stopped-lanes.ts'
+} from '../../src/operate/inspect/list-events.sql.ts'
+import { listAuditStatement } from '../../src/operate/audit.sql.ts'
+import { listArrivedStatement, listEndedStatement } from '../../src/operate/inspect/list-changes.sql.ts'
+import { countUnreadableStatement } from '../../src/operate/actions/collect-events.sql.ts'
+import { milestonesStatement, sightTopicsStatement } from '../../src/operate/inspect/verdict-facts.sql.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
+import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/operate/inspect/backlog.sql.ts'
+import { stoppedLanesStatement } from '../../src/operate/inspect/stopped-lanes.sql.ts'
 import { type Expectation, pages } from '../plans/gate.ts'
 
 const names = namesOf('outbox')

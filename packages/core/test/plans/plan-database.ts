@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { inboxSkips } from '../../src/migrations/inbox-0002-skips.ts'
+import { inboxSkips } from '../../src/postgres/migrations/inbox-0002-skips.ts'
 import { type OutboxDatabase, outboxDatabase } from '../support/outbox-database.ts'
 import { type PlanSession, planSession } from './explain.ts'
 import { empty, hotStatements, type Situation, statementsFor } from './statements.ts'

@@ -1,4 +1,4 @@
-import { slotOf } from '../../src/contract/lane.ts'
+import { slotOf } from '../../src/postgres/schema/lane.ts'
 import { type Expectation, pages } from './gate.ts'
 import { addHeads, fill, type PlanDatabase } from './plan-database.ts'
 import { aheadOfAPoll, type HotStatement, type Situation } from './statements.ts'

@@ -1,6 +1,6 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../src/clients/from-pg.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
 import type { SqlConnector } from '../../src/contract/sql-client.ts'
 import type { Relay } from '../../src/relay/relay.ts'
 import { sql } from '../support/application.ts'

@@ -1,8 +1,8 @@
 import { freshDatabase, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { expect, it } from 'vitest'
-import { fromPg } from '../../src/clients/from-pg.ts'
-import { Session } from '../../src/connection/session.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { Session } from '../../src/postgres/connection/session.ts'
 
 const statement = { text: 'select 1', values: [] }
 

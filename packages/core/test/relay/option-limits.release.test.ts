@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { OutboxError } from '../../src/contract/errors.ts'
-import { readRelayOptions, type RelayOptions } from '../../src/options.ts'
+import { readRelayOptions, type RelayOptions } from '../../src/relay/relay-options.ts'
 import type { Relay } from '../../src/relay/relay.ts'
 import type { OutboxFixture } from '../support/outbox-fixture.ts'
 import { sharedFixture } from '../support/shared-fixture.ts'

@@ -1,6 +1,6 @@
 import pg from 'pg'
-import { fromPg, type PgClient, type PgPool, type PgQuery } from '../../src/clients/from-pg.ts'
-import { createOutbox, type Outbox } from '../../src/outbox.ts'
+import { fromPg, type PgClient, type PgPool, type PgQuery } from '../../src/postgres/clients/from-pg.ts'
+import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
 import type { EventInput } from '../../src/write/validate-event.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 

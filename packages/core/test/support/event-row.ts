@@ -1,4 +1,4 @@
-import type { EventRow } from '../../src/storage/relay/event-row.ts'
+import type { EventRow } from '../../src/relay/read/event-row.sql.ts'
 
 /** A pending event as a relay reads it. */
 export function eventRow(id: string, changes: Partial<EventRow> = {}): EventRow {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { type Handler, handlerPublisher } from '../../src/handlers/handler-publisher.ts'
+import { type Handler, handlerPublisher } from '../../src/consumer/handle/handler-publisher.ts'
 import type { OutboxEvent } from '../../src/contract/event.ts'
 import type { Publisher, RunResult } from '../../src/contract/publisher.ts'
 

@@ -1,7 +1,7 @@
 import pg from 'pg'
 import { expect } from 'vitest'
-import { fromPg, type PgClient } from '../../src/clients/from-pg.ts'
-import { createInbox, type Inbox, type Processed } from '../../src/consume/inbox.ts'
+import { fromPg, type PgClient } from '../../src/postgres/clients/from-pg.ts'
+import { createInbox, type Inbox, type Processed } from '../../src/consumer/process-once.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 
 export interface Deposit {

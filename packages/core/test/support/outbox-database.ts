@@ -1,9 +1,9 @@
 import pg from 'pg'
-import { fromPg } from '../../src/clients/from-pg.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
 import type { SqlConnection } from '../../src/contract/sql-client.ts'
-import { migrate } from '../../src/migrations/migrate.ts'
-import { type Names, namesOf } from '../../src/storage/names.ts'
-import { readKeyPages, readKeysStatement } from '../../src/storage/relay/read-keys.ts'
+import { migrate } from '../../src/postgres/migrations/migrate.ts'
+import { type Names, namesOf } from '../../src/postgres/schema/names.ts'
+import { readKeyPages, readKeysStatement } from '../../src/relay/read/read-keys.sql.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 
 /** A migrated outbox in its own database, with its statements. */

@@ -1,6 +1,6 @@
 import pg from 'pg'
-import { fromPg } from '../../src/clients/from-pg.ts'
-import { createOutbox } from '../../src/outbox.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { createOutbox } from '../../src/entries/outbox.ts'
 import { testPublisher } from './test-publisher.ts'
 
 // A relay in its own process, which a test kills. It reports how many slots it owns.

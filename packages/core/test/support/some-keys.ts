@@ -1,7 +1,7 @@
 import type { Key } from '../../src/relay/schedule/key.ts'
 import { createKeys, type Keys } from '../../src/relay/schedule/keys.ts'
 import { type Limits, usualLimits } from '../../src/relay/limits.ts'
-import type { EventRow } from '../../src/storage/relay/event-row.ts'
+import type { EventRow } from '../../src/relay/read/event-row.sql.ts'
 
 /** The memory of a relay that owns all slots, and whose destinations are the topics. */
 export function someKeys(limits: Partial<Limits> = {}): Keys {

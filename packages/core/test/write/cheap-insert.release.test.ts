@@ -1,10 +1,10 @@
 import { available, freshDatabase, startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { fromPg } from '../../src/clients/from-pg.ts'
-import { migrationSql } from '../../src/migrations/migrate.ts'
-import { createOutbox } from '../../src/outbox.ts'
-import { namesOf } from '../../src/storage/names.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { migrationSql } from '../../src/postgres/migrations/migrate.ts'
+import { createOutbox } from '../../src/entries/outbox.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 
 function poolOf(url: string, max = 1): pg.Pool {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isUuid } from '../../src/contract/uuid.ts'
+import { isUuid } from '../../src/kit/uuid.ts'
 import { newEventId } from '../../src/write/event-id.ts'
 
 describe('a new event id', () => {

@@ -1,7 +1,7 @@
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../src/clients/from-pg.ts'
-import { createOutbox } from '../../src/outbox.ts'
+import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { createOutbox } from '../../src/entries/outbox.ts'
 import type { EventInput } from '../../src/write/validate-event.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 

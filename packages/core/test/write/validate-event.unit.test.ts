@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { NewEvent } from '../../src/storage/write/insert-events.ts'
+import type { NewEvent } from '../../src/write/insert-events.sql.ts'
 import { checkEvent, type EventInput } from '../../src/write/validate-event.ts'
 
 const limits = { maxPayloadBytes: 100, serialize: undefined }

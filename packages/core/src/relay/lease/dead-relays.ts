@@ -1,4 +1,4 @@
-import type { NotedProcess } from '../../storage/relay/relays.ts'
+import type { NotedProcess } from './relays.sql.ts'
 
 /**
  * How long the registered process of a relay must be missing until others end its lease, in ms. A live relay registers

@@ -1,4 +1,4 @@
-import { slotCount } from '../../contract/lane.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
 
 export interface Shares {
   /** How many slots this relay owns, without those it is giving up. */

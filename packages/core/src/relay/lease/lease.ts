@@ -1,11 +1,11 @@
-import { createPace, retryPauseMs } from '../../connection/pace.ts'
-import type { Session } from '../../connection/session.ts'
-import { slotCount } from '../../contract/lane.ts'
+import { createPace, retryPauseMs } from '../../postgres/connection/pace.ts'
+import type { Session } from '../../postgres/connection/session.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { RowSet } from '../../contract/sql-client.ts'
-import { sqlState } from '../../contract/sql-state.ts'
-import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from '../../storage/relay/relays.ts'
+import { sqlState } from '../../postgres/connection/sql-state.ts'
+import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from './relays.sql.ts'
 import {
   claimStatement,
   forgiveStatement,
@@ -16,8 +16,8 @@ import {
   readHeartbeat,
   releaseStatement,
   waitingSlotsStatement,
-} from '../../storage/relay/slots.ts'
-import { notifyStatement } from '../../storage/wake.ts'
+} from './slots.sql.ts'
+import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
 import { findDeadRelays, type SeenProcesses } from './dead-relays.ts'
 import { type Demand, mostEvents } from './demand.ts'
 import { decideSlots } from './fair-share.ts'

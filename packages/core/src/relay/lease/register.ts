@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import { OutboxError } from '../../contract/errors.ts'
-import type { Names } from '../../storage/names.ts'
+import type { Names } from '../../postgres/schema/names.ts'
 import {
   forgetDeadStatements,
   overlapStatement,
   readOverlap,
   registerStatements,
   registrationLock,
-} from '../../storage/relay/relays.ts'
+} from './relays.sql.ts'
 import type { Purger } from '../settle/purger.ts'
-import type { Session } from '../../connection/session.ts'
+import type { Session } from '../../postgres/connection/session.ts'
 import { version } from './version.ts'
 
 export interface Registration {

@@ -1,5 +1,5 @@
-import { crashesUntilIsolated } from '../../contract/lane.ts'
-import type { OwnedSlot } from '../../storage/relay/slots.ts'
+import { crashesUntilIsolated } from '../../postgres/schema/lane.ts'
+import type { OwnedSlot } from './slots.sql.ts'
 
 /**
  * The slots of this relay.

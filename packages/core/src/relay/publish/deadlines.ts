@@ -1,4 +1,4 @@
-import { longestTimerMs } from '../../contract/waits.ts'
+import { longestTimerMs } from '../../kit/waits.ts'
 
 export interface Deadlines {
   /**

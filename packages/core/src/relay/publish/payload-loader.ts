@@ -1,7 +1,7 @@
 import type { RelaySignal } from '../../contract/signals.ts'
-import { loadPayloadsStatement, readPayloads } from '../../storage/relay/event-row.ts'
-import type { Names } from '../../storage/names.ts'
-import type { Session } from '../../connection/session.ts'
+import { loadPayloadsStatement, readPayloads } from '../read/event-row.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import type { Session } from '../../postgres/connection/session.ts'
 
 /**
  * Reads payloads that did not come with their rows. Undefined when the database is unreachable, which is signalled

@@ -1,8 +1,8 @@
 import type { Publisher } from '../../contract/publisher.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
-import { retryPauseMs } from '../../connection/pace.ts'
-import { firstAbort, sleep, within } from '../../contract/waits.ts'
-import { innermostPublisher } from '../../contract/wrap-publisher.ts'
+import { retryPauseMs } from '../../postgres/connection/pace.ts'
+import { firstAbort, sleep, within } from '../../kit/waits.ts'
+import { innermostPublisher } from '../../kit/adapter/wrap-publisher.ts'
 
 interface Users {
   readonly links: Set<PublisherLink>

@@ -1,6 +1,6 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 
 /** The event of a row as its publisher sees it. */
 export function toEvent(row: EventRow, outbox: string, payload: Uint8Array | null = row.payload): OutboxEvent {

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { PublishMany } from '../../contract/publisher.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 import type { Suspects } from '../lease/isolation.ts'
 import type { Reader } from '../read/reader.ts'
 import type { CallStart, Congestion } from '../schedule/congestion.ts'

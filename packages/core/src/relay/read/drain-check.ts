@@ -1,8 +1,8 @@
-import { firstLane, lastLane, slotCount, slotOf } from '../../contract/lane.ts'
+import { firstLane, lastLane, slotCount, slotOf } from '../../postgres/schema/lane.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
-import type { RelaySettings } from '../../options.ts'
-import type { Names } from '../../storage/names.ts'
-import { dueKeyStatement, readDueKey } from '../../storage/relay/find-due-key.ts'
+import type { RelaySettings } from '../relay-options.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { dueKeyStatement, readDueKey } from './find-due-key.sql.ts'
 import type { Limits } from '../limits.ts'
 
 interface DrainCheckOptions {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { firstLane, lastLane, slotCount, slotOf } from '../../contract/lane.ts'
+import { firstLane, lastLane, slotCount, slotOf } from '../../postgres/schema/lane.ts'
 import type { Row, SqlSession, Statement } from '../../contract/sql-client.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { EventRow } from './event-row.sql.ts'
 import {
   type FirstEvent,
   firstEventsStatement,
@@ -12,9 +12,9 @@ import {
   readSwept,
   sweepStatement,
   type Swept,
-} from '../../storage/relay/read-keys.ts'
-import type { Names } from '../../storage/names.ts'
-import { isOtherServer } from '../../storage/relay/server-name.ts'
+} from './read-keys.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { isOtherServer } from './server-name.sql.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
 import type { Limits } from '../limits.ts'
 import type { Key } from '../schedule/key.ts'

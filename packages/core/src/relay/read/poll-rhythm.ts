@@ -1,5 +1,5 @@
-import { createAllowance } from '../../connection/allowance.ts'
-import { slotCount } from '../../contract/lane.ts'
+import { createAllowance } from '../../postgres/connection/allowance.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
 
 /**
  * Decides when the next poll is due. No I/O and no clock.

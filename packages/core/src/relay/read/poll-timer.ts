@@ -1,4 +1,4 @@
-import { createPace } from '../../connection/pace.ts'
+import { createPace } from '../../postgres/connection/pace.ts'
 import { createPollRhythm, type PollRhythm } from './poll-rhythm.ts'
 
 /** Waits between two rounds of reading, as long as the rhythm says. */

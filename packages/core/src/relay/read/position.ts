@@ -1,4 +1,4 @@
-import { compareIds, idAfter } from '../../contract/lane.ts'
+import { compareIds, idAfter } from '../../postgres/schema/lane.ts'
 
 /** Ids from the step before it up to `below` were last read in the snapshot `seen`. */
 export interface Step {

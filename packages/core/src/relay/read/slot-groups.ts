@@ -1,5 +1,5 @@
-import { compareIds, idAfter, slotOf } from '../../contract/lane.ts'
-import { type PolledEvent, isAhead, type Polled, type PolledSlots } from '../../storage/relay/poll.ts'
+import { compareIds, idAfter, slotOf } from '../../postgres/schema/lane.ts'
+import { type PolledEvent, isAhead, type Polled, type PolledSlots } from './poll.sql.ts'
 import { advance, lateRanges, type Position, samePosition, unreadFrom } from './position.ts'
 
 /** Slots with the same position. Usually there is one group, and a second one for recently gained slots. */

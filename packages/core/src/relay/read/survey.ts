@@ -1,6 +1,6 @@
-import { compareIds, idAfter } from '../../contract/lane.ts'
+import { compareIds, idAfter } from '../../postgres/schema/lane.ts'
 import type { RowSet } from '../../contract/sql-client.ts'
-import { type PendingRange, readSlotsBegin, type SlotsBegin } from '../../storage/relay/begin-slots.ts'
+import { type PendingRange, readSlotsBegin, type SlotsBegin } from './begin-slots.sql.ts'
 
 /** Locates the pending events of gained slots, one part of the table at a time. */
 export class Survey {

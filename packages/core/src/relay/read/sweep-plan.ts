@@ -1,5 +1,5 @@
-import { slotCount } from '../../contract/lane.ts'
-import type { Swept } from '../../storage/relay/read-keys.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
+import type { Swept } from './read-keys.sql.ts'
 import type { Limits } from '../limits.ts'
 
 /** Index entries that a sweep may pass in each interval, and more for each event that polls found: those leave dead ones. */

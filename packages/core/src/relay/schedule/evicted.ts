@@ -1,4 +1,4 @@
-import { firstLane } from '../../contract/lane.ts'
+import { firstLane } from '../../postgres/schema/lane.ts'
 import type { Key, Reason } from './key.ts'
 import type { Places } from './places.ts'
 

@@ -1,5 +1,5 @@
-import { slotCount } from '../../contract/lane.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 import type { Key } from './key.ts'
 import type { RateLimits } from './rate-limits.ts'
 

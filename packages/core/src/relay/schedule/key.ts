@@ -1,4 +1,4 @@
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 import type { UnknownTries } from '../settle/decide-outcome.ts'
 
 /** A key in memory. Only `keys.ts` changes one, and lists the transitions. */

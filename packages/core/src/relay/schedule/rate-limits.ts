@@ -1,4 +1,4 @@
-import { slotCount } from '../../contract/lane.ts'
+import { slotCount } from '../../postgres/schema/lane.ts'
 import type { RateBudget } from './rate-budget.ts'
 
 /** How many events one relay may send now, by the limits of their destination and their topic. Owns no timer. */

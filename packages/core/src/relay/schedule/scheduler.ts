@@ -1,5 +1,5 @@
 import type { RelaySignal } from '../../contract/signals.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 import type { Isolation } from '../lease/isolation.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
 import type { Limits } from '../limits.ts'

@@ -1,4 +1,4 @@
-import { backoff } from '../../contract/waits.ts'
+import { backoff } from '../../kit/waits.ts'
 
 export interface Backoff {
   readonly baseMs: number

@@ -1,5 +1,5 @@
-import { retryPauseMs } from '../../connection/pace.ts'
-import { orAbort, sleep } from '../../contract/waits.ts'
+import { retryPauseMs } from '../../postgres/connection/pace.ts'
+import { orAbort, sleep } from '../../kit/waits.ts'
 import {
   decideRules,
   defaultRetainMs,
@@ -9,14 +9,14 @@ import {
   scopesOf,
   type Wish,
   wishesOf,
-} from '../../contract/retention.ts'
+} from '../../postgres/retention/retention.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { Statement } from '../../contract/sql-client.ts'
-import type { RelaySettings } from '../../options.ts'
-import type { Names } from '../../storage/names.ts'
-import { purgeStatement, readPurge } from '../../storage/purge.ts'
-import { deregisterStatement } from '../../storage/relay/relays.ts'
-import type { Acknowledged } from '../../storage/relay/settle.ts'
+import type { RelaySettings } from '../relay-options.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { purgeStatement, readPurge } from '../../postgres/retention/purge.sql.ts'
+import { deregisterStatement } from '../lease/relays.sql.ts'
+import type { Acknowledged } from './settle.sql.ts'
 import {
   readRetentions,
   readWishAccess,
@@ -28,8 +28,8 @@ import {
   storeWishStatement,
   type WishAccess,
   wishAccessStatement,
-} from '../../storage/retentions.ts'
-import type { Session } from '../../connection/session.ts'
+} from '../../postgres/retention/retentions.sql.ts'
+import type { Session } from '../../postgres/connection/session.ts'
 
 /** Stores the wish of this relay, and deletes published events by the wishes of all groups, one relay at a time. */
 export interface Purger {

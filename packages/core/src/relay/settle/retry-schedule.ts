@@ -1,5 +1,5 @@
 import type { PublisherDefaults } from '../../contract/publisher.ts'
-import { readRetryRules, type RetryRules } from '../../options.ts'
+import { readRetryRules, type RetryRules } from '../relay-options.ts'
 import { backoffMs } from './backoff.ts'
 
 /** The wait after one counted failure of an event, in ms, drawn evenly from this range. */

@@ -1,5 +1,5 @@
-import { createAllowance } from '../../connection/allowance.ts'
-import type { SettleEntry } from '../../storage/relay/settle.ts'
+import { createAllowance } from '../../postgres/connection/allowance.ts'
+import type { SettleEntry } from './settle.sql.ts'
 
 /** Outcomes of one key that wait to be stored. */
 export interface Queued {

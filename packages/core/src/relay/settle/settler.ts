@@ -1,17 +1,11 @@
-import { createPace, retryPauseMs } from '../../connection/pace.ts'
-import { sleep } from '../../contract/waits.ts'
+import { createPace, retryPauseMs } from '../../postgres/connection/pace.ts'
+import { sleep } from '../../kit/waits.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
-import { sqlFault, sqlState } from '../../contract/sql-state.ts'
-import type { Names } from '../../storage/names.ts'
-import {
-  type Acknowledged,
-  acknowledgeStatement,
-  readSettled,
-  type Settled,
-  settleStatement,
-} from '../../storage/relay/settle.ts'
-import type { EventRow } from '../../storage/relay/event-row.ts'
+import { sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { type Acknowledged, acknowledgeStatement, readSettled, type Settled, settleStatement } from './settle.sql.ts'
+import type { EventRow } from '../read/event-row.sql.ts'
 import { toSignalEvent } from '../publish/relay-event.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import { type Decision, type FailurePolicy, insteadOf } from './decide-outcome.ts'

@@ -1,0 +1,86 @@
+import type { OutboxEvent } from '../../contract/event.ts'
+import type { Statement } from '../../contract/sql-client.ts'
+import { refusedEnd } from '../../postgres/clients/guarded-statement.sql.ts'
+import { type Names, statementName } from '../../postgres/schema/names.ts'
+import { publishedSql } from '../../relay/settle/settle.sql.ts'
+import { hasHandlerSql } from '../../postgres/schema/events.sql.ts'
+
+type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
+
+/**
+ * Marks events as published in the transaction of their handler, so that the marks commit with the effects.
+ *
+ * Parameters: $1 ids, $2 event ids, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms. For one event
+ * they are single values, which is cheaper. Index: primary key. Locks: the rows, unless another session has locked them. The
+ * answer has no row for an event that is locked or has changed. A row ends with the ids of the transaction and the session.
+ *
+ * - It does not wait for a lock: a frozen replica may hold it, and the wait would take the place of another key's handler.
+ * - The timeouts make the server end the transaction of a process that hangs or is frozen. They end with the transaction, so
+ *   they work through a pooler.
+ * - `otherwise` gets no event for which a replica has a named handler, also one that started since the last heartbeat.
+ * - No other index can serve these forms of the conditions, as in `acknowledge`.
+ */
+export function claimStatement(
+  names: Names,
+  timeoutMs: number,
+  handler: 'named' | 'otherwise' = 'named',
+): (events: readonly Claimed[]) => Statement {
+  const isMine = handler === 'named' ? '' : ` and not ${hasHandlerSql(names, 'named')}`
+  const locked = (ids: string): string =>
+    `select id from ${names.table('events')} where id = ${ids} for update skip locked`
+  function statement(rows: string, expected: string): Omit<Statement, 'values'> {
+    const text = `${publishedSql(names, 'kept')}
+where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true${isMine}
+returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), txid_current() % 4294967296, pg_backend_pid()`
+    return { text, directName: statementName('claim', text) }
+  }
+  const one = statement(`(${locked('$1::bigint')})`, '= ($1::bigint, $2::uuid, $3::int, $4::int)')
+  const several = statement(
+    `any(array(${locked('any(array(select unnest($1::bigint[])))')}))`,
+    'in (select * from unnest($1::bigint[], $2::uuid[], $3::int[], $4::int[]))',
+  )
+  const timeout = String(Math.ceil(timeoutMs))
+  return (events) => {
+    const lists = [
+      events.map(({ id }) => id),
+      events.map(({ eventId }) => eventId),
+      events.map(({ attempt }) => attempt - 1),
+      events.map(({ requeues }) => requeues),
+    ]
+    return events.length === 1
+      ? { ...one, values: [...lists.flat(), timeout] }
+      : { ...several, values: [...lists, timeout] }
+  }
+}
+
+/** Must be the first statement of its transaction, so it can have no guard. The claim that follows has one. */
+export function isolationStatement(level: string): Statement {
+  return { text: `set transaction isolation level ${level}`, values: [], guardsItself: true }
+}
+
+/**
+ * Makes a COMMIT fail and roll back, however it is sent: the server runs the query of a cursor WITH HOLD at COMMIT, and this one
+ * fails. `concat` keeps it from failing sooner. The cursor never outlives its transaction, so it works through a pooler.
+ */
+export const forbidCommitStatement: Statement = {
+  text: `declare inorder_handler no scroll cursor with hold for select concat(${refusedEnd('COMMIT')})::int`,
+  values: [],
+  guardsItself: true,
+}
+
+/** Fails with `endedState` if the transaction of `forbidCommitStatement` has ended. */
+export const allowCommitStatement: Statement = { text: 'close inorder_handler', values: [], guardsItself: true }
+export const endedState = '34000'
+
+/** Succeeds as long as the session and its transaction are usable. */
+export const probeStatement: Statement = { text: 'select 1', values: [] }
+
+/** Ends the session of a claim, given a row of its answer, if it still runs that transaction. */
+export function endClaimStatement(claimed: readonly unknown[]): Statement {
+  const text =
+    'select pg_terminate_backend(pid) from pg_stat_activity where backend_xid::text = $1::text and pid = $2::int'
+  return { text, values: claimed.slice(-2) }
+}
+
+/** Ends the session in which it runs, also through a pooler. The server rolls its transaction back. */
+export const endSessionStatement: Statement = { text: 'select pg_terminate_backend(pg_backend_pid())', values: [] }

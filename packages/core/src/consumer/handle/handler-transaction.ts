@@ -1,0 +1,178 @@
+import { holdOpen } from '../../postgres/connection/open-transactions.ts'
+import { OutboxError } from '../../contract/errors.ts'
+import { orAbort, within } from '../../kit/waits.ts'
+import { isBuilder } from '../../postgres/connection/handle.ts'
+import type { Failure } from '../../contract/publisher.ts'
+import { withCauses } from '../../kit/reason-of.ts'
+import type { SqlClient, Statement } from '../../contract/sql-client.ts'
+import { sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
+import { answerOf, failureOf } from './handler-answer.ts'
+import { DeadlineError } from '../../relay/index.ts'
+import { isolationStatement, probeStatement } from './claim-for-handler.sql.ts'
+import { failedBefore, guardHandlers, type HandlerGuard, unusable } from './handler-guard.ts'
+
+export interface HandlerTransaction {
+  readonly client: SqlClient<unknown, unknown>
+  readonly db: unknown
+  readonly isolationLevel: string | undefined
+  readonly claim: Statement
+  /** One for each event of the claim. */
+  readonly handlers: readonly ((tx: unknown) => unknown)[]
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+  readonly isDatabaseAnswering: () => boolean
+  /** Ends the transaction from another session. It gets the first row of the claim. */
+  readonly endStuck: (claimed: readonly unknown[]) => void
+  /** Called if the transaction still has its connection after its time is up. `ended` resolves when that is back in the pool. */
+  readonly onAbandoned?: (ended: Promise<unknown>) => void
+}
+
+/**
+ * - `beginning`: it waits for a connection, or for the answer to its BEGIN.
+ * - `claiming`: no handler has run, so a failure is not a fault of the event.
+ * - `handling`: the handler runs. A library may abandon it when the connection breaks.
+ * - `failed`: the handler has failed, and its connection has not.
+ * - `disconnected`: the handler has failed, and so has its connection.
+ * - `committing`: if the answer is lost, the row tells whether the event took effect.
+ */
+type HandlerStep = 'beginning' | 'claiming' | 'handling' | 'failed' | 'disconnected' | 'committing'
+
+/** After its signal, a handler has this long to end with its own answer, in ms. */
+const lastWordMs = 100
+/** After the signal, the relay gets its answer within this time, which is below its `publishGraceMs`. */
+const answerMs = 500
+/** A handler that waited longer than this and a fifth of its time for a connection is not at fault for a timeout, in ms. */
+const usualWaitMs = 250
+
+/** Errors of the server that are no fault of an event: a conflict, a deadlock, a demoted primary, a full disk. */
+const passing: ReadonlySet<string | undefined> = new Set(['40001', '40P01', '25006', '53100'])
+const idleTooLong = '25P03'
+
+/**
+ * Claims events and runs their handlers in one transaction. Resolves with undefined if that has committed. Never rejects.
+ *
+ * No answer can make an event take effect twice or lose it: the relay stores a failure only for a row that is still pending
+ * once it can lock it, and every retry must win the claim.
+ */
+export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
+  const { client, db, isolationLevel, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
+  const began = performance.now()
+  let waitedMs = 0
+  let step = 'beginning' as HandlerStep
+  let guard: HandlerGuard | undefined
+  let claimed: readonly unknown[] | undefined
+  const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
+    (async () => (await client.session(tx)).run(statement))().then(() => false, isConnectionLost)
+
+  async function work(tx: unknown): Promise<void> {
+    signal.throwIfAborted()
+    step = 'claiming'
+    // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
+    const opened = client.session(tx)
+    const session = opened instanceof Promise ? await opened : opened
+    if (isolationLevel !== undefined) await session.run(isolationStatement(isolationLevel))
+    const { rows } = await session.run(claim)
+    claimed = rows[0]
+    // Not a success: the next event of the key may not start before the relay has read the key again.
+    if (rows.length < handlers.length) throw new Error('Another replica or an operator has locked or changed the event')
+    guard = await guardHandlers(client, tx, session)
+    signal.throwIfAborted()
+    step = 'handling'
+    waitedMs = performance.now() - began
+    try {
+      const { handle } = guard
+      await untilAbort(
+        holdOpen(handle, () => handleAll(handle)),
+        signal,
+      )
+      await orAbort(guard.beforeCommit(), signal)
+    } catch (error) {
+      guard.revoke()
+      step = (await endsSession(tx, signal.aborted ? guard.afterAbort : probeStatement)) ? 'disconnected' : 'failed'
+      throw error
+    }
+    step = 'committing'
+  }
+
+  async function handleAll(tx: unknown): Promise<void> {
+    for (const handle of handlers) {
+      signal.throwIfAborted()
+      const result = await handle(tx)
+      const returned = Array.isArray(result) ? await Promise.all(result) : result
+      // It has forgotten to throw its error.
+      if (returned instanceof Error || answerOf(returned) !== undefined) throw returned
+      if ([returned].flat().some(isBuilder))
+        throw new Error('The handler returned a query builder, which has not run. Call its execute(), and await that')
+    }
+  }
+
+  function failureAfter(cause: unknown): Failure {
+    if (step === 'beginning' || step === 'claiming') return { kind: 'transient', cause: unclaimed(cause) }
+    if (answerOf(cause) !== undefined) return failureOf(cause)
+    if (signal.reason instanceof DeadlineError) return afterTimeout()
+    if (sqlState(cause) === failedBefore && !signal.aborted) return failureOf(unusable())
+    // A library also ends early, with any error, when a handler calls its `rollback`.
+    const isOfLibrary = step === 'committing' || (step === 'handling' && client.saysConnectionLost !== undefined)
+    const isEnded = step === 'disconnected' || (isOfLibrary && isConnectionLost(cause))
+    return isEnded || signal.aborted || passing.has(sqlState(cause)) ? { kind: 'transient', cause } : failureOf(cause)
+  }
+
+  /** For an error of the library or the server. What a handler throws may be about any other connection. */
+  function isConnectionLost(error: unknown): boolean {
+    const causes = withCauses(error)
+    // An error of ours says that the transaction is unusable, which does not end its session.
+    if (causes.at(-1) instanceof OutboxError) return false
+    const known = causes.find((each) => sqlState(each) !== undefined)
+    if (known !== undefined) return sqlFault(known) === 'connection' || sqlState(known) === idleTooLong
+    return !isDatabaseAnswering() || (client.saysConnectionLost?.(error) ?? client.saysRolledBack?.(error) !== true)
+  }
+
+  function afterTimeout(): Failure {
+    if (!isDatabaseAnswering())
+      return { kind: 'transient', cause: new Error('The database did not answer the handler in time') }
+    if (waitedMs > Math.max(timeoutMs / 5, usualWaitMs)) return { kind: 'transient', cause: unclaimed(signal.reason) }
+    return { kind: 'rejected', cause: tooSlow(timeoutMs) }
+  }
+
+  // Some libraries resolve as soon as a handler calls `rollback()`.
+  const ended = (async () => client.transaction(client.isolate?.(db) ?? db, work))().then(
+    () => (step === 'committing' ? undefined : failureOf(unusable())),
+    failureAfter,
+  )
+  const outcome = await orAbort(ended, signal).then(
+    (value) => ({ value }),
+    () => {
+      // A cursor that a handler left open also keeps the COMMIT from reaching the server.
+      if (step === 'committing') guard?.revoke()
+      return within(ended, answerMs)
+    },
+  )
+  if (outcome !== undefined) return outcome.value
+  // A transaction that has not begun has no connection yet, or a dead one. Counting that would stall the consumer after a failover.
+  if (step !== 'beginning') transaction.onAbandoned?.(ended)
+  // A stream that a handler left open blocks its connection, and the server has no timeout for that.
+  if (claimed !== undefined && isDatabaseAnswering()) endStuck(claimed)
+  return failureAfter(signal.reason)
+}
+
+/** After the signal it rejects, also if the handler still resolves. */
+async function untilAbort(handling: Promise<void>, signal: AbortSignal): Promise<void> {
+  try {
+    await orAbort(handling, signal)
+  } catch (error) {
+    if (signal.aborted) await within(handling, lastWordMs)
+    throw error
+  }
+}
+
+function unclaimed(cause: unknown): unknown {
+  if (sqlFault(cause) === 'schema')
+    return new OutboxError('SCHEMA_MISSING', 'The transaction of a handler does not find the inbox.', { cause })
+  if (!(cause instanceof DeadlineError)) return cause
+  const fix = 'Check the database, and that the pool has a connection for each of `concurrency` handlers'
+  return new Error(`The transaction of the handler could not begin in time. ${fix}`, { cause })
+}
+
+function tooSlow(timeoutMs: number): Error {
+  return new Error(`The handler did not end within ${String(timeoutMs)} ms. Make it quicker, or raise handlerTimeoutMs`)
+}

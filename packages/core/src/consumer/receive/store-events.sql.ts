@@ -1,0 +1,172 @@
+import { createHash } from 'node:crypto'
+import { wireNames } from '../../contract/event.ts'
+import { asBuffer } from '../../kit/adapter/raw-message.ts'
+import type { SignalEvent } from '../../contract/signals.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { forgottenError, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import { isErasedSql } from '../../postgres/schema/events.sql.ts'
+import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
+import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
+
+/** An event as the inbox stores it. */
+export interface ReceivedEvent {
+  readonly eventId: string
+  readonly topic: string
+  readonly key: string | null
+  readonly type: string | null
+  readonly payload: Uint8Array | null
+  readonly contentType: string
+  /** As JSON. */
+  readonly headers: string
+  /** In ISO form. */
+  readonly createdAt: string
+  /** The earliest time at which an inbox can have received the message, in ISO form. Absent if its broker has no history. */
+  readonly offeredAt?: string | undefined
+  /** For a message of another producer: the id under which the inbox holds it while it is unreadable. */
+  readonly heldAs?: string | undefined
+}
+
+/** After this long the server ends the transaction of a frozen receiver, where the session needs one. */
+const idleMs = 10_000
+
+/** What a batch added to the inbox. */
+export interface StoredEvents {
+  readonly added: number
+  /** Events that got their second id: one of each topic. */
+  readonly renamed: readonly { readonly topic: string; readonly eventId: string; readonly secondId: string }[]
+  /** Events that are held or failed, because they may be duplicates of purged ones. */
+  readonly forgotten: readonly SignalEvent[]
+}
+
+/**
+ * Inserts the events that the inbox does not know. The ids of a key's rows have the order of the list.
+ *
+ * Parameters: $1 to $9 and $12 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
+ * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
+ *
+ * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
+ * - With Debezium, the handlers decide whether a message's type is read. So its duplicate may lack the type, or be the first to have it.
+ * - A message that was discarded or erased while it was unreadable stays so.
+ * - No conflict clause: it would drop such an event if its rival has not committed yet.
+ * - A message may have been handled and purged, unless it is newer than all purged events of its topic: by its event's creation,
+ *   or at the broker. A scheduled or replayed event is new only there.
+ * - Sorted by key, or two batches that overlap deadlock. Unreadable messages keep their order, because their keys are not known yet.
+ * - One statement and no BEGIN, so that a process that freezes here holds no lock.
+ * - The snapshot has a discarded event in one of the two tables.
+ * - `offset 0` and the subqueries keep the lookups in the indexes. A join may read a week of history.
+ * - A single payload is sent as plain hex, which Node.js keeps outside the heap. The text of a list is on the heap, at twice the size.
+ * - The broker forgets a message after this commit, so the commit must be on disk whatever the role's default is.
+ */
+export function storeEventsStatement(
+  names: Names,
+  forgotten: 'held' | 'failed' = 'held',
+  foreignTypes: 'fixed' | 'may be missing' = 'fixed',
+): (events: readonly ReceivedEvent[]) => Statement {
+  const [events, discarded] = [names.table('events'), names.table('processed_events')]
+  const orLacksType =
+    foreignTypes === 'fixed' ? '' : ' or given.held_as is not null and (e.type is null or given.type is null)'
+  const textWith = (payloads: string): string => `with given as materialized (
+  select distinct on (second_id) * from (select *, ${secondIdSql} second_id
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
+      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, position)) listed
+  where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
+    or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
+  order by second_id, position),
+compared as materialized (
+  select given.*, coalesce(
+      (select (e.topic, e.key) is not distinct from (given.topic, given.key) and (e.type is not distinct from given.type${orLacksType})
+        from ${events} e where e.event_id = given.event_id),
+      (select p.second_id = given.second_id is not false from ${discarded} p where p.consumer = $10::text and p.event_id = given.event_id)) is_same,
+    exists (select from ${names.quotedSchema}.purged_topics t
+      where t.topic = given.topic and t.newest_created_at >= given.created_at and t.newest_published_at >= given.offered_at) is_forgotten
+  from given where not exists (select from ${events} e where e.event_id = given.second_id offset 0)
+    and not exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = given.second_id offset 0)),
+fresh as materialized (
+  select *, is_same is false or row_number() over (partition by event_id order by position) > 1 is_renamed from compared where is_same is not true),
+stored as (
+  insert into ${events} (event_id, topic, key, type, payload, content_type, headers, created_at, status, attempts, failed_at, last_error)
+  select case when is_renamed then second_id else event_id end, topic, key, type, payload, content_type,
+    case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
+    case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
+    case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
+  from fresh order by topic collate "C", case when topic <> '${unreadableTopic}' then coalesce(key, event_id::text) end collate "C", position
+  returning id, event_id, topic, key, attempts)
+select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
+      select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
+    'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
+      'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
+  set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
+  case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
+from stored`
+  const [ofOne, ofMany] = [textWith("array[decode($5::text, 'hex')]"), textWith('$5::bytea[]')]
+  return (given) => {
+    const single = given.length === 1 ? given[0]?.payload : undefined
+    return {
+      text: single ? ofOne : ofMany,
+      values: [
+        ...listsOf(given, ['eventId', 'topic', 'key', 'type']),
+        single ? asBuffer(single).toString('hex') : given.map(({ payload }) => payload),
+        ...listsOf(given, ['contentType', 'headers', 'createdAt', 'offeredAt']),
+        names.schema,
+        forgotten,
+        ...listsOf(given, ['heldAs']),
+      ],
+    }
+  }
+}
+
+function listsOf(events: readonly ReceivedEvent[], properties: readonly (keyof ReceivedEvent)[]): unknown[][] {
+  return properties.map((property) => events.map((event) => event[property] ?? null))
+}
+
+/**
+ * After events were stored, lists those that the inbox has with another payload, or has discarded. It leaves out erased events.
+ *
+ * Parameters: $1 to $4 one list for each property, $5 the hashes of the payloads. Index: that of the event ids. Locks: none.
+ */
+export function otherPayloadsStatement(names: Names, events: readonly ReceivedEvent[]): Statement {
+  const text = `select position - 1, (e.id is null)::int from (select *, ${secondIdSql} second_id
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[]) with ordinality listed(event_id, topic, key, type, hash, position)) given
+  left join lateral (select * from ${names.table('events')} where event_id = any(array[given.event_id, given.second_id]) offset 0) e
+    on (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type)
+where e.id is null or sha256(e.payload) is distinct from given.hash and (${isErasedSql}) is not true order by position`
+  const hashes = events.map(({ payload }) => payload && createHash('sha256').update(payload).digest())
+  return { text, values: [...listsOf(events, ['eventId', 'topic', 'key', 'type']), hashes] }
+}
+
+/** `index` is the place of an event in the list that the statement got. */
+export function readOtherPayloads(rows: readonly Row[]): { index: number; isDiscarded: boolean }[] {
+  return rows.map(([index, discarded]) => ({ index: Number(index), isDiscarded: discarded === '1' }))
+}
+
+export function readStored(rows: readonly Row[]): StoredEvents {
+  return JSON.parse(rows[0]?.[0] as string) as StoredEvents
+}
+
+export function readCount(rows: readonly Row[]): number {
+  return Number(rows[0]?.[0])
+}
+
+/**
+ * Counts the pending and held events up to a limit.
+ *
+ * Parameters: $1 the limit. Index: `lane`, which the order asks for: a scan of the table would read the history first. Locks: none.
+ * It also passes row versions that a long transaction keeps, so a replica runs it once a second at most, and only while it is busy.
+ */
+export function countBacklogStatement(names: Names, limit: number): Statement {
+  return {
+    text: `select count(*) from (select from ${names.table('events')} where status in ('pending', 'held') order by lane, id limit $1::int) backlog`,
+    values: [limit],
+  }
+}
+
+/**
+ * Reads when a consumer first started, and records now if it never has. No purge reaches the row, because it is not under the schema's name.
+ *
+ * Parameters: $1 its name, because its group may be renamed. Index: primary key. Locks: the row.
+ */
+export function firstStartStatement(names: Names, name: string): Statement {
+  const text = `insert into ${names.table('processed_events')} as p (consumer, event_id) values ('first start of ' || $1::text, '${'0'.repeat(32)}')
+on conflict (consumer, event_id) do update set processed_at = p.processed_at returning ceil(extract(epoch from processed_at) * 1000)`
+  return { text, values: [name] }
+}

@@ -1,0 +1,201 @@
+import { randomUUID } from 'node:crypto'
+import { keepOpenFor, transactionInTurn } from '../postgres/connection/open-transactions.ts'
+import { OutboxError } from '../contract/errors.ts'
+import type { EventSchemas, SchemasOf } from '../write/event-registry.ts'
+import type { Logger } from '../contract/logger.ts'
+import { warnIfCursorBlocks } from '../postgres/connection/forgotten-cursor.ts'
+import { watchedOf } from '../postgres/connection/handle.ts'
+import type { SqlClient } from '../contract/sql-client.ts'
+import { withoutPromise } from '../kit/user-functions.ts'
+import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../postgres/migrations/migrate.ts'
+import { type OutboxOptions, readOutboxOptions } from '../write/outbox-options.ts'
+import { readRelayOptions, type RelayOptions } from '../relay/relay-options.ts'
+import { createOperator, type Operator, type OperatorOptions } from '../operate/operator.ts'
+import { createRelay, createWaker, Log, type Relay } from '../relay/index.ts'
+import { namesOf } from '../postgres/schema/names.ts'
+import { storeSerializeWritesSql, storeSerializeWritesStatement } from '../write/serialize-writes.sql.ts'
+import { checkEvents, checkPlainEvents } from '../write/check-events.ts'
+import { checkEnqueueOptions, type Enqueued, type EnqueueOptions, enqueueEvents } from '../write/enqueue.ts'
+import { separateTopicsNotice } from '../write/separate-topics.ts'
+import { WrittenSlots } from '../write/written-slots.ts'
+import type { InputFor } from '../write/typed-event.ts'
+import type { EventInput } from '../write/validate-event.ts'
+
+/** One outbox: a schema, the client that reaches it, and the relays of this process. */
+export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input = EventInput> extends AsyncDisposable {
+  /**
+   * Brings the schema up to date. Safe at every start and from many processes at the same time. Stores
+   * `serializeWrites` if it is set, so that the SQL function `enqueue` follows it.
+   *
+   * @throws OutboxError SCHEMA_TAKEN, TABLE_BUSY, DATABASE_UNREACHABLE, OPTIONS_INVALID. An error of the server keeps its
+   * SQLSTATE as its code.
+   */
+  migrate(options?: MigrateOptions): Promise<MigrationResult>
+  /**
+   * The same as text, for your own migration tool. It contains no transaction, but can run in one: with psql use
+   * `--single-transaction`.
+   */
+  migrationSql(): string
+  /**
+   * Writes events in the caller's transaction, any number with one statement (for each 32 MiB of payloads). They exist
+   * if and only if that transaction commits.
+   *
+   * @throws OutboxError EVENT_INVALID with one problem per field, before any SQL, so that the transaction stays usable;
+   * NOT_A_TRANSACTION or NOT_IN_TRANSACTION without an open transaction; EVENT_ID_CONFLICT.
+   */
+  enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
+  enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
+  /**
+   * Runs `work` in a transaction and wakes the relays once it has committed. `tx` fails every statement after that. If `work`
+   * returns an array of queries, they run in the transaction.
+   */
+  transaction<T>(work: (tx: Given) => Promise<T>): Promise<T>
+  /** The same on another pool or ORM than that of the client, or as a savepoint of a transaction. */
+  transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
+  /** The pool or ORM of the client, on which `transaction` runs by default. */
+  readonly db?: unknown
+  /** The `logger` that the outbox was created with, if any. Its relays use it by default. */
+  readonly logger?: Logger | undefined
+  /** Notifies relays of a commit, those of this process immediately and others by one coalesced NOTIFY. */
+  wake(): void
+  /** Creates a relay of this outbox. It does nothing until `start` or `drain`. */
+  relay(options: RelayOptions): Relay
+  /** Operator actions for this outbox. Keeps no connection open between calls. */
+  operator(options: OperatorOptions): Operator
+  /**
+   * Stops the relays of this outbox, and sends the wake-up that waits. The pool stays open. Close it afterwards: it waits
+   * for the connections of running relays.
+   */
+  close(): Promise<void>
+}
+
+/** The type of an outbox as a parameter: `OutboxFor<typeof client, typeof events>`. */
+export type OutboxFor<Client, Events = never> =
+  Client extends SqlClient<infer Tx, infer Db, infer Given> ? Outbox<Tx, Db, Given, InputFor<SchemasOf<Events>>> : never
+
+type InTransaction<Tx, T> = (tx: Tx) => Promise<T>
+
+/**
+ * @example
+ * const outbox = createOutbox({ client: fromPg(pool) })
+ * await outbox.transaction(async (tx) => {
+ *   await tx.query("insert into orders (id, status) values (1, 'placed')")
+ *   await outbox.enqueue(tx, { topic: 'orders', key: 'order-1', payload: { total: 10 } })
+ * })
+ *
+ * @throws OutboxError OPTIONS_INVALID with every problem in one error.
+ */
+export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never>(
+  options: OutboxOptions<Tx, Db, Given, Schemas>,
+): Outbox<Tx, Db, Given, InputFor<Schemas>> {
+  const settings = readOutboxOptions(options)
+  const { client, schema, maxPayloadBytes, serialize, serializeWrites, events: registry, traceContext } = settings
+  const names = namesOf(schema)
+  const traceHeaders = traceContext && withoutPromise('traceContext', traceContext, {})
+  const sender = randomUUID().slice(0, 13)
+  const waker = createWaker(client, names, sender)
+  const relays = new Map<Relay, typeof announce>()
+  const writtenSlots = new WrittenSlots()
+  const log = new Log(settings)
+  const notice = (message: string): void =>
+    log.write({ level: 'warn', message, fields: { outbox: schema, signal: 'notice' } })
+
+  function announce(slots: readonly number[] | undefined): void {
+    for (const toRelay of relays.values()) toRelay(slots)
+    waker.wake(slots)
+  }
+
+  const wake = (): void => announce(undefined)
+
+  function enqueue(
+    tx: Tx,
+    input: EventInput | readonly EventInput[],
+    given: EnqueueOptions = {},
+  ): Promise<Enqueued | Enqueued[]> {
+    const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch((error: unknown) => {
+      // The caller of the transaction gets the error from its end. It must not appear a second time as unhandled.
+      if (client.saysRolledBack?.(error) === true) enqueued.catch(() => undefined)
+      throw error
+    })
+    return keepOpenFor(tx, enqueued)
+  }
+
+  async function write(
+    tx: Tx,
+    input: EventInput | readonly EventInput[],
+    given: EnqueueOptions,
+  ): Promise<Enqueued | Enqueued[]> {
+    checkEnqueueOptions(given)
+    // Before any await: the client may be able to send the statement before the caller's next one.
+    const session = client.session(tx)
+    const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
+    const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
+    const events =
+      registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
+    for (const event of events) {
+      const message = registry && separateTopicsNotice(registry, event)
+      if (message !== undefined) notice(message)
+    }
+    writtenSlots.wrote(tx, events)
+    const opened = session instanceof Promise ? await session : session
+    const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites })
+    warnIfCursorBlocks(watchedOf(tx), writing, notice)
+    const enqueued = await writing
+    return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)
+  }
+
+  async function close(): Promise<void> {
+    await Promise.all([...relays.keys()].map((relay) => relay.stop()))
+    await waker.close()
+  }
+
+  return {
+    migrate: (given = {}) =>
+      migrate(
+        client,
+        names,
+        given,
+        serializeWrites === undefined ? [] : [storeSerializeWritesStatement(names, serializeWrites)],
+      ),
+    migrationSql: () =>
+      serializeWrites === undefined
+        ? migrationSql(names)
+        : `${migrationSql(names)}\n${storeSerializeWritesSql(names, serializeWrites)};\n`,
+    enqueue: enqueue as Outbox<Tx, Db, Given, InputFor<Schemas>>['enqueue'],
+    async transaction<T>(...given: [InTransaction<Given, T>] | [Db, InTransaction<Given, T>]) {
+      const [db, work] = given.length === 1 ? [client.db as Db, given[0]] : given
+      if (given.length === 1 && db === undefined)
+        throw new OutboxError(
+          'OPTIONS_INVALID',
+          'outbox.transaction has no database. Pass your pool or ORM before the function.',
+        )
+      let written: ReturnType<WrittenSlots['watch']> | undefined
+      const result = await transactionInTurn(client, db, (tx) => {
+        written = writtenSlots.watch(tx)
+        return work(tx)
+      })
+      announce(written?.())
+      return result
+    },
+    db: client.db,
+    logger: settings.logger,
+    wake,
+    relay(given) {
+      const own = readRelayOptions(given)
+      const relay = createRelay({
+        client,
+        names,
+        settings: { ...own, logger: own.logger ?? settings.logger },
+        sender,
+        onRunning(running, toRelay) {
+          if (running) relays.set(relay, toRelay)
+          else relays.delete(relay)
+        },
+      })
+      return relay
+    },
+    operator: (given) => createOperator({ client, names, wake }, given),
+    close,
+    [Symbol.asyncDispose]: close,
+  }
+}

@@ -1,0 +1,89 @@
+// The entry point `@inorder/core/testing`: tests of handlers, without a broker or an inbox.
+
+import {
+  type AnyConsumerOptions,
+  type ConsumerOptions,
+  handlerSetOf,
+  readConsumerOptions,
+} from '../consumer/consumer-options.ts'
+import { runHandlers } from '../consumer/handle/handler-transaction.ts'
+import { OutboxError } from '../contract/errors.ts'
+import type { OutboxEvent } from '../contract/event.ts'
+import type { EventRegistry, EventSchemas } from '../write/event-registry.ts'
+import { handlerIn, handlerNames, kindText } from '../contract/handler-set.ts'
+import { mostBytes } from '../kit/adapter/raw-message.ts'
+import { noop, within } from '../kit/waits.ts'
+import { DeadlineError } from '../relay/index.ts'
+import { probeStatement } from '../consumer/handle/claim-for-handler.sql.ts'
+import type { NewEvent } from '../write/insert-events.sql.ts'
+import { checkEvents, checkPlainEvents } from '../write/check-events.ts'
+import type { InputFor } from '../write/typed-event.ts'
+import type { EventInput } from '../write/validate-event.ts'
+
+/** The options of a consumer that concern its handlers. Others are allowed, and have no effect. */
+export type DeliverOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> = Pick<
+  ConsumerOptions<Tx, Db, Given, Schemas>,
+  'client' | 'db' | 'handlers' | 'otherwise' | 'events' | 'handlerTimeoutMs' | 'isolationLevel'
+>
+
+/**
+ * Runs the handler of one event in a transaction, with the guards and the timeout of a consumer. Resolves when that has committed.
+ * Rejects with the handler's error, and never retries. `input` is what you would enqueue.
+ *
+ * @example
+ * await deliver({ client, events, handlers }, { type: 'order.placed', payload: { id: 7, total: 10 } })
+ *
+ * @throws OutboxError EVENT_INVALID if `enqueue` would refuse the event, or if it has no handler.
+ */
+export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never>(
+  options: DeliverOptions<Tx, Db, Given, Schemas>,
+  input: NoInfer<InputFor<Schemas>>,
+): Promise<void> {
+  const unused = { name: 'test', receiver: { receive: noop }, decode: undefined, startAt: undefined }
+  const settings = readConsumerOptions({ ...options, ...unused } as unknown as AnyConsumerOptions, 'deliver')
+  const { client, db, isolationLevel, handlerTimeoutMs: timeoutMs } = settings
+  const registry: EventRegistry | undefined = settings.events
+  const [event, own] = [await eventOf(input as EventInput, registry), handlerSetOf(settings)]
+  const name = handlerIn(own, event)
+  const handler = name === undefined ? settings.otherwise : settings.handlers[name]
+  if (handler === undefined)
+    throw new OutboxError(
+      'EVENT_INVALID',
+      `A consumer would skip this event of ${kindText(event)}. It has handlers for ${handlerNames(own).join(', ')}.`,
+    )
+  const given = name === undefined || registry === undefined ? event : ((await registry.decode(event)) as OutboxEvent)
+  const limit = new AbortController()
+  const { signal } = limit
+  const running = runHandlers({
+    client,
+    db,
+    isolationLevel,
+    timeoutMs,
+    signal,
+    claim: probeStatement,
+    handlers: [(tx) => handler(given, { tx, signal })],
+    isDatabaseAnswering: () => true,
+    endStuck: noop,
+  })
+  if ((await within(running, timeoutMs)) === undefined) limit.abort(new DeadlineError('handlerTimeoutMs has passed'))
+  const failure = await running
+  if (failure !== undefined) throw failure.cause
+}
+
+async function eventOf(input: EventInput, registry: EventRegistry | undefined): Promise<OutboxEvent> {
+  const limits = { maxPayloadBytes: mostBytes, serialize: undefined }
+  const [checked] =
+    registry === undefined ? checkPlainEvents([input], limits) : await checkEvents([input], limits, registry)
+  const { eventId, topic, key, type, payload, contentType, headers } = checked as NewEvent
+  const row = { id: '1', attempt: 1, requeues: 0, createdAt: new Date() }
+  return {
+    ...row,
+    eventId,
+    topic,
+    key,
+    type,
+    payload,
+    contentType,
+    headers: JSON.parse(headers) as OutboxEvent['headers'],
+  }
+}

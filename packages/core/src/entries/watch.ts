@@ -1,0 +1,221 @@
+// The entry point `@inorder/core/watch`: for repeated reads, so that other programs do not load it.
+import {
+  checkOptions,
+  connectorOption,
+  listOption,
+  type OptionTable,
+  required,
+  schemaOption,
+  textOption,
+} from '../kit/option-table.ts'
+import type { SqlConnector } from '../contract/sql-client.ts'
+import { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf } from '../postgres/schema/vocabulary.ts'
+import { type Backlog, type BacklogState, readBacklogOnce } from '../operate/inspect/backlog.ts'
+import type { CountsOptions } from '../operate/inspect/counts.ts'
+import type { DeliveryReport } from '../operate/verify/report.ts'
+import { verifyConsumer as compareEnds, type VerifyConsumerOptions } from '../operate/verify/verify-consumer.ts'
+import {
+  type EventsInState,
+  eventsInState as listInState,
+  type InStateOptions,
+} from '../operate/inspect/events-in-state.ts'
+import type { ListFilter } from '../operate/filter.ts'
+import {
+  type Change,
+  type FollowFilter,
+  type FollowOptions,
+  follow as followChanges,
+} from '../operate/inspect/follow.ts'
+import type { Page } from '../operate/inspect/lists.ts'
+import {
+  databaseName as readDatabaseName,
+  type Overview,
+  overview as readOverview,
+} from '../operate/health/overview.ts'
+import { type KeyPath, type KeyPathOptions, keyPath as readKeyPath } from '../operate/why/key-path.ts'
+import { type ReadingOptions, readingTable, withReading } from '../operate/reading.ts'
+import {
+  history as countHistory,
+  type HistoryOptions,
+  recent as countRecent,
+  type Recent,
+  type RecentOptions,
+} from '../operate/inspect/recent.ts'
+import { scan, type ScanOptions } from '../operate/inspect/scan.ts'
+import { listSchemas, readVocabulary } from '../operate/schemas.ts'
+import type { ReadingParts } from '../operate/session.ts'
+import { namesOf } from '../postgres/schema/names.ts'
+import type { History } from '../operate/inspect/count-history.sql.ts'
+import type { EventFacts } from '../operate/inspect/event-facts.sql.ts'
+
+export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
+export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }
+export { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf }
+export type { DeliveryReport, KeyPath, KeyPathOptions, ScanOptions, VerifyConsumerOptions }
+export { longestPollGapMs } from '../relay/relay-options.ts'
+export type { DeliveryDisorder, DeliveryFinding, DeliveryOutcome } from '../operate/verify/report.ts'
+export type { PathStop } from '../operate/why/find-stop.ts'
+export type { PathPlace } from '../operate/why/key-path.ts'
+export type { PathEvent, Sighting } from '../operate/why/line-up.ts'
+export type { VerdictCause, VerdictProblem } from '../operate/health/problem.ts'
+export type { Verdict } from '../operate/health/verdict.ts'
+export { type LogEntry, logEntryOf } from '../relay/log-entry.ts'
+export type { HistoryStep } from '../operate/inspect/count-history.sql.ts'
+export type { ListedState } from '../operate/inspect/list-events.sql.ts'
+
+/** The outbox that is watched. */
+export interface WatchedOutbox {
+  /** The PostgreSQL client: `fromPg(pool)`. */
+  readonly client: SqlConnector
+  /** Schema that holds the tables. Default `outbox`. */
+  readonly schema?: string
+}
+
+/** Options of one reading of the backlog. */
+export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
+  /**
+   * Leave this option out in your own code. `@inorder/telemetry` uses it to let only one of your processes query the backlog.
+   * Default: none.
+   */
+  readonly relays?: readonly string[]
+}
+
+const watchedTable: OptionTable = {
+  client: required(connectorOption()),
+  schema: schemaOption(),
+}
+
+const backlogTable: OptionTable = {
+  ...watchedTable,
+  relays: listOption(textOption({ maxBytes: 1024 })),
+  ...readingTable,
+}
+
+/**
+ * Reads the state of an outbox, in one transaction that writes nothing and locks nothing. Its cost is bounded, however
+ * many events there are.
+ *
+ * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, DATABASE_UNREACHABLE, STATEMENT_TIMEOUT.
+ */
+export async function readBacklog(options: BacklogOptions): Promise<Backlog | undefined> {
+  checkOptions('readBacklog', options, backlogTable)
+  const { client, schema, relays, ...reading } = options
+  return readBacklogOnce(partsOf({ client, ...(schema === undefined ? {} : { schema }) }), relays, reading)
+}
+
+/**
+ * Changes of events as they happen: when they become pending, and when they are published or fail. Ends when the signal
+ * of `options` aborts. A slow loop misses no published or failed event. Releasing a key reports its first event again.
+ *
+ * @throws OutboxError as `readBacklog`: OPTIONS_INVALID immediately, the others during the loop.
+ */
+export function follow(
+  outbox: WatchedOutbox,
+  filter: FollowFilter = {},
+  options: FollowOptions = {},
+): AsyncIterable<Change> {
+  checkOptions('follow', outbox, watchedTable)
+  return followChanges(partsOf(outbox), filter, options)
+}
+
+/** Counts recently written, published and failed events. Its cost is bounded. @throws OutboxError as `readBacklog`. */
+export async function recent(outbox: WatchedOutbox, options: RecentOptions = {}): Promise<Recent> {
+  checkOptions('recent', outbox, watchedTable)
+  return countRecent(partsOf(outbox), options)
+}
+
+/**
+ * Judges an outbox: what is wrong, since when, the innermost error, and what to do. Also returns the counts, blocked keys and
+ * relays of the same snapshot. Its cost is bounded. @throws OutboxError as `readBacklog`.
+ */
+export async function overview(outbox: WatchedOutbox, options: CountsOptions = {}): Promise<Overview> {
+  checkOptions('overview', outbox, watchedTable)
+  return readOverview(partsOf(outbox), options)
+}
+
+/** Lists the events behind a count of `overview`. Its cost is bounded. @throws OutboxError as `readBacklog`. */
+export async function eventsInState(outbox: WatchedOutbox, options: InStateOptions): Promise<EventsInState> {
+  checkOptions('eventsInState', outbox, watchedTable)
+  return listInState(partsOf(outbox), options)
+}
+
+/**
+ * A page of events as from `operator.events`, but it reads on until the page is full or the table ends. No index has keys, so that
+ * writers do not pay for one. @throws OutboxError as `readBacklog`.
+ */
+export async function scanEvents(
+  outbox: WatchedOutbox,
+  filter: ListFilter,
+  options: ScanOptions = {},
+): Promise<Page<EventFacts>> {
+  checkOptions('scanEvents', outbox, watchedTable)
+  return scan(partsOf(outbox), filter, options)
+}
+
+/**
+ * Follows a key through an outbox and the inboxes of its consumers, which come after it in the list, and finds where its events are
+ * stuck. It searches whole tables, and changes nothing. A place that cannot be read has an `error`.
+ *
+ * @throws OutboxError OPTIONS_INVALID.
+ */
+export async function keyPath(
+  places: readonly WatchedOutbox[],
+  key: string,
+  options: KeyPathOptions = {},
+): Promise<KeyPath> {
+  for (const place of places) checkOptions('keyPath', place, watchedTable)
+  return readKeyPath(places.map(partsOf), key, options)
+}
+
+/**
+ * Compares an outbox with the inbox of a consumer: which events are missing there, out of order, or skipped. It reads both tables
+ * in short transactions, needs no broker, and changes nothing. @throws OutboxError as `readBacklog`.
+ */
+export async function verifyConsumer(
+  outbox: WatchedOutbox,
+  inbox: Required<WatchedOutbox>,
+  options: VerifyConsumerOptions = {},
+): Promise<DeliveryReport> {
+  checkOptions('verifyConsumer', outbox, watchedTable)
+  checkOptions('verifyConsumer', inbox, { ...watchedTable, schema: required(schemaOption()) })
+  return compareEnds(partsOf(outbox), partsOf(inbox), options)
+}
+
+/** Counts the published events of a period, for charts. Its cost is bounded. @throws OutboxError as `readBacklog`. */
+export async function history(outbox: WatchedOutbox, options: HistoryOptions): Promise<History> {
+  checkOptions('history', outbox, watchedTable)
+  return countHistory(partsOf(outbox), options)
+}
+
+/** The name of the database that has this outbox. @throws OutboxError OPTIONS_INVALID, DATABASE_UNREACHABLE. */
+export async function databaseName(outbox: WatchedOutbox): Promise<string> {
+  checkOptions('databaseName', outbox, watchedTable)
+  return readDatabaseName(partsOf(outbox))
+}
+
+/** The words for a schema: those of an outbox, or of a consumer's inbox. @throws OutboxError as `databaseName`. */
+export async function vocabulary(outbox: WatchedOutbox, options: ReadingOptions = {}): Promise<Vocabulary> {
+  checkOptions('vocabulary', { ...outbox, ...options }, { ...watchedTable, ...readingTable })
+  const parts = partsOf(outbox)
+  return withReading(parts, options, (session) => readVocabulary(session, parts.names))
+}
+
+export interface FindSchemasOptions extends ReadingOptions, Pick<WatchedOutbox, 'client'> {
+  /** Names of schemas, in which `*` stands for any text: `inbox_*`. */
+  readonly schemas: readonly string[]
+}
+
+/** Finds the outboxes and the inboxes of a database, sorted by name. @throws OutboxError as `databaseName`. */
+export async function findSchemas(options: FindSchemasOptions): Promise<FoundSchema[]> {
+  checkOptions('findSchemas', options, {
+    client: required(connectorOption()),
+    schemas: required(listOption(textOption({ maxBytes: 255 }))),
+    ...readingTable,
+  })
+  const { client, schemas, ...reading } = options
+  return withReading(partsOf({ client }), reading, (session) => listSchemas(session, schemas))
+}
+
+function partsOf({ client, schema = 'outbox' }: WatchedOutbox): ReadingParts {
+  return { client, names: namesOf(schema) }
+}

@@ -1,0 +1,4 @@
+// The entry point `@inorder/core/wording` is internal. It exists for the other packages of Inorder, and stays importable, but the
+// texts that its functions return may change.
+
+export { amount, fineSpan, named, plural, printable, span } from '../kit/wording.ts'

@@ -1,0 +1,106 @@
+import type { Problem } from '../../contract/errors.ts'
+import {
+  flagOption,
+  functionOption,
+  numberOption,
+  objectOption,
+  optionProblems,
+  type OptionRule,
+  type OptionTable,
+  type TableOf,
+  textOption,
+} from '../../kit/option-table.ts'
+import type { LaterPublished, Released } from './consequences.sql.ts'
+import type { DuplicateRisk } from './consequence.ts'
+
+/** Options of every operator action that changes events. */
+export interface VerbOptions {
+  /** If true, the call only reports what it would change, and writes nothing. Default: `false`. */
+  readonly dryRun?: boolean
+  /** Why you perform the action, in up to 1,024 bytes. The audit log records it. Default: none. */
+  readonly reason?: string
+  /**
+   * How many events are changed in one transaction, up to 10,000. Larger batches are slightly faster, but hold their locks
+   * longer. A batch of 1,000 takes about 20 ms. Default: 1,000.
+   */
+  readonly batchSize?: number
+  /**
+   * Called with the progress while the action searches for events, and after each transaction. If the function throws, the
+   * action stops.
+   */
+  readonly onProgress?: (progress: VerbProgress) => void
+  /**
+   * Aborting this signal stops the action after its current transaction. Call the action again to change the remaining
+   * events.
+   */
+  readonly signal?: AbortSignal
+}
+
+export interface RequeueOptions extends VerbOptions {
+  /**
+   * If true, a key is left out when one of its later events is already published, because the requeued event would arrive
+   * out of order. This can be slow in a large outbox: the check reads every event that is newer than the oldest event to
+   * requeue. Default: `false`.
+   */
+  readonly onlyInOrder?: boolean
+}
+
+export interface VerbProgress {
+  readonly phase: 'search' | 'change'
+  /** Events that were read in the search. */
+  readonly scanned: number
+  readonly matched: number
+  readonly changed: number
+  readonly skipped: number
+}
+
+/** What an operator action did, or would do. */
+export interface VerbReport {
+  /** UUID of its entry in the audit log. */
+  readonly action: string
+  readonly dryRun: boolean
+  /** False when `signal` aborted first. */
+  readonly finished: boolean
+  /** Events that match the filter. */
+  readonly matched: number
+  /** Events that were changed; in a dry run, those that would be. */
+  readonly changed: number
+  /**
+   * Events that stay unchanged because another session has locked them, or one before them in their key. Call again.
+   */
+  readonly skipped: number
+  /** Events of keys that `onlyInOrder` left out. They are not part of `matched`. */
+  readonly leftOut?: number
+  /** Events that were named by id, or matched at first, and do not exist, do not match, or are in another state. */
+  readonly unmatched: number
+  /** The given ids or event ids that no event has. They are part of `unmatched`. Absent when there are none. */
+  readonly notFound?: readonly string[]
+  /**
+   * Events of these keys that are already published, although they are behind events that are published now. Absent
+   * when the action makes no event pending.
+   */
+  readonly laterPublished?: LaterPublished
+  /** Present when the action publishes events again that are older than an hour, and for every replay in an inbox. */
+  readonly duplicateRisk?: DuplicateRisk
+  /** Events that a discard unblocks. */
+  readonly released?: Released
+  /**
+   * For the erase of a key in an inbox: unreadable messages that it keeps, among its latest 10,000 failures. They have no key,
+   * but may have the same person's data. Absent when there are none.
+   */
+  readonly unreadable?: number
+}
+
+export const reasonRule: OptionRule = textOption({ maxBytes: 1024 })
+
+export const verbTable: TableOf<VerbOptions, 'reason'> = {
+  dryRun: { ...flagOption(), default: false },
+  reason: reasonRule,
+  batchSize: { ...numberOption({ min: 1, max: 10_000 }), default: 1000 },
+  onProgress: functionOption(),
+  signal: objectOption('aborted', 'addEventListener'),
+}
+
+export function verbProblems(options: VerbOptions, more: OptionTable = {}): Problem[] {
+  return optionProblems(options, { ...verbTable, ...more })
+}

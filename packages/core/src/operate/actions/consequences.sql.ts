@@ -1,0 +1,138 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { forgottenError } from '../../postgres/schema/vocabulary.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { blocksKeySql } from '../inspect/blocked-keys.sql.ts'
+
+/** Most rows behind the first event that are read. */
+export const laterRows = 20_000
+
+/** Events for which only the rows of their lanes are grouped. The server compares each row with each of these lanes. */
+const fewEvents = 10
+
+export interface LaterPublished {
+  /** Published events behind an event of the list in its lane. */
+  readonly events: number
+  /** Their keys. */
+  readonly keys: number
+  /** True when the limit was reached, so there may be more. */
+  readonly atLeast: boolean
+  readonly examples: readonly { readonly topic: string; readonly key: string | null; readonly events: number }[]
+}
+
+/**
+ * Counts published events behind given events of the same lane. If an operator requeues the given events, they are published
+ * after these.
+ *
+ * Parameters: $1 smallest id of the list, $2 its first 20,000 ids. Index: primary key, at most 20,000 rows in its order.
+ * Locks: none.
+ *
+ * - No index has published events by lane, because every settle would pay for it. So the statement reads the rows behind the
+ *   first given event, and reports when it has not read all.
+ * - The page of a failed event needs this count. Of 50,000 rows it took 146 ms, and 45 where only the rows of its lane are grouped.
+ * - The list is grouped with the rows and not joined. The planner does not know its size, and took nested loops for 25,000
+ *   ids.
+ */
+export function countLaterPublishedStatement(names: Names): (first: string, ids: readonly string[]) => Statement {
+  const textOf = (ofLanes: string): string => `with scanned_events as materialized (
+  select * from (
+    select id, lane, status, topic, key from ${names.table('events')} where id >= $1::bigint order by id limit ${String(laterRows)}) capped
+  limit (select 2147483647)),
+events as materialized (
+  select id, max(lane) lane, max(topic) topic, max(key) key, bool_or(published) published, bool_or(given) given from (
+    select id, lane, topic, key, status = 'published' published, false given from scanned_events ${ofLanes}
+    union all select id, null, null, null, false, true from unnest($2::bigint[]) id) listed
+  group by id),
+later_published as materialized (
+  select lane, max(topic) topic, max(key) key, count(*) events from (
+    select events.*, min(id) filter (where given) over (partition by lane) first_given from events where lane is not null) e
+  where published and not given and id > first_given group by lane)
+select (select coalesce(sum(events), 0) from later_published), (select count(*) from later_published),
+  (select count(*) from scanned_events) >= ${String(laterRows)},
+  (select jsonb_agg(jsonb_build_object('topic', topic, 'key', key, 'events', events) order by events desc, topic, key)
+   from (select * from later_published order by events desc, topic, key limit 10) examples)`
+  const few = 'where lane = any(array(select lane from scanned_events where id = any($2::bigint[])))'
+  return (first, ids) => ({ text: textOf(ids.length <= fewEvents ? few : ''), values: [first, ids] })
+}
+
+export function readLaterPublished(rows: readonly Row[]): LaterPublished {
+  const [events, keys, atLeast, examples] = rows[0] ?? []
+  return {
+    events: Number(events),
+    keys: Number(keys),
+    atLeast: atLeast === 't',
+    examples: typeof examples === 'string' ? (JSON.parse(examples) as LaterPublished['examples']) : [],
+  }
+}
+
+/** Most events of the list that are read, and most events behind each of them that are counted. */
+export const releasingEvents = 1000
+const maxBehind = 1000
+
+export interface Released {
+  /** Events that the events of the list block. */
+  readonly events: number
+  /** Their keys. */
+  readonly keys: number
+  /** True when a limit was reached, so there may be more. */
+  readonly atLeast: boolean
+}
+
+/**
+ * Counts the events behind given events that block their keys.
+ *
+ * Parameters: $1 ids, at most 1,000. Indexes: primary key; `lane`, at most 1,000 entries behind the first blocking event of
+ * each lane. Locks: none.
+ *
+ * - Given events are not counted themselves.
+ * - If another event also blocks a key, the count is too high. That takes an operator who has rescheduled a later event of a
+ *   blocked key.
+ */
+export function countReleasedStatement(names: Names): (ids: readonly string[]) => Statement {
+  const events = names.table('events')
+  const text = `with given_events as materialized (
+  select e.lane, e.id, e.status, e.available_at from ${events} e where e.id = any(array(select unnest($1::bigint[])))),
+unpublished_events as materialized (
+  select lane, id, ${blocksKeySql('given_events')} blocks from given_events where status in ('pending', 'held')),
+blocked_lanes as materialized (
+  select lane, min(id) blocked_by from unpublished_events where blocks group by lane),
+counted_lanes as materialized (
+  select blocked.*, (select count(*) from (select 1 from ${events} behind
+    where behind.status in ('pending', 'held') and (behind.lane, behind.id) > (blocked.lane, blocked.blocked_by) and behind.lane <= blocked.lane
+    order by behind.lane, behind.id limit ${String(maxBehind)}) capped) behind from blocked_lanes blocked),
+released_lanes as materialized (
+  select behind, greatest(behind - (select count(*) from unpublished_events e where e.lane = counted.lane and e.id > counted.blocked_by), 0) released
+  from counted_lanes counted)
+select coalesce(sum(released), 0), count(*) filter (where released > 0), coalesce(bool_or(behind >= ${String(maxBehind)}), false) from released_lanes`
+  return (ids) => ({ text, values: [ids] })
+}
+
+export function readReleased(rows: readonly Row[]): Released {
+  const [events, keys, atLeast] = rows[0] ?? []
+  return { events: Number(events), keys: Number(keys), atLeast: atLeast === 't' }
+}
+
+/** Ids grow with time, so the oldest events of a list are among its first. */
+const firstEvents = 1000
+
+/**
+ * Reads the age of the oldest given event that a consumer may have received.
+ *
+ * Parameters: $1 the first 1,000 ids, ascending, $2 the error of events that an inbox may have handled and purged. Index: primary key. Locks: none.
+ *
+ * The age counts from `created_at`. A replay renews `published_at`, but an inbox counts from the first delivery.
+ */
+export function oldestTriedStatement(names: Names, ids: readonly string[]): Statement {
+  const text = `select extract(epoch from now() - min(created_at) filter (
+  where attempts > 0 or requeues > 0 or status in ('published', 'failed', 'held')))::float8 * 1000,
+  bool_or(last_error = $2)
+from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))`
+  return { text, values: [ids.slice(0, firstEvents), forgottenError] }
+}
+
+/** The age is 0 when no relay has tried any of them. */
+export function readOldestTried(rows: readonly Row[]): {
+  readonly oldestAgeMs: number
+  readonly hasForgotten: boolean
+} {
+  return { oldestAgeMs: Math.round(Number(rows[0]?.[0] ?? 0)), hasForgotten: rows[0]?.[1] === 't' }
+}

@@ -1,0 +1,40 @@
+import type { SqlSession } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import {
+  lanesOfEventsStatement,
+  overtakenLanesStatement,
+  overtakenRows,
+  readLanesOfEvents,
+  readOvertakenLanes,
+} from './collect-events.sql.ts'
+
+/**
+ * The events, in ascending order, without those of keys in which a later event is published already. Reads every event behind
+ * the first one. When the signal aborts, nothing is left to change.
+ */
+export async function leaveOutOvertaken(
+  session: SqlSession,
+  names: Names,
+  events: BigInt64Array,
+  signal: AbortSignal,
+): Promise<BigInt64Array> {
+  const laneOf = new Map<bigint, string>()
+  for (let from = 0; from < events.length; from += overtakenRows) {
+    const part = Array.from(events.subarray(from, from + overtakenRows), String)
+    const { ids, lanes } = readLanesOfEvents((await session.run(lanesOfEventsStatement(names)(part))).rows)
+    for (const [index, id] of ids.entries()) laneOf.set(BigInt(id), lanes[index] ?? '')
+  }
+  const firstOf = new Map<string, string>()
+  for (const [id, lane] of laneOf) if (!firstOf.has(lane)) firstOf.set(lane, String(id))
+
+  const statement = overtakenLanesStatement(names)
+  let after = String(events[0] ?? 0)
+  while (firstOf.size > 0 && !signal.aborted) {
+    const first = { lanes: [...firstOf.keys()], ids: [...firstOf.values()] }
+    const { last, lanes } = readOvertakenLanes((await session.run(statement(after, first))).rows)
+    for (const lane of lanes) firstOf.delete(lane)
+    if (last === undefined) break
+    after = last
+  }
+  return signal.aborted ? events.subarray(0, 0) : events.filter((id) => firstOf.has(laneOf.get(id) ?? ''))
+}

@@ -1,0 +1,241 @@
+import { sleep } from '../../kit/waits.ts'
+import {
+  fillDefaults,
+  flagOption,
+  functionOption,
+  numberOption,
+  objectOption,
+  optionProblems,
+  type OptionTable,
+  refuseProblems,
+  required,
+  type TableOf,
+  textOption,
+} from '../../kit/option-table.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { compareIds } from '../../postgres/schema/lane.ts'
+import { listener } from '../../kit/user-functions.ts'
+import { clockStatement, readClock } from '../reading.sql.ts'
+import type { LaterPublished } from './consequences.sql.ts'
+import { readFacts } from '../inspect/event-facts.sql.ts'
+import {
+  type GroupMembers,
+  groupMembersStatement,
+  type Progress,
+  progressStatement,
+} from '../inspect/failure-groups.sql.ts'
+import { type DuplicateRisk, resendingOf } from './consequence.ts'
+import { problemsOf } from '../filter.ts'
+import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { readVocabulary } from '../schemas.ts'
+import type { OperatorParts } from '../session.ts'
+import { reasonRule } from './action-options.ts'
+import { requeue } from './event-actions.ts'
+
+/** Which failed events are requeued together. */
+export interface RecoverTarget {
+  /** Fingerprint of a group that `failures` lists. */
+  readonly fingerprint: string
+  readonly topic?: string
+}
+
+export interface RecoverOptions extends ReadingOptions {
+  /**
+   * If true, the call only reports how many events it would requeue, and whether they would arrive out of order.
+   * Default: `false`.
+   */
+  readonly dryRun?: boolean
+  /** Why you requeue the events, in up to 1,024 bytes. The audit log records it for each step. Default: none. */
+  readonly reason?: string
+  /** How many events the first step requeues, to test whether the cause is fixed. The maximum is 1,000. Default: 1. */
+  readonly canary?: number
+  /**
+   * How many times larger each step is than the previous step, from 1 to 1,000. With the defaults, the steps have 1, 10, 100
+   * and 1,000 events. Default: 10.
+   */
+  readonly growth?: number
+  /** The most events that one step requeues, up to 10,000. Default: 1,000. */
+  readonly maxStep?: number
+  /**
+   * How long to wait for the events of a step to be published or to fail, in milliseconds, up to 1 hour. Default: 1 minute.
+   */
+  readonly answerTimeoutMs?: number
+  /**
+   * Called with the progress each time that the events of the current step have been checked. If the function throws, the
+   * recovery stops.
+   */
+  readonly onProgress?: (progress: RecoverProgress) => void
+  /**
+   * Aborting this signal stops the recovery immediately. Events that are already requeued stay requeued. Call `recover`
+   * again for the remaining events.
+   */
+  readonly signal?: AbortSignal
+}
+
+export interface RecoverProgress {
+  readonly step: number
+  readonly requeued: number
+  readonly published: number
+  readonly failedAgain: number
+  /** Events that an operator discarded during the recovery. */
+  readonly discarded: number
+}
+
+/**
+ * How a recovery ended: `done`, the whole group is published; `nothing`, the group has no events; `failed again`, an
+ * event of the last step failed; `no answer`, the relays did not publish its events in time, or another session had
+ * them locked; `aborted`; `dry run`, it did not begin.
+ */
+export type RecoverEnd = 'done' | 'nothing' | 'failed again' | 'no answer' | 'aborted' | 'dry run'
+
+export interface RecoverReport extends RecoverProgress {
+  readonly end: RecoverEnd
+  /** Events of the group when it began. */
+  readonly matched: number
+  /** In a dry run: events of these keys that are behind them and already published. */
+  readonly laterPublished?: LaterPublished
+  /** In a dry run: present when events of the group are older than an hour. */
+  readonly duplicateRisk?: DuplicateRisk
+  /** Causes of events that failed again, as fingerprints. */
+  readonly causes: readonly string[]
+  /** UUIDs of the requeues in the audit log. */
+  readonly actions: readonly string[]
+}
+
+export const recoverTable: TableOf<RecoverOptions, 'reason' | 'dryRun'> = {
+  ...readingTable,
+  dryRun: flagOption(),
+  reason: reasonRule,
+  canary: { ...numberOption({ min: 1, max: 1000 }), default: 1 },
+  growth: { ...numberOption({ min: 1, max: 1000 }), default: 10 },
+  maxStep: { ...numberOption({ min: 1, max: 10_000 }), default: 1000 },
+  answerTimeoutMs: { ...numberOption({ min: 1, max: 3_600_000 }), default: 60_000 },
+  onProgress: functionOption(),
+  signal: objectOption('aborted', 'addEventListener'),
+}
+const targetTable: OptionTable = {
+  fingerprint: { ...required(textOption({ maxBytes: 64 })), example: 'group.fingerprint' },
+  topic: textOption({ maxBytes: 255 }),
+}
+
+/** How often the events of a step are checked, in ms: each check opens a connection. */
+const lookMs = 250
+
+/**
+ * Requeues a group of failed events in steps, each after the previous one was published, and stops at the first event
+ * that fails again.
+ */
+export async function recover(
+  parts: OperatorParts,
+  target: RecoverTarget,
+  options: RecoverOptions,
+): Promise<RecoverReport> {
+  refuseProblems('recover', [...problemsOf('target', target, targetTable), ...optionProblems(options, recoverTable)])
+  const { canary, growth, maxStep, reason } = fillDefaults(options, recoverTable)
+  const onProgress = listener('onProgress', options.onProgress)
+  const why = reason === undefined ? {} : { reason }
+  const signal = options.signal ?? new AbortController().signal
+  const begunMs = await read(parts, options, clockStatement, (rows) => readClock(rows).getTime())
+  const members = await membersOf(parts, target, options, begunMs)
+  const done = { step: 0, requeued: 0, published: 0, failedAgain: 0, discarded: 0 }
+  const actions: string[] = []
+  const matched = members.length
+  const report = (end: RecoverEnd, causes: readonly string[] = []): RecoverReport => ({
+    ...done,
+    end,
+    matched,
+    causes,
+    actions,
+  })
+  if (options.dryRun === true && matched > 0) {
+    const resending = await withReading(parts, options, async (session) => {
+      const { isInbox } = await readVocabulary(session, parts.names)
+      return resendingOf(session, parts.names, members, isInbox ? 'requeue in an inbox' : 'in an outbox')
+    })
+    return { ...report('dry run'), ...resending }
+  }
+  // One that failed again since belongs to the operator who requeued it.
+  const failedBefore = new Date(begunMs + 1)
+
+  for (let from = 0, size = Math.min(canary, maxStep); from < members.length; size = Math.min(size * growth, maxStep)) {
+    if (isAborted(signal)) return report('aborted')
+    const ids = members.slice(from, from + size)
+    from += size
+    const { action, changed, skipped, finished } = await requeue(parts, { ids, failedBefore }, { ...why, signal })
+    actions.push(action)
+    done.step += 1
+    done.requeued += changed
+    if (!finished) return report('aborted')
+    const before = { ...done }
+    const answer = await answerOf(parts, ids, begunMs, options, signal, (progress) => {
+      done.published = before.published + progress.published
+      done.discarded = before.discarded + progress.discarded
+      done.failedAgain = progress.failedAgain
+      onProgress({ ...done })
+    })
+    if (answer.failedAgain > 0) return report('failed again', answer.causes)
+    if (isAborted(signal)) return report('aborted')
+    if (answer.open > 0 || skipped > 0) return report('no answer')
+  }
+  return report(members.length === 0 ? 'nothing' : 'done')
+}
+
+/** All events of the group, in the order in which they were enqueued. */
+async function membersOf(
+  parts: OperatorParts,
+  { fingerprint, topic }: RecoverTarget,
+  options: RecoverOptions,
+  beforeMs: number,
+): Promise<string[]> {
+  const statement = groupMembersStatement(parts.names)
+  const ids: string[] = []
+  let after: string | null = null
+  do {
+    const stretch: GroupMembers = await read(
+      parts,
+      options,
+      statement(fingerprint, after, beforeMs, topic ?? null),
+      (rows) => readFacts<GroupMembers>(rows)[0] ?? { ids: [], after: null },
+    )
+    ids.push(...stretch.ids)
+    after = stretch.after
+  } while (after !== null && options.signal?.aborted !== true)
+  return ids.sort(compareIds)
+}
+
+/** The same as `signal.aborted`, which the compiler assumes unchanged after an await. */
+function isAborted({ aborted }: AbortSignal): boolean {
+  return aborted
+}
+
+/** Waits until all events of a step are published, one has failed, or its time has ended. */
+async function answerOf(
+  parts: OperatorParts,
+  ids: readonly string[],
+  sinceMs: number,
+  options: RecoverOptions,
+  signal: AbortSignal,
+  tell: (progress: Progress) => void,
+): Promise<Progress> {
+  const deadline = performance.now() + fillDefaults(options, recoverTable).answerTimeoutMs
+  const statement = progressStatement(parts.names)
+  for (;;) {
+    const progress = await read(parts, options, statement(ids, sinceMs), (rows) => {
+      const [answer] = readFacts<Progress>(rows)
+      return answer ?? { published: 0, open: 0, failedAgain: 0, discarded: 0, causes: [] }
+    })
+    tell(progress)
+    const isOver = progress.open === 0 || progress.failedAgain > 0
+    if (isOver || performance.now() >= deadline || isAborted(signal)) return progress
+    await sleep(lookMs, signal)
+  }
+}
+
+async function read<T>(
+  parts: OperatorParts,
+  options: ReadingOptions,
+  statement: Statement,
+  interpret: (rows: readonly Row[]) => T,
+): Promise<T> {
+  return withReading(parts, options, async (session) => interpret((await session.run(statement)).rows))
+}

@@ -1,0 +1,165 @@
+import { randomUUID } from 'node:crypto'
+import { fillDefaults } from '../../kit/option-table.ts'
+import { sleep } from '../../kit/waits.ts'
+import type { SqlSession, Statement } from '../../contract/sql-client.ts'
+import { listener } from '../../kit/user-functions.ts'
+import {
+  absentEventsStatement,
+  countUnreadableStatement,
+  readAbsentEvents,
+  readUnreadable,
+} from './collect-events.sql.ts'
+import { laterRows } from './consequences.sql.ts'
+import { readTaken, type Taken, type TakeParameters } from './take-events.sql.ts'
+import { collectIds } from './collect.ts'
+import { countReleased, resendingOf } from './consequence.ts'
+import type { ReadFilter } from '../filter.ts'
+import { leaveOutOvertaken } from './leave-out-overtaken.ts'
+import { readVocabulary } from '../schemas.ts'
+import { type OperatorParts, withSession } from '../session.ts'
+import { stampLanes } from './stamp.ts'
+import { type VerbOptions, type VerbReport, verbTable } from './action-options.ts'
+
+/** An operator action that changes events. */
+export interface Verb {
+  readonly name: string
+  readonly filter: ReadFilter
+  /** What happens to an event: it may be published immediately, is delayed, is deleted, or loses its content. */
+  readonly effect: 'makes pending' | 'delays' | 'deletes' | 'empties'
+  readonly statement: (parameters: TakeParameters) => Statement
+  /** Whether to leave out keys of which a later event is published already. */
+  readonly onlyInOrder?: boolean
+  /** Its statement for the inbox of a consumer, if that differs. */
+  readonly inboxStatement?: Verb['statement']
+}
+
+/** Wait before the next attempt while another operator's statement runs, in ms. */
+const turnMs = 10
+
+/**
+ * Runs an operator action: collects the ids that match the filter, then changes them batch by batch in id order, each
+ * batch with one statement and one transaction. Locked rows are tried once more at the end.
+ */
+export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOptions): Promise<VerbReport> {
+  const { names } = parts
+  const { dryRun, reason, batchSize } = fillDefaults(options, verbTable)
+  const onProgress = listener('onProgress', options.onProgress)
+  const signal = options.signal ?? new AbortController().signal
+  const action = randomUUID()
+  let verb = given
+  let scanned = 0
+  let changed = 0
+
+  async function change(session: SqlSession, ids: BigInt64Array): Promise<string[] | undefined> {
+    const skipped: string[] = []
+    const shut = new Set<string>()
+    for (let from = 0; from < ids.length; from += batchSize) {
+      const batch = Array.from(ids.subarray(from, from + batchSize), String)
+      const taken = await takeTurn(session, batch, [...shut])
+      if (taken === undefined) return undefined
+      changed += taken.changed
+      skipped.push(...taken.skipped)
+      for (const lane of taken.skippedLanes) shut.add(lane)
+      await stampLanes(session, parts, taken.opened)
+      if (taken.changed > 0) parts.wake()
+      onProgress({ phase: 'change', scanned, matched: ids.length, changed, skipped: skipped.length })
+    }
+    return skipped
+  }
+
+  /** Runs the statement when no other operator's is running; undefined when the signal aborts first. */
+  async function takeTurn(
+    session: SqlSession,
+    ids: readonly string[],
+    shut: readonly string[],
+  ): Promise<Taken | undefined> {
+    const { criteria, text } = verb.filter
+    const filter = reason === undefined ? text : JSON.stringify({ ...(JSON.parse(text) as object), reason })
+    const audit = { action, actor: parts.actor, verb: verb.name, filter }
+    const statement = verb.statement({ criteria, ids, shut, audit })
+    while (!signal.aborted) {
+      const taken = readTaken((await session.run(statement)).rows)
+      if (taken.mine) return taken
+      await sleep(turnMs, signal)
+    }
+    return undefined
+  }
+
+  return withSession(parts, async (session) => {
+    const { isInbox } = await readVocabulary(session, names)
+    if (isInbox) verb = inInbox(given)
+    const found = await collectIds(session, {
+      names,
+      filter: verb.filter,
+      signal,
+      onScanned(rows, matched) {
+        scanned = rows
+        onProgress({ phase: 'search', scanned, matched, changed: 0, skipped: 0 })
+      },
+    })
+    const ids = verb.onlyInOrder === true ? await leaveOutOvertaken(session, names, found, signal) : found
+    const leftOut = found.length - ids.length
+    const consequence = signal.aborted ? {} : await consequenceOf(session, parts, verb, { ids, isInbox })
+    const absent = await absentOf(session, parts, verb, found.length)
+    const report = (done: Pick<VerbReport, 'finished' | 'changed' | 'skipped' | 'unmatched'>): VerbReport => ({
+      action,
+      dryRun,
+      matched: ids.length,
+      ...(verb.onlyInOrder === true ? { leftOut } : {}),
+      ...done,
+      ...consequence,
+      ...absent,
+    })
+    const named = verb.filter.given === undefined ? ids.length : verb.filter.given.values.length - leftOut
+    if (dryRun || signal.aborted) {
+      const would = dryRun ? ids.length : 0
+      return report({ finished: !signal.aborted, changed: would, skipped: 0, unmatched: named - ids.length })
+    }
+    let skipped = await change(session, ids)
+    // A row that another session has just changed looks like a locked one; a short lock has ended by now.
+    if (skipped !== undefined && skipped.length > 0)
+      skipped = await change(session, BigInt64Array.from(skipped, BigInt).sort())
+    const finished = skipped !== undefined
+    const left = skipped?.length ?? 0
+    return report({
+      finished,
+      changed,
+      skipped: left,
+      unmatched: finished ? named - changed - left : named - ids.length,
+    })
+  })
+}
+
+/** A handler would take an erased event for a real one without a payload, so no action makes it pending again. */
+function inInbox(verb: Verb): Verb {
+  const { filter, effect, statement, inboxStatement = statement } = verb
+  const only = effect === 'makes pending' ? [...filter.criteria.only, 'not erased' as const] : filter.criteria.only
+  return { ...verb, statement: inboxStatement, filter: { ...filter, criteria: { ...filter.criteria, only } } }
+}
+
+async function absentOf(
+  session: SqlSession,
+  { names }: OperatorParts,
+  { filter: { given } }: Verb,
+  found: number,
+): Promise<Pick<VerbReport, 'notFound'>> {
+  if (given === undefined || given.values.length === found) return {}
+  const notFound = readAbsentEvents((await session.run(absentEventsStatement(names, given.column, given.values))).rows)
+  return notFound.length === 0 ? {} : { notFound }
+}
+
+async function consequenceOf(
+  session: SqlSession,
+  { names }: OperatorParts,
+  { name, effect, filter }: Verb,
+  { ids, isInbox }: { readonly ids: BigInt64Array; readonly isInbox: boolean },
+): Promise<Pick<VerbReport, 'laterPublished' | 'duplicateRisk' | 'released' | 'unreadable'>> {
+  if (effect === 'empties' && isInbox && (filter.criteria.key ?? filter.criteria.lane) !== null)
+    return readUnreadable((await session.run(countUnreadableStatement(names))).rows)
+  if (effect === 'delays' || effect === 'empties') return {}
+  const first = Array.from(ids.subarray(0, laterRows), String)
+  if (effect === 'deletes') return { released: await countReleased(session, names, first) }
+  // A skipped event has had no effect, like a failed one.
+  const verb = name === 'replay' && !filter.criteria.only.includes('skipped') ? name : 'requeue'
+  return resendingOf(session, names, first, isInbox ? `${verb} in an inbox` : 'in an outbox')
+}

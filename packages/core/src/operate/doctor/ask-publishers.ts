@@ -1,0 +1,53 @@
+import { orAbort } from '../../kit/waits.ts'
+import type { Publisher } from '../../contract/publisher.ts'
+import { advice, type CheckFinding } from './finding.ts'
+
+/** Connects each publisher, runs its check of the broker, and closes it. */
+export async function askPublishers(publishers: readonly Publisher[], timeoutMs: number): Promise<CheckFinding[]> {
+  return (await Promise.all(publishers.map((publisher) => askPublisher(publisher, timeoutMs)))).flat()
+}
+
+async function askPublisher(publisher: Publisher, timeoutMs: number): Promise<CheckFinding[]> {
+  const { name } = publisher
+  const late = AbortSignal.timeout(timeoutMs)
+  try {
+    await orAbort(publisher.connect(late), late)
+    const { findings } = await orAbort(publisher.check(), late)
+    if (findings.length === 0) {
+      const what = `The broker of ${name} keeps acknowledged events, in order.`
+      return [{ id: 'publisher', severity: 'ok', what, evidence: { publisher: name } }]
+    }
+    return findings.map(({ severity, what, fix }) => ({
+      id: 'publisher',
+      severity,
+      what: `${name}: ${what}.`,
+      evidence: { publisher: name },
+      fix: advice(fix),
+    }))
+  } catch (error) {
+    const cause = late.aborted
+      ? `it did not answer within ${timeoutMs} ms`
+      : error instanceof Error
+        ? error.message
+        : String(error)
+    return [
+      {
+        id: 'publisher',
+        severity: 'error',
+        what: `Cannot reach the broker of ${name}: ${cause}.`,
+        evidence: { publisher: name, cause },
+        fix: advice(
+          /certificate/i.test(cause)
+            ? "Check the broker's certificate, and the TLS option of the publisher that the finding names."
+            : 'Check the broker, its address and the credentials.',
+        ),
+      },
+    ]
+  } finally {
+    // A hanging broker must not delay a command that only reads.
+    await orAbort(
+      Promise.resolve().then(() => publisher.close()),
+      AbortSignal.timeout(timeoutMs),
+    ).catch(() => undefined)
+  }
+}

@@ -1,0 +1,33 @@
+import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import type { EventFacts } from '../../inspect/event-facts.sql.ts'
+import type { VerdictFacts } from '../facts.ts'
+import { lastError } from '../phrases.ts'
+import type { Judged } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
+
+export function damaged({ damage, terms }: VerdictFacts): Judged | undefined {
+  if (damage === undefined) return undefined
+  const { count, latest } = damage
+  return {
+    cause: 'damage',
+    severity: 'critical',
+    sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${count} reports.`}`,
+    sinceMs: latest.createdAtMs,
+    error: latest.lastError,
+    action: afterDamage(latest.id, terms),
+    event: latest.id,
+    check: 'failed-events',
+    entries: [{ evidence: { reports: count, latest: latest.id }, commands: [`inorder why ${latest.id}`] }],
+  }
+}
+
+export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer, 'state'> {
+  return {
+    sentence: `This is a report of damage at the broker. No key waits for it. Last error: ${lastError(report)}`,
+    action: afterDamage(report.id, terms),
+  }
+}
+
+function afterDamage(id: string, { command }: Vocabulary): string {
+  return `Do what the error says: \`inorder verify --consumer NAME=URL\` on the outbox names the events. Then dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
+}

@@ -1,0 +1,50 @@
+import { capital, forgottenAdvice, forgottenError, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { plural } from '../../../kit/wording.ts'
+import type { LaterPublished } from '../../actions/consequences.sql.ts'
+import type { EventFacts } from '../../inspect/event-facts.sql.ts'
+import { rowsIn, total, type VerdictFacts } from '../facts.ts'
+import { eventName, events, isErased, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
+import type { Judged } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
+
+export function failed({ counted, failed: latest, firstFailedAtMs, terms }: VerdictFacts): Judged | undefined {
+  if (latest === undefined) return undefined
+  const rows = rowsIn(counted, 'failed')
+  const isOne = total(rows) === 1 && !counted.more.failed
+  return {
+    cause: 'failed',
+    severity: 'critical',
+    sentence: `${capital(isOne ? eventName(latest) : events(rows, counted))} failed, and will not be retried.`,
+    sinceMs: firstFailedAtMs,
+    error: latest.lastError,
+    action:
+      latest.lastError === forgottenError
+        ? forgottenAdvice
+        : `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
+    event: latest.id,
+    check: 'failed-events',
+    entries: [
+      {
+        what: `${counted.more.failed ? 'At least ' : ''}${plural(total(rows), 'event failed, and its key continued without it', 'events failed, and their keys continued without them')}.`,
+        evidence: { events: total(rows), topics: rows.map(({ topic, count }) => `${topic}: ${count}`) },
+        commands: ['inorder failed groups'],
+      },
+    ],
+  }
+}
+
+export function whyFailed(event: EventFacts, later: LaterPublished | undefined, terms: Vocabulary): WhyAnswer {
+  return {
+    state: 'failed',
+    sentence: `It failed ${times(event.attempts)}, and its key has continued without it since ${time(event.failedAtMs)}. Last error: ${lastError(event)}`,
+    action: isErased(event) ? wouldBeEmpty : `Fix the cause, then requeue it.${lateness(later, terms)}`,
+  }
+}
+
+/** The effect of a requeue on the order. */
+function lateness(later: LaterPublished | undefined, { published, consumers }: Vocabulary): string {
+  if (later === undefined) return ''
+  const { events: count, atLeast } = later
+  if (count === 0) return atLeast ? '' : ` That keeps the order: no later event of its key is ${published} yet.`
+  return ` It will arrive after ${atLeast ? 'at least ' : ''}${plural(count, 'later event')} of its key that ${consumers} already have.`
+}

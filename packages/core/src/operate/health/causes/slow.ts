@@ -1,0 +1,109 @@
+import { crashesUntilIsolated } from '../../../postgres/schema/lane.ts'
+import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { plural, span } from '../../../kit/wording.ts'
+import { tooOldMs } from '../../inspect/count-events.sql.ts'
+import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
+import { groupsOf, longestDue, rowsIn, sightedRows, sum, type VerdictFacts } from '../facts.ts'
+import { inFront, lastError, times } from '../phrases.ts'
+import { type Judged, lateMs, severityOf, type VerdictCause, waitedTooLong } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
+
+/** Events that are ready for too long. That is only a remark if another cause explains it. */
+export function slow(facts: VerdictFacts, earlier: readonly Judged[]): Judged | undefined {
+  const late = facts.relays.length === 0 ? undefined : lateEvents(facts)
+  if (late === undefined) return undefined
+  const isStopped = earlier.some(({ cause, severity }) => severity !== 'remark' && stopping.includes(cause))
+  return isStopped || facts.blocked.uncounted.length > 0 ? { ...late, severity: 'remark' } : late
+}
+
+const stopping: readonly VerdictCause[] = ['no-relay', 'unavailable', 'between-owners']
+
+function lateEvents(facts: VerdictFacts): Judged | undefined {
+  const { nowMs, counted, blocked, relays, lastPublishedAtMs, terms } = facts
+  // A sighted event may be behind one that blocks its key.
+  const sighted = blocked.keys.length > 0 ? [] : sightedRows(facts)
+  const longest = longestDue([...rowsIn(counted, 'ready', 'scheduled'), ...sighted])
+  const { dueMs, topic = '' } = longest
+  if (dueMs < lateMs) return undefined
+  const silentMs = Math.min(dueMs, nowMs - (lastPublishedAtMs ?? -Infinity))
+  const limit = relays
+    .flatMap(({ state }) => state.limited ?? [])
+    .find(({ destination, topics }) => destination === topic || (topics?.includes(topic) ?? true))
+  const judged = {
+    cause: 'slow',
+    severity: severityOf(dueMs),
+    sinceMs: nowMs - dueMs,
+    event: longest.example,
+    check: 'relays',
+    entries: waitedTooLong(facts, 'ready'),
+  } as const
+  const waited = `the oldest event, of the topic ${topic}, has waited ${span(dueMs)}`
+  if (limit !== undefined)
+    return {
+      ...judged,
+      sentence: `Events wait for the limit of ${String(limit.perSecond)} a second on ${limit.destination}; ${waited}.`,
+      action: 'Wait, or raise maxPerSecond.',
+    }
+  if (silentMs < lateMs)
+    return {
+      ...judged,
+      sentence: `The ${terms.relay}s are behind; ${waited}.`,
+      action: againstBacklog(facts),
+    }
+  return {
+    ...judged,
+    sentence: `Events are ready, but none has been ${terms.published} for ${span(silentMs)}.`,
+    action: `Check whether ${terms.callee} hangs. Then read the logs of the ${terms.relay}s, and run \`${terms.command('inorder doctor')}\`.`,
+    stoppedGroups: silentMs < tooOldMs ? [] : groupsOf(relays),
+  }
+}
+
+/** With so few keys in flight and none that waits, the keys themselves are slow. */
+const fewKeys = 10
+
+function againstBacklog({ relays, terms: { relay, callee, places } }: VerdictFacts): string {
+  const inFlight = sum(relays.map(({ state }) => state.lanesInFlight ?? 0))
+  const waiting = sum(relays.map(({ state }) => state.keysWithoutPlace ?? NaN))
+  const cause = `find out what makes ${callee} slow`
+  if (waiting > 0)
+    return `${keysWait(waiting)} for a place. If the backlog grows, raise ${places}, add a ${relay}, or ${cause}.`
+  if (waiting === 0 && inFlight > 0 && inFlight <= fewKeys)
+    return `Few keys are busy, and each runs in order, so another ${relay} would not help. If the backlog grows, ${cause}.`
+  return `Wait if the backlog shrinks. If it grows, add a ${relay}, or ${cause}.`
+}
+
+const keysWait = (keys: number): string => plural(keys, 'key waits', 'keys wait')
+
+export function whyReady(nowMs: number, event: EventFacts, line: LineFacts | undefined, terms: Vocabulary): WhyAnswer {
+  const { relay } = terms
+  const { attempts, readyAtMs } = event
+  const { owner = null, before = 0 } = line ?? {}
+  const others = owner?.state.unavailable?.map(({ destination, cause }) => `${destination} (${cause})`) ?? []
+  const limited = (owner?.state.limited ?? []).filter(
+    ({ destination, topics }) => destination === event.topic || (topics?.includes(event.topic) ?? true),
+  )
+  const { uncounted: retried = [], keysWithoutPlace = 0, lanesInFlight = 0 } = owner?.state ?? {}
+  const crashes = owner?.crashes ?? 0
+  const parts = [
+    `It has been pending for ${span(nowMs - readyAtMs)}`,
+    attempts > 0 ? `It failed ${times(attempts)} and will be retried (last error: ${lastError(event)})` : undefined,
+    before > 0 ? inFront(before, ' of its key') : undefined,
+    `The ${relay} ${owner?.relay ?? ''} serves its key${before === 0 && lanesInFlight > 0 ? `, and may be ${terms.publishing} it now` : ''}`,
+    crashes >= crashesUntilIsolated
+      ? `Its slot lost ${String(crashes)} owners in a row, so its events are ${terms.published} one at a time`
+      : undefined,
+    limited.length > 0
+      ? `${capital(relay)}s ${terms.publish} at most ${limited.map(({ destination, perSecond }) => `${perSecond} events a second to ${destination}`).join(' and ')} (maxPerSecond)`
+      : undefined,
+    keysWithoutPlace > 0
+      ? `${keysWait(keysWithoutPlace)} there for a place until a call ends (${terms.places})`
+      : undefined,
+    retried.length > 0 ? `That ${relay} retries events of other keys without counting attempts` : undefined,
+    others.length > 0 ? `That ${relay} reports unavailable ${terms.destination}s: ${others.join(', ')}` : undefined,
+  ]
+  return {
+    state: 'ready',
+    sentence: `${parts.filter((part) => part !== undefined).join('. ')}.`,
+    action: `Ask again in a moment. If nothing has changed, check the health of that ${relay} and ${terms.broker}.`,
+  }
+}

@@ -1,0 +1,175 @@
+import { handlerNames } from '../../../contract/handler-set.ts'
+import type { UnavailableDestination } from '../../../contract/relay-state.ts'
+import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { named } from '../../../kit/wording.ts'
+import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
+import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
+import { groupsOf, handlersOf, isServed, longestDue, rowsIn, type VerdictFacts } from '../facts.ts'
+import { time } from '../phrases.ts'
+import { type DoctorEntry, type Judged, severityOf } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
+
+/** A broker, a destination or a handler that relays cannot reach. */
+export function unavailable(facts: VerdictFacts): Judged[] {
+  const destinations = facts.terms.isInbox ? waitsForHandler(facts) : destinationsLost(facts)
+  return [brokerLost(facts), destinations, ...connecting(facts)].filter((each) => each !== undefined)
+}
+
+const kind = { cause: 'unavailable', check: 'relay-publishers' } as const
+
+interface Outage extends DoctorEntry {
+  readonly destination: string
+  readonly sinceMs: number | null
+  readonly cause: string
+  /** Those whose ready events wait for it, and for nothing else. */
+  readonly topics: readonly string[] | undefined
+}
+
+/** What a relay cannot reach. Without a cause its publisher is connecting for the first time. */
+function outagesOf({ relay, state }: RelayFacts, nowMs: number): Outage[] {
+  const { publisher = 'ready', publisherCause, publisherForMs, unavailable = [], atMs = nowMs } = state
+  const outages: Outage[] = unavailable.map(({ destination, forMs, cause, topics, sharesTopics }) => ({
+    destination,
+    sinceMs: atMs - forMs,
+    cause,
+    what: `${destination === '*' ? 'The broker' : destination} has been unavailable to ${relay} for ${Math.round(forMs / 1000)} s: ${cause}`,
+    evidence: { relay, destination, forMs, cause },
+    topics: sharesTopics === true ? [] : topics,
+  }))
+  if (publisher === 'ready' || typeof publisherCause !== 'string') return outages
+  const sinceMs = typeof publisherForMs === 'number' ? atMs - publisherForMs : null
+  const evidence = { relay, publisher, cause: publisherCause }
+  return [{ destination: '*', sinceMs, cause: publisherCause, topics: undefined, evidence }, ...outages]
+}
+
+const isWhole = ({ destination }: Outage): boolean => destination === '*'
+
+const continues = ({ relay, publish }: Vocabulary): string =>
+  `Nothing is lost: the ${relay}s then ${publish} everything in order.`
+
+function brokerLost({ nowMs, relays, counted, terms }: VerdictFacts): Judged | undefined {
+  const cut = relays.filter((relay) => outagesOf(relay, nowMs).some(isWhole))
+  const outages = cut.flatMap((relay) => outagesOf(relay, nowMs).filter(isWhole))
+  if (outages[0] === undefined) return undefined
+  const working = groupsOf(relays.filter((relay) => !cut.includes(relay)))
+  const some =
+    cut.length === relays.length ? '' : ` to ${String(cut.length)} of ${String(relays.length)} ${terms.relay}s`
+  return {
+    ...kind,
+    severity: 'critical',
+    sentence: `${capital(terms.broker)} is unavailable${some}.`,
+    sinceMs: earliest(outages.map(({ sinceMs }) => sinceMs)),
+    error: outages[0].cause,
+    action: `${terms.fixBroker}. ${continues(terms)}`,
+    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(cut, topic))).example,
+    entries: cut.flatMap((relay) => outagesOf(relay, nowMs)),
+    stoppedGroups: groupsOf(cut).filter((group) => !working.includes(group)),
+  }
+}
+
+function destinationsLost(facts: VerdictFacts): Judged | undefined {
+  const { nowMs, relays, counted, terms } = facts
+  const outages = partialOutages(relays, nowMs)
+  const [first] = outages
+  if (first === undefined) return undefined
+  const destinations = [...new Set(outages.map(({ destination }) => destination))]
+  const { topics = [first.destination] } = first
+  return {
+    ...kind,
+    severity: 'critical',
+    sentence: capital(
+      `${named(terms.destination, destinations)} ${destinations.length === 1 ? 'is' : 'are'} unavailable.`,
+    ),
+    sinceMs: first.sinceMs,
+    error: first.cause,
+    action: `Fix what the error names. ${continues(terms)}`,
+    entries: outages,
+    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => topics.includes(topic))).example,
+  }
+}
+
+/** The only way for a handler to be unavailable. Replicas without a handler in common are hardly versions of one program. */
+function waitsForHandler({ nowMs, relays, counted }: VerdictFacts): Judged | undefined {
+  const outages = partialOutages(relays, nowMs)
+  const [first] = outages
+  if (first === undefined) return undefined
+  const sets = handlersOf(relays).filter(({ otherwise }) => !otherwise)
+  const areStrangers = sets.some((one) => sets.some((other) => !handlerNames(one).some((name) => other.named[name])))
+  return {
+    ...kind,
+    severity: areStrangers ? 'critical' : severityOf(nowMs - (first.sinceMs ?? nowMs)),
+    sentence: `Events wait for a handler that only some replicas have${areStrangers ? ', and some replicas have no handler in common' : ''}.`,
+    sinceMs: first.sinceMs,
+    error: first.cause,
+    action: `${areStrangers ? 'If these are two consumers, give each its own name, or make them one with all handlers. Otherwise finish' : 'Finish'} the deployment. The events are then handled in order, or skipped if no replica has their handler.`,
+    entries: outages,
+    event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => first.topics?.includes(topic))).example,
+  }
+}
+
+/** Those of the relays that reach their broker, the oldest first. */
+function partialOutages(relays: readonly RelayFacts[], nowMs: number): Outage[] {
+  return relays
+    .map((relay) => outagesOf(relay, nowMs))
+    .flatMap((ofRelay) => (ofRelay.some(isWhole) ? [] : ofRelay))
+    .toSorted((a, b) => (a.sinceMs ?? nowMs) - (b.sinceMs ?? nowMs))
+}
+
+/** Not in an inbox: the first heartbeat of a replica is sent before its handlers are ready. */
+function connecting({ relays, terms }: VerdictFacts): Judged[] {
+  return relays.flatMap(({ relay, state: { publisher = 'ready', publisherCause: cause = null } }) =>
+    terms.isInbox || publisher === 'ready' || cause !== null
+      ? []
+      : {
+          ...kind,
+          severity: 'remark',
+          sentence: `The publisher of ${relay} is ${publisher}.`,
+          action: 'Ask again in a moment.',
+          entries: [{ evidence: { relay, publisher, cause } }],
+        },
+  )
+}
+
+function earliest(times: readonly (number | null)[]): number | null {
+  const known = times.filter((time) => time !== null)
+  return known.length === 0 ? null : Math.min(...known)
+}
+
+/** What the owner last reported about the destination of this event. */
+export function whyUnavailable(
+  event: EventFacts,
+  line: LineFacts | undefined,
+  nowMs: number,
+  terms: Vocabulary,
+): WhyAnswer | undefined {
+  const { publisher = 'ready', publisherCause, unavailable: down = [], atMs = nowMs } = line?.owner?.state ?? {}
+  const answer = (what: string, fix = terms.fixBroker): WhyAnswer => ({
+    state: 'unavailable',
+    sentence: `${what}. This costs no attempts.`,
+    action: `${fix}. The ${terms.relay} then ${terms.publishes} everything automatically, in order.`,
+  })
+  // Without a cause it is connecting for the first time.
+  if (publisher !== 'ready' && typeof publisherCause === 'string')
+    return answer(`The ${terms.relay} ${line?.owner?.relay ?? ''} ${terms.noConnection}: ${publisherCause}`)
+  const mine =
+    down.find(({ lanes }) => lanes?.includes(event.lane)) ?? down.find((each) => seemsToWait(event, line, each, atMs))
+  if (mine === undefined) return undefined
+  const since = `has been unavailable since ${time(atMs - mine.forMs)}: ${mine.cause}`
+  if (mine.destination === '*') return answer(`${capital(terms.broker)} ${since}`)
+  return answer(`The ${terms.destination} ${mine.destination} ${since}`, terms.fixDestination)
+}
+
+/** For a destination that does not list the key of this event. */
+function seemsToWait(
+  { topic, lane, readyAtMs, availableAtMs }: EventFacts,
+  line: LineFacts | undefined,
+  { destination, topics, otherLanes }: UnavailableDestination,
+  reportedAtMs: number,
+): boolean {
+  if (destination === '*') return true
+  // An older relay reports only the name.
+  if (topics === undefined) return destination === topic
+  if (otherLanes === undefined || otherLanes.includes(lane) || !topics.includes(topic)) return false
+  // Too many keys wait to list them. This is one of them, unless it is newer than the report or waits for a retry.
+  return readyAtMs < reportedAtMs && availableAtMs === null && (line?.stop ?? null) === null
+}

@@ -1,0 +1,34 @@
+import { capital } from '../../../postgres/schema/vocabulary.ts'
+import { amount } from '../../../kit/wording.ts'
+import type { EventFacts } from '../../inspect/event-facts.sql.ts'
+import { total, unreadableRows, type VerdictFacts } from '../facts.ts'
+import { lastError } from '../phrases.ts'
+import type { Judged } from '../problem.ts'
+import type { WhyAnswer } from '../why-answer.ts'
+
+export function unreadable({ nowMs, counted, unreadable: example, damage }: VerdictFacts): Judged | undefined {
+  if (example === undefined) return undefined
+  const rows = unreadableRows(counted)
+  const count = Math.max(1, total(rows) - (damage?.count ?? 0))
+  const isOne = count === 1 && !counted.more.failed
+  const messages = amount(count, counted.more.failed ? 'at least' : 'exactly', 'message')
+  return {
+    cause: 'unreadable',
+    severity: 'critical',
+    sentence: `${isOne ? `Message #${example.id}` : capital(messages)} could not be read. No key waits for ${isOne ? 'it' : 'them'}.`,
+    sinceMs: Math.round(nowMs - Math.max(...rows.map(({ ageMs }) => ageMs ?? 0))),
+    error: example.lastError,
+    action: `Look at the content to find the sender. If it matters, set or correct the option decode: the consumer then reads held messages again. Otherwise discard ${isOne ? 'the message' : `the messages of the topic ${example.topic}`}.`,
+    event: example.id,
+    check: 'failed-events',
+    entries: [{ evidence: { messages: count, first: example.id }, commands: [`inorder why ${example.id}`] }],
+  }
+}
+
+export function whyUnreadable(event: EventFacts): Omit<WhyAnswer, 'state'> {
+  return {
+    sentence: `The consumer could not read this message, and keeps it. No key waits for it. Last error: ${lastError(event)}`,
+    action:
+      'Look at its content to find the sender. If it matters, set or correct the option decode. Requeue it if it then stays. Otherwise discard it.',
+  }
+}

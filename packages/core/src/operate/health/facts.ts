@@ -1,0 +1,73 @@
+import type { EventKind, HandlerSet } from '../../contract/handler-set.ts'
+import { unreadableTopic, type Vocabulary } from '../../postgres/schema/vocabulary.ts'
+import type { CountedEvents, CountedRow, CountedState } from '../inspect/count-events.sql.ts'
+import type { EventFacts } from '../inspect/event-facts.sql.ts'
+import type { RelayFacts } from '../inspect/list-relays.sql.ts'
+import type { BlockedKeys } from '../inspect/stopped-lanes.sql.ts'
+import type { KeptRows, Milestones, SightedTopic, SkippedKind, TableLock } from '../inspect/verdict-facts.sql.ts'
+
+/** The facts about an outbox, from one snapshot. */
+export interface VerdictFacts extends Milestones {
+  readonly terms: Vocabulary
+  readonly counted: CountedEvents
+  /** Empty unless more events are pending than were counted. */
+  readonly sighted: readonly SightedTopic[]
+  readonly blocked: Pick<BlockedKeys, 'keys' | 'pauses' | 'uncounted'>
+  /** Only live ones. */
+  readonly relays: readonly RelayFacts[]
+  /** When the last lease expired, if a stopped relay is still registered. */
+  readonly lastLeaseMs?: number | undefined
+  /** The latest failed event. */
+  readonly failed: EventFacts | undefined
+  /** One of the messages that a consumer could not read. */
+  readonly unreadable?: EventFacts | undefined
+  readonly damage?: KeptRows | undefined
+  /** Only in an inbox. */
+  readonly skipped?: readonly SkippedKind[] | undefined
+  /** The kinds of the newest events, if the name of a handler may be mistyped. */
+  readonly newest?: readonly EventKind[] | undefined
+  readonly lock?: TableLock | undefined
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
+export const total = (rows: readonly CountedRow[]): number => sum(rows.map(({ count }) => count))
+export const groupsOf = (relays: readonly RelayFacts[]): string[] => [...new Set(relays.map(({ group }) => group))]
+
+export function isServed(relays: readonly RelayFacts[], topic: string): boolean {
+  return relays.some(({ topics }) => topics === null || topics.includes(topic))
+}
+
+/** Without unreadable messages, which are not events. */
+export function rowsIn({ rows }: CountedEvents, ...states: readonly CountedState[]): CountedRow[] {
+  return rows.filter(({ topic, state }) => states.includes(state) && topic !== unreadableTopic)
+}
+
+export function unreadableRows({ rows }: CountedEvents): CountedRow[] {
+  return rows.filter(({ topic, state }) => (state === 'held' || state === 'failed') && topic === unreadableTopic)
+}
+
+export function longestDue(rows: readonly CountedRow[]): {
+  readonly dueMs: number
+  readonly example: string | null
+  readonly topic: string | undefined
+} {
+  const [row] = rows.filter(({ dueMs }) => dueMs !== null).toSorted((a, b) => (b.dueMs ?? 0) - (a.dueMs ?? 0))
+  return { dueMs: row?.dueMs ?? 0, example: row?.example ?? null, topic: row?.topic }
+}
+
+/** A row for each sighted topic. Its count is what is certain: one. */
+export function sightedRows({ sighted, nowMs }: VerdictFacts): CountedRow[] {
+  return sighted.map(({ topic, sinceMs, example }) => {
+    const ageMs = Math.max(0, nowMs - (sinceMs ?? nowMs))
+    return { topic, state: 'ready', count: 1, ageMs, dueMs: ageMs, example }
+  })
+}
+
+export const handlersOf = (relays: readonly RelayFacts[]): HandlerSet[] =>
+  relays.flatMap(({ state }) => state.handlers ?? [])
+
+/** Messages at the broker, by the latest heartbeat that has a count. Undefined if no replica knows. */
+export function messagesAtBroker(replicas: readonly RelayFacts[]): number | undefined {
+  const counted = replicas.map(({ state }) => state).filter(({ receiver }) => receiver?.backlog !== undefined)
+  return counted.toSorted((a, b) => (b.atMs ?? 0) - (a.atMs ?? 0))[0]?.receiver?.backlog?.messages
+}

@@ -1,0 +1,99 @@
+import { plural } from '../../kit/wording.ts'
+import { tooOldMs } from '../inspect/count-events.sql.ts'
+import { rowsIn, total, type VerdictFacts } from './facts.ts'
+import type { WhyState } from './why-answer.ts'
+
+/**
+ * The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. Only an
+ * inbox has the last five: its receivers have a fault, they do not get what waits at the broker, the broker has lost or reordered
+ * events, it has `maxBacklog` events, or it keeps messages that are not events.
+ */
+export type VerdictCause =
+  | Extract<
+      WhyState,
+      'skipped' | 'no-relay' | 'unavailable' | 'between-owners' | 'held' | 'failed' | 'retrying' | 'paused'
+    >
+  | 'slow'
+  | 'not-receiving'
+  | 'stalled'
+  | 'damage'
+  | 'full'
+  | 'unreadable'
+
+/** One thing that is wrong with an outbox. */
+export interface VerdictProblem {
+  readonly cause: VerdictCause
+  /** `critical`: an operator must act now. `warning`: it may end alone, or an operator wants it. */
+  readonly severity: 'critical' | 'warning'
+  /** What is wrong, in one sentence. */
+  readonly sentence: string
+  /** When it began, in ms since 1970. Null when that is not known. */
+  readonly sinceMs: number | null
+  /** The innermost error behind it. Null without one. */
+  readonly error: string | null
+  /** What the adapter of a broker wrote around that error, often with the cure. Absent if it wrote nothing. */
+  readonly report?: string
+  /** What to do about it. */
+  readonly action: string
+  /** The id of an event that it affects, for `why`. Null when none is known. */
+  readonly event: string | null
+  /** Relay groups that publish nothing because of it, although they have live relays. */
+  readonly stoppedGroups: readonly string[]
+}
+
+/** A check of the doctor that reports causes. */
+export type HealthCheck = 'relays' | 'relay-publishers' | 'topics' | 'failed-events' | 'stopped-lanes'
+
+/** The data of a check, as texts, numbers and booleans that a script can compare. */
+export type Evidence = Readonly<Record<string, string | number | boolean | null | readonly string[]>>
+
+/** A problem in the JSON of the doctor. Scripts read it, and its severity decides the exit code. */
+export interface DoctorEntry {
+  /** Default `warning`. */
+  readonly severity?: 'info' | 'warning' | 'error'
+  readonly evidence: Evidence
+  /** A released text that scripts may compare. Default: the sentence and the error of the problem. */
+  readonly what?: string
+  /** The fix: commands, or else advice. Default: the action of the problem. */
+  readonly commands?: readonly string[]
+  readonly advice?: string
+}
+
+/** A problem with only the fields that its cause knows. */
+export interface Judged
+  extends Partial<Pick<VerdictProblem, 'sinceMs' | 'error' | 'event' | 'stoppedGroups'>>,
+    Pick<VerdictProblem, 'cause' | 'sentence' | 'action'> {
+  /** A `remark` is not a problem yet, or repeats another. Only the doctor lists it. */
+  readonly severity: VerdictProblem['severity'] | 'remark'
+  readonly check: HealthCheck
+  /** Default: one warning. */
+  readonly entries?: readonly DoctorEntry[]
+}
+
+/** Detects one cause. It also gets the problems of the causes before it. Pure. */
+export type Cause = (facts: VerdictFacts, earlier: readonly Judged[]) => Judged | readonly Judged[] | undefined
+
+/** The entry for events that have waited too long in a state. The doctor has none for a shorter wait. */
+export function waitedTooLong({ counted }: VerdictFacts, state: 'ready' | 'retrying'): DoctorEntry[] {
+  const rows = rowsIn(counted, state).toSorted((a, b) => (b.ageMs ?? 0) - (a.ageMs ?? 0))
+  const oldestAgeMs = Math.round(rows[0]?.ageMs ?? 0)
+  if (rows[0] === undefined || oldestAgeMs <= tooOldMs) return []
+  const { topic, example: first } = rows[0]
+  return [
+    {
+      what: `${plural(total(rows), 'event is', 'events are')} ${state}, and one of ${topic} has waited over a minute.`,
+      evidence: { events: total(rows), topic, oldestAgeMs, first },
+      commands: ['inorder status', `inorder why ${first}`],
+    },
+  ]
+}
+
+/** The alerts promise 2 s from commit to broker, and a relay may store an acknowledgement 1 s later. */
+export const lateMs = 3000
+
+export const severityOf = (forMs: number): VerdictProblem['severity'] => (forMs > tooOldMs ? 'critical' : 'warning')
+
+/** Whether the problem of an inbox makes messages wait at the broker. */
+export function leavesAtBroker({ cause }: VerdictProblem): boolean {
+  return ['no-relay', 'not-receiving', 'stalled', 'full'].includes(cause)
+}

@@ -1,0 +1,134 @@
+import { decideRules, scopesOf } from '../../postgres/retention/retention.ts'
+import type { SqlSession } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { countPurgeableStatement, readPurge } from '../../postgres/retention/purge.sql.ts'
+import { knownRetentions } from './known-retentions.ts'
+import {
+  type BacklogFacts,
+  backlogStatement,
+  lookedAtForBacklog,
+  type OutboxVitals,
+  readBacklogFacts,
+  readVitals,
+  type Sampled,
+  samplingRelayStatement,
+  type Stops,
+  vitalsStatement,
+} from './backlog.sql.ts'
+import { type ReadingOptions, unlessItTakesLong, withReading } from '../reading.ts'
+import type { ReadingParts } from '../session.ts'
+
+/**
+ * The state of an outbox, for metrics. Ages are in seconds. Counting can time out, for example because of a transaction
+ * that is open for hours. Then only `retrying` and `held` are counted and some ages are undefined. The causes of
+ * blocked keys, and that transaction, are still known.
+ */
+export interface Backlog {
+  /** Events by state. Exact up to 2,000 pending ones and 2,000 of each other state, estimated above. */
+  readonly events: Readonly<Partial<Record<BacklogState, number>>>
+  /** Age of the oldest pending event, since it became pending; 0 without one. */
+  readonly oldestPendingAgeSeconds: number | undefined
+  /** The same without paused events. Next to thousands of those, it is the oldest of a sample. */
+  readonly oldestUnpausedAgeSeconds: number | undefined
+  /** Lanes blocked by a retrying or held event, or paused by an operator. */
+  readonly blockedLanes: number
+  /** How long the longest blocked lane has been blocked; 0 without one. */
+  readonly oldestBlockedLaneAgeSeconds: number
+  /** How long the oldest published event is past the retention of its topic; 0 when it is not. */
+  readonly retentionOverdueSeconds: number | undefined
+  /** Age of the oldest transaction of this database that holds vacuum back; 0 when there is none. */
+  readonly oldestTransactionAgeSeconds: number
+  /** Relays with a valid lease. */
+  readonly relaysAlive: number
+}
+
+/**
+ * - `ready`: pending, and not blocked. - `scheduled`: waits for its time. - `retrying`: failed, and waits for its
+ *   retry. - `blocked`: behind a retrying or held event, or its topic or key is paused. - `in_flight`: at a relay, as
+ *   of its last heartbeat. - `held` and `failed`: out of attempts or permanently rejected.
+ */
+export type BacklogState = 'ready' | 'scheduled' | 'retrying' | 'blocked' | 'in_flight' | 'held' | 'failed'
+
+/**
+ * Reads the state of the outbox; undefined when another process samples it. `relays` are the names of the relays of
+ * this process. The process samples whose sampling relay started first.
+ */
+export async function readBacklogOnce(
+  parts: ReadingParts,
+  relays: readonly string[] | undefined,
+  options: ReadingOptions,
+): Promise<Backlog | undefined> {
+  return withReading(parts, options, async (session) => {
+    if (relays !== undefined) {
+      const [row] = (await session.run(samplingRelayStatement(parts.names))).rows
+      if (row === undefined || !relays.includes(row[0] as string)) return undefined
+    }
+    const vitals = readVitals((await session.run(vitalsStatement(parts.names))).rows)
+    const facts = await unlessItTakesLong(session, async () => ({
+      ...readBacklogFacts((await session.run(backlogStatement(parts.names))).rows),
+      overdueSeconds: await readOverdueSeconds(session, parts.names),
+    }))
+    return toBacklog(vitals, facts)
+  })
+}
+
+/** One step for each retention is enough, because relays keep their cursors close to the first expired event. */
+async function readOverdueSeconds(session: SqlSession, names: Names): Promise<number> {
+  const known = await knownRetentions(session, names)
+  let mostMs = 0
+  for (const scope of scopesOf(decideRules(known.wishes))) {
+    const { rows } = await session.run(countPurgeableStatement(names)(scope, 1, known.cursorOf(scope)))
+    mostMs = Math.max(mostMs, readPurge(rows).overdueMs)
+  }
+  return mostMs / 1000
+}
+
+/** Replaces counts that reached their limit with estimates. Pure. */
+export function toBacklog(
+  vitals: OutboxVitals,
+  facts: (BacklogFacts & { readonly overdueSeconds: number }) | undefined,
+): Backlog {
+  const { held, retried, heldLanes, oldestStopSeconds, oldestTransactionSeconds, relaysAlive } = vitals
+  return {
+    events: { ...(facts === undefined ? {} : countEvents(vitals, facts)), retrying: whole(retried), held: whole(held) },
+    oldestPendingAgeSeconds: facts === undefined ? undefined : (facts.oldestPendingSeconds ?? 0),
+    oldestUnpausedAgeSeconds: facts === undefined ? undefined : (facts.oldestUnpausedSeconds ?? 0),
+    blockedLanes: lanesOf(retried) + lanesOf(held) + heldLanes,
+    oldestBlockedLaneAgeSeconds: oldestStopSeconds ?? 0,
+    retentionOverdueSeconds: facts?.overdueSeconds,
+    oldestTransactionAgeSeconds: oldestTransactionSeconds ?? 0,
+    relaysAlive,
+  }
+}
+
+function countEvents(
+  { held, retried, inFlight: inFlightOfRelays }: OutboxVitals,
+  { line, later, ended }: BacklogFacts,
+): Record<Exclude<BacklogState, 'retrying' | 'held'>, number> {
+  // Retrying and held events are in each of these indexes too, and their own index is more exact.
+  const seen = line.stopped + line.moving
+  const open = isWhole(line) ? seen : Math.max(seen, whole(line) - whole(retried) - whole(held))
+  const blocked = seen === 0 ? 0 : Math.round((open * line.stopped) / seen)
+  const moving = open - blocked
+  const inFlight = Math.min(inFlightOfRelays, moving)
+  return {
+    ready: moving - inFlight,
+    scheduled: isWhole(later) ? later.scheduled : Math.max(later.scheduled, whole(later) - whole(retried)),
+    blocked,
+    in_flight: inFlight,
+    failed: isWhole(ended) ? ended.failed : Math.max(ended.failed, whole(ended) - whole(held)),
+  }
+}
+
+function isWhole({ rows }: Sampled): boolean {
+  return rows < lookedAtForBacklog
+}
+
+/** The number of events: the counted ones, or the planner's estimate when the count reached its limit. */
+function whole(sampled: Sampled): number {
+  return isWhole(sampled) ? sampled.rows : Math.round(Math.max(sampled.rows, sampled.estimate))
+}
+
+function lanesOf(stops: Stops): number {
+  return stops.rows === 0 ? 0 : Math.round((stops.lanes * whole(stops)) / stops.rows)
+}

@@ -1,0 +1,74 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+
+/** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
+const historyRows = 10_000
+
+/** The events that were published in a period. Times are ms since 1970, by the clock of the database. */
+export interface History {
+  /** Where the period begins: later than asked for, if it has more than 10,000 events. */
+  readonly fromMs: number
+  readonly toMs: number
+  /** One for each topic and each 10 s in which it had published events, the earliest first. */
+  readonly steps: readonly HistoryStep[]
+}
+
+export interface HistoryStep {
+  /** Its beginning, a multiple of 10,000. */
+  readonly atMs: number
+  readonly topic: string
+  /** Without those that an inbox skipped. */
+  readonly published: number
+  /** The longest time for which one of its events was pending, in ms. */
+  readonly longestWaitMs: number
+  /** When the first of its events became pending. */
+  readonly firstReadyAtMs: number
+}
+
+/**
+ * Counts published events by topic in steps of 10 s, from the end of a period backwards.
+ *
+ * Parameters: $1 its beginning and $2 its end, in ms since 1970. Index: `published`, at most 10,000 entries. Locks: none.
+ */
+export function countHistoryStatement(names: Names, fromMs: number, toMs: number): Statement {
+  const ms = (time: string): string => `date_part('epoch', ${time}) * 1000`
+  const text = `with published_events as materialized (
+  select topic, published_at, greatest(ready_at, 'epoch') ready_at, failed_at is not null is_skipped from ${names.table('events')} published
+  where status = 'published' and published_at >= (select to_timestamp($1::float8 / 1000)) and published_at < (select to_timestamp($2::float8 / 1000))
+  order by published_at desc limit ${String(historyRows)}),
+steps as materialized (
+  select date_bin('10 s', published_at, 'epoch') began_at, topic, count(*) events, count(*) filter (where is_skipped) skipped, max(published_at - least(ready_at, published_at)) longest_wait,
+    min(least(ready_at, published_at)) first_ready_at, min(published_at) first_published_at from published_events group by 1, 2)
+select jsonb_build_object('toMs', $2::float8,
+  'fromMs', case when sum(events) >= ${String(historyRows)} then ${ms('min(first_published_at)')} else $1::float8 end,
+  'steps', coalesce(jsonb_agg(jsonb_build_object('atMs', ${ms('began_at')}, 'topic', topic, 'published', events - skipped, 'longestWaitMs', ${ms('longest_wait')},
+    'firstReadyAtMs', ${ms('first_ready_at')}) order by began_at), '[]')) from steps`
+  return { text, values: [fromMs, toMs] }
+}
+
+/** Most rows of each kind that are read. A literal in the text, so that it caps the planner's estimate. */
+export const recentRows = 20_000
+
+/**
+ * Counts events that were enqueued, published and failed in a window until now.
+ *
+ * Parameters: $1 length of the window in ms. Indexes: primary key, backwards; `published` and `failed`, in their orders; at
+ * most 20,000 rows of each. Locks: none. A count of 20,000 means at least that many. A lower one
+ * leaves out the events that an inbox skipped.
+ */
+export function countRecentStatement(names: Names): (windowMs: number) => Statement {
+  const events = names.table('events')
+  const literal = String(recentRows)
+  const since = `clock_timestamp() - $1::float8 * interval '1 millisecond'`
+  const text = `with recent as materialized (select ${since} as began_at)
+select
+  (select count(*) from (select created_at from ${events} enqueued order by id desc limit ${literal}) capped where created_at >= (select began_at from recent)),
+  (select case when count(*) = ${literal} then count(*) else count(*) - count(failed_at) end from (select failed_at from ${events} published where status = 'published' and published_at >= (select began_at from recent) order by published_at limit ${literal}) capped),
+  (select count(*) from (select 1 from ${events} ended where status in ('failed', 'held') and failed_at >= (select began_at from recent) order by failed_at limit ${literal}) capped)`
+  return (windowMs) => ({ text, values: [windowMs] })
+}
+
+export function readRecent(rows: readonly Row[]): readonly [enqueued: number, published: number, failed: number] {
+  const [enqueued, published, failed] = rows[0] ?? []
+  return [Number(enqueued), Number(published), Number(failed)]
+}

@@ -1,0 +1,149 @@
+import {
+  fillDefaults,
+  flagOption,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  type TableOf,
+} from '../../kit/option-table.ts'
+import type { SqlSession } from '../../contract/sql-client.ts'
+import type { FoundSchema } from '../../postgres/schema/vocabulary.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import {
+  type CountedEvents,
+  type CountedState,
+  countEventsStatement,
+  estimatePublishedStatement,
+  maxCounted,
+  readCounted,
+  readEstimated,
+} from './count-events.sql.ts'
+import { queryFacts } from './event-facts.sql.ts'
+import { type SkippedKind, skippedKindsStatement } from './verdict-facts.sql.ts'
+import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { readVocabulary } from '../schemas.ts'
+import type { OperatorParts } from '../session.ts'
+
+export interface CountsOptions extends ReadingOptions {
+  /**
+   * Counting stops at this many events in each state, so that the call stays quick in a large outbox. The maximum is
+   * 100,000. Default: 10,000.
+   */
+  readonly limit?: number
+  /**
+   * If true, the number of published events is estimated from 1,600 random pages of the table, which takes most of the
+   * call's time. If false, that number is reported as 0, and topics with only published events are left out.
+   * Default: `true`.
+   */
+  readonly published?: boolean
+}
+
+/** A number of events; with `more` it is at least that many, because the limit was reached. */
+export interface Count {
+  readonly count: number
+  readonly more: boolean
+}
+
+export interface StateCounts {
+  /** Pending and not blocked. */
+  readonly ready: Count
+  /** They failed, and wait for their next attempt. */
+  readonly retrying: Count
+  /** Behind a retrying or held event, or their topic or key is paused. */
+  readonly blocked: Count
+  /** Ready, retrying and blocked events together. */
+  readonly pending: Count
+  readonly scheduled: Count
+  readonly held: Count
+  readonly failed: Count
+  /** Only in an inbox: events for which no replica had a handler, unless they were erased. */
+  readonly skipped?: Count
+  /** An approximate number, without skipped events: exact in a small table, otherwise estimated from a sample. */
+  readonly published: { readonly about: number }
+  /** Age of the oldest pending event, since it became pending, in ms. Null without one. */
+  readonly oldestPendingAgeMs: number | null
+  /** @deprecated Use `retrying`. */
+  readonly waiting: Count
+}
+
+export interface Counts extends StateCounts {
+  /** Topics that have events, by name. With `more` above, some may be missing. */
+  readonly topics: readonly (StateCounts & { readonly topic: string })[]
+}
+
+export const countsTable: TableOf<CountsOptions> = {
+  ...readingTable,
+  limit: { ...numberOption({ min: 1, max: maxCounted }), default: 10_000 },
+  published: { ...flagOption(), default: true },
+}
+
+export async function counts(parts: OperatorParts, options: CountsOptions): Promise<Counts> {
+  refuseProblems('counts', optionProblems(options, countsTable))
+  const [{ names }, { limit }] = [parts, fillDefaults(options, countsTable)]
+  return withReading(parts, options, async (session) => {
+    const terms = await readVocabulary(session, names)
+    return summarize(
+      readCounted((await session.run(countEventsStatement(names)(limit))).rows),
+      await estimatePublished(session, names, terms, options),
+      terms.isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
+    )
+  })
+}
+
+type Estimated = readonly { readonly topic: string; readonly count: number }[]
+
+export async function estimatePublished(
+  session: SqlSession,
+  names: Names,
+  { isInbox }: FoundSchema,
+  options: CountsOptions,
+): Promise<Estimated> {
+  const { published } = fillDefaults(options, countsTable)
+  return published ? readEstimated((await session.run(estimatePublishedStatement(names, { isInbox }))).rows) : []
+}
+
+/** Combines the rows of those statements. Pure. */
+export function summarize(
+  { rows, more, oldestMs }: CountedEvents,
+  published: Estimated,
+  skipped?: readonly SkippedKind[],
+): Counts {
+  const statesOf = (topic: string | undefined): StateCounts => {
+    const mine = rows.filter((row) => topic === undefined || row.topic === topic)
+    const sum = (state: CountedState): number =>
+      mine.reduce((total, row) => total + (row.state === state ? row.count : 0), 0)
+    const [ready, retrying, blocked] = [sum('ready'), sum('retrying'), sum('blocked')]
+    const ages = mine.flatMap(({ state, ageMs }) =>
+      state === 'held' || state === 'failed' || ageMs === null ? [] : [ageMs],
+    )
+    const kinds = skipped?.filter((kind) => topic === undefined || kind.topic === topic)
+    const inLine = (count: number): Count => ({ count, more: more.inLine })
+    return {
+      ready: inLine(ready),
+      retrying: inLine(retrying),
+      blocked: inLine(blocked),
+      pending: inLine(ready + retrying + blocked),
+      scheduled: { count: sum('scheduled'), more: more.waiting },
+      held: { count: sum('held'), more: more.failed },
+      failed: { count: sum('failed'), more: more.failed },
+      ...(kinds && {
+        skipped: { count: kinds.reduce((total, { count }) => total + count, 0), more: kinds.some((kind) => kind.more) },
+      }),
+      published: {
+        about: published.reduce(
+          (total, each) => total + (topic === undefined || each.topic === topic ? each.count : 0),
+          0,
+        ),
+      },
+      oldestPendingAgeMs: ages.length === 0 ? null : Math.max(...ages),
+      // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old field stays
+      waiting: inLine(retrying),
+    }
+  }
+  const topics = [...new Set([...rows, ...published, ...(skipped ?? [])].map(({ topic }) => topic))].sort()
+  return {
+    ...statesOf(undefined),
+    oldestPendingAgeMs: oldestMs,
+    topics: topics.map((topic) => ({ topic, ...statesOf(topic) })),
+  }
+}

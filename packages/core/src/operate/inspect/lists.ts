@@ -1,0 +1,99 @@
+import {
+  fillDefaults,
+  numberOption,
+  optionProblems,
+  refuseProblems,
+  required,
+  type TableOf,
+  textOption,
+} from '../../kit/option-table.ts'
+import { type AuditFacts, listAuditStatement } from '../audit.sql.ts'
+import { type EventFacts, queryFacts, readFacts } from './event-facts.sql.ts'
+import { findEventsStatement, listEventsStatement } from './list-events.sql.ts'
+import { listRelaysStatement, type RelayFacts } from './list-relays.sql.ts'
+import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from './stopped-lanes.sql.ts'
+import { type ListFilter, listRules, readFilter, rowIdRule } from '../filter.ts'
+import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import type { OperatorParts, ReadingParts } from '../session.ts'
+
+export interface PageOptions extends ReadingOptions {
+  /** How many rows one page has, up to 1,000. Default: 50. */
+  readonly limit?: number
+  /** Where the page starts. To get the next page, pass the `nextBefore` of the previous result. Default: the newest row. */
+  readonly before?: string
+}
+
+/** A part of a list. */
+export interface Page<T> {
+  readonly rows: readonly T[]
+  /** Pass it as `before` for the next page; null at the end. A page may be empty without being the last. */
+  readonly nextBefore: string | null
+}
+
+export interface BlockedKeysOptions extends ReadingOptions {
+  /** Lists only the keys that are blocked by an event of this topic. Default: all topics. */
+  readonly topic?: string
+  /** The most keys to list, up to 1,000. Default: 50. */
+  readonly limit?: number
+}
+
+const defaultPage = 50
+const topicRule = textOption({ maxBytes: 255 })
+const textRule = textOption({ maxBytes: 1024 })
+const pageRule = numberOption({ min: 1, max: 1000 })
+export const pageTable: TableOf<PageOptions, 'before'> = {
+  ...readingTable,
+  limit: { ...pageRule, default: defaultPage },
+  before: rowIdRule,
+}
+
+export const blockedKeysTable: TableOf<BlockedKeysOptions, 'topic'> = {
+  ...readingTable,
+  topic: topicRule,
+  limit: { ...pageRule, default: defaultPage },
+}
+
+export async function events(parts: ReadingParts, filter: ListFilter, options: PageOptions): Promise<Page<EventFacts>> {
+  const { criteria } = readFilter('events', filter, listRules, optionProblems(options, pageTable))
+  const { limit, before = null } = fillDefaults(options, pageTable)
+  return withReading(parts, options, async (session) => {
+    const { rows } = await session.run(listEventsStatement(parts.names)(criteria, before, limit))
+    return {
+      rows: readFacts<EventFacts>(rows.filter(([event]) => event !== null)),
+      nextBefore: (rows.at(-1)?.[1] as string | null | undefined) ?? null,
+    }
+  })
+}
+
+export async function find(
+  parts: OperatorParts,
+  text: string,
+  options: ReadingOptions,
+): Promise<readonly EventFacts[]> {
+  refuseProblems('find', optionProblems({ ...options, text }, { ...readingTable, text: required(textRule) }))
+  return withReading(parts, options, (session) =>
+    queryFacts<EventFacts>(session, findEventsStatement(parts.names)(text, defaultPage)),
+  )
+}
+
+export async function blockedKeys(parts: OperatorParts, options: BlockedKeysOptions): Promise<BlockedKeys> {
+  refuseProblems('blockedKeys', optionProblems(options, blockedKeysTable))
+  const { topic = null, limit } = fillDefaults(options, blockedKeysTable)
+  return withReading(parts, options, async (session) =>
+    readBlockedKeys((await session.run(stoppedLanesStatement(parts.names)(topic, limit))).rows),
+  )
+}
+
+export async function relays(parts: OperatorParts, options: ReadingOptions): Promise<RelayFacts[]> {
+  refuseProblems('relays', optionProblems(options, readingTable))
+  return withReading(parts, options, (session) => queryFacts<RelayFacts>(session, listRelaysStatement(parts.names)))
+}
+
+export async function audit(parts: OperatorParts, options: PageOptions): Promise<Page<AuditFacts>> {
+  refuseProblems('audit', optionProblems(options, pageTable))
+  const { limit, before = null } = fillDefaults(options, pageTable)
+  return withReading(parts, options, async (session) => {
+    const rows = await queryFacts<AuditFacts>(session, listAuditStatement(parts.names)(before, limit))
+    return { rows, nextBefore: rows.length < limit ? null : (rows.at(-1)?.id ?? null) }
+  })
+}

@@ -1,0 +1,89 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import type { UncountedTries } from '../../contract/relay-state.ts'
+import { unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import { type EventFacts, eventFactsSql, type PauseFacts, holdFactsSql, readFacts } from './event-facts.sql.ts'
+import { uncountedSql } from './list-relays.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+
+/** Most events behind a blocking event that are counted. */
+const maxBehind = 1000
+
+/** Rows of one index that are read to find blocking events of one topic. */
+const scannedRows = 10_000
+
+/** A key that is blocked, and the retrying or held event that blocks it. */
+export interface BlockedKey {
+  readonly blockedBy: EventFacts
+  /** Events behind it, at most `maxBehind`. */
+  readonly behind: number
+  /** When the first event behind it became ready, or the blocking event itself when there is none. */
+  readonly oldestReadyAtMs: number
+  /** @deprecated Use `blockedBy`. */
+  readonly stop: EventFacts
+}
+
+export interface BlockedKeys {
+  readonly keys: readonly BlockedKey[]
+  /** Topics and keys that operators paused. */
+  readonly pauses: readonly PauseFacts[]
+  /** Events that block their keys although no attempt of them was counted, the longest first, at most 20 of each relay. */
+  readonly uncounted: readonly UncountedTries[]
+  /** Whether there may be more blocked keys than were read or listed. */
+  readonly more: boolean
+  /** @deprecated Use `keys`. */
+  readonly lanes: readonly BlockedKey[]
+  /** @deprecated Use `pauses`. */
+  readonly holds: readonly PauseFacts[]
+}
+
+/**
+ * Lists keys that a held or retrying event blocks, and the pauses of operators.
+ *
+ * Parameters: $1 topic or null, $2 keys at most. Indexes: `held` and `retried`, at most $2 entries each in their order, or
+ * 10,000 to find those of a topic; `lane`, at most 1,000 entries behind each listed event. Locks: none.
+ *
+ * - Held events come first, in the order in which they failed. Then retrying events, in the order of their next attempts.
+ * - An unreadable message is held, but has no key to block.
+ * - The limit is on rows that are read, so the statement takes as long with 100,000 blocked keys as with 10,000.
+ */
+export function stoppedLanesStatement(names: Names): (topic: string | null, limit: number) => Statement {
+  const events = names.table('events')
+  const eventsBehind = `from ${events} behind where behind.status in ('pending', 'held') and (behind.lane, behind.id) > (e.lane, e.id) and behind.lane <= e.lane
+      order by behind.lane, behind.id`
+  const enough = `limit (select case when $1::text is null then $2::int else ${String(scannedRows)} end)`
+  const text = `with held_events as materialized (
+  select e.* from (select * from (
+    select * from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped
+    where topic <> '${unreadableTopic}' ${enough}) e),
+retrying_events as materialized (
+  select e.* from (select * from (
+    select * from ${events} retried where retried.status = 'pending' and retried.available_at is not null
+    order by retried.available_at, retried.id limit ${String(scannedRows)}) capped ${enough}) e),
+blocking_events as materialized (
+  select e.* from (
+    (select e.*, 0 rank from held_events e where ($1::text is null or e.topic = $1) order by e.failed_at limit $2::int)
+    union all
+    (select e.*, 1 from retrying_events e where ($1::text is null or e.topic = $1) order by e.available_at, e.id limit $2::int)) e
+  order by e.rank, e.failed_at, e.available_at, e.id limit $2::int),
+blocked_keys as materialized (
+  select e.rank, e.failed_at, e.available_at, e.id, jsonb_build_object('blockedBy', ${eventFactsSql},
+    'behind', (select count(*) from (select 1 ${eventsBehind} limit ${String(maxBehind)}) capped),
+    'oldestReadyAtMs', floor(extract(epoch from coalesce((select behind.ready_at ${eventsBehind} limit 1), e.ready_at)) * 1000)) blocked_key
+  from blocking_events e)
+select jsonb_build_object('keys', coalesce((select jsonb_agg(blocked_key order by rank, failed_at, available_at, id) from blocked_keys), '[]'),
+  'pauses', coalesce((select jsonb_agg(${holdFactsSql} order by h.held_at) from ${names.table('holds')} h
+    where $1::text is null or h.topic = $1 or h.lane_topic = $1), '[]'),
+  'uncounted', ${uncountedSql(names)},
+  'more', (select count(*) from blocking_events) >= $2::int
+    or (select count(*) from (select from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped) >= ${String(scannedRows)}
+    or (select count(*) from retrying_events) >= ${String(scannedRows)})`
+  return (topic, limit) => ({ text, values: [topic, limit] })
+}
+
+export function readBlockedKeys(rows: readonly Row[]): BlockedKeys {
+  const [found = { keys: [], pauses: [], uncounted: [], more: false }] =
+    readFacts<Omit<BlockedKeys, 'lanes' | 'holds'>>(rows)
+  const keys = found.keys.map((key) => ({ ...key, stop: key.blockedBy }))
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- the old fields stay
+  return { ...found, keys, lanes: keys, holds: found.pauses }
+}

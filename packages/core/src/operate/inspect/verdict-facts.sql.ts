@@ -1,0 +1,146 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import type { Statement } from '../../contract/sql-client.ts'
+import { damageType, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import { erasedError, isSkippedSql } from '../../postgres/schema/events.sql.ts'
+import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
+import { type EventFacts, eventFactsSql, millisSql } from './event-facts.sql.ts'
+import { holdsSql } from '../actions/pause.sql.ts'
+
+/** Times of an outbox, in ms since 1970 by the clock of its database. */
+export interface Milestones {
+  readonly nowMs: number
+  /** Null when the outbox has no published event. */
+  readonly lastPublishedAtMs: number | null
+  /** When the oldest event that is still failed did fail. Null without one, or when 1,000 held events are older. */
+  readonly firstFailedAtMs: number | null
+}
+
+/** Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed`, at most 1,000 entries. Locks: none. */
+export function milestonesStatement(names: Names): Statement {
+  const events = names.table('events')
+  const text = `select jsonb_build_object('nowMs', ${millisSql('clock_timestamp()')},
+  'lastPublishedAtMs', (select ${millisSql('published_at')} from ${events} published
+    where status = 'published' and published_at is not null order by published_at desc limit 1),
+  'firstFailedAtMs', (select ${millisSql('failed_at')} from (
+    select status, failed_at from ${events} ended where status in ('failed', 'held') order by failed_at limit 1000) capped where status = 'failed' limit 1))`
+  return { text, values: [] }
+}
+
+/** Reads the name of the database. No parameters. Reads no table. Locks: none. */
+export const databaseNameStatement: Statement = { text: 'select current_database()::text', values: [] }
+
+/** Most rows that are read from each end. A literal in the text, so that it caps the planner's estimate. */
+const maxSighted = 50_000
+
+/** A topic with pending events that are neither paused nor retrying. They may be behind such events. */
+export interface SightedTopic {
+  readonly topic: string
+  /** When the oldest of them became pending, in ms since 1970. */
+  readonly sinceMs: number | null
+  /** The id of the first of them. */
+  readonly example: string
+}
+
+/**
+ * Finds the topics of the oldest and the newest pending events. The counts are a random sample, which misses a small topic
+ * next to a large backlog.
+ *
+ * Parameters: $1 rows to read from each end, at most 50,000. Index: `arrival`, forwards and backwards. Its rows are next to each
+ * other in the table, so each costs a tenth of one in the counts. Locks: none.
+ */
+export function sightTopicsStatement(names: Names, rows: number): Statement {
+  const end = (name: string, order: string): string => `select * from (
+    select id, lane, topic, ordering, available_at, ready_at from ${names.table('events')} ${name} where (status = 'pending') is true
+    order by ${order} limit ${String(maxSighted)}) capped limit (select $1::int)`
+  const text = `with pauses as materialized (${holdsSql(names)})
+select jsonb_build_object('topic', topic, 'sinceMs', ${millisSql('min(ready_at)')}, 'example', min(id)::text)
+from ((${end('oldest', 'xid, id')}) union all (${end('newest', 'xid desc, id desc')})) e
+where available_at is null and (topic = any((select topics from pauses)::text[]) or lane = any((select lanes from pauses)::bigint[])
+  or ordering = 'total' and (select topics from pauses) is not null) is not true
+group by topic`
+  return { text, values: [Math.min(rows, maxSighted)] }
+}
+
+/** A lock on a whole table of the outbox, for which writers or relays wait. */
+export interface TableLock {
+  readonly table: string
+  readonly mode: string
+  /** The process that holds it or waits for it. Null for a prepared transaction. */
+  readonly pid: number | null
+  /** A lock that is not granted yet counts, because later statements queue behind it. */
+  readonly granted: boolean
+}
+
+/** Finds one such lock. Parameters: $1 the schema. Reads `pg_locks` and the catalog. Locks: none. */
+export function tableLockStatement({ schema }: Names): Statement {
+  return {
+    text: `select jsonb_build_object('table', nspname || '.' || relname, 'mode', l.mode, 'pid', l.pid, 'granted', l.granted) from pg_locks l
+join pg_class c on c.oid = l.relation join pg_namespace n on n.oid = c.relnamespace
+where l.locktype = 'relation' and l.database = (select oid from pg_database where datname = current_database()) and nspname = $1
+  and relname in ('events', 'failures', 'group_topics', 'holds', 'relays', 'settings', 'slots')
+  and l.mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock') order by l.granted desc, relname limit 1`,
+    values: [schema],
+  }
+}
+
+/** The skipped events of one topic and type. */
+export interface SkippedKind extends EventKind {
+  readonly count: number
+  /** Whether there may be more events, or more kinds. */
+  readonly more: boolean
+  /** The id of one of them. */
+  readonly example: string
+}
+
+/** Producers choose the types, so they may be countless. */
+const mostKinds = 1000
+const searchedRows = 10_000
+
+/**
+ * Counts the skipped events of an inbox by topic and type, without erased ones.
+ *
+ * Parameters: $1 events to count, which the kinds share; $2 name of the index. Index: `skipped_kinds`, with one jump from each
+ * kind to the next. So a rare kind is found among millions of another. Locks: none.
+ *
+ * An inbox that lacks the index has recorded no skip, and each jump would read the whole table.
+ */
+export function skippedKindsStatement(names: Names, limit: number): Statement {
+  const skipped = `${names.table('events')} e where ${isSkippedSql} and e.last_error is distinct from ${quoteLiteral(erasedError)}`
+  const kind = "e.topic, coalesce(e.type, '')"
+  const text = `with recursive all_kinds(topic, type, id) as (
+  (select ${kind}, e.id from ${skipped} and (select to_regclass($2::text) is not null) order by 1, 2 limit 1)
+  union all
+  select next_kind.* from all_kinds cross join lateral (
+    select ${kind}, e.id from ${skipped} and (${kind}) > (all_kinds.topic, all_kinds.type) order by 1, 2 limit 1) next_kind),
+kinds as materialized (select * from all_kinds limit ${String(mostKinds)}),
+share as materialized (select greatest($1::int / greatest(count(*), 1), 1) events, count(*) = ${String(mostKinds)} is_cut from kinds)
+select jsonb_build_object('topic', topic, 'type', nullif(type, ''), 'example', id::text, 'count', least(counted, events), 'more', is_cut or counted > events)
+from share, kinds cross join lateral (select count(*) counted from (
+  select from ${skipped} and (${kind}) >= (kinds.topic, kinds.type) and (${kind}) <= (kinds.topic, kinds.type)
+  order by ${kind} limit (select events + 1 from share)) capped) of_kind`
+  return { text, values: [limit, `${names.quotedSchema}.skipped_kinds`] }
+}
+
+/** Lists the kinds of the newest events. No parameters. Index: primary key, its last 10,000 entries. Locks: none. */
+export function newestKindsStatement(names: Names): Statement {
+  const text = `select jsonb_build_object('topic', topic, 'type', type) from (
+  select topic, type from ${names.table('events')} order by id desc limit ${String(searchedRows)}) newest group by topic, type`
+  return { text, values: [] }
+}
+
+/** Unreadable messages, or reports of damage. */
+export interface KeptRows {
+  readonly isDamage: boolean
+  readonly count: number
+  readonly latest: EventFacts
+}
+
+/** Tells reports of damage from unreadable messages. Index: `failed`, its last 10,000 entries. Locks: none. */
+export function keptRowsStatement(names: Names): Statement {
+  const events = names.table('events')
+  const text = `select jsonb_build_object('isDamage', is_damage, 'count', kept, 'latest', (select ${eventFactsSql} from ${events} e where e.id = latest))
+from (select type is not distinct from $2::text is_damage, count(*) kept, max(id) latest from (
+  select id, topic, type from ${events} ended where status in ('failed', 'held') order by failed_at desc limit ${String(searchedRows)}) capped
+  where topic = $1::text group by 1) kinds`
+  return { text, values: [unreadableTopic, damageType] }
+}

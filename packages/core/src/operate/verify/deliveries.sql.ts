@@ -1,0 +1,159 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { isErasedSql, isSkippedSql } from '../../postgres/schema/events.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
+import type { EventFacts } from '../inspect/event-facts.sql.ts'
+
+/** Rows that one statement returns, and rows that it reads. */
+export const sentRows = 1000
+export const rangeRows = 100_000
+
+/** A key has one of this many marks: the last bits of its hash. */
+export const markCount: number = 2 ** 26
+
+const microsSql = (time: string): string => `(date_part('epoch', ${time}) * 1000000)::bigint`
+
+/** Reads the highest id below $1, or of all. Index: primary key, one entry. Locks: none. */
+export function highestIdStatement(names: Names, before: string | null): Statement {
+  const events = names.table('events')
+  return {
+    text: `select max(id), (select min(id) from ${events}) from ${events} where id < coalesce($1::bigint, 9223372036854775807)`,
+    values: [before],
+  }
+}
+
+/** An event of an outbox. Times are microseconds since 1970. */
+export interface SentRow extends EventKind {
+  readonly id: string
+  readonly eventId: string
+  readonly key: string | null
+  /** 52 bits of the hash of its topic and key. Null if its id gives it no place in an order: it has no key, or was delayed. */
+  readonly hash: number | null
+  readonly isPublished: boolean
+  readonly isErased: boolean
+  readonly isRequeued: boolean
+  readonly createdAt: number
+  /** For a requeued event, the time of its last requeue or replay. */
+  readonly readyAt: number
+  /** When it was published, or else when it became ready. */
+  readonly at: number
+  /** The transaction that wrote the row last. Among its rows, the times have no order. */
+  readonly version: string
+}
+
+export interface SentFilter {
+  readonly from: Date | undefined
+  /** Only keys with these marks. */
+  readonly marks?: readonly number[]
+}
+
+/**
+ * Lists events that are due, from the id $1 downwards.
+ *
+ * Parameters: $2 earliest time or null, $3 marks or null. Index: primary key, backwards, at most 100,000 entries. Locks: none.
+ *
+ * The hash is not `lane`: a consumer keeps the order of keys, also when the outbox has a total one.
+ */
+export function sentStatement(names: Names, top: string, { from, marks }: SentFilter): Statement {
+  const hash = 'hashtextextended(e.topic || chr(31) || e.key, 0)'
+  const at = "case when e.status = 'scheduled' then e.available_at else coalesce(e.published_at, e.ready_at) end"
+  return {
+    text: `select e.id, e.event_id, e.topic, e.key, e.type,
+  case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${hash} & ${2 ** 52 - 1} end,
+  e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(at)}, e.xmin
+from (select xmin, * from ${names.table('events')} where id <= $1::bigint and id > $1::bigint - ${rangeRows} order by id desc offset 0) e
+where ${at} between coalesce($2::timestamptz, 'epoch') and clock_timestamp()
+  and ($3::bigint[] is null or ${hash} & ${markCount - 1} in (select unnest($3::bigint[])))
+order by e.id desc limit ${sentRows}`,
+    values: [top, from?.toISOString() ?? null, marks ?? null],
+  }
+}
+
+export function readSent(rows: readonly Row[]): SentRow[] {
+  return rows.map(
+    ([id, eventId, topic, key, type, hash, published, erased, requeued, created, ready, at, version]) => ({
+      id: id as string,
+      eventId: eventId as string,
+      topic: topic as string,
+      key: key as string | null,
+      type: type as string | null,
+      hash: hash === null ? null : Number(hash),
+      isPublished: published === 't',
+      isErased: erased === 't',
+      isRequeued: requeued === 't',
+      createdAt: Number(created),
+      readyAt: Number(ready),
+      at: Number(at),
+      version: version as string,
+    }),
+  )
+}
+
+/** What an inbox knows of an event. Without a row, only `state` has a meaning. */
+export interface ReceivedRow extends Pick<SentRow, 'id' | 'isRequeued' | 'at' | 'version'> {
+  readonly state: EventFacts['status'] | 'skipped' | 'discarded' | 'absent'
+}
+
+/**
+ * Looks events up in an inbox, also under their second ids. The answer has one row for each, in their order.
+ *
+ * Parameters: $1 the events as JSON, $2 the schema. Indexes: those on the event ids. Locks: none.
+ */
+export function receivedStatement(names: Names, sent: readonly SentRow[]): Statement {
+  const rows = `select id, status, requeues, published_at, failed_at, xmin from ${names.table('events')} e`
+  const secondId = `(select ${secondIdSql} from (select given.*) listed)`
+  return {
+    text: `select case when ${isSkippedSql} then 'skipped' when e.id is not null then e.status
+    when exists (select from ${names.table('processed_events')} p where p.consumer = $2::text
+      and p.event_id = any(array[given.event_id, ${secondId}]) offset 0) then 'discarded' else 'absent' end,
+  e.id, e.requeues > 0, ${microsSql('e.published_at')}, e.xmin
+from (select (one ->> 0)::uuid event_id, one ->> 1 topic, one ->> 2 key, one ->> 3 type, position
+  from jsonb_array_elements($1::text::jsonb) with ordinality listed(one, position)) given
+left join lateral (
+  ${rows} where e.event_id = given.event_id and (e.topic, e.key) is not distinct from (given.topic, given.key) and e.type = given.type is not false
+  union all ${rows} where e.event_id = ${secondId} limit 1) e on true
+order by given.position`,
+    values: [JSON.stringify(sent.map(({ eventId, topic, key, type }) => [eventId, topic, key, type])), names.schema],
+  }
+}
+
+export function readReceived([state, id, requeued, at, version]: Row = []): ReceivedRow {
+  return {
+    state: state as ReceivedRow['state'],
+    id: id as string,
+    isRequeued: requeued === 't',
+    at: Number(at),
+    version: version as string,
+  }
+}
+
+/** Lists the topics and types of an inbox from the id $1 downwards, and whether a handler got one. Index: primary key, at most 100,000 entries. Locks: none. */
+export function receivedKindsStatement(names: Names, top: string): Statement {
+  return {
+    text: `select topic, type, bool_or(not ${isSkippedSql}) from ${names.table('events')} e
+where id <= $1::bigint and id > $1::bigint - ${rangeRows} group by topic, type`,
+    values: [top],
+  }
+}
+
+/** The newest events that an inbox has purged: when they were written, and handled. Microseconds since 1970. */
+export interface Purge {
+  /** Null for all topics. */
+  readonly topic: string | null
+  readonly createdAt: number
+  readonly handledAt: number
+}
+
+/**
+ * Lists the purges. No parameters. Index: `published`, its first entry. Locks: none.
+ *
+ * Before the step `inbox-0002` an inbox recorded none. While it has events of that time, it may have purged any older one.
+ */
+export function purgesStatement(names: Names): Statement {
+  const text = `select jsonb_build_object('topic', topic, 'createdAt', ${microsSql('created_at')}, 'handledAt', ${microsSql('coalesce(handled_at, now())')}) from (
+  select topic, newest_created_at, newest_published_at from ${names.quotedSchema}.purged_topics
+  union all select null, oldest, oldest from (select min(published_at) oldest from ${names.table('events')} where status = 'published') kept
+  where oldest < (select applied_at from ${names.table('migrations')} where name = 'inbox-0002')) purges(topic, created_at, handled_at)`
+  return { text, values: [] }
+}

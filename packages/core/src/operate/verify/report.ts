@@ -1,0 +1,82 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import type { VerdictProblem } from '../health/problem.ts'
+
+/**
+ * The outcome of an event of an outbox in one consumer.
+ *
+ * - `handled`: it took effect.
+ * - `inFlight`: it has not yet, and is younger than `graceMs`.
+ * - `missing`: it was published, and the inbox does not have it.
+ * - `waiting`: the same, but it may be at the broker, because the consumer is behind or does not receive. Or it was just replayed.
+ * - `unpublished`: it is pending, held or failed in the outbox.
+ * - `unhandled`: it is pending, held or failed in the inbox.
+ * - `skipped`: the consumer had no handler for it, or it was erased in the inbox.
+ * - `discarded`: an operator deleted it from the inbox.
+ * - `erased`: it is missing, and the outbox no longer has its content.
+ * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none, and seems to have no mistyped one.
+ * - `purged`: the inbox has purged events of its age, so it cannot be checked.
+ */
+export type DeliveryOutcome =
+  | 'handled'
+  | 'inFlight'
+  | 'missing'
+  | 'waiting'
+  | 'unpublished'
+  | 'unhandled'
+  | 'skipped'
+  | 'discarded'
+  | 'erased'
+  | 'unwanted'
+  | 'purged'
+
+/**
+ * Why a handled event took effect after a later event of its key.
+ *
+ * - `outOfOrder`: it should have come first.
+ * - `requeued`: an operator requeued or replayed one of the two before its effect.
+ * - `undecided`: their transactions may have overlapped, and then any order is right.
+ */
+export type DeliveryDisorder = 'outOfOrder' | 'requeued' | 'undecided'
+
+export interface DeliveryFinding extends EventKind {
+  readonly kind: DeliveryOutcome | DeliveryDisorder
+  /** Its row id in the outbox. */
+  readonly id: string
+  readonly eventId: string
+  readonly key: string | null
+  /** For a disorder: the event id of the later event that took effect first. */
+  readonly behind?: string
+}
+
+/** The events of an outbox, compared with the inbox of a consumer. */
+export interface DeliveryReport {
+  /**
+   * False if an event is missing, waiting, unpublished, unhandled or out of order, or if nothing was proved. Also while the inbox has a
+   * held or failed event, a doubtful skip, or a report of damage.
+   */
+  readonly ok: boolean
+  /** The events of `topics`. */
+  readonly events: number
+  /** Each event has one outcome. A handled one may also have a disorder. */
+  readonly counts: Readonly<Record<DeliveryFinding['kind'], number>>
+  /** When the oldest of them was published, in ms since 1970. Null without events. */
+  readonly fromMs: number | null
+  /** Topics that were compared. */
+  readonly topics: readonly string[]
+  /** Topics of the outbox that were left out. */
+  readonly otherTopics: readonly string[]
+  /** Topics of the options of which the outbox has no event. */
+  readonly emptyTopics: readonly string[]
+  /** Topics with missing events and no handled one. The receiver may not read them. */
+  readonly silentTopics: readonly string[]
+  /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted` and `purged`. The oldest first. */
+  readonly findings: readonly DeliveryFinding[]
+  /** For `operator.replay`: the row ids of the missing events in their order, at most the oldest 100,000. */
+  readonly replayIds: readonly string[]
+  /** Missing events of whose key a later event took effect already. A replay cannot restore their order. */
+  readonly overtaken: number
+  /** The problems of the consumer that keep events from their effect. */
+  readonly problems: readonly VerdictProblem[]
+  /** About how many messages waited at the broker. Null if no replica knew. */
+  readonly atBroker: number | null
+}

@@ -1,0 +1,71 @@
+import { compareIds } from '../../postgres/schema/lane.ts'
+import type { SentRow } from './deliveries.sql.ts'
+import type { DeliveryFinding, DeliveryOutcome, DeliveryReport } from './report.ts'
+
+const mostReplayed = 100_000
+const unlisted: readonly DeliveryFinding['kind'][] = ['handled', 'inFlight', 'unwanted', 'purged']
+
+/** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
+export class DeliveryTally {
+  readonly counts: Record<DeliveryFinding['kind'], number> = {
+    handled: 0,
+    inFlight: 0,
+    missing: 0,
+    waiting: 0,
+    unpublished: 0,
+    unhandled: 0,
+    skipped: 0,
+    discarded: 0,
+    erased: 0,
+    unwanted: 0,
+    purged: 0,
+    outOfOrder: 0,
+    requeued: 0,
+    undecided: 0,
+  }
+  readonly #maxProblems: number
+  readonly #findings: DeliveryFinding[] = []
+  /** A ring: older events overwrite newer ones. */
+  readonly #missing = new BigInt64Array(mostReplayed)
+  readonly #topics = new Map<string, Set<DeliveryOutcome>>()
+  #events = 0
+  #from = Infinity
+
+  constructor(maxProblems: number) {
+    this.#maxProblems = maxProblems
+  }
+
+  add(outcome: DeliveryOutcome, sent: SentRow): void {
+    this.#events += 1
+    this.#from = Math.min(this.#from, sent.at)
+    this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<DeliveryOutcome>()).add(outcome))
+    if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
+    this.note(outcome, sent)
+  }
+
+  /** For an event that has been added. */
+  note(kind: DeliveryFinding['kind'], { id, eventId, topic, key, type }: SentRow, behind?: string): void {
+    if (this.counts[kind]++ >= this.#maxProblems || unlisted.includes(kind)) return
+    this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
+  }
+
+  totals(): Pick<
+    DeliveryReport,
+    'events' | 'counts' | 'fromMs' | 'topics' | 'silentTopics' | 'findings' | 'replayIds'
+  > {
+    const { missing } = this.counts
+    return {
+      events: this.#events,
+      counts: this.counts,
+      fromMs: this.#events === 0 ? null : Math.floor(this.#from / 1000),
+      topics: [...this.#topics.keys()].sort(),
+      silentTopics: [...this.#topics].flatMap(([topic, seen]) =>
+        seen.has('missing') && !seen.has('handled') ? topic : [],
+      ),
+      findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
+      replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
+        String(this.#missing[(missing - 1 - index) % mostReplayed]),
+      ),
+    }
+  }
+}

@@ -1,0 +1,219 @@
+import { OutboxError } from '../../contract/errors.ts'
+import type { EventKind } from '../../contract/handler-set.ts'
+import { fillDefaults, numberOption, optionProblems, refuseProblems, type TableOf } from '../../kit/option-table.ts'
+import { listener } from '../../kit/user-functions.ts'
+import { handlersOf } from '../health/facts.ts'
+import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
+import { readReceived, readSent, receivedStatement, sentRows, sentStatement } from './deliveries.sql.ts'
+import { originsStatement, readOrigins } from './list-published.sql.ts'
+import { clockStatement, readClock } from '../reading.sql.ts'
+import { verdictOf } from './order-proof.ts'
+import { overview } from '../health/overview.ts'
+import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import type { ReadingParts } from '../session.ts'
+import { startProof, verifyTable } from './verify.ts'
+import { type Delivery, disorderOf, KeyOrder, OrderSieve } from './key-order.ts'
+import { outcomeOf, type OutcomeRules } from './outcome.ts'
+import { askEnd, type End, onOneConnection, readInterest, readPurges, walk } from './read-ends.ts'
+import type { DeliveryReport } from './report.ts'
+import { DeliveryTally } from './tally.ts'
+
+/** Options of one comparison of an outbox with an inbox. */
+export interface VerifyConsumerOptions extends ReadingOptions {
+  /**
+   * The topics whose events the consumer should have received. If you leave this out, Inorder guesses the topics from the events
+   * in the inbox and from the names of the handlers. Set it to be sure that a topic is checked. Default: detected from the inbox.
+   */
+  readonly topics?: readonly string[]
+  /**
+   * Expects only the events that were published since this time. Set it if you added the consumer after publishing had
+   * begun. Default: all events in the outbox.
+   */
+  readonly publishedFrom?: Date
+  /**
+   * How long an event may take until it is handled, in milliseconds. A younger event that is not handled yet is counted as
+   * in flight, and not as a problem. Default: 1 minute.
+   */
+  readonly graceMs?: number
+  /** The most events that the report's `findings` list for each kind of problem, from 0 to 10,000. Default: 100. */
+  readonly maxProblems?: number
+  /**
+   * Called during the comparison so that you can show a progress bar. The comparison has several phases, and the progress starts
+   * again with each phase.
+   */
+  readonly onProgress?: (progress: { readonly phase: 'topics' | 'events' | 'order'; readonly share: number }) => void
+  /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
+  readonly signal?: AbortSignal
+}
+
+export const verifyConsumerTable: TableOf<VerifyConsumerOptions> = {
+  ...verifyTable,
+  ...readingTable,
+  graceMs: { ...numberOption({ min: 0, max: Number.MAX_SAFE_INTEGER }), default: 60_000 },
+}
+
+/** Other partitions overtake one that is behind. But a few messages at the broker must not explain an old loss. */
+const handledPerWaiting = 100
+
+interface Comparison extends Omit<OutcomeRules, 'purges'> {
+  readonly outbox: End
+  readonly inbox: End
+  readonly from: Date | undefined
+  readonly serialized: boolean
+  readonly isRead: (kind: EventKind) => boolean
+  readonly progress: NonNullable<VerifyConsumerOptions['onProgress']>
+  readonly tally: DeliveryTally
+  readonly otherTopics: Set<string>
+}
+
+export async function verifyConsumer(
+  outbox: ReadingParts,
+  inbox: ReadingParts,
+  options: VerifyConsumerOptions,
+): Promise<DeliveryReport> {
+  refuseProblems('verifyConsumer', optionProblems(options, verifyConsumerTable))
+  return onOneConnection(outbox.client, (ofOutbox) =>
+    onOneConnection(inbox.client === outbox.client ? ofOutbox : inbox.client, (ofInbox) =>
+      compareEnds(
+        [
+          { ...outbox, client: ofOutbox },
+          { ...inbox, client: ofInbox },
+        ],
+        options,
+      ),
+    ),
+  )
+}
+
+/** Looks every event of an outbox up in an inbox. Then it reads those keys again whose order is in doubt. */
+async function compareEnds(
+  ends: readonly [outbox: ReadingParts, inbox: ReadingParts],
+  options: VerifyConsumerOptions,
+): Promise<DeliveryReport> {
+  const {
+    topics,
+    publishedFrom: from,
+    graceMs,
+    maxProblems,
+    onProgress,
+    signal,
+    ...reading
+  } = fillDefaults(options, verifyConsumerTable)
+  const [outbox, inbox] = [
+    { ...ends[0], ...reading, signal },
+    { ...ends[1], ...reading, signal },
+  ]
+  const { serialized } = await withReading(outbox, reading, (session) => startProof(session, outbox.names))
+  const now = readClock(await askEnd(outbox, clockStatement))
+  if (from !== undefined && from > now)
+    refuseProblems('verifyConsumer', [
+      { path: 'publishedFrom', message: `must not be in the future, but is ${from.toISOString()}` },
+    ])
+  const { isInbox, verdict, relays, atBroker = null } = await overview(inbox, { ...reading, published: false })
+  if (!isInbox)
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      `The schema "${inbox.names.schema}" is not the inbox of a consumer. Give its schema, as in inbox_billing.`,
+    )
+  // What was published before a report of damage gets no grace.
+  const dueAt =
+    1000 * Math.max(now.getTime() - graceMs, verdict.problems.find(({ cause }) => cause === 'damage')?.sinceMs ?? 0)
+  const progress = listener('onProgress', onProgress)
+  const interest = await readInterest(inbox, handlersOf(relays), (share) => progress({ phase: 'topics', share }))
+  const isRead = (kind: EventKind): boolean => topics?.includes(kind.topic) ?? interest.isRead(kind)
+  const [tally, otherTopics] = [new DeliveryTally(maxProblems), new Set<string>()]
+  const comparison = { outbox, inbox, from, serialized, dueAt, ...interest, isRead, progress, tally, otherTopics }
+
+  const isStopped = verdict.problems.some(leavesAtBroker)
+  const sieve = await findOutcomes(comparison, isStopped ? Infinity : handledPerWaiting * (atBroker ?? 0))
+  let overtaken = 0
+  for (const marks of sieve.suspects()) overtaken += await checkOrder(comparison, marks)
+
+  const totals = tally.totals()
+  const report = {
+    ...totals,
+    otherTopics: [...otherTopics].sort(),
+    emptyTopics: topics?.filter((topic) => !totals.topics.includes(topic)) ?? [],
+    overtaken,
+    problems: verdict.problems.filter((each) => leavesAtBroker(each) || lacksEffect(each)),
+    atBroker,
+  }
+  // A period may have no events.
+  return { ok: !hasFault(report) && (from !== undefined || hasProof(report)), ...report }
+}
+
+/** These count also when the outbox has purged their events. */
+const lacksEffect = ({ cause }: VerdictProblem): boolean => ['damage', 'held', 'failed', 'skipped'].includes(cause)
+
+function hasFault({
+  counts: { missing, waiting, unpublished, unhandled, outOfOrder },
+  problems,
+}: Omit<DeliveryReport, 'ok'>): boolean {
+  return missing + waiting + unpublished + unhandled + outOfOrder > 0 || problems.some(lacksEffect)
+}
+
+function hasProof({ events, counts: { purged, unwanted }, emptyTopics }: Omit<DeliveryReport, 'ok'>): boolean {
+  return events > purged + unwanted && emptyTopics.length === 0
+}
+
+/** Gives each page of events to `take`, with what the inbox knows of them. */
+async function compare(
+  { outbox, inbox, from, dueAt, isWanted, isRead, progress, otherTopics }: Comparison,
+  marks: readonly number[] | undefined,
+  take: (page: readonly Delivery[], rules: OutcomeRules) => Promise<void> | void,
+): Promise<void> {
+  await walk(outbox, async (top, share) => {
+    progress({ phase: marks === undefined ? 'events' : 'order', share })
+    const all = readSent(await askEnd(outbox, sentStatement(outbox.names, top, { from, ...(marks && { marks }) })))
+    for (const sent of all) if (!isRead(sent)) otherTopics.add(sent.topic)
+    const wanted = all.filter(isRead)
+    const rows = wanted.length === 0 ? [] : await askEnd(inbox, receivedStatement(inbox.names, wanted))
+    const page = wanted.map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
+    // Afterwards, because the inbox may be purging right now.
+    const purges = page.some(({ received }) => received.state === 'absent') ? await readPurges(inbox) : []
+    await take(page, { dueAt, isWanted, purges })
+    return all[sentRows - 1]?.id
+  })
+}
+
+/** A missing event counts as waiting while fewer than `reach` newer ones are handled, and none of its key. */
+async function findOutcomes(comparison: Comparison, reach: number): Promise<OrderSieve> {
+  const [sieve, { tally }] = [new OrderSieve(), comparison]
+  await compare(comparison, undefined, (page, rules) => {
+    for (const delivery of page) {
+      const [outcome, { sent, received }] = [outcomeOf(delivery, rules), delivery]
+      const waits = outcome === 'missing' && tally.counts.handled < reach && sieve.earliestLater(sent) === Infinity
+      tally.add(waits ? 'waiting' : outcome, sent)
+      if (outcome === 'handled') sieve.add(sent, received.at)
+      if (outcome === 'missing') sieve.add(sent, Infinity)
+    }
+  })
+  return sieve
+}
+
+/** Notes the disorders of some keys. Returns how many of their missing events are overtaken. */
+async function checkOrder(comparison: Comparison, marks: readonly number[]): Promise<number> {
+  const [order, { outbox, serialized, tally }] = [new KeyOrder(), comparison]
+  let overtaken = 0
+  await compare(comparison, marks, async (page, rules) => {
+    const inversions = page.flatMap((late) => {
+      const outcome = outcomeOf(late, rules)
+      if (outcome === 'missing' && order.hasLater(late.sent)) overtaken += 1
+      const earlier = outcome === 'handled' ? order.add(late) : []
+      return earlier.length === 0 ? [] : { late, earlier }
+    })
+    if (inversions.length === 0) return
+    const ids = inversions.flatMap(({ late, earlier }) => [late, ...earlier].map(({ sent }) => sent.eventId))
+    const origins = new Map(
+      readOrigins(await askEnd(outbox, originsStatement(outbox.names)(ids))).map((each) => [each.eventId, each]),
+    )
+    for (const { late, earlier } of inversions) {
+      const kinds = earlier.map((early) =>
+        disorderOf(late, early, verdictOf(origins.get(early.sent.eventId), origins.get(late.sent.eventId), serialized)),
+      )
+      const worst = (['outOfOrder', 'requeued', 'undecided'] as const).find((kind) => kinds.includes(kind))
+      if (worst !== undefined) tally.note(worst, late.sent, earlier[kinds.indexOf(worst)]?.sent.eventId)
+    }
+  })
+  return overtaken
+}

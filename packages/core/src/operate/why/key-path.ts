@@ -1,0 +1,137 @@
+import { OutboxError } from '../../contract/errors.ts'
+import { optionProblems, refuseProblems, textOption } from '../../kit/option-table.ts'
+import { reasonOf } from '../../kit/reason-of.ts'
+import { listener } from '../../kit/user-functions.ts'
+import { type Vocabulary, vocabularyOf } from '../../postgres/schema/vocabulary.ts'
+import { type EventFacts, queryFacts, secondIdsStatement } from '../inspect/event-facts.sql.ts'
+import { type KeyDiscards, keyDiscardsStatement, purgedUntilStatement } from './removed-events.sql.ts'
+import { why } from './explain-event.ts'
+import type { Page } from '../inspect/lists.ts'
+import { overview } from '../health/overview.ts'
+import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { scan, type ScanOptions, scanRules } from '../inspect/scan.ts'
+import { readVocabulary } from '../schemas.ts'
+import type { ReadingParts } from '../session.ts'
+import { firstStopped, hasNotArrived, notReceived, outOfOrder, type PathStop } from './find-stop.ts'
+import { lineUp, type PathEvent } from './line-up.ts'
+
+export interface KeyPathOptions extends ReadingOptions, Pick<ScanOptions, 'onProgress'> {
+  /** Searches for the key only in this topic. Default: all topics. */
+  readonly topic?: string
+  /** Aborting this signal stops the search, and the call rejects with the signal's reason. */
+  readonly signal?: AbortSignal
+}
+
+/** An outbox or an inbox on the path of a key. */
+export interface PathPlace extends Pick<Vocabulary, 'schema' | 'isInbox'> {
+  /** Absent if all events that have come this far have passed. */
+  readonly stop?: PathStop
+  /** Present if it could not be read. The code is that of an `OutboxError`. */
+  readonly error?: { readonly message: string; readonly code: string | null }
+  /** Whether it has more events of the key than the latest 1,000, which were read. */
+  readonly more: boolean
+  /** Events that operators have discarded without naming a key. They may have been of this one. */
+  readonly unnamedDiscards: number
+}
+
+/** The events of a key, from their commit to their effect. */
+export interface KeyPath {
+  readonly key: string
+  readonly places: readonly PathPlace[]
+  /** The oldest first. */
+  readonly events: readonly PathEvent[]
+}
+
+const mostEvents = 1000
+
+interface ReadPlace {
+  readonly parts: ReadingParts
+  readonly terms: Vocabulary
+  readonly page?: Page<EventFacts>
+  readonly firstIds?: readonly (readonly [string, string])[]
+  readonly discards?: KeyDiscards | undefined
+  readonly failure?: unknown
+}
+
+/** Searches all places at the same time. The first is the outbox. A place that fails leaves the answer of the others. */
+export async function keyPath(places: readonly ReadingParts[], key: string, options: KeyPathOptions): Promise<KeyPath> {
+  const table = { ...readingTable, ...scanRules, topic: textOption({ maxBytes: 255 }) }
+  refuseProblems('keyPath', optionProblems(options, table))
+  const { topic, onProgress, signal, ...reading } = options
+  const report = listener('onProgress', onProgress)
+  const shares = places.map(() => 0)
+
+  async function search(parts: ReadingParts, place: number): Promise<ReadPlace> {
+    try {
+      const page = await scan(parts, topic === undefined ? { key } : { key, topic }, {
+        ...reading,
+        ...(signal === undefined ? {} : { signal }),
+        limit: mostEvents,
+        onProgress(share) {
+          shares[place] = share
+          report(Math.min(...shares))
+        },
+      })
+      return await withReading(parts, reading, async (session) => {
+        const { rows } = await session.run(secondIdsStatement(page.rows))
+        const [discards] = await queryFacts<KeyDiscards>(session, keyDiscardsStatement(parts.names, key, topic ?? null))
+        const terms = await readVocabulary(session, parts.names)
+        return { parts, terms, page, discards, firstIds: rows as [string, string][] }
+      })
+    } catch (failure) {
+      if (failure instanceof OutboxError && failure.code === 'OPTIONS_INVALID') throw failure
+      return { parts, failure, terms: vocabularyOf({ schema: parts.names.schema }) }
+    } finally {
+      shares[place] = 1
+    }
+  }
+
+  const read = await Promise.all(places.map(search))
+  signal?.throwIfAborted()
+  const events = lineUp(
+    read.map(({ page }) => page),
+    new Map(read.flatMap(({ firstIds = [] }) => firstIds)),
+  )
+  const judged = read.map(async (each, place): Promise<PathPlace> => {
+    const { terms, page, discards, failure } = each
+    const known = {
+      schema: terms.schema,
+      isInbox: terms.isInbox,
+      more: (page?.nextBefore ?? null) !== null,
+      unnamedDiscards: discards?.unnamed ?? 0,
+    }
+    if (page === undefined) return { ...known, error: errorOf(failure) }
+    return stopAt(each, place, events, reading).then(
+      (stop) => (stop === undefined ? known : { ...known, stop }),
+      (cause: unknown) => ({ ...known, error: errorOf(cause) }),
+    )
+  })
+  return { key, places: await Promise.all(judged), events }
+}
+
+async function stopAt(
+  { parts, terms, discards }: ReadPlace,
+  place: number,
+  events: readonly PathEvent[],
+  reading: ReadingOptions,
+): Promise<PathStop | undefined> {
+  const inbox = events.some((event) => hasNotArrived(event, place)) ? await overview(parts, reading) : undefined
+  const event = firstStopped(events, place, inbox?.counts.topics.map(({ topic }) => topic) ?? [])
+  const eventId = event?.eventId ?? discards?.eventId ?? undefined
+  if (eventId === undefined) return place === 0 ? undefined : outOfOrder(events, place)
+  const row = event?.rows[place]
+  const { state, sentence, action } = await why(parts, typeof row === 'object' ? { id: row.id } : { eventId }, reading)
+  // A discarded event has no row either.
+  if (event === undefined || row !== 'absent' || inbox === undefined || state === 'discarded')
+    return { eventId, state, sentence, action }
+  const [purgedUntilMs = -Infinity] = await withReading(parts, reading, (session) =>
+    queryFacts<number>(session, purgedUntilStatement(parts.names, event.topic)),
+  )
+  return notReceived(event, { ...inbox, purgedUntilMs }, terms)
+}
+
+function errorOf(failure: unknown): NonNullable<PathPlace['error']> {
+  return failure instanceof OutboxError
+    ? { message: failure.message, code: failure.code }
+    : { message: reasonOf(failure), code: null }
+}

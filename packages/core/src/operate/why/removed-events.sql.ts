@@ -1,0 +1,36 @@
+import type { Statement } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { millisSql } from '../inspect/event-facts.sql.ts'
+
+/** What the audit knows about the discarded events of a key. It has the key only if the operator named it. */
+export interface KeyDiscards {
+  /** One of the latest discard that named the key. */
+  readonly eventId: string | null
+  /** Events that were discarded without naming a key. */
+  readonly unnamed: number
+}
+
+/**
+ * Reads the discards that may have taken events of a key. Those that named no key count since the oldest event of the table.
+ *
+ * Parameters: $1 key, $2 topic or null. It scans the audit. Locks: none.
+ */
+export function keyDiscardsStatement(names: Names, key: string, topic: string | null): Statement {
+  return {
+    text: `with discards as materialized (
+  select id, at, affected, filter ->> 'key' key, detail -> 'eventIds' ->> 0 event_id from ${names.table('audit')}
+  where verb = 'discard' and affected > 0 and (filter ->> 'topic' = $2::text) is not false)
+select jsonb_build_object('eventId', (select event_id from discards where key = $1::text order by id desc limit 1),
+  'unnamed', (select coalesce(sum(affected), 0) from discards where key is null
+    and (at >= (select created_at from ${names.table('events')} order by id limit 1)) is not false))`,
+    values: [key, topic],
+  }
+}
+
+/** Reads when the newest event of a topic that an inbox has purged was written, in ms. Parameters: $1 topic. Locks: none. */
+export function purgedUntilStatement(names: Names, topic: string): Statement {
+  return {
+    text: `select to_jsonb(${millisSql('newest_created_at')}) from ${names.quotedSchema}.purged_topics where topic = $1::text`,
+    values: [topic],
+  }
+}

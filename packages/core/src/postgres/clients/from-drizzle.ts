@@ -1,0 +1,147 @@
+import { refuseEnded, resultOf } from '../connection/handle.ts'
+import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
+import { fromPg } from './from-pg.ts'
+import { guardPg } from './guard-pg.ts'
+import { guardPostgresJs } from './guard-postgres-js.ts'
+import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
+import { lentSessions } from './lent-sessions.ts'
+import { type Begin, beginner, libraryTransaction } from './library-transaction.ts'
+import { saysConnectionLost } from './lost-connection.ts'
+import { isPgPool, type PgPool } from './pg-pool.ts'
+import { type Calls, notATransaction } from './refusals.ts'
+import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
+
+/** The part of a Drizzle database that is used, with any PostgreSQL driver that has transactions. */
+export interface DrizzleDb {
+  execute(query: never): PromiseLike<unknown>
+  transaction(...given: never[]): unknown
+}
+
+/** The part of a Drizzle transaction that is used. */
+export interface DrizzleTransaction {
+  execute(query: never): PromiseLike<unknown>
+  rollback(): never
+}
+
+/** The transaction type of a Drizzle database, with its schema. */
+export type DrizzleTransactionOf<D extends DrizzleDb> = D extends {
+  transaction(work: (tx: infer T extends DrizzleTransaction) => Promise<unknown>): unknown
+}
+  ? T
+  : DrizzleTransaction
+
+const calls: Calls = {
+  handle: 'a transaction of Drizzle',
+  open: 'db.transaction((tx) => ...)',
+  db: 'db',
+}
+
+/**
+ * Uses Drizzle for transactions, and its `pg` pool for the sessions of migrate, wake-ups and relays. A database on
+ * another driver needs another client for those: `fromPg(pool)`, or `fromPostgresJs(sql, postgres)`.
+ */
+export function fromDrizzle<D extends DrizzleDb>(
+  db: D,
+  connector?: SqlConnector,
+): SqlClient<DrizzleTransaction, DrizzleDb, DrizzleTransactionOf<D>> {
+  const { $client: client } = db as { readonly $client?: unknown }
+  const own = isPgPool(client) ? fromPg(client) : undefined
+
+  return {
+    name: 'drizzle',
+    db,
+    revocable: revocableBy(guard, calls),
+    saysConnectionLost,
+    session(tx) {
+      if (typeof (tx as Partial<DrizzleTransaction> | null)?.execute !== 'function')
+        throw notATransaction(calls, 'something without an execute method')
+      // Only a transaction can be rolled back.
+      if (typeof (tx as Partial<DrizzleTransaction>).rollback !== 'function')
+        throw notATransaction(calls, 'db itself, whose statements run on any connection')
+      refuseEnded(tx)
+      return guardedSession(textQuery(tx), calls)
+    },
+    transaction: (given, work) =>
+      libraryTransaction(beginOn(given), { calls, work, guard, check, driver: (tx) => (tx as Parts).session?.client }),
+    ...lentSessions(
+      connector ?? own,
+      'fromDrizzle(db) on this driver',
+      'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
+    ),
+  }
+}
+
+interface Parts {
+  readonly session?: { readonly client?: object }
+  readonly _?: object
+  /** The builders of relational queries, by table. */
+  readonly query?: Record<string, object>
+}
+
+const changed = (original: object, members: object): object => Object.assign(Object.create(original) as object, members)
+
+/** Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. */
+function beginOn<Tx>(given: object): Begin<Tx> {
+  // The result of `withReplicas` passes its transactions on.
+  const db: Parts = (given as { readonly $primary?: object }).$primary ?? given
+  const { session } = db
+  const pool = session?.client
+  if (session === undefined || !isPgPool(pool)) return beginner(given, 'transaction')
+  return async (work) => {
+    const held: { release?: (destroy: true) => void } = {}
+    async function connect(): Promise<object> {
+      const client = await (pool as PgPool).connect()
+      held.release = client.release.bind(client)
+      return client
+    }
+    const lending = changed(db, { session: changed(session, { client: changed(pool, { connect }) }) })
+    try {
+      return await beginner<Tx>(
+        lending,
+        'transaction',
+      )((tx) => {
+        delete held.release
+        return work(tx)
+      })
+    } finally {
+      try {
+        held.release?.(true)
+      } catch {
+        // This version of Drizzle has released it.
+      }
+    }
+  }
+}
+
+/** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
+const guard: Guard = (tx, scope) => {
+  const { session: real, _: inner, query: builders = {} }: Parts = tx
+  const driver = real?.client ?? {}
+  if (real === undefined || !('query' in driver || 'unsafe' in driver)) return handleOf(tx, scope, {})
+  const session = changed(real, { client: (typeof driver === 'function' ? guardPostgresJs : guardPg)(driver, scope) })
+  const query = Object.fromEntries(Object.entries(builders).map(([table, each]) => [table, changed(each, { session })]))
+  const transaction = (work: (tx: object) => unknown, ...rest: unknown[]): unknown =>
+    Reflect.apply((tx as { transaction: Begin<object> }).transaction, handle, [
+      (nested: object) => inScope(scope, (own) => resultOf(work(guard(nested, own)))),
+      ...rest,
+    ])
+  const handle: typeof tx = handleOf(tx, scope, { session, _: { ...inner, session }, query, transaction })
+  return handle
+}
+
+function check(tx: DrizzleTransaction): Promise<void> {
+  return refuseSwallowed(textQuery(tx))
+}
+
+/**
+ * `execute` accepts any object with a `getSQL` that returns a `toQuery`; a driver answers with the rows or an object
+ * with them.
+ */
+function textQuery(tx: DrizzleTransaction): TextQuery {
+  return async (sql, values) => {
+    const query = { getSQL: () => ({ toQuery: () => ({ sql, params: values }) }) }
+    const answer = (await tx.execute(query as never)) as readonly object[] | { readonly rows: readonly object[] }
+    const rows = 'rows' in answer ? answer.rows : answer
+    return [...rows].map((row) => Object.values(row)[0] as unknown)
+  }
+}

@@ -1,0 +1,90 @@
+import { OutboxError } from '../../contract/errors.ts'
+import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
+import { addCursor, cursorsOf } from '../connection/handle.ts'
+import { LateFailure } from './late-failure.ts'
+import { pgCursors } from './pg-cursors.ts'
+import type { Calls } from './refusals.ts'
+import { inScope, type Scope } from './scope.ts'
+import { watchDriver } from './watch-driver.ts'
+
+/** Begins a transaction and ends it after `work`. */
+export type Begin<Tx> = <T>(work: (tx: Tx) => Promise<T>) => Promise<T>
+
+/** The library's method for that; each has its own overloads. */
+export function beginner<Tx>(owner: object, method: string): Begin<Tx> {
+  return (work) => {
+    const { [method]: begin } = owner as Record<string, Begin<Tx> | undefined>
+    if (begin === undefined) {
+      throw new OutboxError(
+        'NOT_A_TRANSACTION',
+        `outbox.transaction needs an object that can begin a transaction, but this one has no method "${method}".`,
+      )
+    }
+    return begin.call(owner, work) as ReturnType<typeof work>
+  }
+}
+
+export interface LibraryTransaction<Tx extends object, T> {
+  readonly calls: Calls
+  readonly work: (tx: Tx) => Promise<T>
+  /** Makes the handle for `work`, where the library's own would still send statements after its end. */
+  readonly guard?: (tx: Tx, scope: Scope) => Tx
+  /** Rejects when the transaction cannot be committed any more. */
+  readonly check: (tx: Tx) => Promise<void>
+  /** The client of pg on which the transaction runs, or a promise of it. */
+  readonly driver?: (tx: Tx) => unknown
+}
+
+/**
+ * Runs `work` in a transaction that a library opens and ends, and allows a commit only when it can succeed.
+ *
+ * A library may abandon a transaction whose connection broke while `work` still runs. postgres.js does, and the
+ * ROLLBACK that it sends when `work` ends goes to a closed socket and ends the process. So it never learns about that
+ * end.
+ */
+export async function libraryTransaction<Tx extends object, T>(
+  begin: Begin<Tx>,
+  { calls, work, guard, check, driver }: LibraryTransaction<Tx, T>,
+): Promise<T> {
+  let over = false
+  let failure: { readonly error: unknown } | undefined
+  const late = new LateFailure()
+  try {
+    const committed = await begin<T>((tx) => {
+      const done = inScope({ calls, isOver: () => over }, async (scope) => {
+        const own = { ...scope, onError: late.onError }
+        const handle = guard?.(tx, own) ?? tx
+        if (driver !== undefined || guard !== undefined) watchDriver(handle, scope.watched, () => driver?.(tx))
+        const client = await driver?.(tx)
+        if (typeof client === 'object' && client !== null) addCursor(scope.watched, pgCursors(client))
+        const result = await work(handle)
+        for (const { ended } of cursorsOf(scope.watched))
+          if (ended !== undefined) await unlessCursorBlocks(scope.watched, ended)
+        if (!over) late.watch(await driver?.(tx))
+        if (!over) await unlessCursorBlocks(scope.watched, check(handle))
+        return result
+      })
+      return new Promise((resolve, reject) => {
+        done.then(
+          (result) => {
+            if (!over) resolve(result)
+          },
+          (error: unknown) => {
+            failure = { error }
+            // Whatever the caller threw comes back as it is.
+            // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors
+            if (!over) reject(error)
+          },
+        )
+      })
+    })
+    // Knex resolves if the work has rejected without an error.
+    if (failure !== undefined && failure.error === undefined)
+      throw new Error('The transaction was rolled back, because its work rejected with undefined. Reject with an error')
+    late.refuse()
+    return committed
+  } finally {
+    late.stop()
+    over = true
+  }
+}

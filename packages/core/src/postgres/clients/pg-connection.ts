@@ -1,0 +1,71 @@
+import type { SqlConnection } from '../../contract/sql-client.ts'
+import { asText, knownStatus, type PgClient, runPg } from './pg-statement.ts'
+
+/** A connected `pg` client. */
+export interface PgConnection extends PgClient {
+  readonly processID?: number | null
+  on(event: 'error', listener: (error: Error) => void): unknown
+  on(event: 'end', listener: () => void): unknown
+  on(event: 'notification', listener: (message: { channel: string; payload?: string | undefined }) => void): unknown
+}
+
+/** The two ways in which a client leaves its borrower. */
+export interface Endings {
+  /** Ends the client, and removes it from its pool. */
+  readonly destroy: () => unknown
+  /** Returns it to its pool, if that takes it back. */
+  readonly release?: () => unknown
+}
+
+/** In a transaction that the application left open, a relay would store no outcome and publish the same events forever. */
+function leaveTransaction(client: PgClient): Promise<unknown> | undefined {
+  if ((knownStatus(client) ?? 'I') === 'I') return undefined
+  const what = 'A connection of the pool was in an open transaction, which is now rolled back.'
+  process.emitWarning(`${what} Find the code that releases it without COMMIT or ROLLBACK.`, 'InorderWarning')
+  return runPg(client, { text: 'rollback', values: [] }).catch(() => undefined)
+}
+
+/** A session on a `pg` client that the library owns until it is closed or released. */
+export function ownedPgConnection(client: PgConnection, { destroy, release }: Endings): SqlConnection {
+  // pg-native ignores the parsers of a query. With ours in place of its own, the application must not get it back.
+  const { native, _types: types } = client as { readonly native?: unknown; readonly _types?: object }
+  const isNative = native !== undefined && types !== undefined
+  if (isNative) Object.assign(types, asText.types)
+  let finish: (reason: Error | undefined) => void
+  const ended = new Promise<Error | undefined>((resolve) => {
+    finish = resolve
+  })
+  const onError = (error: Error): void => finish(error)
+  const onEnd = (): void => finish(new Error('the connection ended'))
+  client.on('error', onError)
+  client.on('end', onEnd)
+  let closed = false
+  const cleaned = leaveTransaction(client)
+
+  async function leave(end: () => unknown): Promise<void> {
+    finish(undefined)
+    if (closed) return
+    closed = true
+    await end()
+  }
+
+  function giveBack(): unknown {
+    const emitter = client as Partial<Pick<NodeJS.EventEmitter, 'removeListener'>>
+    emitter.removeListener?.('error', onError)
+    emitter.removeListener?.('end', onEnd)
+    return release?.()
+  }
+
+  return {
+    ...(typeof client.processID === 'number' ? { processId: client.processID } : {}),
+    ended,
+    run: (statement) => cleaned?.then(() => runPg(client, statement)) ?? runPg(client, statement),
+    onNotification(listener) {
+      client.on('notification', ({ channel, payload }) => {
+        listener(channel, payload)
+      })
+    },
+    close: () => leave(destroy),
+    ...(release && !isNative && { release: () => leave(giveBack) }),
+  }
+}

@@ -1,0 +1,83 @@
+import { orAbort, within } from '../../kit/waits.ts'
+import type { RowSet, SqlConnection, SqlConnector, Statement } from '../../contract/sql-client.ts'
+import { type ErrorContext, explainConnection } from './connection-errors.ts'
+
+export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
+  /** How long connecting and the answer to each statement may take, in ms. */
+  readonly timeoutMs: number
+  /** Ends every wait immediately, which rejects with the reason of the signal. */
+  readonly signal?: AbortSignal | undefined
+}
+
+/**
+ * A connection on which every wait ends. A frozen server, or a network that went away, leaves a socket open and never
+ * answers. After a missed deadline all statements fail immediately, and the owner must close the connection.
+ */
+export interface Connection extends SqlConnection {
+  /** `timeoutMs` replaces the deadline of the connection for this statement. Infinity: only the signal ends the wait. */
+  run(statement: Statement, timeoutMs?: number): Promise<RowSet>
+  /** Never rejects. */
+  close(): Promise<void>
+}
+
+/** How much longer than its `statement_timeout` the answer to a statement may take, in ms. */
+export const answerMs = 1000
+
+/** @throws what `explainConnection` returns, as do the statements of the connection. */
+export async function openConnection(client: SqlConnector, options: ConnectionOptions): Promise<Connection> {
+  const { timeoutMs, signal, afterOutage } = options
+  let silence: unknown
+
+  async function inTime<T>(during: ErrorContext['during'], start: () => Promise<T>, ms: number): Promise<T> {
+    signal?.throwIfAborted()
+    try {
+      if (silence !== undefined) throw silence as Error
+      const answer = await within(signal === undefined ? start() : orAbort(start(), signal), ms)
+      if (answer !== undefined) return answer.value
+      silence = silenceError(during, ms, afterOutage)
+      throw silence
+    } catch (error) {
+      signal?.throwIfAborted()
+      throw explainConnection(error, { during, afterOutage })
+    }
+  }
+
+  let opening: Promise<SqlConnection> | undefined
+  const opened = await inTime('login', () => (opening = client.connect()), timeoutMs).catch((error: unknown) => {
+    // A pool cannot take a request back, and counts the connection as used when it comes.
+    void opening?.then(close, () => undefined)
+    throw error
+  })
+  return {
+    ...(opened.processId !== undefined && { processId: opened.processId }),
+    ...(opened.onNotification && { onNotification: opened.onNotification.bind(opened) }),
+    ended: opened.ended,
+    run: (statement, ms = timeoutMs) => inTime('statement', () => opened.run(statement), ms),
+    close: () => close(opened),
+    ...(opened.release && { release: async () => opened.release?.().catch(() => undefined) }),
+  }
+}
+
+/** Runs `work` on a new connection, and closes it afterwards. */
+export async function withConnection<T>(
+  client: SqlConnector,
+  options: ConnectionOptions,
+  work: (connection: Connection) => Promise<T>,
+): Promise<T> {
+  const connection = await openConnection(client, options)
+  try {
+    return await work(connection)
+  } finally {
+    await connection.close()
+  }
+}
+
+/** The error of a wait that has reached its deadline. */
+export function silenceError(during: ErrorContext['during'], ms: number, afterOutage?: string): unknown {
+  const what = during === 'login' ? 'no connection was opened or became free' : 'it did not answer'
+  return explainConnection(new Error(`${what} within ${String(ms)} ms`), { during, afterOutage })
+}
+
+async function close(connection: SqlConnection): Promise<void> {
+  await within(connection.close(), answerMs).catch(() => undefined)
+}

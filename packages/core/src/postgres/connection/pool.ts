@@ -1,0 +1,219 @@
+import type { SqlConnector, Statement } from '../../contract/sql-client.ts'
+import { within } from '../../kit/waits.ts'
+import type { ServerSettings } from './session.sql.ts'
+import { silenceError } from './connection.ts'
+import { type PoolUsers, type Reservation, reserveConnections } from './pool-budget.ts'
+import { type Lent, PooledConnection } from './pooled-connection.ts'
+
+/** Has at most one connection at a time. */
+export interface Borrower {
+  readonly client: SqlConnector
+  /** How long it waits for a connection, and for each answer, in ms. */
+  readonly timeoutMs: number
+  /** Aborts before it leaves. */
+  readonly closed: AbortSignal
+  /** For heartbeats. `onEnd` is called when the connection that ran the last one has ended. */
+  readonly lease?: { readonly onEnd: () => void } | undefined
+  /** Some connection listens to these before each of its statements, if it can. */
+  readonly channels?: (() => readonly string[]) | undefined
+  /** Receives the notifications of all channels of the pool. */
+  readonly onNotification?: ((channel: string, payload?: string) => void) | undefined
+}
+
+/** What a session needs of a pool. */
+export interface Lender {
+  /** `statement` is what `work` runs, if that is a single one. */
+  lend<T>(borrower: Borrower, work: (connection: Lent) => Promise<T>, statement?: Statement): Promise<T>
+  /** Ends its wait, or its statement in flight together with that connection. */
+  leave(borrower: Borrower): Promise<void>
+}
+
+export interface PoolOptions {
+  /** Called for the first borrower, and released after the last. It may throw. */
+  readonly reserve: () => Reservation
+  readonly settings?: ServerSettings
+  /** The server keeps prepared statements until their connection ends. So one with more is replaced. */
+  readonly mostPrepared?: number
+  /** The connection of a borrower that has left stays for the next, until `closeUnused`. */
+  readonly keepsUnused?: true
+}
+
+/**
+ * The connections that relays keep of one pool of the application. Each is lent for one statement or one transaction.
+ *
+ * - While there is room, each borrower has its own connection, where its statements are prepared. After that they share.
+ * - One connection is only for heartbeats, so that no long statement costs a lease.
+ * - One connection listens to each channel.
+ */
+export class Pool implements Lender {
+  readonly #options: PoolOptions
+  readonly #all = new Set<PooledConnection>()
+  /** The latest used comes last. */
+  readonly #idle = new Set<PooledConnection>()
+  /** Every borrower, with the connection that it had last. */
+  readonly #last = new Map<Borrower, PooledConnection | undefined>()
+  readonly #lent = new Map<Borrower, PooledConnection>()
+  readonly #waiting = new Map<Borrower, () => void>()
+  readonly #listening = new Map<string, PooledConnection>()
+  #forLeases: PooledConnection | undefined
+  #reservation: Reservation | undefined
+
+  constructor(options: PoolOptions) {
+    this.#options = options
+  }
+
+  async lend<T>(borrower: Borrower, work: (connection: Lent) => Promise<T>): Promise<T> {
+    borrower.closed.throwIfAborted()
+    this.#reservation ??= this.#options.reserve()
+    if (!this.#last.has(borrower)) this.#last.set(borrower, undefined)
+    const connection = this.#take(borrower) ?? (await this.#wait(borrower))
+    try {
+      await connection.ready(borrower.timeoutMs)
+      if (borrower.channels !== undefined) await this.#listen(connection, borrower.channels())
+      return await work(connection)
+    } finally {
+      this.#lent.delete(borrower)
+      this.#giveBack(connection)
+    }
+  }
+
+  async leave(borrower: Borrower): Promise<void> {
+    if (!this.#last.delete(borrower)) return
+    this.#waiting.get(borrower)?.()
+    this.#waiting.delete(borrower)
+    const interrupted = this.#lent.get(borrower)?.close(borrower.closed.reason)
+    const unused = this.#options.keepsUnused ? [] : this.#unclaimed([...this.#idle])
+    if (this.#last.size === 0) {
+      this.#reservation?.release()
+      this.#reservation = undefined
+    }
+    await Promise.all([interrupted, ...unused.map((connection) => connection.close())])
+  }
+
+  /** Closes the connections that were not lent for this long, and idle ones above a reservation that has shrunk. */
+  async closeUnused(forMs: number): Promise<void> {
+    const before = performance.now() - forMs
+    const surplus = this.#all.size - this.#size
+    const unused = [...this.#idle].filter(({ usedAt }, place) => usedAt <= before || place < surplus)
+    await Promise.all(unused.map((connection) => connection.close()))
+  }
+
+  notify(channel: string, payload?: string): void {
+    for (const { onNotification } of this.#last.keys()) onNotification?.(channel, payload)
+  }
+
+  get users(): PoolUsers {
+    const borrowers = [...this.#last.keys()]
+    return { relays: borrowers.filter(({ lease }) => lease).length, sessions: borrowers.length }
+  }
+
+  get #size(): number {
+    return this.#reservation?.connections ?? Infinity
+  }
+
+  #take(borrower: Borrower): PooledConnection | undefined {
+    const connection = this.#choose(borrower)
+    if (connection === undefined) return undefined
+    if (borrower.lease !== undefined && this.#size > 1) this.#forLeases ??= connection
+    this.#idle.delete(connection)
+    this.#last.set(borrower, connection)
+    this.#lent.set(borrower, connection)
+    return connection
+  }
+
+  #choose(borrower: Borrower): PooledConnection | undefined {
+    const isLease = borrower.lease !== undefined
+    const isFree = (each: PooledConnection | undefined): each is PooledConnection =>
+      each !== undefined && this.#idle.has(each) && (isLease || each !== this.#forLeases)
+    const own = this.#last.get(borrower)
+    if (isFree(own)) return own
+    const free = [...this.#idle].filter(isFree)
+    const keepsPlace =
+      !isLease && this.#forLeases === undefined && this.#size > 1 && [...this.#last.keys()].some(({ lease }) => lease)
+    if (this.#all.size + Number(keepsPlace) < this.#size) return this.#unclaimed(free).at(-1) ?? this.#add(borrower)
+    return isFree(this.#forLeases) ? this.#forLeases : free.at(-1)
+  }
+
+  #unclaimed(connections: readonly PooledConnection[]): PooledConnection[] {
+    const claimed = new Set(this.#last.values())
+    return connections.filter((connection) => !claimed.has(connection))
+  }
+
+  async #wait(borrower: Borrower): Promise<PooledConnection> {
+    const served = new Promise<void>((resolve) => this.#waiting.set(borrower, resolve))
+    if (!(await within(served, borrower.timeoutMs))) this.#waiting.delete(borrower)
+    const connection = this.#lent.get(borrower)
+    if (connection !== undefined) return connection
+    borrower.closed.throwIfAborted()
+    throw silenceError('login', borrower.timeoutMs)
+  }
+
+  #serveWaiting(): void {
+    for (const [borrower, resume] of this.#waiting) {
+      if (this.#idle.size === 0 && this.#all.size >= this.#size) return
+      if (this.#take(borrower) === undefined) continue
+      this.#waiting.delete(borrower)
+      resume()
+    }
+  }
+
+  #giveBack(connection: PooledConnection): void {
+    if (!this.#all.has(connection)) return
+    if (connection.prepared.size > (this.#options.mostPrepared ?? Infinity) || this.#all.size > this.#size) {
+      void connection.close()
+      return
+    }
+    connection.usedAt = performance.now()
+    this.#idle.add(connection)
+    this.#serveWaiting()
+  }
+
+  #add({ client }: Borrower): PooledConnection {
+    const connection: PooledConnection = new PooledConnection({
+      client,
+      settings: this.#options.settings,
+      onNotification: (channel, payload) => {
+        // Two connections listen if their borrowers began at the same time. Only the first counts.
+        if ((this.#listening.get(channel) ?? connection) === connection) this.notify(channel, payload)
+      },
+      onEnd: () => this.#remove(connection),
+    })
+    this.#all.add(connection)
+    return connection
+  }
+
+  #remove(connection: PooledConnection): void {
+    this.#all.delete(connection)
+    this.#idle.delete(connection)
+    if (this.#forLeases === connection) this.#forLeases = undefined
+    const channels = [...this.#listening].filter(([, each]) => each === connection).map(([channel]) => channel)
+    for (const channel of channels) this.#listening.delete(channel)
+    for (const [borrower, last] of this.#last) {
+      // The others may miss a notification now. Their next statement listens again.
+      if (last !== connection) for (const channel of channels) borrower.onNotification?.(channel)
+      else if (!this.#lent.has(borrower)) borrower.lease?.onEnd()
+    }
+    this.#serveWaiting()
+  }
+
+  async #listen(connection: PooledConnection, channels: readonly string[]): Promise<void> {
+    for (const channel of channels) {
+      if (this.#listening.has(channel)) continue
+      if (!(await connection.canListen())) return
+      await connection.listen(channel)
+      if (this.#all.has(connection) && !this.#listening.has(channel)) this.#listening.set(channel, connection)
+    }
+  }
+}
+
+/** Module state, because every outbox has its own client for the one pool of the application. */
+const pools = new WeakMap<object, Pool>()
+
+/** The pool of all relays and consumers on this client's pool, except those of `relayMany`. */
+export function sharedPool(client: SqlConnector): Pool {
+  const key = client.pool ?? client
+  const pool: Pool =
+    pools.get(key) ?? new Pool({ reserve: () => reserveConnections(client, 'relays', () => pool.users) })
+  pools.set(key, pool)
+  return pool
+}

@@ -1,0 +1,21 @@
+import { OutboxError } from '../../contract/errors.ts'
+import { reasonOf, removeParameters, withCauses } from '../../kit/reason-of.ts'
+import { sqlFault, sqlState } from './sql-state.ts'
+
+/**
+ * Throws an error of the database again, because retry loops check its class and code. It only loses the payloads. The
+ * error of a missing outbox is replaced.
+ *
+ * @throws OutboxError SCHEMA_MISSING, SCHEMA_BEHIND
+ */
+export function explainSchema(error: unknown, what: string, schema: string): never {
+  removeParameters(error)
+  if (sqlFault(error) !== 'schema') throw error
+  const cause = withCauses(error).findLast((each) => sqlState(each) !== undefined)
+  const missing = sqlState(cause) === '42P01' || sqlState(cause) === '3F000'
+  throw new OutboxError(
+    missing ? 'SCHEMA_MISSING' : 'SCHEMA_BEHIND',
+    `${what}: ${reasonOf(cause)}. ${missing ? `There is no outbox in schema "${schema}" of this database` : `The outbox in schema "${schema}" is older than this code`}. Run outbox.migrate() once, or the statements of outbox.migrationSql() with your own migration tool.`,
+    { cause },
+  )
+}

@@ -1,0 +1,52 @@
+import { OutboxError } from '../../contract/errors.ts'
+import type { RowSet, SqlSession, Statement } from '../../contract/sql-client.ts'
+import { type Borrower, type Lender, sharedPool } from './pool.ts'
+import type { Lent } from './pooled-connection.ts'
+
+/** One use of a pool. Its statements and transactions run one at a time, in the order of their calls. */
+export class Session implements SqlSession {
+  readonly #pool: Lender
+  readonly #borrower: Borrower
+  readonly #closed = new AbortController()
+  #last: Promise<unknown> = Promise.resolve()
+
+  constructor(options: Omit<Borrower, 'closed'>, pool: Lender = sharedPool(options.client)) {
+    this.#pool = pool
+    this.#borrower = { ...options, closed: this.#closed.signal }
+  }
+
+  run(statement: Statement): Promise<RowSet> {
+    return this.#inTurn((connection) => connection.run(statement), statement)
+  }
+
+  /**
+   * Runs a statement that names the server process which runs it. Only a session for heartbeats gets the id, because only
+   * that one learns when the process ends.
+   */
+  runInProcess(toStatement: (processId: number | undefined) => Statement): Promise<RowSet> {
+    if (this.#borrower.lease === undefined) return this.run(toStatement(undefined))
+    return this.#inTurn((connection) => connection.run(toStatement(connection.processId)))
+  }
+
+  /** `work` runs again if its transaction was rolled back for a reason that passes. */
+  transaction<T>(work: (session: SqlSession) => Promise<T>): Promise<T> {
+    return this.#inTurn((connection) => connection.transaction(work))
+  }
+
+  /** Connects and listens before a statement needs it. */
+  connect(): Promise<void> {
+    return this.#inTurn(() => Promise.resolve())
+  }
+
+  /** A statement or a login in flight rejects immediately, as do later ones. */
+  close(): Promise<void> {
+    this.#closed.abort(new OutboxError('RELAY_STATE', 'This session is closed.'))
+    return this.#pool.leave(this.#borrower)
+  }
+
+  #inTurn<T>(work: (connection: Lent) => Promise<T>, statement?: Statement): Promise<T> {
+    const answer = this.#last.then(() => this.#pool.lend(this.#borrower, work, statement))
+    this.#last = answer.catch(() => undefined)
+    return answer
+  }
+}

@@ -1,0 +1,19 @@
+import type { Names } from '../schema/names.ts'
+
+/**
+ * One step of the schema's history. Its name and its statements never change once released; there is no way down. Every
+ * statement runs inside a transaction, because tools run a whole migration in one: no VACUUM, no CREATE INDEX
+ * CONCURRENTLY, no BEGIN.
+ */
+export interface Migration {
+  readonly name: string
+  statements(names: Names): readonly string[]
+  /**
+   * The same for an outbox that has its tables, but lost the record of the step. Absent if `statements` can run twice.
+   */
+  again?(names: Names): readonly string[]
+}
+
+export function orReplace(createFunction: string): string {
+  return createFunction.replace(/^create function /, 'create or replace function ')
+}

@@ -1,0 +1,137 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { type Names, statementName } from '../../postgres/schema/names.ts'
+
+export interface RelayIdentity {
+  readonly id: string
+  readonly group: string
+  readonly host: string
+  readonly pid: number
+  readonly version: string
+}
+
+/**
+ * Locks the registration of relays until the transaction ends, so that two groups cannot both find a topic free.
+ *
+ * Parameters: $1 name of the advisory lock. Locks: that one.
+ */
+export function registrationLock(names: Names): Statement {
+  return { text: `select pg_advisory_xact_lock(hashtextextended($1, 8))`, values: [`inorder:${names.schema}`] }
+}
+
+/**
+ * Lists topics that another group with a live relay already publishes.
+ *
+ * Parameters: $1 relay group, $2 topics or null for all. Reads `group_topics` and `relays`. Locks: none.
+ */
+export function overlapStatement(names: Names, group: string, topics: readonly string[] | null): Statement {
+  return {
+    text: `select distinct t.relay_group, coalesce(t.topic, 'all topics') from ${names.table('group_topics')} t
+where t.relay_group <> $1 and ($2::text[] is null or t.topic is null or t.topic = any($2::text[]))
+  and exists (select 1 from ${names.table('relays')} r where r.relay_group = t.relay_group and r.expires_at > clock_timestamp())`,
+    values: [group, topics],
+  }
+}
+
+export function readOverlap(rows: readonly Row[]): { group: string; topic: string } | undefined {
+  const [row] = rows
+  return row === undefined ? undefined : { group: row[0] as string, topic: row[1] as string }
+}
+
+/**
+ * Deletes relays that died more than a day ago, and the topics of the group unless it has a live relay.
+ *
+ * Parameters: $1 relay group, in the second statement. Locks: the deleted rows.
+ */
+export function forgetDeadStatements(names: Names, group: string): readonly Statement[] {
+  const relays = names.table('relays')
+  return [
+    { text: `delete from ${relays} where expires_at < clock_timestamp() - interval '1 day'`, values: [] },
+    {
+      text: `delete from ${names.table('group_topics')} where relay_group = $1
+  and not exists (select 1 from ${relays} r where r.relay_group = $1 and r.expires_at > clock_timestamp())`,
+      values: [group],
+    },
+  ]
+}
+
+/** Inserts the relay, the topics of its group and the 256 slots of its group. Locks: the new rows. */
+export function registerStatements(
+  names: Names,
+  relay: RelayIdentity,
+  topics: readonly string[] | null,
+  leaseMs: number,
+): readonly Statement[] {
+  return [
+    {
+      text: `insert into ${names.table('relays')} (id, relay_group, host, pid, version, expires_at)
+values ($1, $2, $3, $4, $5, clock_timestamp() + $6::float8 * interval '1 ms')`,
+      values: [relay.id, relay.group, relay.host, relay.pid, relay.version, leaseMs],
+    },
+    {
+      text: `insert into ${names.table('group_topics')} (relay_group, topic) select $1, topic from unnest($2::text[]) topic on conflict do nothing`,
+      values: [relay.group, topics ?? [null]],
+    },
+    {
+      text: `insert into ${names.table('slots')} (relay_group, slot) select $1, slot from generate_series(0, 255) slot on conflict do nothing`,
+      values: [relay.group],
+    },
+  ]
+}
+
+/**
+ * Ends the registration of a relay: releases its slots, deletes its row, and runs `restoreWishSql` if it is given. A clean stop ends
+ * the crashes in a row of each slot that has no suspected event.
+ *
+ * Parameters: $1 relay. Locks: those rows.
+ */
+export function deregisterStatement(names: Names, relay: string, restoreWishSql?: string): Statement {
+  const restored = restoreWishSql === undefined ? '' : `,\nrestored as (${restoreWishSql})`
+  return {
+    text: `with released as (update ${names.table('slots')} set owner = null, released_at = clock_timestamp(),
+  crashes = case when suspicions = '{}' then 0 else crashes end where owner = $1)${restored}
+delete from ${names.table('relays')} where id = $1`,
+    values: [relay],
+  }
+}
+
+/** The server's process of a relay's session, as that relay noted it with its last heartbeat. */
+export interface NotedProcess {
+  readonly relay: string
+  readonly process: string
+  readonly runs: boolean
+}
+
+/** Row `a` of `pg_stat_activity` as a note. The start distinguishes a process from a later one with the same id. */
+export const noteSql = `concat(a.pid, ' ', floor(extract(epoch from a.backend_start) * 1000))`
+
+/**
+ * Lists the processes that the live relays of a group noted, and whether they still run.
+ *
+ * Parameters: $1 relay group. Reads `relays` and the sessions of the server. Locks: none.
+ *
+ * Without rights to another role's session, a role sees the process id but not the start. Then a process with that id counts as
+ * running. The function behind `pg_stat_activity` saves the joins of that view.
+ */
+export function notedProcessesStatement(names: Names): (group: string) => Statement {
+  const text = `select r.id, r.state->>'process', a.pid is not null and (a.backend_start is null or ${noteSql} = r.state->>'process')
+from ${names.table('relays')} r left join lateral pg_stat_get_activity(split_part(r.state->>'process', ' ', 1)::int) a on true
+where r.relay_group = $1 and r.expires_at > clock_timestamp() and r.state->>'process' is not null`
+  const name = statementName('processes', text)
+  return (group) => ({ name, text, values: [group] })
+}
+
+export function readNotedProcesses(rows: readonly Row[]): NotedProcess[] {
+  return rows.map(([relay, process, runs]) => ({
+    relay: relay as string,
+    process: process as string,
+    runs: runs === 't',
+  }))
+}
+
+/** Ends the lease of a dead relay, unless it has noted another process since. $1 relay, $2 process. Locks: its row. */
+export function endLeaseStatement(names: Names, { relay, process }: NotedProcess): Statement {
+  return {
+    text: `update ${names.table('relays')} set expires_at = clock_timestamp() where id = $1 and state->>'process' = $2 and expires_at > clock_timestamp()`,
+    values: [relay, process],
+  }
+}

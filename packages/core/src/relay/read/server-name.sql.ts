@@ -1,0 +1,24 @@
+import type { Row } from '../../contract/sql-client.ts'
+import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
+
+/**
+ * Tells one table of events from another behind the same address: by the start of the server and of its statistics, which it
+ * loses in a crash, by the database, and by the number of the table, which a restore changes.
+ */
+export function serverSql(names: Names): string {
+  return `concat_ws(' ', extract(epoch from pg_postmaster_start_time()), extract(epoch from pg_stat_get_bgwriter_stat_reset_time()),
+    current_database(), ${quoteLiteral(names.table('events'))}::regclass::oid)`
+}
+
+/** Adds a row of nulls to an answer that comes from another server than the expected one. */
+export function otherServerSql(names: Names, expected: string, columns: number): string {
+  return `union all select ${nullsSql(columns)} where ${serverSql(names)} <> (select ${expected}::text)`
+}
+
+export function isOtherServer(rows: readonly Row[]): boolean {
+  return rows.some(([first]) => first === null)
+}
+
+export function nullsSql(columns: number): string {
+  return Array.from({ length: columns }, () => 'null').join(', ')
+}

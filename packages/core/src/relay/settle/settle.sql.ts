@@ -1,0 +1,221 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { stackSeparator } from '../../kit/stack.ts'
+import { hasHandlerSql, isErasedSql, updateEventsSql } from '../../postgres/schema/events.sql.ts'
+import { type Names, statementName } from '../../postgres/schema/names.ts'
+import { readArray } from '../../postgres/schema/read-array.ts'
+
+/** The outcome of one event. */
+export interface SettleEntry {
+  readonly id: string
+  readonly eventId: string
+  /** Attempts and requeues when the event was read. The outcome is stored only if the row still has them. */
+  readonly attempts: number
+  readonly requeues: number
+  /** Absent for an acknowledged event. */
+  readonly failure?: SettleFailure
+}
+
+export interface SettleFailure {
+  readonly outcome: string
+  readonly error: string
+  readonly stack?: string | undefined
+  readonly retryInMs: number
+  /** Absent when the relay retries the event. */
+  readonly end?: 'failed' | 'held'
+}
+
+export interface SettleParameters {
+  readonly group: string
+  readonly owner: string
+  readonly slots: readonly { readonly slot: number; readonly epoch: string }[]
+  readonly entries: readonly SettleEntry[]
+}
+
+export interface Settled {
+  readonly published: ReadonlySet<string>
+  readonly counted: ReadonlySet<string>
+  readonly owned: ReadonlySet<number>
+  /** Ids that need no more work. A missing id is locked by another session: settle it again. */
+  readonly closed: ReadonlySet<string>
+}
+
+/**
+ * Stores the outcomes of a batch.
+ *
+ * Parameters: $1 relay group, $2 owner, $3 and $4 slots of this batch and their epochs. Then one entry per event: $5 id,
+ * $6 event id, $7 and $8 expected attempts and requeues, $9 error (null if acknowledged), $10 ms until the retry, $11
+ * `failed`, `held` or null, $12 outcome, $13 stack. Index: primary key. Locks: the rows, in id order, skipping locked ones.
+ *
+ * - An acknowledgement is a fact, so it is stored even if another relay owns the slot now. A failure is stored only while
+ *   the slot has the same owner and epoch.
+ * - Both need the expected attempts. So a failure that is sent again after a lost answer counts once. And if a later owner
+ *   has counted a failure, the event keeps its retry, although the broker acknowledged it to an earlier owner. The later
+ *   owner reads the key again only at that retry. Without it, the events behind would stay unpublished.
+ * - Both need the event id: after a failover another event can have the same id. Both need the requeues: a late outcome
+ *   says nothing about an event that was requeued since.
+ * - The status is compared on the locked row and not next to the ids. There, the planner intersected the primary key with
+ *   all of `arrival` (1,000 ids took 63 ms instead of 17).
+ * - A failure finds its values by its position in sorted arrays and not by a join. The planner expects one row of a join of
+ *   900, so it read the whole list of ids for each row (920,000 buffers and 0.8 s instead of 18,000 and 0.06 s). With the
+ *   statistics of an empty table it read every event of the table.
+ * - If the event already ended as its entry says, the answer that reported it was lost. It is reported as counted again,
+ *   because the relay has yet to signal its end.
+ * - A deleted row is distinguished from a locked one, or its key would wait for it forever.
+ * - An erased event gets no error text: a call that began before may quote its content.
+ * - The last 20 failures of an event are kept, so that operators can see why it failed.
+ */
+export function settleStatement(
+  names: Names,
+  acknowledged: Acknowledged = 'kept',
+): (parameters: SettleParameters) => Statement {
+  const events = names.table('events')
+  // A binary search for the position of the row's id among the failures.
+  const position = 'width_bucket(e.id, failures.ids)'
+  const text = `with given as materialized (
+  select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[], $9::text[], $10::float8[], $11::text[], $12::text[], $13::text[])
+    given(id, event_id, attempts, requeues, error, retry_in_ms, end_status, outcome, stack)),
+owned_slots as materialized (${ownedSlotsSql(names)}),
+locked_events as materialized (
+  select e.id, e.event_id, e.lane, e.status, greatest(e.attempts, 0) attempts, e.requeues from ${events} e
+  where e.id = any(array(select id from given)) order by e.id for update skip locked),
+outcomes as materialized (
+  select given.* from locked_events locked join given using (id, event_id)
+  where locked.status = 'pending' and locked.requeues = given.requeues and locked.attempts = given.attempts
+    and (given.error is null or ((locked.lane >> 56) + 128)::int = any(array(select slot from owned_slots)))),
+published as (${publishedSql(names, acknowledged)}
+  where e.id = any(array(select id from outcomes where error is null))${mayPublishSql(names, acknowledged)} returning e.id)${forgetFailuresSql(names, acknowledged)},
+failures as materialized (
+  select array_agg(id order by id) ids, array_agg(error order by id) errors, array_agg(retry_in_ms order by id) retries_in_ms,
+    array_agg(end_status order by id) end_statuses, array_agg(outcome order by id) outcomes, array_agg(stack order by id) stacks
+  from outcomes where error is not null),
+counted as (${updateEventsSql(names)} attempts = ${oneMoreSql('greatest(e.attempts, 0)')},
+    last_error = case when ${isErasedSql} then e.last_error else failures.errors[${position}] end,
+    status = coalesce(failures.end_statuses[${position}], 'pending'),
+    failed_at = case when failures.end_statuses[${position}] is not null then now() end,
+    available_at = case when failures.end_statuses[${position}] is null then now() + failures.retries_in_ms[${position}] * interval '1 ms' end
+  from failures where e.id = any(array(select unnest(ids) from failures))
+  returning e.id, e.attempts, e.requeues, e.last_error error, failures.outcomes[${position}] outcome,
+    case when not ${isErasedSql} then failures.stacks[${position}] end stack),
+counted_before as (
+  select given.id from locked_events locked join given using (id, event_id)
+  where locked.status = given.end_status and locked.attempts = ${oneMoreSql('given.attempts')} and locked.requeues = given.requeues),
+saved_failures as (insert into ${names.table('failures')} (event, at, requeues, attempt, relay, outcome, error)
+  select id, clock_timestamp(), requeues, attempts, $2, outcome, concat(error, stack) from counted),
+deleted_failures as (delete from ${names.table('failures')} old using (
+    select id, (select kept.at from ${names.table('failures')} kept where kept.event = counted.id order by kept.at desc offset 18 limit 1) oldest_kept from counted) limits
+  where old.event = limits.id and old.at < limits.oldest_kept)
+select (select array_agg(id) from published), (select array_agg(id) from (select id from counted union all select id from counted_before) ended),
+  (select array_agg(slot) from owned_slots), (select array_agg(id) from locked_events),
+  case when (select count(*) from locked_events) < cardinality($5) then (
+    select array_agg(id) from given where not id = any(array(select e.id from ${events} e where e.id = any(array(select id from given))))) end`
+  const name = statementName('settle', text)
+  return ({ group, owner, slots, entries }) => ({
+    name,
+    text,
+    values: [
+      ...batchValues({ group, owner, slots, entries }),
+      entries.map(({ failure }) => failure?.error ?? null),
+      entries.map(({ failure }) => failure?.retryInMs ?? null),
+      entries.map(({ failure }) => failure?.end ?? null),
+      entries.map(({ failure }) => failure?.outcome ?? null),
+      entries.map(({ failure }) => (failure?.stack === undefined ? null : stackSeparator + failure.stack)),
+    ],
+  })
+}
+
+/** One more attempt, up to the largest integer. */
+function oneMoreSql(attempts: string): string {
+  return `${attempts} + (${attempts} < 2147483647)::int`
+}
+
+/**
+ * Whether an acknowledged event stays as a published row until a purge, or is deleted immediately. In an inbox it is `skipped`,
+ * because a handled event was marked by the transaction of its handler.
+ */
+export type Acknowledged = 'kept' | 'deleted' | 'skipped'
+
+/** The beginning of the statement that marks or deletes acknowledged events `e`. */
+export function publishedSql(names: Names, acknowledged: Acknowledged): string {
+  if (acknowledged === 'deleted') return `delete from ${names.table('events')} e`
+  const mark = acknowledged === 'skipped' ? ', failed_at = clock_timestamp()' : ''
+  return `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null${mark}`
+}
+
+/** The end of its condition. A replica with the handler may have started since the last heartbeat of the one that skips. */
+function mayPublishSql(names: Names, acknowledged: Acknowledged): string {
+  return acknowledged === 'skipped' ? ` and not ${hasHandlerSql(names, 'any')}` : ''
+}
+
+/** Deletes the failures of deleted events. It follows `published`. */
+function forgetFailuresSql(names: Names, acknowledged: Acknowledged): string {
+  if (acknowledged !== 'deleted') return ''
+  return `,
+failures_of_published as (delete from ${names.table('failures')} f using published where f.event = published.id)`
+}
+
+/**
+ * Slots of the batch that still have the same owner and epoch. Parameters: $1 to $4.
+ *
+ * `is true` makes the server hash the list. In a join it may expect one slot, and read the list again for each of 256.
+ */
+function ownedSlotsSql(names: Names): string {
+  return `
+  select s.slot from ${names.table('slots')} s where s.relay_group = $1 and s.owner = $2 and ((s.slot, s.epoch) in (select * from unnest($3::int[], $4::bigint[]))) is true`
+}
+
+/** $1 to $8 of both statements. */
+function batchValues({ group, owner, slots, entries }: SettleParameters): readonly unknown[] {
+  return [
+    group,
+    owner,
+    slots.map(({ slot }) => slot),
+    slots.map(({ epoch }) => epoch),
+    entries.map(({ id }) => id),
+    entries.map(({ eventId }) => eventId),
+    entries.map(({ attempts }) => attempts),
+    entries.map(({ requeues }) => requeues),
+  ]
+}
+
+export function readSettled(rows: readonly Row[]): Settled {
+  const [published, counted, owned, locked, deleted] = rows[0] ?? []
+  return {
+    published: new Set(readArray(published)),
+    counted: new Set(readArray(counted)),
+    owned: new Set(readArray(owned).map(Number)),
+    closed: new Set([...readArray(locked), ...readArray(deleted)]),
+  }
+}
+
+/** How long this statement waits for a row that another session has locked, in ms. */
+const lockTimeoutMs = 20
+
+/**
+ * Settles a batch of which every event was acknowledged.
+ *
+ * Parameters: $1 to $8 of `settle`, each matched as there.
+ * Index: primary key, in id order. Locks: the rows. The answer has the columns of
+ * `settle`, and no id needs more work.
+ *
+ * - It does not lock the rows first: to lock and then update 1,000 rows took 18.1 ms, to update them 10.2.
+ * - If another session has locked a row, it fails with 55P03 and stores nothing. The relay then sends the batch to
+ *   `settle`, which skips locked rows.
+ * - The timeout applies to this statement only, on any session.
+ * - No partial index can serve this form of the status condition. Otherwise the planner intersects the primary key with
+ *   all of a partial index.
+ */
+export function acknowledgeStatement(
+  names: Names,
+  acknowledged: Acknowledged = 'kept',
+): (parameters: SettleParameters) => Statement {
+  const text = `with lock_timeout as materialized (select set_config('lock_timeout', '${String(lockTimeoutMs)}', true)),
+owned_slots as materialized (${ownedSlotsSql(names)}),
+published as (${publishedSql(names, acknowledged)}
+  where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
+    and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
+    and e.status in ('pending', '')${mayPublishSql(names, acknowledged)}
+  returning e.id)${forgetFailuresSql(names, acknowledged)}
+select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
+  const name = statementName('acknowledge', text)
+  return (parameters) => ({ name, text, values: batchValues(parameters) })
+}

@@ -1,0 +1,132 @@
+import type { Row, Statement } from '../contract/sql-client.ts'
+import { type Names, statementName } from '../postgres/schema/names.ts'
+
+/** An event to insert. */
+export interface NewEvent {
+  readonly eventId: string
+  /** Whether the caller chose the id, so that the event may exist already. */
+  readonly chosenId: boolean
+  readonly topic: string
+  readonly key: string | null
+  readonly type: string | null
+  readonly payload: Uint8Array | null
+  readonly contentType: string
+  readonly headers: string
+  /** Null is the mode of the outbox. */
+  readonly ordering: string | null
+  /** At most one of the two is set. If both are null, relays publish the event immediately. */
+  readonly delayMs: number | null
+  readonly availableAt: string | null
+}
+
+/**
+ * Inserts events. Their ids have the order of the list.
+ *
+ * Parameters: $1 to $10 one list for each property, however many events there are. Locks: none that another writer waits for,
+ * unless both insert the same event id.
+ *
+ * - It reads the mode of the outbox only if an event of the call has its own ordering. Otherwise the default of the column is
+ *   the mode.
+ * - It adds a delay to the clock of the database, never to that of the caller.
+ */
+export function insertEventsStatement(names: Names, events: readonly NewEvent[]): Statement {
+  const [event] = events
+  if (event !== undefined && events.length === 1 && event.delayMs === null && event.availableAt === null)
+    return insertOneStatement(names, event)
+  const ordered = events.some(({ ordering }) => ordering !== null)
+  const text = `insert into ${names.table('events')} (event_id, topic, key, type, payload, content_type, headers, status, available_at, ready_at${ordered ? ', ordering' : ''})
+select given.event_id, given.topic, given.key, given.type, given.payload, given.content_type, given.headers::jsonb,
+  case when schedule.available_at is null then 'pending' else 'scheduled' end, schedule.available_at, coalesce(schedule.available_at, now())
+  ${ordered ? `, coalesce(given.ordering, (select s.ordering from ${names.table('settings')} s))` : ''}
+from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], $7::text[], $8::float8[], $9::timestamptz[], $10::text[]) with ordinality
+  given(event_id, topic, key, type, payload, content_type, headers, delay_ms, available_at, ordering, position)
+cross join lateral (select coalesce(given.available_at, clock_timestamp() + given.delay_ms * interval '1 ms') available_at) schedule
+order by given.position
+${onConflict(events)}
+returning id, event_id`
+  return {
+    text,
+    values: [
+      events.map(({ eventId }) => eventId),
+      events.map(({ topic }) => topic),
+      events.map(({ key }) => key),
+      events.map(({ type }) => type),
+      events.map(({ payload }) => payload),
+      events.map(({ contentType }) => contentType),
+      events.map(({ headers }) => headers),
+      events.map(({ delayMs }) => delayMs),
+      events.map(({ availableAt }) => availableAt),
+      events.map(({ ordering }) => ordering),
+    ],
+  }
+}
+
+/**
+ * Inserts one event for immediate publishing, which is by far the most common call. Without lists the server plans and runs it
+ * in two thirds of the time, and prepared in two thirds of that.
+ *
+ * Parameters: $1 to $7 its properties, $8 its ordering if it has one. Locks: as above. The payload and the
+ * headers are text, because some libraries serialize parameters by their types.
+ */
+function insertOneStatement(names: Names, event: NewEvent): Statement {
+  const { eventId, topic, key, type, payload, contentType, headers, ordering } = event
+  const ordered = ordering !== null
+  const hex = payload && Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength).toString('hex')
+  const text = `insert into ${names.table('events')} (event_id, topic, key, type, payload, content_type, headers${ordered ? ', ordering' : ''})
+values ($1::uuid, $2::text, $3::text, $4::text, decode($5::text, 'hex'), $6::text, $7::text::jsonb${ordered ? ', $8::text' : ''})
+${onConflict([event])}
+returning id, event_id, pg_backend_pid()`
+  return {
+    directName: statementName('insert', text),
+    text,
+    values: [eventId, topic, key, type, hex, contentType, headers, ...(ordered ? [ordering] : [])],
+  }
+}
+
+/** An id that was generated for the call cannot exist already, and an insert without a conflict clause writes less WAL. */
+function onConflict(events: readonly NewEvent[]): string {
+  return events.some(({ chosenId }) => chosenId) ? 'on conflict (event_id) do nothing' : ''
+}
+
+export function readInserted(rows: readonly Row[]): Map<string, string> {
+  return new Map(rows.map(([id, eventId]) => [eventId as string, id as string]))
+}
+
+/**
+ * Reads the events that already had an id of the call, and whether each is the same event.
+ *
+ * Parameters: $1 event ids, $2 topics, $3 keys, $4 payloads. Index: the one on `event_id`. Locks: none.
+ *
+ * A separate statement, because under READ COMMITTED it sees what other transactions committed while the insert waited.
+ */
+export function existingEventsStatement(names: Names, events: readonly NewEvent[]): Statement {
+  return {
+    text: `select e.id, e.event_id, e.topic = given.topic and e.key is not distinct from given.key and e.payload is not distinct from given.payload
+from unnest($1::uuid[], $2::text[], $3::text[], $4::bytea[]) given(event_id, topic, key, payload) join ${names.table('events')} e using (event_id)`,
+    values: [
+      events.map(({ eventId }) => eventId),
+      events.map(({ topic }) => topic),
+      events.map(({ key }) => key),
+      events.map(({ payload }) => payload),
+    ],
+  }
+}
+
+export interface ExistingEvent {
+  readonly id: string
+  readonly eventId: string
+  readonly same: boolean
+}
+
+export function readExisting(rows: readonly Row[]): ExistingEvent[] {
+  return rows.map(([id, eventId, same]) => ({ id: id as string, eventId: eventId as string, same: same === 't' }))
+}
+
+/**
+ * Deletes the events that a call inserted before it found a conflict, so that the transaction keeps none of them.
+ *
+ * Parameters: $1 ids. Index: primary key. Locks: the rows.
+ */
+export function withdrawEventsStatement(names: Names, ids: readonly string[]): Statement {
+  return { text: `delete from ${names.table('events')} where id = any($1::bigint[])`, values: [ids] }
+}

@@ -1,0 +1,100 @@
+import type { Serialize } from '../contract/event.ts'
+import type { Logger } from '../contract/logger.ts'
+import type { SqlClient } from '../contract/sql-client.ts'
+import {
+  checkOptions,
+  clientOption,
+  fillDefaults,
+  type Filled,
+  flagOption,
+  functionOption,
+  loggerOption,
+  numberOption,
+  objectOption,
+  required,
+  schemaOption,
+  type TableOf,
+} from '../kit/option-table.ts'
+import { syncFunctionOption } from '../kit/user-functions.ts'
+import type { EventRegistry, EventSchemas } from './event-registry.ts'
+
+/** Options of an outbox. */
+export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
+  /** The PostgreSQL client, such as `fromPg(pool)`. */
+  readonly client: SqlClient<Tx, Db, Given>
+  /**
+   * The PostgreSQL schema that holds the tables. Its name can have up to 63 bytes. To have a second outbox in one database,
+   * give it another schema. Default: `'outbox'`.
+   */
+  readonly schema?: string
+  /**
+   * The largest payload that `enqueue` accepts, in bytes, up to 64 MiB. If your broker accepts less, lower it to below the
+   * `maxEventBytes` of your publisher. An event that is too large for the broker is then refused when you write it, instead of
+   * failing later in the relay. Default: 1 MiB.
+   */
+  readonly maxPayloadBytes?: number
+  /**
+   * Turns a payload into text or bytes. Set it to use another format than JSON, and then also set the `contentType` of your
+   * events. It is not called for a payload that is null or already bytes. Default: JSON, with an error for values such as a
+   * `Map` or `NaN`.
+   */
+  readonly serialize?: Serialize
+  /**
+   * The logger for every relay of this outbox that has no `logger` of its own. Pass a pino logger or `console`.
+   * Default: none.
+   */
+  readonly logger?: Logger
+  /**
+   * Your event types, from `defineEvents`. With them, `enqueue` accepts only these types, and fills in the topic and the
+   * key. It validates each payload twice: as you pass it, and as a consumer will read it from the stored bytes. Without this
+   * option, you pass the topic and the key with each event. Default: none.
+   */
+  readonly events?: EventRegistry<Schemas>
+  /**
+   * If true, `enqueue` locks the event's key until the transaction ends, so that the events of a key commit in the order in
+   * which they were enqueued. Turn it on if two transactions can write the same key without first locking a common row, such
+   * as the order's row.
+   *
+   * If you also write events from SQL, follow the steps on the page "Ordering" of the docs. The option works at every isolation
+   * level.
+   *
+   * The lock costs one more statement for each `enqueue`. Keys share 1,024 locks, so unrelated keys sometimes wait for each
+   * other. In the ordering mode `total`, all writers share one lock. Pass all events of a transaction in one call: two
+   * transactions that lock the same keys in separate calls, in opposite order, deadlock with the error 40P01.
+   *
+   * Default: `false`.
+   */
+  readonly serializeWrites?: boolean
+  /**
+   * Returns the headers of the current trace, which `enqueue` adds to its events so that consumers can continue the trace.
+   * Pass `traceContext` from `@inorder/telemetry`. The function is called once, at the start of each `enqueue`, and if it
+   * throws, `enqueue` fails. An event that already has one of the trace headers is left unchanged. The SQL function
+   * `enqueue` does not use this option. Default: none.
+   */
+  readonly traceContext?: () => Readonly<Record<string, string>>
+}
+
+const mebibyte = 1024 * 1024
+
+export const outboxTable: TableOf<OutboxOptions<unknown, unknown>, 'serializeWrites'> = {
+  client: required(clientOption()),
+  schema: { ...schemaOption(), default: 'outbox' },
+  maxPayloadBytes: { ...numberOption({ min: 1, max: 64 * mebibyte }), default: mebibyte },
+  serialize: syncFunctionOption(),
+  events: objectOption('definitions', 'parse', 'decode'),
+  serializeWrites: flagOption(),
+  traceContext: functionOption(),
+  logger: loggerOption(),
+}
+
+export type OutboxSettings<Tx, Db, Given extends Tx, Schemas extends EventSchemas> = Filled<
+  OutboxOptions<Tx, Db, Given, Schemas>,
+  typeof outboxTable
+>
+
+export function readOutboxOptions<Tx, Db, Given extends Tx, Schemas extends EventSchemas = never>(
+  given: OutboxOptions<Tx, Db, Given, Schemas>,
+): OutboxSettings<Tx, Db, Given, Schemas> {
+  checkOptions('createOutbox', given, outboxTable)
+  return fillDefaults(given, outboxTable)
+}

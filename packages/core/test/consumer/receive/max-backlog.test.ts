@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest'
+import { permanent, transient } from '../../../src/consumer/handle/handler-answer.ts'
+import { type ConsumerFixture, consumerFixture, effect, message } from '../../support/consumer-fixture.ts'
+import { gate } from '../../support/gate.ts'
+
+const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
+const statuses = ({ signals }: ConsumerFixture): string[] =>
+  signals.flatMap((signal) => (signal.kind === 'receiver' ? [signal.status] : []))
+
+describe('maxBacklog', () => {
+  it.each([
+    { types: 1, concurrency: 2 },
+    { types: 2, concurrency: 10 },
+  ])('makes the receiver wait while keys wait for handlers: %j', async ({ types, concurrency }) => {
+    await using fixture = await consumerFixture()
+    const release = gate()
+    const consumer = await fixture.started({
+      handlers: { orders: () => release.opened, 1: () => release.opened },
+      maxBacklog: 20,
+      concurrency,
+      handlerTimeoutMs: 60_000,
+    })
+    await consumer.store(range(20).map((n) => message(String(n), { key: String(n), type: String(n % types) })))
+    await expect.poll(() => consumer.health().eventsInFlight).toBeGreaterThanOrEqual(concurrency)
+    const stored = consumer.store([message('z1')])
+    await fixture.when(() => statuses(fixture).includes('full'))
+    expect(await fixture.rows()).not.toHaveProperty('z1')
+    release.open()
+    await stored
+    expect(await consumer.drain()).toMatchObject({ handled: 21 })
+  })
+
+  it('stops no other handler for the backlog of a handler with a rate limit', async () => {
+    await using fixture = await consumerFixture()
+    const handlers = { newsletter: () => undefined, orders: effect }
+    const consumer = await fixture.started({ handlers, maxBacklog: 5, maxPerSecond: { newsletter: 0.1 } })
+    await consumer.store(range(20).map((n) => message(String(n), { key: String(n), type: 'newsletter' })))
+    await expect.poll(() => consumer.health().waitingKeys.destination).toBeGreaterThan(5)
+    consumer.store([message('b1')]).catch(() => undefined)
+    await expect.poll(() => fixture.effects()).toEqual(['b1'])
+    expect(statuses(fixture)).not.toContain('full')
+  })
+
+  it.each<[string, () => unknown]>([
+    ['held', () => permanent('no')],
+    ['retrying', () => new Error('no')],
+    ['retrying without attempts', () => transient('no')],
+    ['slow', () => new Promise(() => undefined)],
+    ['paused', () => undefined],
+  ])('stops no other key for one that is %s', async (state, answer) => {
+    await using fixture = await consumerFixture()
+    const consumer = await fixture.started({
+      handlers: { orders: (event, context) => (event.key === 'a' ? answer() : effect(event, context)) },
+      maxBacklog: 5,
+      handlerTimeoutMs: 60_000,
+    })
+    if (state === 'paused')
+      await consumer.operator({ actor: 'jane' }).pause({ topic: 'orders', key: 'a' }, { reason: 'an audit' })
+    for (const round of range(3)) {
+      await consumer.store([
+        ...range(20).map((n) => message(`a${String(round * 100 + n)}`)),
+        message(`b${String(round)}`),
+      ])
+      await fixture.when(() => consumer.counts().handled === round)
+    }
+    expect(await fixture.effects()).toEqual(['b1', 'b2', 'b3'])
+  })
+})

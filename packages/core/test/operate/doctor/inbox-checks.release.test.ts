@@ -1,0 +1,104 @@
+import { type PostgresServer, startPostgres } from '@inorder/harness'
+import pg from 'pg'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
+import { type CheckFinding, diagnose, type DiagnoseOptions } from '../../../src/entries/doctor.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  consumerSql,
+  message,
+  poisoned,
+} from '../../support/consumer-fixture.ts'
+
+let server: PostgresServer
+beforeAll(async () => {
+  server = await startPostgres({ durable: true })
+})
+afterAll(() => server.stop())
+
+async function inbox(): Promise<ConsumerFixture> {
+  const fixture = await consumerFixture(await server.createDatabase())
+  await fixture.pool.query(consumerSql)
+  return fixture
+}
+
+async function problems({ pool }: ConsumerFixture, options: Partial<DiagnoseOptions> = {}): Promise<CheckFinding[]> {
+  const { findings } = await diagnose({ client: fromPg(pool), schema: 'inbox_billing', ...options })
+  return findings.filter(({ severity }) => severity !== 'ok')
+}
+
+describe('the doctor of an inbox', () => {
+  it('finds nothing while a replica receives, and asks for the consumer when none runs', async () => {
+    await using fixture = await inbox()
+    expect(await problems(fixture)).toMatchObject([
+      { id: 'relays', severity: 'error', fix: { lines: [expect.stringMatching(/^Start the consumer/)] } },
+    ])
+    await fixture.started()
+    expect(await problems(fixture)).toEqual([])
+  })
+
+  it('warns of replicas with different handlers', async () => {
+    await using fixture = await inbox()
+    await fixture.started()
+    await fixture.started({ otherwise: () => undefined })
+    expect(await problems(fixture)).toMatchObject([
+      {
+        id: 'relay-settings',
+        evidence: { handlers: expect.arrayContaining(['orders', 'orders, otherwise']) as unknown },
+      },
+    ])
+  })
+
+  it('tells an unreadable message from a blocked key, in commands that name the schema', async () => {
+    await using fixture = await inbox()
+    await poisoned(fixture)
+    expect(await problems(fixture)).toMatchObject([
+      { id: 'failed-events', evidence: { messages: 1 }, fix: { lines: ['inorder why 1 --schema inbox_billing'] } },
+      { id: 'stopped-lanes', evidence: { lanes: 1, first: '3' } },
+    ])
+  })
+
+  it('reports a replica that cannot store, with the error of the database', async () => {
+    await using fixture = await inbox()
+    const replica = await fixture.started({ leaseMs: 1500 })
+    await fixture.pool.query('alter table inbox_billing.processed_events rename to renamed')
+    replica.store([message('a1')]).catch(() => undefined)
+    await expect
+      .poll(async () => (await problems(fixture)).find(({ id }) => id === 'relay-publishers'))
+      .toMatchObject({ severity: 'error', what: expect.stringMatching(/cannot store.*processed_events/) as string })
+  })
+
+  it.each([
+    'alter table inbox_billing.events disable trigger remember_discarded',
+    'drop function inbox_billing.remember_discarded cascade',
+    `create or replace function inbox_billing.remember_discarded() returns trigger language plpgsql as 'begin return null; end'`,
+    'alter table inbox_billing.events disable trigger remember_deleted',
+    'drop function inbox_billing.mark_skipped cascade',
+    'drop index inbox_billing.skipped_kinds',
+  ])('finds and fixes: %s', async (statement) => {
+    await using fixture = await inbox()
+    await fixture.started()
+    await fixture.pool.query(statement)
+    const found = await problems(fixture)
+    const [name] = /remember_\w+|mark_skipped|skipped_kinds/.exec(statement) ?? []
+    expect(found.map(({ id, evidence }) => [id, evidence['trigger'] ?? evidence['index']])).toEqual([
+      ['schema-drift', name],
+    ])
+    for (const line of found[0]?.fix?.lines ?? []) await fixture.pool.query(line)
+    expect(await problems(fixture)).toEqual([])
+  })
+
+  it('prints the grants with which a consumer stores, handles and holds events', async () => {
+    await using fixture = await inbox()
+    await fixture.pool.query('create role billing; grant insert on effects to billing')
+    const found = await problems(fixture, { roles: [{ role: 'billing', use: 'consumer' }] })
+    for (const line of found.find(({ id }) => id === 'rights')?.fix?.lines ?? []) await fixture.pool.query(line)
+    const pool = new pg.Pool({ connectionString: fixture.url, options: '-c role=billing' })
+    const replica = await poisoned(fixture, { client: fromPg(pool), db: pool })
+    await replica.stop()
+    await pool.end()
+    expect(replica.counts()).toMatchObject({ received: 4, handled: 1, failed: 2 })
+    expect(fixture.signals.filter((signal) => signal.kind === 'receiver' && signal.cause !== undefined)).toEqual([])
+  })
+})

@@ -1,0 +1,147 @@
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import * as older from '@mikro-orm/postgresql'
+import type { SqlEntityManager } from '@mikro-orm/postgresql'
+import * as newer from 'mikro-orm-postgresql-7'
+import { fromMikroOrm } from '../../../src/postgres/clients/from-mikro-orm.ts'
+import { createInbox } from '../../../src/consumer/process-once.ts'
+import { clientPromises } from './client-promises.ts'
+import { consume, event, type Library, openShop, orderIds, type Shop } from './library.ts'
+
+interface Account {
+  id: number
+  balance: number
+}
+const inside = (tx: unknown): SqlEntityManager => tx as SqlEntityManager
+
+// Both pools report each connection that they find ended.
+for (const [name, { EntitySchema, MikroORM }, quiet] of [
+  ['MikroORM 6', older, { driverOptions: { log: { warn: () => undefined } } }],
+  ['MikroORM 7', newer as unknown as typeof older, { logger: () => undefined }],
+] as const) {
+  const orders = new EntitySchema<{ id: number }>({
+    name: 'order',
+    tableName: 'orders',
+    properties: { id: { type: 'number', primary: true } },
+  })
+  const accounts = new EntitySchema<Account>({
+    name: 'accounts',
+    properties: { id: { type: 'number', primary: true }, balance: { type: 'number' } },
+  })
+
+  async function open(url: string, max: number): Promise<Library> {
+    const orm = await MikroORM.init({ clientUrl: url, entities: [orders, accounts], pool: { min: 0, max }, ...quiet })
+    const em = orm.em.fork()
+    return {
+      client: fromMikroOrm(orm.em),
+      db: em,
+      begin: (work) => em.transactional((inner) => work(inner)),
+      insertOrder: (tx, id) => inside(tx).insert(orders, { id }),
+      run: (tx, text) => inside(tx).execute(text),
+      outside: { 'the entity manager': ['NOT_IN_TRANSACTION', em], 'the global one': ['NOT_IN_TRANSACTION', orm.em] },
+      close: () => orm.close(),
+    }
+  }
+
+  clientPromises(
+    name,
+    {
+      sessions: 'own',
+      savepoints: (tx, work) => inside(tx).transactional((inner) => work(inner)),
+      ends: { committed: (tx) => inside(tx).commit(), undone: (tx) => inside(tx).rollback() },
+      failsAtCommit: [
+        (tx) => inside(tx).create(accounts, { id: 1 } as Account, { persist: true }),
+        /balance is required/,
+      ],
+      openStream(tx) {
+        const series = 'select generate_series(1, 5000)'
+        const rows =
+          MikroORM === older.MikroORM
+            ? (inside(tx).getTransactionContext() as older.Knex).raw(series).stream()
+            : (tx as newer.SqlEntityManager).getConnection().stream(series, [], inside(tx).getTransactionContext())
+        return rows[Symbol.asyncIterator]().next()
+      },
+      isUnguarded: true,
+    },
+    open,
+  )
+
+  it.each(['use-your-database-library', 'your-migration-tool'])(
+    `${name}: with the setting on the page %s, a schema update keeps the outbox and both kinds of inbox`,
+    async (page) => {
+      const text = readFileSync(new URL(`../../../../../docs/how-to/${page}.md`, import.meta.url), 'utf8')
+      const ignoreSchema = /ignoreSchema: \[(.*?)\]/.exec(text)?.[1]?.match(/\w+/g) ?? []
+      await using shop = await openShop(open, 8)
+      await createInbox({ client: shop.library.client }).migrate()
+      await (await consume(shop, [], () => undefined)).stop()
+      const orm = await MikroORM.init({ clientUrl: shop.url, entities: [orders], schemaGenerator: { ignoreSchema } })
+      expect(await orm.schema.getUpdateSchemaSQL().finally(() => orm.close())).not.toMatch(/outbox|inbox/)
+    },
+  )
+
+  describe(`${name}: a unit of work`, () => {
+    let shop: Shop
+    beforeAll(async () => {
+      shop = await openShop(open)
+    })
+    afterAll(() => shop[Symbol.asyncDispose]())
+
+    it('commits with the event when it is flushed, and rolls it back when the flush fails', async () => {
+      const place = async (tx: unknown): Promise<void> => {
+        inside(tx).create(orders, { id: 1 }, { persist: true })
+        await shop.outbox.enqueue(tx, event)
+      }
+      await shop.library.begin(place)
+      await expect(shop.outbox.transaction((shop.library.db as SqlEntityManager).fork(), place)).rejects.toThrow(
+        'unique',
+      )
+      expect(await shop.take()).toEqual({ orders: 1, events: 1 })
+    })
+
+    it('keeps what was not flushed before a savepoint that fails, and nothing of that savepoint', async () => {
+      await shop.outbox.transaction((shop.library.db as SqlEntityManager).fork(), async (tx) => {
+        inside(tx).create(orders, { id: 1 })
+        const savepoint = shop.outbox.transaction(tx, async (inner) => {
+          inside(inner).create(orders, { id: 2 })
+          await inside(inner).flush()
+          inside(inner).create(orders, { id: 3 })
+          throw new Error('no stock')
+        })
+        await expect(savepoint).rejects.toThrow('no stock')
+      })
+      expect(await orderIds(shop)).toEqual([1])
+      await shop.take()
+    })
+
+    it('shares its entities with the entity manager of a writer', async () => {
+      const em = (shop.library.db as SqlEntityManager).fork()
+      const order = await shop.outbox.transaction(em, (tx) => Promise.resolve(inside(tx).create(orders, { id: 1 })))
+      expect(await em.findOne(orders, 1)).toBe(order)
+      await shop.take()
+    })
+
+    it('is new for each attempt of a handler', async () => {
+      await using own = await openShop(open, 8)
+      await own.admin.query(
+        'create table accounts (id int primary key, balance int); insert into accounts values (1, 0)',
+      )
+      let calls = 0
+      await using consumer = await consume(own, ['a1', 'a2', 'a3'], async (_, { tx }) => {
+        const account = await inside(tx).findOneOrFail(accounts, 1)
+        account.balance += 10
+        if (++calls === 2) throw new Error('no stock')
+      })
+      await expect.poll(() => consumer.counts().handled).toBe(3)
+      expect((await own.admin.query('select balance from accounts')).rows).toEqual([{ balance: 30 }])
+    })
+
+    it('is also a transaction when begun manually, until it ends', async () => {
+      const em = (shop.library.db as SqlEntityManager).fork()
+      await em.begin()
+      await shop.outbox.enqueue(em, event)
+      await em.commit()
+      await expect(shop.outbox.enqueue(em, event)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+      expect(await shop.take()).toMatchObject({ events: 1 })
+    })
+  })
+}

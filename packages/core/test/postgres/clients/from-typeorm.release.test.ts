@@ -1,0 +1,149 @@
+import 'reflect-metadata'
+import type pg from 'pg'
+import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { fromTypeOrm } from '../../../src/postgres/clients/from-typeorm.ts'
+import { clientPromises } from './client-promises.ts'
+import { event, type Library, openShop, orderIds, type Shop } from './library.ts'
+
+const inside = (tx: unknown): EntityManager => tx as EntityManager
+const runnerOf = (tx: unknown): QueryRunner => (tx as { queryRunner: QueryRunner }).queryRunner
+
+async function open(url: string, max: number): Promise<Library & { readonly db: DataSource }> {
+  const extra = { max }
+  const db = new DataSource({ type: 'postgres', url, extra, poolErrorHandler: () => undefined })
+  await db.initialize()
+  const runner = db.createQueryRunner()
+  return {
+    client: fromTypeOrm(db),
+    db,
+    begin: (work) => db.transaction((manager) => work(manager)),
+    insertOrder: (tx, id) => inside(tx).query('insert into orders values ($1)', [id]),
+    run: (tx, text) => inside(tx).query(text),
+    outside: {
+      'the data source': ['NOT_A_TRANSACTION', db],
+      'its entity manager': ['NOT_A_TRANSACTION', db.manager],
+      'a query runner': ['NOT_IN_TRANSACTION', runner],
+      'the entity manager of a query runner': ['NOT_IN_TRANSACTION', runner.manager],
+    },
+    async close() {
+      await runner.release()
+      await db.destroy()
+    },
+  }
+}
+
+clientPromises(
+  'TypeORM',
+  {
+    sessions: 'own',
+    openStream: async (tx) =>
+      (await runnerOf(tx).stream('select generate_series(1, 5000)'))[Symbol.asyncIterator]().next(),
+    savepoints: (tx, work) => inside(tx).transaction((inner) => work(inner)),
+    ends: {
+      committed: (tx) => runnerOf(tx).commitTransaction(),
+      undone: (tx) => runnerOf(tx).rollbackTransaction(),
+      released: (tx) => runnerOf(tx).release(),
+    },
+    sharesHandle: true,
+    failsAtCommit: [(tx) => runnerOf(tx).startTransaction(), /nested transaction/],
+    detour: (tx) => async () => ((await runnerOf(tx).connect()) as pg.Client).query('insert into orders values (1)'),
+  },
+  open,
+)
+
+describe('TypeORM: outbox.transaction', () => {
+  const select = (manager: EntityManager): Promise<unknown> => manager.query('select 1')
+  const noStock = (): Promise<never> => Promise.reject(new Error('no stock'))
+
+  it.each<[string, (runner: QueryRunner) => Promise<unknown>, RegExp | undefined]>([
+    ['ends a savepoint', ({ manager }) => manager.transaction(select), undefined],
+    ['leaves a savepoint open', (runner) => runner.startTransaction(), /nested transaction/],
+    [
+      'does not await a nested transaction',
+      ({ manager }) => Promise.resolve(void manager.transaction(select).catch(() => undefined)),
+      /nested transaction|savepoint/,
+    ],
+    ['nests two at once', ({ manager }) => Promise.all([1, 2].map(() => manager.transaction(select))), /savepoint/],
+    ['throws in a savepoint', (runner) => runner.startTransaction().then(noStock), /no stock/],
+    ['releases its query runner', async (runner) => runner.release(), /Do not release/],
+  ])('ends as it reports, if the work %s', async (_, misuse, error) => {
+    await using shop = await openShop(open, 1)
+    const ended = shop.outbox.transaction(shop.library.db, async (tx) => {
+      await shop.outbox.enqueue(tx, event)
+      await misuse(runnerOf(tx))
+    })
+    await (error === undefined ? ended : expect(ended).rejects.toThrow(error))
+    const leftOpen = `select from pg_stat_activity where datname = current_database() and state like 'idle in transaction%'`
+    expect((await shop.admin.query(leftOpen)).rowCount).toBe(0)
+    expect(await shop.take()).toMatchObject({ events: error === undefined ? 1 : 0 })
+  })
+})
+
+it('TypeORM: outbox.transaction resolves after its commit, although a subscriber has begun the next one', async () => {
+  await using shop = await openShop(open)
+  const db = shop.library.db as DataSource
+  db.subscribers.push({ afterTransactionCommit: ({ queryRunner }) => void queryRunner.startTransaction() })
+  await shop.outbox.transaction(db, (tx) => shop.outbox.enqueue(tx, event))
+  expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
+it('TypeORM: subscribers get the query runner of a writer, and can use it before and after the commit', async () => {
+  await using shop = await openShop(open)
+  const db = shop.library.db as DataSource
+  const ids = new Map<QueryRunner, number[]>()
+  const write = ({ queryRunner }: { queryRunner: QueryRunner }) =>
+    shop.library.insertOrder(queryRunner.manager, ids.get(queryRunner)?.pop() ?? 0)
+  db.subscribers.push({ beforeTransactionCommit: write, afterTransactionCommit: write })
+  await shop.outbox.transaction(db, (tx) => Promise.resolve(ids.set(runnerOf(tx), [1, 2])))
+  expect(await orderIds(shop)).toEqual([1, 2])
+})
+
+it('TypeORM: a repository lasts as long as the savepoint or transaction that gave it', async () => {
+  await using shop = await openShop(open)
+  await shop.outbox.transaction(shop.library.db, async (tx) => {
+    const inner = await shop.outbox.transaction(tx, (nested) => Promise.resolve(inside(nested).getRepository('orders')))
+    await expect(inner.query('select 1')).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    expect(await inside(tx).getRepository('orders').query('select 1 one')).toEqual([{ one: 1 }])
+  })
+})
+
+it('TypeORM: subscribers get the data that the handler of a consumer gives its query runner', async () => {
+  await using shop = await openShop(open)
+  await shop.library.begin((tx) => {
+    runnerOf(shop.library.client.revocable?.(tx, () => false)).data = { user: 7 }
+    expect(runnerOf(tx).data).toEqual({ user: 7 })
+    return Promise.resolve()
+  })
+})
+
+describe('TypeORM: a query runner with its own transaction', () => {
+  let shop: Shop
+  beforeAll(async () => {
+    shop = await openShop(open)
+  })
+  afterAll(() => shop[Symbol.asyncDispose]())
+
+  it('accepts events like its entity manager, until it ends the transaction or is released', async () => {
+    const runner = (shop.library.db as DataSource).createQueryRunner()
+    await runner.startTransaction()
+    await shop.outbox.enqueue(runner, event)
+    await shop.outbox.enqueue(runner.manager, event)
+    await runner.commitTransaction()
+    await expect(shop.outbox.enqueue(runner, event)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    await runner.startTransaction()
+    await shop.outbox.enqueue(runner, event)
+    await runner.rollbackTransaction()
+    await runner.release()
+    await expect(shop.outbox.enqueue(runner, event)).rejects.toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+    expect(await shop.take()).toMatchObject({ events: 2 })
+  })
+
+  it('is named in the error when the data source is not initialised', async () => {
+    const client = fromTypeOrm(new DataSource({ type: 'postgres', url: shop.url }))
+    await expect(client.connect()).rejects.toMatchObject({
+      code: 'OPTIONS_INVALID',
+      message: expect.stringContaining('dataSource.initialize()') as string,
+    })
+  })
+})
