@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { Logger } from '../../src/contract/logger.ts'
-import { permanent, transient } from '../../src/consumer/handle/handler-answer.ts'
+import { permanent, transient } from '../../src/entries/consumer.ts'
+import type { Logger } from '../../src/index.ts'
 import { consumerFixture, effect, handReceiver, labelOf, message, type Options } from '../support/consumer-fixture.ts'
 
 /** `customer` is not a property of an event. */

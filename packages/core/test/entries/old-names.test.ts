@@ -1,8 +1,8 @@
 /* eslint-disable @typescript-eslint/no-deprecated -- the old names are the subject */
 import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
-import { retrySchedule } from '../../src/index.ts'
-import { readRelayOptions, type RelayOptions } from '../../src/relay/relay-options.ts'
+import { type RelayOptions, retrySchedule } from '../../src/index.ts'
+import { readRelayOptions } from '../../src/relay/relay-options.ts'
 import { failed, insertEvents, outboxFixture } from '../support/outbox-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 

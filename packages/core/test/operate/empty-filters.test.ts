@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Operator } from '../../src/operate/operator.ts'
+import type { Operator } from '../../src/index.ts'
 import { failed, insertEvents, outboxFixture, published } from '../support/outbox-fixture.ts'
 
 // As a program has it whose variable was never set.

@@ -1,10 +1,8 @@
 import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { OutboxError } from '../../src/contract/errors.ts'
-import type { Receiver } from '../../src/contract/receiver.ts'
 import { diagnose } from '../../src/entries/doctor.ts'
 import { findSchemas, overview } from '../../src/entries/watch.ts'
+import { fromPg, OutboxError, type Receiver } from '../../src/index.ts'
 import { consumerFixture, effect, message, poisoned } from '../support/consumer-fixture.ts'
 import { gate } from '../support/gate.ts'
 

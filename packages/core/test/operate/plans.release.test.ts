@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Statement } from '../../src/contract/sql-client.ts'
+import { purgeInboxStatement } from '../../src/consumer/processed-events.sql.ts'
+import type { Statement } from '../../src/index.ts'
 import {
   absentEventsStatement,
   collectGivenStatement,
@@ -16,7 +17,6 @@ import {
   laterRows,
   oldestTriedStatement,
 } from '../../src/operate/actions/consequences.sql.ts'
-import { countEventsStatement, estimatePublishedStatement } from '../../src/operate/inspect/count-events.sql.ts'
 import {
   discardStatement,
   eraseInInboxStatement,
@@ -24,12 +24,12 @@ import {
   requeueStatement,
   rescheduleStatement,
 } from '../../src/operate/actions/event-actions.sql.ts'
-import type { EventCriteria } from '../../src/operate/filter.sql.ts'
-import { namesOf } from '../../src/postgres/schema/names.ts'
-import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/postgres/retention/purge.sql.ts'
-import { purgeInboxStatement } from '../../src/consumer/processed-events.sql.ts'
 import { orderingStateStatement } from '../../src/operate/actions/set-ordering.sql.ts'
 import { stampLanesStatement, type TakeParameters } from '../../src/operate/actions/take-events.sql.ts'
+import type { EventCriteria } from '../../src/operate/filter.sql.ts'
+import { countEventsStatement, estimatePublishedStatement } from '../../src/operate/inspect/count-events.sql.ts'
+import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/postgres/retention/purge.sql.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
 import type { Plan, PlanSession } from '../plans/explain.ts'
 import { type Expectation, pages, problemsOf } from '../plans/gate.ts'
 import { readingCases } from './reading-cases.ts'

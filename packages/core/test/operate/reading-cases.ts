@@ -1,4 +1,10 @@
-import type { Statement } from '../../src/contract/sql-client.ts'
+import type { ListedState } from '../../src/entries/watch.ts'
+import type { Statement } from '../../src/index.ts'
+import { countUnreadableStatement } from '../../src/operate/actions/collect-events.sql.ts'
+import { listAuditStatement } from '../../src/operate/audit.sql.ts'
+import type { EventCriteria } from '../../src/operate/filter.sql.ts'
+import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/operate/inspect/backlog.sql.ts'
+import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/operate/inspect/count-history.sql.ts'
 import {
   discardedStatement,
   eventFactsStatement,
@@ -6,29 +12,23 @@ import {
   lineFactsStatement,
   maxBefore,
 } from '../../src/operate/inspect/event-facts.sql.ts'
-import type { EventCriteria } from '../../src/operate/filter.sql.ts'
 import {
   failureGroupsStatement,
   groupMembersStatement,
   progressStatement,
 } from '../../src/operate/inspect/failure-groups.sql.ts'
-import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/operate/inspect/count-history.sql.ts'
+import { listArrivedStatement, listEndedStatement } from '../../src/operate/inspect/list-changes.sql.ts'
 import {
   findEventsStatement,
-  type ListedState,
   listEventsStatement,
   listInStateStatement,
   sampledRows,
   scannedRows,
   searchedInState,
 } from '../../src/operate/inspect/list-events.sql.ts'
-import { listAuditStatement } from '../../src/operate/audit.sql.ts'
-import { listArrivedStatement, listEndedStatement } from '../../src/operate/inspect/list-changes.sql.ts'
-import { countUnreadableStatement } from '../../src/operate/actions/collect-events.sql.ts'
+import { stoppedLanesStatement } from '../../src/operate/inspect/stopped-lanes.sql.ts'
 import { milestonesStatement, sightTopicsStatement } from '../../src/operate/inspect/verdict-facts.sql.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
-import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/operate/inspect/backlog.sql.ts'
-import { stoppedLanesStatement } from '../../src/operate/inspect/stopped-lanes.sql.ts'
 import { type Expectation, pages } from '../plans/gate.ts'
 
 const names = namesOf('outbox')

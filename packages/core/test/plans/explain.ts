@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import type { Statement } from '../../src/contract/sql-client.ts'
+import type { Statement } from '../../src/index.ts'
 
 /** How the server gets to its plan: knowing the parameters, or once for all of them. */
 export type Planning = 'unnamed' | 'generic'

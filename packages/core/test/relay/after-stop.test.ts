@@ -1,11 +1,17 @@
 import { startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg, type PgClient, type PgPool } from '../../src/postgres/clients/from-pg.ts'
-import type { Publisher, RunResult } from '../../src/contract/publisher.ts'
-import type { RelaySignal } from '../../src/contract/signals.ts'
-import type { RelayOptions } from '../../src/relay/relay-options.ts'
-import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
+import {
+  createOutbox,
+  fromPg,
+  type Outbox,
+  type PgClient,
+  type PgPool,
+  type Publisher,
+  type RelayOptions,
+  type RelaySignal,
+  type RunResult,
+} from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { gate } from '../support/gate.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'

@@ -1,7 +1,7 @@
 import { freshDatabase, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { expect, it } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { fromPg } from '../../src/index.ts'
 import { Session } from '../../src/postgres/connection/session.ts'
 
 const statement = { text: 'select 1', values: [] }

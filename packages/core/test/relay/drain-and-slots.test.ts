@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RelaySignal } from '../../src/contract/signals.ts'
+import type { RelaySignal } from '../../src/index.ts'
 import { aroundStatements, purposeOf } from '../support/around-statements.ts'
 import { gate } from '../support/gate.ts'
 import { insertEvents, type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'

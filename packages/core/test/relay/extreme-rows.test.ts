@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Failure } from '../../src/contract/publisher.ts'
+import type { Failure } from '../../src/index.ts'
 import { sharedFixture } from '../support/shared-fixture.ts'
 
 const shared = sharedFixture()

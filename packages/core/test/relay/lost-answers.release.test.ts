@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SqlConnection } from '../../src/contract/sql-client.ts'
+import type { SqlConnection } from '../../src/index.ts'
 import { type Around, aroundStatements, purposeOf } from '../support/around-statements.ts'
 import { type Answer, type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
 

@@ -1,8 +1,7 @@
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { relayMany } from '../../src/relay/many/relay-many.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
+import { relayMany } from '../../src/entries/many.ts'
+import { createOutbox, fromPg } from '../../src/index.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 

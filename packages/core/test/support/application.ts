@@ -1,7 +1,13 @@
 import pg from 'pg'
-import { fromPg, type PgClient, type PgPool, type PgQuery } from '../../src/postgres/clients/from-pg.ts'
-import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
-import type { EventInput } from '../../src/write/validate-event.ts'
+import {
+  createOutbox,
+  type EventInput,
+  fromPg,
+  type Outbox,
+  type PgClient,
+  type PgPool,
+  type PgQuery,
+} from '../../src/index.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 
 /** An application with a table `orders` next to its outbox. */

@@ -1,4 +1,4 @@
-import type { RowSet, SqlConnection, SqlConnector, Statement } from '../../src/contract/sql-client.ts'
+import type { RowSet, SqlConnection, SqlConnector, Statement } from '../../src/index.ts'
 
 /** Runs a statement of the library, or does something else in its place. */
 export type Around = (

@@ -1,5 +1,5 @@
 import type { TestContext } from 'vitest'
-import type { CountWaiting, Receiver, WaitingMessages } from '../../src/contract/receiver.ts'
+import type { CountWaiting, Receiver, WaitingMessages } from '../../src/index.ts'
 import { gate } from './gate.ts'
 
 /**

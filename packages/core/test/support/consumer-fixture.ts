@@ -2,12 +2,23 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
-import { type ClientOf, fromPg, type PgClient, type PgPool } from '../../src/postgres/clients/from-pg.ts'
-import { type Consumer, createConsumer } from '../../src/consumer/consumer.ts'
-import type { ConsumerHandler, ConsumerOptions } from '../../src/consumer/consumer-options.ts'
-import type { ConsumerSignal } from '../../src/consumer/signals.ts'
-import type { DeliveredEvent } from '../../src/contract/destination-reader.ts'
-import type { ReceivedMessage, Receiver, ReceiverContext } from '../../src/contract/receiver.ts'
+import {
+  type Consumer,
+  type ConsumerHandler,
+  type ConsumerOptions,
+  type ConsumerSignal,
+  createConsumer,
+} from '../../src/entries/consumer.ts'
+import {
+  type ClientOf,
+  type DeliveredEvent,
+  fromPg,
+  type PgClient,
+  type PgPool,
+  type ReceivedMessage,
+  type Receiver,
+  type ReceiverContext,
+} from '../../src/index.ts'
 import { inboxHistory } from '../../src/postgres/migrations/history.ts'
 import { migrationSql } from '../../src/postgres/migrations/migrate.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'

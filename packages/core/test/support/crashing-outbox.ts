@@ -1,7 +1,5 @@
 import type pg from 'pg'
-import { fromPg, type PgClient, type PgPool } from '../../src/postgres/clients/from-pg.ts'
-import type { SqlConnection } from '../../src/contract/sql-client.ts'
-import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
+import { createOutbox, fromPg, type Outbox, type PgClient, type PgPool, type SqlConnection } from '../../src/index.ts'
 
 /** An outbox whose relays can crash: their connections break, no new one opens, and nothing is released. */
 export interface CrashingOutbox {

@@ -1,7 +1,7 @@
 import type { PostgresServer } from '@inorder/harness'
 import pg from 'pg'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
 import { type CheckFinding, type CheckId, diagnose, type DiagnoseOptions } from '../../src/entries/doctor.ts'
+import { fromPg } from '../../src/index.ts'
 import { type OutboxFixture, outboxFixture } from './outbox-fixture.ts'
 
 /** An outbox to break, and a doctor. */

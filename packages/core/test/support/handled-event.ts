@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import { type Handler, handlerPublisher } from '../../src/consumer/handle/handler-publisher.ts'
-import type { OutboxEvent } from '../../src/contract/event.ts'
-import type { Publisher, RunResult } from '../../src/contract/publisher.ts'
+import { type Handler, handlerPublisher } from '../../src/entries/handlers.ts'
+import type { OutboxEvent, Publisher, RunResult } from '../../src/index.ts'
 
 /** An event as a relay hands it to a publisher. */
 export function event(part: Partial<OutboxEvent> = {}): OutboxEvent {

@@ -1,7 +1,6 @@
 import pg from 'pg'
 import { expect } from 'vitest'
-import { fromPg, type PgClient } from '../../src/postgres/clients/from-pg.ts'
-import { createInbox, type Inbox, type Processed } from '../../src/consumer/process-once.ts'
+import { createInbox, fromPg, type Inbox, type PgClient, type Processed } from '../../src/index.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 
 export interface Deposit {

@@ -1,11 +1,9 @@
 // Gives a consumer one large message and a small one, restarts it, and ends. A test runs this program with a small heap.
 import { once } from 'node:events'
 import pg from 'pg'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { createConsumer } from '../../src/consumer/consumer.ts'
-import { rawBytes } from '../../src/kit/adapter/raw-message.ts'
-import type { ReceivedMessage, Receiver } from '../../src/contract/receiver.ts'
-import { readWireHeaders } from '../../src/contract/wire.ts'
+import { rawBytes } from '../../src/entries/adapter.ts'
+import { createConsumer } from '../../src/entries/consumer.ts'
+import { fromPg, readWireHeaders, type ReceivedMessage, type Receiver } from '../../src/index.ts'
 import { gate } from './gate.ts'
 
 const [connectionString, kind = '', mebibytes] = process.argv.slice(2)

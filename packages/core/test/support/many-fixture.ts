@@ -1,9 +1,13 @@
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import type { ListedOutbox, OutboxChange, RelayManyOptions } from '../../src/relay/many/many-options.ts'
-import { type ManyRelays, relayMany } from '../../src/relay/many/relay-many.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
+import {
+  type ListedOutbox,
+  type ManyRelays,
+  type OutboxChange,
+  relayMany,
+  type RelayManyOptions,
+} from '../../src/entries/many.ts'
+import { createOutbox, fromPg } from '../../src/index.ts'
 import { testPublisher } from './test-publisher.ts'
 import { createWatch } from './watch.ts'
 

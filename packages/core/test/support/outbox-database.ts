@@ -1,6 +1,5 @@
 import pg from 'pg'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import type { SqlConnection } from '../../src/contract/sql-client.ts'
+import { fromPg, type SqlConnection } from '../../src/index.ts'
 import { migrate } from '../../src/postgres/migrations/migrate.ts'
 import { type Names, namesOf } from '../../src/postgres/schema/names.ts'
 import { readKeyPages, readKeysStatement } from '../../src/relay/read/read-keys.sql.ts'

@@ -1,17 +1,25 @@
 import pg from 'pg'
-import { fromPg, type PgClient, type PgPool } from '../../src/postgres/clients/from-pg.ts'
-import type { OutboxEvent } from '../../src/contract/event.ts'
-import type { Failure, Publisher } from '../../src/contract/publisher.ts'
-import type { RelaySignal } from '../../src/contract/signals.ts'
-import type { SqlClient } from '../../src/contract/sql-client.ts'
-import { readRelayOptions, type RelayOptions } from '../../src/relay/relay-options.ts'
-import type { Operator } from '../../src/operate/operator.ts'
-import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
-import { type Limits, usualLimits } from '../../src/relay/limits.ts'
-import { createRelay, type Relay } from '../../src/relay/relay.ts'
-import { namesOf } from '../../src/postgres/schema/names.ts'
 import type { WatchedOutbox } from '../../src/entries/watch.ts'
-import type { EventInput } from '../../src/write/validate-event.ts'
+import {
+  createOutbox,
+  type EventInput,
+  type Failure,
+  fromPg,
+  type Operator,
+  type Outbox,
+  type OutboxEvent,
+  type PgClient,
+  type PgPool,
+  type Publisher,
+  type Relay,
+  type RelayOptions,
+  type RelaySignal,
+  type SqlClient,
+} from '../../src/index.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
+import { type Limits, usualLimits } from '../../src/relay/limits.ts'
+import { readRelayOptions } from '../../src/relay/relay-options.ts'
+import { createRelay } from '../../src/relay/relay.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 import { testPublisher } from './test-publisher.ts'
 import { createWatch } from './watch.ts'

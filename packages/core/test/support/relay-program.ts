@@ -1,6 +1,5 @@
 import pg from 'pg'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../src/index.ts'
 import { testPublisher } from './test-publisher.ts'
 
 // A relay in its own process, which a test kills. It reports how many slots it owns.

@@ -1,7 +1,6 @@
 import pg from 'pg'
 import { expect } from 'vitest'
-import { fromPg, type PgClient, type PgPool } from '../../src/postgres/clients/from-pg.ts'
-import { createOutbox, type Outbox } from '../../src/entries/outbox.ts'
+import { createOutbox, fromPg, type Outbox, type PgClient, type PgPool } from '../../src/index.ts'
 import { freshOutbox } from './fresh-outbox.ts'
 
 /** An outbox whose writers of a key wait for each other, and the means to see who waits. */

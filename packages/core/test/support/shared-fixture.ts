@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
-import type { Publisher } from '../../src/contract/publisher.ts'
+import type { Publisher } from '../../src/index.ts'
 import { type Answer, type OutboxFixture, outboxFixture } from './outbox-fixture.ts'
 
 /** One fixture for all tests of a file, emptied after each. A test may set how the broker answers. */

@@ -1,7 +1,7 @@
 import { type } from 'arktype'
 import * as v from 'valibot'
 import { z } from 'zod'
-import { defineEvents } from '../../src/write/event-registry.ts'
+import { defineEvents } from '../../src/index.ts'
 
 const placed = z.object({
   id: z.string().min(1),

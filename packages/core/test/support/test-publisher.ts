@@ -1,5 +1,4 @@
-import type { OutboxEvent } from '../../src/contract/event.ts'
-import type { Publisher, RunResult } from '../../src/contract/publisher.ts'
+import type { OutboxEvent, Publisher, RunResult } from '../../src/index.ts'
 
 /** A publisher whose broker is a function of the test. It receives every batch before it answers. */
 export function testPublisher(

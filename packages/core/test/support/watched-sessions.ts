@@ -1,4 +1,4 @@
-import type { SqlConnection, SqlConnector, Statement } from '../../src/contract/sql-client.ts'
+import type { SqlConnection, SqlConnector, Statement } from '../../src/index.ts'
 import { purposeOf } from './around-statements.ts'
 
 /** What a relay uses a session for. */

@@ -1,9 +1,8 @@
 import { available, freshDatabase, startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
+import { createOutbox, fromPg } from '../../src/index.ts'
 import { migrationSql } from '../../src/postgres/migrations/migrate.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 

@@ -1,7 +1,6 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 import { outboxFixture } from '../support/outbox-fixture.ts'
 import { of, serializedOutbox } from '../support/serialized-outbox.ts'

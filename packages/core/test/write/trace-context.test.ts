@@ -1,8 +1,6 @@
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../src/entries/outbox.ts'
-import type { EventInput } from '../../src/write/validate-event.ts'
+import { createOutbox, type EventInput, fromPg } from '../../src/index.ts'
 import { freshOutbox } from '../support/fresh-outbox.ts'
 
 const traceparent = '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01'

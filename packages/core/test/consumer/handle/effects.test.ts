@@ -4,9 +4,8 @@ import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
 import { DataSource } from 'typeorm'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { ConsumerHandler } from '../../../src/consumer/consumer-options.ts'
-import { permanent, retryIn, transient } from '../../../src/consumer/handle/handler-answer.ts'
+import { type ConsumerHandler, permanent, retryIn, transient } from '../../../src/entries/consumer.ts'
+import { fromPg } from '../../../src/index.ts'
 import { consumerFixture, effect, labelOf, message, thenForA1, type Tx } from '../../support/consumer-fixture.ts'
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { permanent, retryAt, retryIn, transient } from '../../../src/consumer/handle/handler-answer.ts'
-import { type Handler, handlerPublisher } from '../../../src/consumer/handle/handler-publisher.ts'
+import { permanent, retryAt, retryIn, transient } from '../../../src/entries/consumer.ts'
+import { type Handler, handlerPublisher } from '../../../src/entries/handlers.ts'
 import { gate } from '../../support/gate.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 

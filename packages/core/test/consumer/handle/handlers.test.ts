@@ -2,13 +2,8 @@ import pg from 'pg'
 import postgres from 'postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { fromPostgresJs } from '../../../src/postgres/clients/from-postgres-js.ts'
-import { createConsumer } from '../../../src/consumer/consumer.ts'
-import type { TraceHandler } from '../../../src/consumer/consumer-options.ts'
-import { defineEvents } from '../../../src/write/event-registry.ts'
-import { permanent } from '../../../src/consumer/handle/handler-answer.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createConsumer, permanent, type TraceHandler } from '../../../src/entries/consumer.ts'
+import { createOutbox, defineEvents, fromPg, fromPostgresJs } from '../../../src/index.ts'
 import {
   consumerFixture,
   effect,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import { OtherReplicas } from '../../../src/consumer/handle/other-replicas.ts'
-import { canHandle, type EventKind, handlerIn, type HandlerSet } from '../../../src/contract/handler-set.ts'
-import { namesOf } from '../../../src/postgres/schema/names.ts'
-import { hasHandlerSql } from '../../../src/postgres/schema/events.sql.ts'
+import { canHandle, handlerIn } from '../../../src/contract/handler-set.ts'
 import { history, overview, type Verdict } from '../../../src/entries/watch.ts'
+import { type EventKind, fromPg, type HandlerSet } from '../../../src/index.ts'
+import { hasHandlerSql } from '../../../src/postgres/schema/events.sql.ts'
+import { namesOf } from '../../../src/postgres/schema/names.ts'
 import { type ConsumerFixture, consumerFixture, effect, message, type Options } from '../../support/consumer-fixture.ts'
 
 const jane = { actor: 'jane' }

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createInbox } from '../../../src/consumer/process-once.ts'
+import { createInbox, fromPg } from '../../../src/index.ts'
 import { inboxAccount } from '../../support/inbox-account.ts'
 
 const account = await inboxAccount()

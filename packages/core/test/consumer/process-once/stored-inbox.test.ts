@@ -1,13 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { handlerPublisher } from '../../../src/consumer/handle/handler-publisher.ts'
-import { createInbox } from '../../../src/consumer/process-once.ts'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
-import type { Enqueued } from '../../../src/write/enqueue.ts'
-import type { EventInput } from '../../../src/write/validate-event.ts'
+import { handlerPublisher } from '../../../src/entries/handlers.ts'
+import {
+  createInbox,
+  createOutbox,
+  type Enqueued,
+  type EventInput,
+  fromPg,
+  type OutboxEvent,
+} from '../../../src/index.ts'
 import { freshOutbox } from '../../support/fresh-outbox.ts'
 import { createWatch } from '../../support/watch.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { DeliveredEvent } from '../../../src/contract/destination-reader.ts'
+import type { DeliveredEvent } from '../../../src/index.ts'
 import { consumerFixture, effect, message } from '../../support/consumer-fixture.ts'
 
 const waitsForLock = `select from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()`

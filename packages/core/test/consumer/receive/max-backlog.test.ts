@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { permanent, transient } from '../../../src/consumer/handle/handler-answer.ts'
+import { permanent, transient } from '../../../src/entries/consumer.ts'
 import { type ConsumerFixture, consumerFixture, effect, message } from '../../support/consumer-fixture.ts'
 import { gate } from '../../support/gate.ts'
 

@@ -2,11 +2,8 @@ import { once } from 'node:events'
 import { available, freshDatabase, startPgBouncer, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { OutboxError } from '../../../src/contract/errors.ts'
-import type { ReceivedMessage, Receiver } from '../../../src/contract/receiver.ts'
-import { permanent } from '../../../src/consumer/handle/handler-answer.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { permanent } from '../../../src/entries/consumer.ts'
+import { createOutbox, fromPg, OutboxError, type ReceivedMessage, type Receiver } from '../../../src/index.ts'
 import {
   type ConsumerFixture,
   consumerFixture,

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import type { Decoder } from '../../../src/entries/consumer.ts'
-import type { ReceivedMessage } from '../../../src/contract/receiver.ts'
 import { overview } from '../../../src/entries/watch.ts'
+import { fromPg, type ReceivedMessage } from '../../../src/index.ts'
 import {
   type ConsumerFixture,
   consumerFixture,

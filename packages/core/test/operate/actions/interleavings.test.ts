@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { failed, insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'

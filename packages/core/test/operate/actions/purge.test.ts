@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { PurgeOptions } from '../../../src/operate/actions/purge.ts'
 import { purgeInboxStatement, readPurgedInbox } from '../../../src/consumer/processed-events.sql.ts'
+import type { PurgeOptions } from '../../../src/index.ts'
 import { outboxDatabase } from '../../support/outbox-database.ts'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 import { stopAtAudit } from '../../support/stopped-verb.ts'

@@ -1,8 +1,6 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { Operator } from '../../../src/operate/operator.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg, type Operator } from '../../../src/index.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../../support/outbox-fixture.ts'
 import { stopAtAudit } from '../../support/stopped-verb.ts'
 

@@ -1,8 +1,8 @@
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import { type CheckFinding, diagnose, type DiagnoseOptions } from '../../../src/entries/doctor.ts'
+import { fromPg } from '../../../src/index.ts'
 import {
   type ConsumerFixture,
   consumerFixture,

@@ -1,7 +1,7 @@
 import { type PostgresServer, startPostgres, until } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import { type CheckFinding, type CheckId, diagnose, readMigrationStatus } from '../../../src/entries/doctor.ts'
+import { fromPg } from '../../../src/index.ts'
 import { doctorFixture } from '../../support/doctor-fixture.ts'
 
 let server: PostgresServer

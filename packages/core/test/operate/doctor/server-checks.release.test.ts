@@ -1,8 +1,8 @@
 import { available, type PostgresServer, startPgBouncer, startPostgres, until } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import { diagnose } from '../../../src/entries/doctor.ts'
+import { fromPg } from '../../../src/index.ts'
 import { type DoctorFixture, doctorFixture } from '../../support/doctor-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 

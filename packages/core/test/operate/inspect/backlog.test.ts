@@ -1,8 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { samplerChannel } from '../../../src/relay/diagnostics.ts'
 import { readBacklog } from '../../../src/entries/watch.ts'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { SqlConnector } from '../../../src/contract/sql-client.ts'
+import { fromPg, samplerChannel, type SqlConnector } from '../../../src/index.ts'
 import { describe, expect, it } from 'vitest'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { SqlConnector } from '../../../src/contract/sql-client.ts'
 import { follow, recent } from '../../../src/entries/watch.ts'
+import type { SqlConnector } from '../../../src/index.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../../support/outbox-fixture.ts'
 
 const fast = { intervalMs: 100 }

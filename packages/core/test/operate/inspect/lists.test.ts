@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { innermostCause } from '../../../src/kit/innermost-cause.ts'
+import { innermostCause } from '../../../src/entries/adapter.ts'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 
 const rejected = { kind: 'rejected', cause: new Error('the broker says no') } as const

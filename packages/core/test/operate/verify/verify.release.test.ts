@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Arrival, DestinationReader } from '../../../src/contract/destination-reader.ts'
+import type { Arrival, DestinationReader } from '../../../src/index.ts'
 import { insertEvents, outboxFixture, type OutboxFixture, published } from '../../support/outbox-fixture.ts'
 
 /** What a destination would have that got everything published, in the order of ids. */

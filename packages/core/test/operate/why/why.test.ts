@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { vocabularyOf } from '../../../src/postgres/schema/vocabulary.ts'
-import type { WhyState } from '../../../src/operate/health/why-answer.ts'
+import type { WhyState } from '../../../src/index.ts'
 import { decideWhy } from '../../../src/operate/why/why.ts'
+import { vocabularyOf } from '../../../src/postgres/schema/vocabulary.ts'
 import { gate } from '../../support/gate.ts'
 import { failed, insertEvents, type OutboxFixture, outboxFixture, published } from '../../support/outbox-fixture.ts'
 

@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createInbox, type Inbox } from '../../../src/consumer/process-once.ts'
+import { createInbox, createOutbox, type Inbox } from '../../../src/index.ts'
 import { sqlState } from '../../../src/postgres/connection/sql-state.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type OpenLibrary, openShop, type Shop } from './library.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox } from '../../../src/index.ts'
 import { sqlState } from '../../../src/postgres/connection/sql-state.ts'
 import { event, type OpenLibrary, openShop, type Shop } from './library.ts'
 

@@ -1,8 +1,6 @@
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg, type PgClient } from '../../../src/postgres/clients/from-pg.ts'
-import { OutboxError } from '../../../src/contract/errors.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg, OutboxError, type PgClient } from '../../../src/index.ts'
 import { type Application, event, openApplication, withoutStatus } from '../../support/application.ts'
 
 let app: Application

@@ -6,8 +6,7 @@ import { drizzle as drizzleJs, type PostgresJsDatabase } from 'drizzle-orm/postg
 import pg from 'pg'
 import postgres from 'postgres'
 import { expect, it } from 'vitest'
-import { fromDrizzle } from '../../../src/postgres/clients/from-drizzle.ts'
-import { fromPostgresJs } from '../../../src/postgres/clients/from-postgres-js.ts'
+import { fromDrizzle, fromPostgresJs } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { type Library, openShop, patientPool } from './library.ts'
 

@@ -1,6 +1,6 @@
 import knexFactory, { type Knex } from 'knex'
 import { describe, expect, it } from 'vitest'
-import { fromKnex } from '../../../src/postgres/clients/from-knex.ts'
+import { fromKnex } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { cursorPromises } from './cursor-promises.ts'
 import { event, type Library, openShop } from './library.ts'

@@ -1,5 +1,5 @@
 import { DataTypes, Sequelize, type Transaction } from 'sequelize'
-import { fromSequelize } from '../../../src/postgres/clients/from-sequelize.ts'
+import { fromSequelize } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 
 clientPromises(

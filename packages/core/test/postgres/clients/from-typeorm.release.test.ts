@@ -2,7 +2,7 @@ import 'reflect-metadata'
 import type pg from 'pg'
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromTypeOrm } from '../../../src/postgres/clients/from-typeorm.ts'
+import { fromTypeOrm } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { event, type Library, openShop, orderIds, type Shop } from './library.ts'
 

@@ -1,7 +1,6 @@
 import { startProxy } from '@inorder/harness'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
-import { createInbox, type Inbox } from '../../../src/consumer/process-once.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createInbox, createOutbox, type Inbox } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'
 

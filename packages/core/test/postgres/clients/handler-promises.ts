@@ -1,7 +1,7 @@
 import { startProxy } from '@inorder/harness'
 import { expect, it } from 'vitest'
-import type { SqlConnector } from '../../../src/contract/sql-client.ts'
 import { deliver } from '../../../src/entries/testing.ts'
+import type { SqlConnector } from '../../../src/index.ts'
 import { labelOf } from '../../support/consumer-fixture.ts'
 import { gate } from '../../support/gate.ts'
 import { consume, event, type Features, type OpenLibrary, openShop, orderIds, type Shop } from './library.ts'

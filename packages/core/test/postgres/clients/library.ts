@@ -1,9 +1,6 @@
 import pg from 'pg'
-import { createConsumer } from '../../../src/consumer/consumer.ts'
-import type { ConsumerHandler, ConsumerOptions } from '../../../src/consumer/consumer-options.ts'
-import type { SqlClient } from '../../../src/contract/sql-client.ts'
-import { createOutbox, type Outbox } from '../../../src/entries/outbox.ts'
-import type { EventInput } from '../../../src/write/validate-event.ts'
+import { type ConsumerHandler, type ConsumerOptions, createConsumer } from '../../../src/entries/consumer.ts'
+import { createOutbox, type EventInput, type Outbox, type SqlClient } from '../../../src/index.ts'
 import { handReceiver, message } from '../../support/consumer-fixture.ts'
 import { freshOutbox } from '../../support/fresh-outbox.ts'
 

@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
+import { fromPg } from '../../../src/index.ts'
 
 const readyForQuery = Buffer.from([0x5a, 0, 0, 0, 5, 0x49])
 /** The same in a transaction that has failed. */

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox } from '../../../src/index.ts'
 import { event, type OpenLibrary, openShop, type Shop } from './library.ts'
 
 /** A value that is not an open transaction is refused with the fix, and nothing is written. */

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { SqlConnection } from '../../../src/contract/sql-client.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, type SqlConnection } from '../../../src/index.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 import { createWatch } from '../../support/watch.ts'
 import { event, type Features, type OpenLibrary, openShop, type Shop } from './library.ts'

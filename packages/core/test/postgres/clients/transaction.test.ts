@@ -1,7 +1,6 @@
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg, type PgClient } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg, type PgClient } from '../../../src/index.ts'
 import { type Application, event, openApplication, sql, withoutStatus } from '../../support/application.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
+import { fromPg } from '../../../src/index.ts'
 import { Session } from '../../../src/postgres/connection/session.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 

@@ -1,9 +1,8 @@
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { history } from '../../../src/postgres/migrations/history.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
 import { describeSchema, objectsOutside, runByHand } from './catalog.ts'
 
 const steps = history.map(({ name }) => name)

@@ -2,8 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { freshOutbox } from '../../support/fresh-outbox.ts'
 
 function poolOf(connectionString: string): pg.Pool {

@@ -1,8 +1,7 @@
 import { freshDatabase, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { history } from '../../../src/postgres/migrations/history.ts'
 import { describeSchema, objectsOutside, runByHand, runStatements } from './catalog.ts'
 

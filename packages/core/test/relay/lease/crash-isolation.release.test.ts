@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import type { Publisher } from '../../../src/contract/publisher.ts'
-import type { Relay } from '../../../src/relay/relay.ts'
+import type { OutboxEvent, Publisher, Relay } from '../../../src/index.ts'
 import { crashingOutbox } from '../../support/crashing-outbox.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import type { Relay } from '../../../src/relay/relay.ts'
+import type { OutboxEvent, Relay } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { crashingOutbox } from '../../support/crashing-outbox.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'

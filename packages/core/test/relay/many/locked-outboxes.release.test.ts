@@ -1,8 +1,7 @@
 import { available, startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { SqlConnector } from '../../../src/contract/sql-client.ts'
+import { fromPg, type SqlConnector } from '../../../src/index.ts'
 import { type ManyFixture, manyFixture } from '../../support/many-fixture.ts'
 
 /** More than may start at the same time. */

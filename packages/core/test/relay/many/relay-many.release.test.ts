@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { ListedOutbox } from '../../../src/relay/many/many-options.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import type { ListedOutbox } from '../../../src/entries/many.ts'
 import { overview } from '../../../src/entries/watch.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { manyFixture } from '../../support/many-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 

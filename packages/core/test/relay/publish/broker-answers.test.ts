@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Failure } from '../../../src/contract/publisher.ts'
+import type { Failure } from '../../../src/index.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 
 const quick = { backoffMinMs: 20, backoffMaxMs: 40, breakerMinMs: 5, breakerMaxMs: 20 }

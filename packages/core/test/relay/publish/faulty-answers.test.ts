@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import type { RunResult } from '../../../src/contract/publisher.ts'
+import type { OutboxEvent, RunResult } from '../../../src/index.ts'
 import { throwingObject } from '../../support/throwing-object.ts'
 import { sharedFixture, untilPublished } from '../../support/shared-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'

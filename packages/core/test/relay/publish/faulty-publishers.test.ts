@@ -1,6 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import type { Publisher, RunResult } from '../../../src/contract/publisher.ts'
+import type { OutboxEvent, Publisher, RunResult } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { throwingObject } from '../../support/throwing-object.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RunResult } from '../../../src/contract/publisher.ts'
+import type { RunResult } from '../../../src/index.ts'
 import { gate } from '../../support/gate.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
-import type { Publisher, PublishMany } from '../../../src/contract/publisher.ts'
+import type { OutboxEvent, Publisher, PublishMany } from '../../../src/index.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 import { throwingObject } from '../../support/throwing-object.ts'

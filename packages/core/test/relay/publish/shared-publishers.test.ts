@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Publisher } from '../../../src/contract/publisher.ts'
+import type { Publisher } from '../../../src/index.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 
 /** A publisher whose broker accepts nothing without a connection, as that of every adapter. */

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import type { Failure, Publisher } from '../../../src/contract/publisher.ts'
-import { handlerPublisher } from '../../../src/consumer/handle/handler-publisher.ts'
+import { handlerPublisher } from '../../../src/entries/handlers.ts'
+import type { Failure, Publisher } from '../../../src/index.ts'
 import { insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
+import type { OutboxEvent } from '../../../src/index.ts'
 import type { Model, ModelEvent } from './model.ts'
 import type { Setup } from './setup.ts'
 

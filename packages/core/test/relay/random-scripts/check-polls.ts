@@ -1,6 +1,5 @@
-import type { RowSet, Statement } from '../../../src/contract/sql-client.ts'
+import type { RelayHealth, RowSet, Statement } from '../../../src/index.ts'
 import { wholePublisher } from '../../../src/relay/schedule/breaker.ts'
-import type { RelayHealth } from '../../../src/relay/relay-health.ts'
 import type { Network } from './network.ts'
 import type { Setup } from './setup.ts'
 

@@ -1,4 +1,4 @@
-import type { Operator } from '../../../src/operate/operator.ts'
+import type { Operator } from '../../../src/index.ts'
 import type { LimitName } from './setup.ts'
 
 /** An event as its writer, the operator and the broker know it. Times are ticks of the model. */

@@ -1,7 +1,7 @@
 /* eslint-disable @typescript-eslint/no-deprecated -- the old names are methods too */
 import { Readable } from 'node:stream'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOperator, type Operator } from '../../../src/operate/operator.ts'
+import { fromPg, type Operator } from '../../../src/index.ts'
+import { createOperator } from '../../../src/operate/operator.ts'
 import { type Database, names } from './database.ts'
 import type { Model, ModelEvent } from './model.ts'
 import type { Random } from './random.ts'

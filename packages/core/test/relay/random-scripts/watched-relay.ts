@@ -1,16 +1,22 @@
 import { setTimeout } from 'node:timers/promises'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { publishMany } from '../../../src/kit/adapter/publish-many.ts'
-import type { Publisher, PublishMany } from '../../../src/contract/publisher.ts'
-import type { RelaySignal } from '../../../src/contract/signals.ts'
-import type { RowSet, SqlConnection, Statement } from '../../../src/contract/sql-client.ts'
+import { publishMany } from '../../../src/entries/adapter.ts'
+import {
+  fromPg,
+  type Publisher,
+  type PublishMany,
+  type Relay,
+  type RelayHealth,
+  type RelaySignal,
+  type RowSet,
+  type SqlConnection,
+  type Statement,
+} from '../../../src/index.ts'
 import { sqlState } from '../../../src/postgres/connection/sql-state.ts'
+import { type Limits, usualLimits } from '../../../src/relay/limits.ts'
 import { readManyOptions } from '../../../src/relay/many/many-options.ts'
 import { serveMany } from '../../../src/relay/many/relay-many.ts'
 import { readRelayOptions } from '../../../src/relay/relay-options.ts'
-import { type Limits, usualLimits } from '../../../src/relay/limits.ts'
-import type { RelayHealth } from '../../../src/relay/relay-health.ts'
-import { createRelay, type Relay } from '../../../src/relay/relay.ts'
+import { createRelay } from '../../../src/relay/relay.ts'
 import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 import type { Broker } from './broker.ts'

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { type Destination, destinations } from './broker.ts'
 import type { Database } from './database.ts'
 import type { Model, ModelEvent } from './model.ts'

@@ -1,8 +1,7 @@
 import { startPostgres, startProxy, startStandby } from '@inorder/harness'
 import pg from 'pg'
 import { expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { SqlConnection } from '../../../src/contract/sql-client.ts'
+import { fromPg, type SqlConnection } from '../../../src/index.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 
 it('a relay behind a pooler that silently switches servers finds what is committed on the new server', async () => {

@@ -1,9 +1,8 @@
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
+import { relayMany } from '../../../src/entries/many.ts'
+import { fromPg, type SqlConnection } from '../../../src/index.ts'
 import { type FixtureClient, insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
-import type { SqlConnection } from '../../../src/contract/sql-client.ts'
-import { relayMany } from '../../../src/relay/many/relay-many.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 
 const rows = 30_000

@@ -1,8 +1,7 @@
 import { freshDatabase, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 import { type WatchedSessions, watchSessions } from '../../support/watched-sessions.ts'
 

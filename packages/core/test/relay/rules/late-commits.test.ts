@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
+import type { OutboxEvent } from '../../../src/index.ts'
 import { aroundStatements, purposeOf, stopAfterSave } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { insert } from '../../support/outbox-database.ts'

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import type { RelaySignal } from '../../../src/contract/signals.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg, type RelaySignal } from '../../../src/index.ts'
 import { aroundStatements, brings, purposeOf } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { crashingOutbox } from '../../support/crashing-outbox.ts'

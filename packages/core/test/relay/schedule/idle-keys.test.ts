@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Failure } from '../../../src/contract/publisher.ts'
+import type { Failure } from '../../../src/index.ts'
 import { outboxFixture } from '../../support/outbox-fixture.ts'
 
 const answers: Readonly<Record<string, Failure>> = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { OutboxEvent } from '../../../src/contract/event.ts'
+import type { OutboxEvent } from '../../../src/index.ts'
 import { insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'
 
 describe('maxPerSecond', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Failure } from '../../../src/contract/publisher.ts'
+import type { Failure } from '../../../src/index.ts'
 import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
 import { gate } from '../../support/gate.ts'
 import { insertEvents, outboxFixture } from '../../support/outbox-fixture.ts'

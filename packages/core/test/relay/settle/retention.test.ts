@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Statement } from '../../../src/contract/sql-client.ts'
-import type { RelayOptions } from '../../../src/relay/relay-options.ts'
+import type { RelayOptions, Statement } from '../../../src/index.ts'
 import { aroundStatements } from '../../support/around-statements.ts'
 import { insertEvents, type OutboxFixture, outboxFixture, published } from '../../support/outbox-fixture.ts'
 

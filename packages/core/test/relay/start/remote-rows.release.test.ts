@@ -1,9 +1,8 @@
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
 import { relayMany } from '../../../src/entries/many.ts'
-import { createOutbox } from '../../../src/entries/outbox.ts'
+import { createOutbox, fromPg } from '../../../src/index.ts'
 import { type DoctorFixture, doctorFixture } from '../../support/doctor-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 

@@ -1,8 +1,7 @@
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fromPg } from '../../../src/postgres/clients/from-pg.ts'
-import { OutboxError } from '../../../src/contract/errors.ts'
+import { fromPg, OutboxError } from '../../../src/index.ts'
 import { type Answer, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 
 let server: PostgresServer

@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { firstLane, lastLane, slotCount } from '../../../src/postgres/schema/lane.ts'
-import type { Row, Statement } from '../../../src/contract/sql-client.ts'
+import type { LineFacts, Row, Statement } from '../../../src/index.ts'
+import { countReleasedStatement, readReleased } from '../../../src/operate/actions/consequences.sql.ts'
 import { backlogStatement, readBacklogFacts } from '../../../src/operate/inspect/backlog.sql.ts'
 import { countEventsStatement, readCounted } from '../../../src/operate/inspect/count-events.sql.ts'
-import { countReleasedStatement, readReleased } from '../../../src/operate/actions/consequences.sql.ts'
-import { lineFactsStatement, type LineFacts, readFacts } from '../../../src/operate/inspect/event-facts.sql.ts'
+import { lineFactsStatement, readFacts } from '../../../src/operate/inspect/event-facts.sql.ts'
+import { readBlockedKeys, stoppedLanesStatement } from '../../../src/operate/inspect/stopped-lanes.sql.ts'
+import { firstLane, lastLane, slotCount } from '../../../src/postgres/schema/lane.ts'
 import {
   firstEventsStatement,
   readFirstEvents,
   readKeyPages,
   readKeysStatement,
 } from '../../../src/relay/read/read-keys.sql.ts'
-import { readBlockedKeys, stoppedLanesStatement } from '../../../src/operate/inspect/stopped-lanes.sql.ts'
 import { insert, type OutboxDatabase, outboxDatabase } from '../../support/outbox-database.ts'
 
 /** The first event of a key in each state, and whether it blocks the second one. */

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { RowSet, Statement } from '../../../src/contract/sql-client.ts'
+import type { RowSet, Statement } from '../../../src/index.ts'
+import { dueStatement } from '../../../src/relay/read/due.sql.ts'
 import {
   acknowledgeStatement,
   readSettled,
   type SettleEntry,
   settleStatement,
 } from '../../../src/relay/settle/settle.sql.ts'
-import { dueStatement } from '../../../src/relay/read/due.sql.ts'
 import { everySlot, insert, type OutboxDatabase, outboxDatabase } from '../../support/outbox-database.ts'
 
 let database: OutboxDatabase
