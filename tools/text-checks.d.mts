@@ -1,5 +1,5 @@
 /** Lists our own files relative to the root, with / on every system. */
-export function ownFiles(root: string): string[]
+export function ownFiles(root: string, folder?: string): string[]
 
 /** Returns the lines of a lock file that contain a download address. */
 export function lockFileFaults(content: string): string[]

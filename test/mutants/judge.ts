@@ -1,4 +1,4 @@
-import { controlOf, type Mutant, type NamedTest } from './mutant.ts'
+import type { LocatedMutant, NamedTest } from './mutant.ts'
 import { patternOf, type RanTest, type TestRun } from './run-tests.ts'
 
 export interface Verdict {
@@ -16,7 +16,7 @@ const expectation = /^(AssertionError\b|Error: expected |Error: promise resolved
  * A mutant is killed when its named test fails by an expectation or by its timeout, while the control passes. A test
  * that ends with another error proves nothing: a statement that cannot be parsed would cause one as well.
  */
-export function judge(mutant: Mutant, run: TestRun): Verdict {
+export function judge(mutant: LocatedMutant, run: TestRun): Verdict {
   const own = run.tests.filter((test) => isNamed(test, mutant.test))
   const failed = own.find(({ passed }) => !passed)
   if (own.length === 0) return { fate: 'broken', by: run.problem ?? 'its test did not run' }
@@ -24,7 +24,7 @@ export function judge(mutant: Mutant, run: TestRun): Verdict {
   const [error = ''] = failed.errors
   if (!failed.errors.some((each) => expectation.test(each) || timedOut.test(each)))
     return { fate: 'broken', by: firstLine(error) }
-  const control = controlOf(mutant)
+  const { control } = mutant
   const controls = control === undefined ? [] : run.tests.filter((test) => isNamed(test, control))
   if (control !== undefined && !(controls.length > 0 && controls.every(({ passed }) => passed)))
     return { fate: 'broken', by: `the control failed: ${firstLine(controls[0]?.errors[0] ?? 'it did not run')}` }

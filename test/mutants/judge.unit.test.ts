@@ -1,23 +1,36 @@
 import { describe, expect, it } from 'vitest'
 import { faultsOf, judge } from './judge.ts'
-import { misplaced, type Mutant, mutate, usualControl } from './mutant.ts'
+import { changedSince, locate } from './locate.ts'
+import { type Mutant, mutate, usualControl } from './mutant.ts'
 import { patternOf, type RanTest, type TestRun } from './run-tests.ts'
 
-const mutant: Mutant = {
+const entry: Mutant = {
   name: 'wrong-sign',
   promise: 'P3',
   breaks: 'Everything comes out the other way round.',
-  file: 'src/order.ts',
   text: 'a < b',
   becomes: 'a > b',
-  test: { file: 'test/order.test.ts', title: 'keeps order' },
+  test: 'keeps order',
 }
+const [source, testFile] = ['packages/core/src/order.ts', 'packages/core/test/order.test.ts']
+const controlTest = { file: 'packages/core/test/control.test.ts', title: usualControl }
+const filesWith = (changes: Record<string, string> = {}): Map<string, string> =>
+  new Map(
+    Object.entries({
+      [source]: 'return a < b',
+      [testFile]: "it('keeps order')",
+      [controlTest.file]: usualControl,
+      'test/mutants/catalogue.ts': "name: 'wrong-sign'",
+      ...changes,
+    }),
+  )
+const mutant = locate(entry, filesWith())
 const assertion = "AssertionError: expected [ 'b', 'a' ] to deeply equal [ 'a', 'b' ]\n    at order.test.ts:1"
 
 function ran(file: string, name: string, ...errors: string[]): RanTest {
   return { file, name, passed: errors.length === 0, errors }
 }
-const control = ran(usualControl.file, `order ${usualControl.title}`)
+const control = ran(controlTest.file, `order ${usualControl}`)
 const run = (...tests: RanTest[]): TestRun => ({ tests, problem: undefined })
 const own = (...errors: string[]): RanTest => ran(mutant.test.file, 'a lane keeps order', ...errors)
 
@@ -32,8 +45,9 @@ describe('a mutant is killed', () => {
   })
 
   it('without a control when no server is needed', () => {
-    const test = { ...mutant.test, file: 'test/order.unit.test.ts' }
-    expect(judge({ ...mutant, test }, run(ran(test.file, 'keeps order', assertion))).fate).toBe('killed')
+    const files = filesWith({ 'packages/core/test/order.unit.test.ts': 'keeps order' })
+    const unit = locate({ ...entry, testFile: 'order.unit.test.ts' }, files)
+    expect(judge(unit, run(ran(unit.test.file, 'keeps order', assertion))).fate).toBe('killed')
   })
 })
 
@@ -55,7 +69,7 @@ describe('a mutant is not killed', () => {
 })
 
 describe('the engine without mutants', () => {
-  const tests = [mutant.test, usualControl]
+  const tests = [mutant.test, controlTest]
 
   it('passes when every named test did', () => {
     expect(faultsOf(tests, run(own(), control))).toEqual([])
@@ -63,17 +77,29 @@ describe('the engine without mutants', () => {
 
   it('fails when a test failed, did not run or did not load', () => {
     expect(faultsOf(tests, run(own(assertion), control))).toHaveLength(1)
-    expect(faultsOf(tests, run(control))).toEqual(['test/order.test.ts: keeps order: did not run'])
+    expect(faultsOf(tests, run(control))).toEqual([`${testFile}: keeps order: did not run`])
     expect(faultsOf(tests, { ...run(own(), control), problem: 'gone' })).toEqual(['gone'])
   })
 })
 
+it.each<[string, Record<string, string>, number]>([
+  ['only moved', { [source]: '', 'packages/core/src/old.ts': "import {\n  a,\n} from './a.ts'\n\nreturn a < b" }, 0],
+  ['has another source', { [source]: 'return a < b + 1' }, 1],
+  ['has another test', { [testFile]: "it('keeps order', more)" }, 1],
+  ['is new', { 'test/mutants/catalogue.ts': '' }, 1],
+])('a mutant runs only after a change since the release: it %s', (_, released, runs) => {
+  expect(changedSince(filesWith(released), filesWith(), [mutant])).toHaveLength(runs)
+})
+
 describe('the text of a mutant', () => {
-  it('is in its file exactly once, or the mutant is refused', () => {
-    expect(misplaced(mutant, 'return a < b')).toBeUndefined()
-    expect(misplaced(mutant, 'return a <= b')).toBe('its text stands 0 times in src/order.ts')
-    expect(misplaced(mutant, 'return a < b || a < b')).toBe('its text stands 2 times in src/order.ts')
-    expect(misplaced({ ...mutant, becomes: 'a < b' }, 'return a < b')).toBe('it changes nothing')
+  it.each<[string, Record<string, string>]>([
+    ['it is missing', { [source]: 'return a <= b' }],
+    ['a file has it twice', { [source]: 'return a < b || a < b' }],
+    ['two files have it', { 'packages/core/src/other.ts': 'a < b' }],
+    ['its test is missing', { [testFile]: '' }],
+    ['two files have its test', { 'packages/core/test/other.test.ts': 'keeps order' }],
+  ])('is refused if %s', (_, changes) => {
+    expect(() => locate(entry, filesWith(changes))).toThrow(/^wrong-sign: .* must occur once/)
   })
 
   it('is replaced literally, whatever it contains', () => {

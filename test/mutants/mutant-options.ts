@@ -1,8 +1,9 @@
 import { Command, InvalidArgumentError } from 'commander'
 
 export interface MutantOptions {
-  /** Empty for all of them. */
   readonly only: readonly string[]
+  readonly all: boolean
+  readonly dryRun: boolean
   readonly workers: number
   readonly json: boolean
 }
@@ -16,6 +17,8 @@ export function readMutantOptions(args: readonly string[], names: readonly strin
   return new Command('npm run nightly -- mutants')
     .description('Makes one line of the engine wrong at a time, in a copy, and shows which test fails.')
     .option('--only <name>', 'this mutant; may be given several times', known, [])
+    .option('--all', 'also those whose source and test have not changed since the latest release', false)
+    .option('--dry-run', 'only check that every mutant still applies, and list those that would run', false)
     .option('--workers <n>', 'mutants at a time', whole, 4)
     .option('--json', 'one JSON object as the last line', false)
     .addHelpText('after', `\nMutants:\n${names.map((name) => `  ${name}`).join('\n')}`)

@@ -14,59 +14,45 @@ export const promises = {
   operator: 'an operator changes what was named, once, and nothing else',
 } as const
 
+/** One line of the engine turned into a wrong one, and the test that has to notice. It has no path, so files can move. */
+export interface Mutant {
+  readonly name: string
+  readonly promise: keyof typeof promises
+  /** The effect of the mutant. */
+  readonly breaks: string
+  /** This text must occur exactly once in all sources of core. */
+  readonly text: string
+  readonly becomes: string
+  /** The title of one of core's tests, as its source spells it. */
+  readonly test: string
+  /** The name of the test's file, without a folder. It is needed only if several files have that title. */
+  readonly testFile?: string
+  /** The title of a control that passes with this mutant, if the usual control cannot. */
+  readonly control?: string
+}
+
 /** A test, by its file and by its title in the source. */
 export interface NamedTest {
   readonly file: string
   readonly title: string
 }
 
-/** One line of the engine turned into a wrong one, and the test that has to notice. */
-export interface Mutant {
-  readonly name: string
-  readonly promise: keyof typeof promises
-  /** The effect of the mutant. */
-  readonly breaks: string
+/** A mutant with the files in which its text and its tests were found. */
+export interface LocatedMutant extends Omit<Mutant, 'test' | 'control'> {
   readonly file: string
-  /** Must be in the file exactly once. */
-  readonly text: string
-  readonly becomes: string
   readonly test: NamedTest
-  /** A control that passes with this mutant, if the usual one cannot. */
-  readonly control?: NamedTest
+  /** A test without a server needs no control, because it ends with the error that it throws. */
+  readonly control: NamedTest | undefined
 }
-
-/** Names a file of the engine. */
-export const core = (path: string): string => `packages/core/src/${path}`
-
-/** Names a test of the engine. */
-export const at = (file: string, title: string): NamedTest => ({ file: `packages/core/test/${file}`, title })
 
 /**
  * Passes with every valid mutant: a batch, a failed attempt, a retry and an acknowledgement. A statement that the
  * server refuses would make any test of the relay fail, and prove nothing.
  */
-export const usualControl = at(
-  'relay/order-and-failures.test.ts',
-  'continues with the first unacknowledged event when a batch stops in the middle',
-)
-
-/**
- * The control for the test that has to fail; none for a test without a server, which ends with the error that it
- * throws.
- */
-export function controlOf({ test, control }: Mutant): NamedTest | undefined {
-  return test.file.endsWith('.unit.test.ts') ? undefined : (control ?? usualControl)
-}
-
-/** Why the mutant cannot be applied; undefined when its text is in the file exactly once. */
-export function misplaced({ file, text, becomes }: Mutant, content: string): string | undefined {
-  const times = content.split(text).length - 1
-  if (times !== 1) return `its text stands ${times} times in ${file}`
-  return text === becomes ? 'it changes nothing' : undefined
-}
+export const usualControl = 'continues with the first unacknowledged event when a batch stops in the middle'
 
 /** The text of the file with the mutant. */
-export function mutate({ text, becomes }: Mutant, content: string): string {
+export function mutate({ text, becomes }: Pick<Mutant, 'text' | 'becomes'>, content: string): string {
   const from = content.indexOf(text)
   return content.slice(0, from) + becomes + content.slice(from + text.length)
 }

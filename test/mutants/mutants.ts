@@ -1,12 +1,13 @@
-import { readFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { constants } from 'node:os'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { available } from '@inorder/harness'
 import { createDisposal, type Disposal } from '../chaos/disposal.ts'
+import { extractCommit, hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
 import { catalogue } from './catalogue.ts'
 import { faultsOf, judge } from './judge.ts'
-import { controlOf, misplaced, type Mutant } from './mutant.ts'
+import { changedSince, locate, readFiles, searchedFolders } from './locate.ts'
+import { type LocatedMutant, promises } from './mutant.ts'
 import { readMutantOptions } from './mutant-options.ts'
 import { printResults, type Result } from './report.ts'
 import { openRunner, type Runner } from './run-tests.ts'
@@ -18,7 +19,6 @@ import { copyWorkingTree, type WorkingCopy } from './working-copy.ts'
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const names = catalogue.map(({ name }) => name)
 const options = readMutantOptions(process.argv.slice(2), names)
-const mutants = catalogue.filter(({ name }) => options.only.length === 0 || options.only.includes(name))
 const began = performance.now()
 
 const interrupted = new AbortController()
@@ -49,7 +49,7 @@ interface Bench {
 
 /** The unchanged engine must pass, or a failure proves nothing about a mutant. */
 async function passesUnchanged({ runner }: Bench): Promise<boolean> {
-  const tests = mutants.flatMap((mutant) => [mutant.test, controlOf(mutant) ?? mutant.test])
+  const tests = mutants.flatMap((mutant) => [mutant.test, mutant.control ?? mutant.test])
   say(`the tests of ${mutants.length} mutants without any`)
   const faults = faultsOf(tests, await runner.run(tests))
   if (isInterrupted()) return false
@@ -57,10 +57,10 @@ async function passesUnchanged({ runner }: Bench): Promise<boolean> {
   return faults.length === 0
 }
 
-async function play(mutant: Mutant, bench: Bench): Promise<Result> {
+async function play(mutant: LocatedMutant, bench: Bench): Promise<Result> {
   const start = performance.now()
   const takeOut = await bench.copy.put(mutant)
-  const control = controlOf(mutant)
+  const { control } = mutant
   const tests = control === undefined ? [mutant.test] : [mutant.test, control]
   const verdict = judge(mutant, await bench.runner.run(tests, [mutant.file, bench.changed ?? mutant.file]))
   await takeOut()
@@ -85,20 +85,41 @@ async function playAll(benches: readonly Bench[]): Promise<Result[]> {
   return results
 }
 
+/** Returns the mutants to run. If the catalogue has a fault, it reports the fault and returns none. */
+async function choose(): Promise<LocatedMutant[]> {
+  const files = readFiles(root)
+  const faults = [
+    ...names.filter((name, index) => names.indexOf(name) !== index).map((name) => `Two mutants are named ${name}.`),
+    ...Object.keys(promises)
+      .filter((name) => !catalogue.some(({ promise }) => promise === name))
+      .map((name) => `No mutant breaks the promise ${name}.`),
+  ]
+  const located: LocatedMutant[] = []
+  for (const mutant of catalogue.filter(({ name }) => options.only.length === 0 || options.only.includes(name))) {
+    try {
+      located.push(locate(mutant, files))
+    } catch (error) {
+      faults.push((error as Error).message)
+    }
+  }
+  refuse(faults)
+  if (faults.length > 0) return []
+  if (options.all || options.only.length > 0 || !hasReleasedCores()) return located
+  const release = await extractCommit(latestRelease, ...searchedFolders)
+  const changed = changedSince(readFiles(release), files, located)
+  await rm(release, { recursive: true })
+  say(`All ${located.length} mutants apply, and ${changed.length} have changed since ${latestRelease}.`)
+  return changed
+}
+
 async function run(disposal: Disposal): Promise<void> {
-  const misplacements = mutants.flatMap((mutant) => {
-    const fault = misplaced(mutant, readFileSync(join(root, mutant.file), 'utf8'))
-    return fault === undefined ? [] : [`${mutant.name}: ${fault}`]
-  })
-  refuse(misplacements)
-  if (misplacements.length > 0) return
   const made: Bench[] = []
   for (let number = 0; number < Math.min(options.workers, mutants.length); number++) {
     const copy = disposal.use(await copyWorkingTree(root))
     made.push({ copy, runner: disposal.use(await openRunner(copy.folder, interrupted.signal)) })
   }
   const [first] = made
-  if (first === undefined || !(await passesUnchanged(first))) return
+  if (first !== undefined && !(await passesUnchanged(first))) return
   const results = await playAll(made)
   if (isInterrupted()) return
   printResults(mutants, results)
@@ -107,9 +128,11 @@ async function run(disposal: Disposal): Promise<void> {
   process.exitCode = ok ? 0 : 1
 }
 
+const mutants = await choose()
 const disposal = createDisposal()
 try {
-  if (available('postgres', { own: true })) await run(disposal)
+  if (options.dryRun) for (const { name, file } of mutants) console.log(`${name}: ${file}`)
+  else if (process.exitCode === undefined && available('postgres', { own: true })) await run(disposal)
 } finally {
   await disposal.run()
 }

@@ -1,6 +1,6 @@
 import pc from 'picocolors'
 import type { Verdict } from './judge.ts'
-import type { Mutant } from './mutant.ts'
+import type { LocatedMutant } from './mutant.ts'
 
 export interface Result extends Verdict {
   readonly mutant: string
@@ -10,7 +10,7 @@ export interface Result extends Verdict {
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 
 /** Prints the table of all results, then those that show a gap in the tests. */
-export function printResults(mutants: readonly Mutant[], results: readonly Result[]): void {
+export function printResults(mutants: readonly LocatedMutant[], results: readonly Result[]): void {
   const head = ['mutant', 'promise', 'file', 'seconds', 'test that failed']
   const rows = results.map(({ mutant: name, fate, by, seconds }) => {
     const mutant = mutants.find((each) => each.name === name)

@@ -2,13 +2,13 @@ import { cp, lstat, mkdir, readdir, readFile, realpath, rm, symlink, writeFile }
 import { dirname, join, relative, sep } from 'node:path'
 import { createServerFolder } from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
-import { type Mutant, mutate } from './mutant.ts'
+import { type LocatedMutant, mutate } from './mutant.ts'
 
 /** The working tree in a separate folder, so that changes do not reach the checkout. */
 export interface WorkingCopy extends AsyncDisposable {
   readonly folder: string
   /** Applies the mutant. The returned function removes it. */
-  put(mutant: Mutant): Promise<() => Promise<void>>
+  put(mutant: LocatedMutant): Promise<() => Promise<void>>
 }
 
 /** Copies our own files, and links the installed packages. */

@@ -1,6 +1,6 @@
-import { at, core, type Mutant } from '../mutant.ts'
+import type { Mutant } from '../mutant.ts'
 
-const test = at('relay/random-scripts/model.test.ts', 'keep their promises in any order of steps')
+const test = 'keep their promises in any order of steps'
 /** `next` is the SQL after the audit, which tells the statements of the file apart. */
 const uncounted = (next: string) => ({
   text: `auditSql(names, idsDetail)}${next}`,
@@ -13,7 +13,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'cut-step-counts-as-read',
     promise: 'P3',
     breaks: 'A transaction that commits while a relay reads the pages of another is read only in part.',
-    file: core('relay/read/slot-groups.ts'),
     text: 'return lastOfPage?.row.id ??',
     becomes: `if (lastOfPage && position.length > 1) return laterId(lastOfPage.row.id, idBefore(position[0].below))
         return lastOfPage?.row.id ??`,
@@ -23,7 +22,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'payload-of-the-same-row-id',
     promise: 'P7',
     breaks: 'After a failover an event gets the payload of the event that has its row id now.',
-    file: core('relay/publish/next-call.ts'),
     text: 'payloads.get(row.eventId)',
     becomes: 'payloads.get(row.eventId) ?? payloads.values().next().value',
     test,
@@ -32,7 +30,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'erase-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes the content of erased events from its memory.',
-    file: core('operate/actions/event-actions.sql.ts'),
     ...uncounted('\n'),
     test,
   },
@@ -40,7 +37,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'discard-notifies-no-relay',
     promise: 'operator',
     breaks: 'A relay publishes discarded events from its memory.',
-    file: core('operate/actions/event-actions.sql.ts'),
     ...uncounted(',\n'),
     test,
   },
@@ -48,7 +44,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'no-check-between-calls',
     promise: 'operator',
     breaks: 'A key that has begun to publish continues with more calls after a pause.',
-    file: core('relay/publish/sender.ts'),
     text: 'scheduler.keys.isCurrent(readAt, since)',
     becomes: 'true',
     test,
@@ -57,7 +52,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'replaced-key-keeps-its-turn',
     promise: 'copies',
     breaks: 'After an operator action a key that waits for its destination is in memory twice, and both publish.',
-    file: core('relay/schedule/keys.ts'),
     text: 'changedAt = now',
     becomes: `changedAt = now
       for (const { parked } of places.lines.values())
@@ -68,7 +62,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'stuck-keys-shrink-the-page',
     promise: 'P4',
     breaks: 'While the keys of a dead destination fill memory, a poll reads one event.',
-    file: core('relay/read/reader.ts'),
     text: 'await this.#poll(asked,',
     becomes: 'await this.#poll(scheduler.keys.places.stuck < this.#options.limits.keys / 2 ? asked : 1,',
     test,
@@ -77,7 +70,6 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'bytes-without-shares',
     promise: 'P4',
     breaks: 'A slow destination takes all bytes in flight, and the others wait for it.',
-    file: core('relay/schedule/in-flight.ts'),
     text: 'const mostBytes = Math.min(limits.batchBytes * batchesOfAKey, share)',
     becomes: `const mostBytes = Math.min(limits.batchBytes * batchesOfAKey, maxInFlightBytes - sent.bytes)
       if (queue[0]?.size > mostBytes && queue[0].size <= large) return []`,
@@ -87,18 +79,16 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'hanging-writes-cost-attempts',
     promise: 'P5',
     breaks: 'Events fail while a destination answers reads and every write hangs.',
-    file: core('relay/publish/timeouts.ts'),
     text: ' && isAlone)',
     becomes: ')',
-    test: at('relay/publish/timeouts.test.ts', 'costs no attempt when %s'),
+    test: 'costs no attempt when %s',
   },
   {
     name: 'timeout-fails-the-whole-batch',
     promise: 'P2',
     breaks: 'An event spends its attempts for a later event of its batch that always times out.',
-    file: core('relay/publish/sender.ts'),
-    text: 'isAlone ?',
-    becomes: 'false ?',
-    test: at('relay/publish/timeouts.test.ts', 'does not fail the events before it in its batch'),
+    text: 'nextCall(isAlone ?',
+    becomes: 'nextCall(false ?',
+    test: 'does not fail the events before it in its batch',
   },
 ]

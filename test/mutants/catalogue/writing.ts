@@ -1,10 +1,7 @@
-import { at, core, type Mutant } from '../mutant.ts'
+import type { Mutant } from '../mutant.ts'
 
-const tables = core('postgres/migrations/0001-tables.ts')
-const orderings = at(
-  'relay/order-and-failures.test.ts',
-  'blocks everything behind a failing event with total ordering, and nothing behind one without ordering',
-)
+const orderings =
+  'blocks everything behind a failing event with total ordering, and nothing behind one without ordering'
 
 /** Mutants of writes in business transactions, and of the inbox. */
 export const writing: readonly Mutant[] = [
@@ -12,65 +9,55 @@ export const writing: readonly Mutant[] = [
     name: 'enqueue-without-a-transaction',
     promise: 'P1',
     breaks: 'An event is written without an open transaction that could roll it back.',
-    file: core('postgres/clients/from-pg.ts'),
     text: "let prompt = status === 'T'",
     becomes: 'let prompt = status !== null',
-    test: at('postgres/clients/enqueue-in-transaction.test.ts', 'is refused outside a transaction and writes nothing'),
+    test: 'is refused outside a transaction and writes nothing',
   },
   {
     name: 'conflict-taken-for-a-duplicate',
     promise: 'P2',
     breaks: 'Another event with an existing id is dropped silently.',
-    file: core('write/enqueue.ts'),
     text: "onDuplicate === 'ignore' ? [] : existing.filter(({ same }) => !same)",
     becomes: 'existing.filter(() => false)',
-    test: at(
-      'consumer/process-once/stored-inbox.test.ts',
-      'stores the first event with an id, and accepts another payload',
-    ),
+    test: 'stores the first event with an id, and accepts another payload',
   },
   {
     name: 'writers-not-serialized',
     promise: 'P3',
     breaks: 'With serializeWrites the higher id of a key may still commit first.',
-    file: core('write/enqueue.ts'),
     text: 'if (serializeWrites) await session.run(lockKeysStatement(names, events))',
     becomes: '',
-    test: at('write/serialize-writes.test.ts', 'waits until the first has committed, and is delivered after it'),
+    test: 'waits until the first has committed, and is delivered after it',
   },
   {
     name: 'writers-always-serialized',
     promise: 'P8',
     breaks: 'Two transactions that write to one key wait for each other without serializeWrites.',
-    file: core('write/enqueue.ts'),
     text: 'if (serializeWrites) await session.run(lockKeysStatement(names, events))',
     becomes: 'await session.run(lockKeysStatement(names, events))',
-    test: at('write/serialize-writes.test.ts', 'the higher id may commit first; both are delivered once'),
+    test: 'the higher id may commit first; both are delivered once',
   },
   {
     name: 'locks-in-any-order',
     promise: 'P8',
     breaks: 'Two calls with the same keys in opposite order deadlock.',
-    file: core('postgres/migrations/0002-enqueue-function.ts'),
     text: 'where e.stripe is not null order by e.stripe',
     becomes: 'where e.stripe is not null order by random()',
-    test: at('write/serialize-writes-locks.test.ts', 'locks them in ascending order'),
+    test: 'locks them in ascending order',
   },
   {
     name: 'total-order-by-topic',
     promise: 'P3',
     breaks: 'Events of total ordering are published in parallel, topic by topic.',
-    file: tables,
     text: "case when ordering = 'total' then ''",
     becomes: "case when ordering = 'total' then topic",
     test: orderings,
-    control: at('relay/order-and-failures.test.ts', 'lets other keys continue while one waits for its retry'),
+    control: 'lets other keys continue while one waits for its retry',
   },
   {
     name: 'no-way-out-of-order',
     promise: 'P4',
     breaks: 'An event without ordering waits behind the others of its key.',
-    file: tables,
     text: "when ordering = 'none' or key is null then event_id::text",
     becomes: 'when key is null then event_id::text',
     test: orderings,
@@ -79,42 +66,32 @@ export const writing: readonly Mutant[] = [
     name: 'payload-taken-for-text',
     promise: 'P7',
     breaks: 'Bytes that are not text arrive changed.',
-    file: core('relay/read/event-row.sql.ts'),
     text: 'payload: row[from + 12] as Uint8Array | null',
     becomes: 'payload: row[from + 12] && Buffer.from(Buffer.from(row[from + 12] as Uint8Array).toString())',
-    test: at('relay/publish/payload-bytes.test.ts', 'payloads arrive byte for byte, with bytea_output %s'),
+    test: 'payloads arrive byte for byte, with bytea_output %s',
   },
   {
     name: 'duplicate-has-an-effect',
     promise: 'inbox',
     breaks: 'A duplicate is processed twice.',
-    file: core('consumer/process-once.ts'),
     text: 'if (affected === 0) return { duplicate: true }',
     becomes: '',
-    test: at(
-      'consumer/process-once/inbox.test.ts',
-      'takes effect once, and is a duplicate afterwards, without an error',
-    ),
+    test: 'takes effect once, and is a duplicate afterwards, without an error',
   },
   {
     name: 'consumers-share-their-entries',
     promise: 'inbox',
     breaks: 'An event that one consumer has processed is a duplicate for all others.',
-    file: tables,
     text: 'primary key (consumer, event_id)',
     becomes: 'primary key (event_id)',
-    test: at('consumer/process-once/inbox.test.ts', 'is handled once by every consumer'),
+    test: 'is handled once by every consumer',
   },
   {
     name: 'failed-effect-leaves-an-entry',
     promise: 'inbox',
     breaks: 'An event whose effect threw counts as a duplicate on redelivery, and never takes effect.',
-    file: core('consumer/process-once.ts'),
     text: 'await session.run(withdrawClaimStatement(names, claim)).catch(() => undefined)',
     becomes: '',
-    test: at(
-      'consumer/process-once/inbox.test.ts',
-      'leaves no inbox entry even when the application catches the error and commits',
-    ),
+    test: 'leaves no inbox entry even when the application catches the error and commits',
   },
 ]
