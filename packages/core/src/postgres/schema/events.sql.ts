@@ -1,4 +1,4 @@
-import { type Names, quoteLiteral } from './names.ts'
+import type { Names } from './names.ts'
 
 /**
  * The beginning of every statement that updates events `e`. The columns that it sets follow.
@@ -11,19 +11,7 @@ export function updateEventsSql(names: Names): string {
   return `update ${names.table('events')} e set ordering = e.ordering,`
 }
 
-/** What replaces the errors of an event, which may quote its payload. As its last error, it marks the event as erased. */
-export const erasedError = 'The error text was erased with the content of the event'
-
-/** Whether event `e` was erased; null without a last error. */
-export const isErasedSql: string = `e.last_error = ${quoteLiteral(erasedError)}`
-
-/**
- * Whether event `e` of an inbox was skipped: it is published, and has the time at which its key continued without it.
- *
- * Not a column of its own, and not `last_error`: a replay of every release clears `failed_at`. So the mark never
- * stays on an event that took effect later. It is the predicate of the indexes `skipped` and `skipped_kinds`.
- */
-export const isSkippedSql = "(e.status = 'published' and e.failed_at is not null)"
+export { erasedError, isErasedSql, isSkippedSql } from './rows.sql.ts'
 
 /**
  * Whether a live replica has a named handler for event `e`, or with `any` also `otherwise`. The rule is that of `handlerIn`.

@@ -1,24 +1,9 @@
-/** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
-export const unreadableTopic = 'inorder.unreadable'
-
-/** The type of a row of that topic that is no message, but a receiver's report of lost or reordered events. */
-export const damageType = 'inorder.damage'
-
-/** A header of an unreadable message: its row has the order of the broker. Earlier releases did not keep that. */
-export const inOrderHeader = 'in-order'
-
-/**
- * A header of a message that is held because it has the id of another event. It stands in the place of `inOrderHeader`, so that
- * replicas of earlier releases do not pass the message to `decode`.
- */
-export const knownIdHeader = 'known-id'
+export { damageType, forgottenError, inOrderHeader, knownIdHeader, unreadableTopic } from './rows.sql.ts'
 
 /** How the cause begins with which a consumer stops receiving. */
 export const readsNothing = 'No message so far could be read'
 
-/** The last error of an event that an inbox holds because it may be a duplicate. */
-export const forgottenError =
-  'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'
+/** What to do with events that an inbox holds because they may be duplicates. */
 export const forgottenAdvice =
   "If the consumer has read this topic before and has lost its group, these are duplicates: discard them. Requeue only events that never took effect. `--error 'from its history'` selects all that are held for this reason."
 

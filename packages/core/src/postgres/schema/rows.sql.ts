@@ -1,0 +1,146 @@
+import type { Names } from './names.ts'
+
+// This file defines what a row of the table `events` means. An inbox has the columns of an outbox, and marks five more kinds of
+// row in them:
+//
+//   kind                mark
+//   skipped             the status `published`, together with a `failed_at`
+//   unreadable          the topic `unreadableTopic`
+//   damage              that topic, together with the type `damageType`
+//   erased              `erasedError` as the last error (also in an outbox)
+//   possible duplicate  `forgottenError` as the last error
+//
+// The marks are stored data, so they never change. Other files may write a mark, but only this file and the migrations compare
+// one, so that all readers agree.
+
+/** The topic under which an inbox holds messages that are not events. The payload is the message, as JSON. */
+export const unreadableTopic = 'inorder.unreadable'
+
+/** A row of that topic with this type is a receiver's report of lost or reordered events. */
+export const damageType = 'inorder.damage'
+
+/** This header says that the row of an unreadable message has the order of the broker. Earlier releases did not keep that order. */
+export const inOrderHeader = 'in-order'
+
+/**
+ * This header marks a message that is held because it has the id of another event. It stands in the place of `inOrderHeader`, so
+ * that replicas of earlier releases do not pass the message to `decode`.
+ */
+export const knownIdHeader = 'known-id'
+
+/** An erase replaces the errors of an event with this text, because they may quote its payload. */
+export const erasedError = 'The error text was erased with the content of the event'
+
+/** The last error of an event that an inbox holds because it may be a duplicate. */
+export const forgottenError =
+  'The broker delivered the event from its history, and the inbox has purged events of that age. It may have taken effect before'
+
+/** What a row stands for. Only an event has a key and gets a handler, so the other two kinds block nothing. */
+export type RowKind = 'event' | 'unreadable' | 'damage'
+
+export const isEvent = ({ topic }: { readonly topic: unknown }): boolean => topic !== unreadableTopic
+
+export function kindOfRow(row: { readonly topic: string; readonly type: string | null }): RowKind {
+  if (isEvent(row)) return 'event'
+  return row.type === damageType ? 'damage' : 'unreadable'
+}
+
+export const isEventSql: string = `topic <> '${unreadableTopic}'`
+export const isUnreadableSql: string = `topic = '${unreadableTopic}' and type is distinct from '${damageType}'`
+const isDamageSql = `topic = '${unreadableTopic}' and type = '${damageType}'`
+export const kindOfRowSql: string = `case when ${isEventSql} then 'event' when ${isDamageSql} then 'damage' else 'unreadable' end`
+
+/** Whether an unreadable message is held because it has the id of another event. */
+export const hasKnownIdSql: string = `(headers ->> '${knownIdHeader}' is not null)`
+
+/** Whether a consumer may try to read a message again. Rows of earlier releases are not in order, so they need a requeue first. */
+export const mayBeReadAgainSql: string = `topic = '${unreadableTopic}' and type is null
+    and (headers ->> '${inOrderHeader}' is not null or ${hasKnownIdSql} or requeues > 0)`
+
+export const isErased = ({ lastError }: { readonly lastError: string | null }): boolean => lastError === erasedError
+
+/** Whether event `e` was erased. The answer is null if the event has no last error. */
+export const isErasedSql: string = `e.last_error = '${erasedError}'`
+
+export const mayBeDuplicate = ({ lastError }: { readonly lastError: string | null }): boolean =>
+  lastError === forgottenError
+
+export const mayBeDuplicateSql: string = `last_error = '${forgottenError}'`
+
+/**
+ * Whether event `e` of an inbox was skipped: it is published, and has the time at which its key continued without it.
+ *
+ * The mark is `failed_at` because a replay of every release clears that column. So the mark never stays on an event that took
+ * effect later.
+ */
+export const isSkippedSql = "(e.status = 'published' and e.failed_at is not null)"
+
+/** Returns the status of a row, or `skipped`, which is stored as `published`. */
+export function stateOfRow<Status>(row: { readonly status: Status; readonly skipped?: true }): Status | 'skipped' {
+  return row.skipped === true ? 'skipped' : row.status
+}
+
+/** Rows that one index finds. PostgreSQL uses a partial index only for a statement that repeats its condition. */
+export interface RowSet {
+  readonly index: string
+  /** The columns of the index. */
+  readonly order: readonly string[]
+  readonly where: string
+}
+
+type OutboxSet = 'all' | 'unpublished' | 'pending' | 'waiting' | 'retrying' | 'ended' | 'held' | 'published'
+type InboxSet = 'skipped' | 'withoutHandler' | 'heldEvents' | 'failedEvents' | 'unreadable' | 'damage'
+
+const hasEnded = "status in ('failed', 'held')"
+
+export const rowSets: Readonly<Record<OutboxSet | InboxSet, RowSet>> = {
+  all: { index: 'events_pkey', order: ['id'], where: 'true' },
+  // Lanes are hashes, so the first rows of this set are a random sample of the keys.
+  unpublished: { index: 'lane', order: ['lane', 'id'], where: "status in ('pending', 'held')" },
+  pending: { index: 'arrival', order: ['xid', 'id'], where: "(status = 'pending') is true" },
+  // Scheduled and retrying events both wait for a time.
+  waiting: { index: 'waiting', order: ['available_at', 'id'], where: 'available_at is not null' },
+  retrying: { index: 'retried', order: ['available_at', 'id'], where: "status = 'pending' and available_at is not null" },
+  ended: { index: 'failed', order: ['failed_at'], where: hasEnded },
+  held: { index: 'held', order: ['failed_at'], where: "status = 'held'" },
+  published: { index: 'published', order: ['published_at'], where: "status = 'published'" },
+
+  // Only an inbox has the following indexes. The first two sets need `e` as the name of the table.
+  skipped: { index: 'skipped', order: ['id'], where: isSkippedSql },
+  withoutHandler: {
+    index: 'skipped_kinds',
+    order: ['e.topic', "coalesce(e.type, '')"],
+    where: `${isSkippedSql} and e.last_error is distinct from '${erasedError}'`,
+  },
+  // These four sets divide `ended`, so that a flood of one kind hides no row of another. Their indexes are optional. Without
+  // them a scan gives the same answer, but has to read past the rows of the other kinds.
+  heldEvents: { index: 'held_events', order: ['failed_at'], where: `status = 'held' and ${isEventSql}` },
+  failedEvents: { index: 'failed_events', order: ['failed_at'], where: `status = 'failed' and ${isEventSql}` },
+  unreadable: { index: 'unreadable', order: ['failed_at'], where: `${hasEnded} and ${isUnreadableSql}` },
+  damage: { index: 'damage', order: ['failed_at'], where: `${hasEnded} and ${isDamageSql}` },
+}
+
+export interface RowScan {
+  readonly columns: string
+  /** The most rows to read. It is a literal in the text, so that it caps the planner's estimate. */
+  readonly most: number
+  /** SQL for a lower limit, such as a parameter. */
+  readonly limit?: string
+  readonly direction?: 'asc' | 'desc'
+  /** A further condition. The index must serve it, or the scan would read more rows than its limit. */
+  readonly and?: string
+  /** The name of the table in the statement and in its plan. Default: the name of the set. */
+  readonly as?: string
+}
+
+/**
+ * Reads the first rows of a set in the order of its index, so it takes as long with ten million rows as with ten thousand.
+ *
+ * The planner cannot see the value of the outer limit. So it prefers the index that is in order to a sort of all rows.
+ */
+export function scanSql(names: Names, set: keyof typeof rowSets, scan: RowScan): string {
+  const { columns, most, limit = String(most), direction = 'asc', and = 'true', as = set } = scan
+  const { where, order } = rowSets[set]
+  return `select * from (select ${columns} from ${names.table('events')} ${as} where ${where} and ${and}
+    order by ${order.map((column) => `${column} ${direction}`).join(', ')} limit ${String(most)}) capped limit (select ${limit})`
+}
