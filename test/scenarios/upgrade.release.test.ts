@@ -168,7 +168,7 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
     const writing = Promise.all([...written].map(write))
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
-    expect(await newOwner.migrate()).toEqual({ applied: ['inbox-0002'] })
+    expect(await newOwner.migrate()).toEqual({ applied: ['inbox-0002', 'inbox-0003'] })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
     await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))

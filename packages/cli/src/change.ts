@@ -1,6 +1,6 @@
 import type { VerbOptions, VerbProgress, VerbReport } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
-import { plural } from '@inorder/core/wording'
+import { plural, unreadableTopic } from '@inorder/core/wording'
 import type { Context } from './command.ts'
 import { commandLine } from './command-line.ts'
 import { CliError, exitCodes } from './io.ts'
@@ -157,7 +157,7 @@ function laterWarning({ laterPublished }: Pick<VerbReport, 'laterPublished'>, te
 
 function unreadableWarning({ unreadable }: VerbReport, { command }: Vocabulary): string | undefined {
   if (unreadable === undefined) return undefined
-  return `Unreadable messages have no key, so this leaves them. The inbox keeps ${unreadable}, which may have the same data. List them, and erase them by id: ${command('inorder failed list --topic inorder.unreadable')}`
+  return `Unreadable messages have no key, so this leaves them. The inbox keeps ${unreadable}, which may have the same data. List them, and erase them by id: ${command(`inorder failed list --topic ${unreadableTopic}`)}`
 }
 
 function skipped({ skipped: count }: VerbReport): string {

@@ -1,5 +1,3 @@
-import type { EventFacts } from '@inorder/core'
-import type { Vocabulary } from '@inorder/core/watch'
 import { redact } from '@inorder/core/redact'
 import { fineSpan, printable } from '@inorder/core/wording'
 import Table from 'cli-table3'
@@ -75,15 +73,6 @@ function tableOf<T>(rows: readonly T[], columns: readonly Column<T>[], colors: C
     .split('\n')
     .map((line) => line.trimEnd())
     .join('\n')
-}
-
-/** A state for people. Flags and JSON say `published` also in an inbox. */
-export function stateName(state: string, { published }: { readonly published: string }): string {
-  return state === 'published' ? published : state
-}
-
-export function statusName({ status, skipped }: EventFacts, terms: Vocabulary): string {
-  return skipped === true ? 'skipped' : stateName(status, terms)
 }
 
 /** A time for people, to the second. */

@@ -1,5 +1,5 @@
 import type { KeyPath, PathEvent, PathPlace, Sighting } from '@inorder/core/watch'
-import { plural } from '@inorder/core/wording'
+import { plural, stateName, stateOfRow } from '@inorder/core/wording'
 import { commandLine } from './command-line.ts'
 import { consumerOf, noSuchInbox } from './consumers.ts'
 import { type Column, type Output, short, time } from './output.ts'
@@ -99,7 +99,7 @@ function cellOf(row: Sighting, { isInbox }: PathPlace, writtenMs: number): strin
   if (row === 'unknown') return 'unknown'
   if (row === 'absent') return 'no row'
   const at = (ms: number): string => time(ms).replace(time(writtenMs).slice(0, 11), '')
-  const state = row.skipped === true ? 'skipped' : row.status === 'published' && isInbox ? 'handled' : row.status
+  const state = stateName(stateOfRow(row), { isInbox })
   const sinceMs = row.publishedAtMs ?? row.failedAtMs
   // A requeue overwrites the time of the arrival.
   const arrival = isInbox ? `${row.requeues > 0 ? 'requeued' : 'received'} ${at(row.readyAtMs)}, ` : ''

@@ -273,6 +273,17 @@ describe('verify with a consumer', () => {
         counts,
       )
       expect(ended.code).toBe(code)
+      if (deliver !== swapped.deliver) return
+      const { stdout } = await ends.shop.cli('why', 'a', '--consumer', `billing=${ends.billing.url}`)
+      expect({
+        isLate: /billing: .*: out-of-order\. /.test(stdout),
+        requeued: stdout.includes('had requeued'),
+        undecided: stdout.includes('overlapped'),
+      }).toEqual({
+        isLate: ['outOfOrder', 'requeued', 'undecided'].some((disorder) => disorder in counts),
+        requeued: 'requeued' in counts,
+        undecided: 'undecided' in counts,
+      })
     },
   )
 

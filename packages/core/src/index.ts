@@ -186,7 +186,7 @@ export type {
 export type { FailureGroup, FailureGroups } from './operate/inspect/failure-groups.sql.ts'
 export type { EventContent } from './operate/inspect/event-facts.sql.ts'
 export type { ContentOptions, ContentReference } from './operate/why/explain-event.ts'
-export type { AuditFacts } from './operate/audit.sql.ts'
+export type { AuditFacts } from './operate/inspect/list-audit.sql.ts'
 export type { RelayFacts } from './operate/inspect/list-relays.sql.ts'
 export type { BlockedKey, BlockedKeys } from './operate/inspect/stopped-lanes.sql.ts'
 export type { PauseTarget } from './operate/actions/pause.sql.ts'

@@ -1,7 +1,7 @@
 import { createOutbox, type EventContent, type EventFacts, type Operator, type SqlClient } from '@inorder/core'
 import { reasonOf, syncResult } from '@inorder/core/adapter'
-import { unreadableTopic, vocabulary, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
-import { printable } from '@inorder/core/wording'
+import { vocabulary, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
+import { isEvent, printable } from '@inorder/core/wording'
 import { act, createRecoveries, type Fields, groupedFailures, preview } from './actions.ts'
 import { findKey, findPath } from './find-key.ts'
 import { given, html } from './html.ts'
@@ -95,7 +95,7 @@ export function createOutboxPages(
     async event(operator, { id = '', content: asked }) {
       const why = await operator.why({ id })
       // An unreadable message has nothing else by which to know it.
-      const isShown = asked !== undefined || why.event?.topic === unreadableTopic
+      const isShown = asked !== undefined || (why.event !== undefined && !isEvent(why.event))
       const stored = isShown ? await operator.content({ id }) : undefined
       const content = stored === undefined || why.event === undefined ? undefined : redacted(redact, stored, why.event)
       return { title: `Event ${id}`, body: eventPage({ why, readOnly, content, terms: await readTerms() }) }

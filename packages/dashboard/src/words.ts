@@ -4,13 +4,6 @@ import { amount } from '@inorder/core/wording'
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** A state as people read it. Addresses say `published` also in an inbox. */
-export const stateName = (state: string, { published }: Vocabulary): string =>
-  state === 'published' ? published : state
-
-export const statusOf = ({ status, skipped }: EventFacts): EventFacts['status'] | 'skipped' =>
-  skipped ? 'skipped' : status
-
 export function time(ms: number | null): string {
   return ms === null ? '' : readable(new Date(ms).toISOString())
 }

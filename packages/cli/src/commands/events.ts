@@ -1,11 +1,12 @@
 import type { EventFacts, ListFilter, Page, PageOptions } from '@inorder/core'
+import { stateName, stateOfRow } from '@inorder/core/wording'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { commandLine } from '../command-line.ts'
 import { addFilterOptions, filterOf } from '../filter-options.ts'
 import { parseRowId, referenceOf } from '../ids.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { age, short, statusName, time } from '../output.ts'
+import { age, short, time } from '../output.ts'
 import { createProgress, searched } from '../progress.ts'
 import { loadShortError } from '../short-error.ts'
 import { parseCount } from '../times.ts'
@@ -90,7 +91,7 @@ export async function listEvents(
       { title: 'topic', of: ({ topic }) => topic },
       { title: 'key', of: ({ key }) => short(key, 40) },
       { title: 'type', of: ({ type }) => type },
-      { title: 'status', of: (row) => statusName(row, named) },
+      { title: 'status', of: (row) => stateName(stateOfRow(row), named) },
       { title: 'attempts', of: ({ attempts }) => attempts, right: true },
       { title: 'age', of: ({ createdAtMs }) => age(now - createdAtMs), right: true },
       { title: 'last error', of: ({ lastError }) => shortError(lastError) },

@@ -79,7 +79,8 @@ async function up(context: Context, _: readonly string[], own: Own): Promise<num
   const { output, schema, options } = context
   const kind = await kindToMigrate(context, own)
   if (options.dryRun) {
-    const { missing } = await statusOf(context, kind)
+    const found = await statusOf(context, kind)
+    const missing = found.optional ?? found.missing
     const print = await commandFor(context, own, 'inorder migrate sql --missing')
     output.object({ missing })
     output.line(missing.length === 0 ? 'Nothing to do.' : `Would run ${missing.join(', ')}. Their SQL: ${print}`)
@@ -99,9 +100,9 @@ async function up(context: Context, _: readonly string[], own: Own): Promise<num
 async function status(context: Context, _: readonly string[], own: Own): Promise<number> {
   const { schema, output } = context
   const found = await statusOf(context, await kindGiven(context, own))
-  const { state, kind, applied, missing, refusals } = found
+  const { state, kind, applied, missing, optional = [], refusals } = found
   output.object(found)
-  const steps = [...applied, ...missing].map((step) => ({ step }))
+  const steps = [...applied, ...missing, ...optional].map((step) => ({ step }))
   output.rows(
     output.json ? [] : steps,
     [
@@ -131,8 +132,9 @@ async function status(context: Context, _: readonly string[], own: Own): Promise
   return state === 'missing' || state === 'behind' ? exitCodes.finding : exitCodes.fine
 }
 
-function stepState(step: string, { missing, unknown }: MigrationStatus): string {
+function stepState(step: string, { missing, optional = [], unknown }: MigrationStatus): string {
   if (missing.includes(step)) return 'missing'
+  if (optional.includes(step)) return 'optional, not applied'
   return unknown.includes(step) ? 'of a later version' : 'applied'
 }
 

@@ -1,9 +1,9 @@
 import type { Change, Vocabulary } from '@inorder/core/watch'
+import { stateName, stateOfRow } from '@inorder/core/wording'
 import { type Command, Option } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
-import { statusName } from '../output.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
 import { parseInterval, parseTime } from '../times.ts'
 
@@ -64,5 +64,5 @@ function lineOf({ what, atMs, event }: Change, terms: Vocabulary, shortError: Sh
   const { id, topic, key, type, attempts, lastError } = event
   const words = [`#${id}`, `${topic}/${key ?? '(no key)'}`, ...(type === null ? [] : [type])]
   const failure = what === 'failed' || what === 'held' ? `  attempt ${attempts}: ${shortError(lastError, 100)}` : ''
-  return `${new Date(atMs).toISOString()}  ${(what === 'published' ? statusName(event, terms) : what).padEnd(9)}  ${words.join('  ')}${failure}`
+  return `${new Date(atMs).toISOString()}  ${(what === 'published' ? stateName(stateOfRow(event), terms) : what).padEnd(9)}  ${words.join('  ')}${failure}`
 }

@@ -1,6 +1,6 @@
 import type { EventFacts, Why } from '@inorder/core'
 import type { KeyPath, Vocabulary } from '@inorder/core/watch'
-import { plural } from '@inorder/core/wording'
+import { isEvent, plural, stateName, stateOfRow } from '@inorder/core/wording'
 import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { commandLine } from '../command-line.ts'
@@ -8,7 +8,7 @@ import { consumerOption, type NamedConsumer, namedConsumers, withInboxes } from 
 import { referenceOf } from '../ids.ts'
 import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { stateName, statusName, time } from '../output.ts'
+import { time } from '../output.ts'
 import { showPath } from '../path-lines.ts'
 import { createProgress, searched } from '../progress.ts'
 import { loadShortError, type ShortError } from '../short-error.ts'
@@ -161,11 +161,10 @@ const shownBytes = 1000
 
 async function explainEvent({ output, operator, reading, terms: readTerms }: Context, answer: Why): Promise<void> {
   if (output.json) return
-  const { unreadableTopic } = await import('@inorder/core/watch')
   const terms = await readTerms()
   const { event } = answer
   explain(answer, terms, (text) => output.line(text), await loadShortError())
-  if (event?.topic !== unreadableTopic || event.bytes === null) return
+  if (event === undefined || isEvent(event) || event.bytes === null) return
   const found = await operator.content({ id: event.id }, { ...reading, maxBytes: shownBytes })
   output.line(`content: ${new TextDecoder().decode(found?.payload ?? undefined)}`)
   if (event.bytes > shownBytes) output.line(`all of it: ${terms.command(`inorder event ${event.id} --payload`)}`)
@@ -184,7 +183,7 @@ function explain(
     const type = event.type === null ? '' : `  ${event.type}`
     line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
     line(
-      `${statusName(event, terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
+      `${stateName(stateOfRow(event), terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
     )
   }
   for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))

@@ -9,7 +9,7 @@ import {
   textOption,
 } from '../kit/option-table.ts'
 import type { SqlConnector } from '../contract/sql-client.ts'
-import { type FoundSchema, unreadableTopic, type Vocabulary, vocabularyOf } from '../postgres/schema/vocabulary.ts'
+import { type FoundSchema, type Vocabulary, vocabularyOf } from '../postgres/schema/vocabulary.ts'
 import { type Backlog, type BacklogState, readBacklogOnce } from '../operate/inspect/backlog.ts'
 import type { CountsOptions } from '../operate/inspect/counts.ts'
 import type { DeliveryReport } from '../operate/verify/report.ts'
@@ -47,6 +47,7 @@ import type { ReadingParts } from '../operate/session.ts'
 import { namesOf } from '../postgres/schema/names.ts'
 import type { History } from '../operate/inspect/count-history.sql.ts'
 import type { EventFacts } from '../operate/inspect/event-facts.sql.ts'
+import { unreadableTopic } from '../postgres/schema/rows.sql.ts'
 
 export type { Backlog, BacklogState, Change, FollowFilter, FollowOptions, Recent, RecentOptions }
 export type { EventsInState, History, HistoryOptions, InStateOptions, Overview }

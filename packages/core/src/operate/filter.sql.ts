@@ -1,5 +1,5 @@
-import { isErasedSql, isSkippedSql } from '../postgres/schema/events.sql.ts'
 import type { Names } from '../postgres/schema/names.ts'
+import { isErasedSql, isSkippedSql } from '../postgres/schema/rows.sql.ts'
 
 /** Which events an operator selects. An event must match all criteria that are not null. Times are ISO text. */
 export interface EventCriteria {

@@ -4,7 +4,6 @@ import { checkOptions, fillDefaults, numberOption, required, type TableOf, textO
 import type { EventContent, EventFacts, EventReference } from './inspect/event-facts.sql.ts'
 import type { FailureGroups } from './inspect/failure-groups.sql.ts'
 import type { PauseTarget } from './actions/pause.sql.ts'
-import type { AuditFacts } from './audit.sql.ts'
 import type { RelayFacts } from './inspect/list-relays.sql.ts'
 import type { BlockedKeys } from './inspect/stopped-lanes.sql.ts'
 import { type Counts, counts, type CountsOptions } from './inspect/counts.ts'
@@ -39,6 +38,7 @@ import {
   reschedule,
   type RescheduleOptions,
 } from './actions/event-actions.ts'
+import type { AuditFacts } from './inspect/list-audit.sql.ts'
 
 /** Identifies the operator. */
 export interface OperatorOptions {

@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../src/entries/doctor.ts'
 import { findSchemas, overview } from '../../src/entries/watch.ts'
@@ -152,14 +153,6 @@ describe('the verdict of an inbox', () => {
     expect(await problemsAfterAReport()).toMatchObject([unreadable])
   })
 
-  it('says that there may be more blocked keys behind 10,000 unreadable messages', async () => {
-    await using fixture = await consumerFixture()
-    await fixture.pool.query(
-      `insert into inbox_billing.events (topic, status, failed_at) select 'inorder.unreadable', 'held', now() from generate_series(1, 10000)`,
-    )
-    expect(await fixture.replica().operator(jane).blockedKeys()).toMatchObject({ keys: [], more: true })
-  })
-
   it('names the setting for which a running replica refuses its queue', async () => {
     await using fixture = await consumerFixture()
     const receive = (): Promise<void> => Promise.reject(new OutboxError('QUEUE_UNSAFE', 'Remove the redrive policy'))
@@ -175,4 +168,24 @@ describe('the verdict of an inbox', () => {
     await expect(overview({ client })).rejects.toThrow('name its schema: inbox_billing.')
     expect(await findSchemas({ client, schemas: ['*'] })).toEqual([{ schema: 'inbox_billing', isInbox: true }])
   })
+})
+
+it('an inbox works without its optional migration, which only a role with the permission runs', async () => {
+  await using fixture = await consumerFixture()
+  await fixture.pool.query(`set local search_path = inbox_billing; drop index held_events, failed_events, unreadable, damage;
+    delete from migrations where name = 'inbox-0003'`)
+  const reader = new pg.Pool({ connectionString: fixture.url, options: '-c role=pg_read_all_data' })
+  expect(
+    await fixture
+      .replica({ client: fromPg(reader) })
+      .migrate()
+      .finally(() => reader.end()),
+  ).toEqual({ applied: [] })
+  const replica = await poisoned(fixture)
+  expect(await fixture.effects()).toEqual(['a1'])
+  const { findings } = await diagnose({ client: fromPg(fixture.pool), schema: replica.schema })
+  const ofSchema = findings.filter(({ id, severity }) => id.startsWith('schema') && severity !== 'ok')
+  expect(ofSchema.map(({ severity }) => severity)).toEqual(['info', 'info', 'info', 'info'])
+  for (const line of ofSchema.flatMap(({ fix }) => fix?.lines ?? [])) await fixture.pool.query(line)
+  expect(await replica.migrate()).toEqual({ applied: ['inbox-0003'] })
 })

@@ -28,11 +28,12 @@ import { orderingStateStatement } from '../../src/operate/actions/set-ordering.s
 import { stampLanesStatement, type TakeParameters } from '../../src/operate/actions/take-events.sql.ts'
 import type { EventCriteria } from '../../src/operate/filter.sql.ts'
 import { countEventsStatement, estimatePublishedStatement } from '../../src/operate/inspect/count-events.sql.ts'
+import { inboxKinds } from '../../src/postgres/migrations/inbox-0003-kinds.ts'
 import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/postgres/retention/purge.sql.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
 import type { Plan, PlanSession } from '../plans/explain.ts'
 import { type Expectation, pages, problemsOf } from '../plans/gate.ts'
-import { readingCases } from './reading-cases.ts'
+import { floodCases, readingCases } from './reading-cases.ts'
 import { fill, type PlanDatabase, planDatabase } from '../plans/plan-database.ts'
 
 const names = namesOf('outbox')
@@ -180,7 +181,7 @@ const cases: Readonly<Record<string, Case>> = {
   'count events': {
     statement: () => countEventsStatement(names)(looked),
     expected: {
-      indexes: { unpublished: 'lane', waiting: 'waiting', ended: 'failed', oldest: 'arrival' },
+      indexes: { unpublished: 'lane', waiting: 'waiting', held: 'held', ended: 'failed', oldest: 'arrival' },
       buffers: pages({ scans: 4, rows: 3 * looked + 1000 }),
     },
   },
@@ -295,4 +296,36 @@ describe('every statement of an operator', () => {
     })
     everyVerbKeepsItsPlan()
   })
+})
+
+const kinds = {
+  'held events': "'orders', null, 'held'",
+  'failed events': "'orders', null, 'failed'",
+  'unreadable messages': "'inorder.unreadable', null, 'held'",
+  'reports of damage': "'inorder.unreadable', 'inorder.damage', 'held'",
+}
+
+it.each(Object.entries(kinds))('no statement of an inbox reads through a flood of %s', async (_, flood) => {
+  await using flooded = await planDatabase()
+  const { pool } = flooded.outbox
+  for (const text of inboxKinds.statements(names)) await pool.query(text)
+  const add = (kind: string, rows: number): Promise<unknown> =>
+    pool.query(
+      `insert into outbox.events (topic, type, status, failed_at) select ${kind}, clock_timestamp() from generate_series(1, ${rows})`,
+    )
+  await fill(pool, backlog, "'published-' || n", { status: "'published'", published_at: 'now()' })
+  await fill(pool, 5, "'line-' || n")
+  for (const kind of Object.values(kinds)) await add(kind, 1)
+  const planner = await flooded.session()
+  await flooded.analyze()
+  await add(flood, backlog)
+  for (const statistics of ['from before the flood', 'fresh']) {
+    for (const [name, [statement, rows]] of Object.entries(floodCases)) {
+      const plan = await planner.explain('', statement, 'unnamed')
+      expect
+        .soft(plan.rows, `${name}, with statistics that are ${statistics}, through ${JSON.stringify(plan.indexes)}`)
+        .toBeLessThan(rows + 50)
+    }
+    await flooded.analyze()
+  }
 })

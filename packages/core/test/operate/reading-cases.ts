@@ -1,9 +1,9 @@
 import type { ListedState } from '../../src/entries/watch.ts'
 import type { Statement } from '../../src/index.ts'
 import { countUnreadableStatement } from '../../src/operate/actions/collect-events.sql.ts'
-import { listAuditStatement } from '../../src/operate/audit.sql.ts'
 import type { EventCriteria } from '../../src/operate/filter.sql.ts'
-import { backlogStatement, lookedAtForBacklog, vitalsStatement } from '../../src/operate/inspect/backlog.sql.ts'
+import { lookedAtForBacklog, vitalsStatement } from '../../src/operate/inspect/backlog.sql.ts'
+import { countEventsStatement } from '../../src/operate/inspect/count-events.sql.ts'
 import { countHistoryStatement, countRecentStatement, recentRows } from '../../src/operate/inspect/count-history.sql.ts'
 import {
   discardedStatement,
@@ -17,6 +17,7 @@ import {
   groupMembersStatement,
   progressStatement,
 } from '../../src/operate/inspect/failure-groups.sql.ts'
+import { listAuditStatement } from '../../src/operate/inspect/list-audit.sql.ts'
 import { listArrivedStatement, listEndedStatement } from '../../src/operate/inspect/list-changes.sql.ts'
 import {
   findEventsStatement,
@@ -28,6 +29,7 @@ import {
 } from '../../src/operate/inspect/list-events.sql.ts'
 import { stoppedLanesStatement } from '../../src/operate/inspect/stopped-lanes.sql.ts'
 import { milestonesStatement, sightTopicsStatement } from '../../src/operate/inspect/verdict-facts.sql.ts'
+import { sentByIdStatement } from '../../src/operate/verify/deliveries.sql.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
 import { type Expectation, pages } from '../plans/gate.ts'
 
@@ -50,13 +52,17 @@ interface ReadingCase {
 const one = (of: readonly string[], otherwise: string): string => of[0] ?? otherwise
 const noUuid = '00000000-0000-0000-0000-000000000000'
 
-function inState(state: ListedState, index: string, key: string | null = null): Record<string, ReadingCase> {
+function inState(
+  state: ListedState,
+  index: Expectation['indexes'],
+  key: string | null = null,
+): Record<string, ReadingCase> {
   const criteria = { state, topic: 'orders', key, type: null, cause: null }
   return {
     [`${state} events`]: {
       statement: () => listInStateStatement(names, criteria, 0, listed),
       expected: {
-        indexes: { scanned: index, e: 'events_pkey' },
+        indexes: { ...index, e: 'events_pkey' },
         buffers: pages({ scans: 1 + listed, rows: searchedInState + listed }),
       },
     },
@@ -89,34 +95,37 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     'blocked lanes': {
       statement: () => stoppedLanesStatement(names)(null, listed),
       expected: {
-        indexes: { held: 'held', retried: 'retried', behind: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', behind: 'lane' },
         buffers: pages({ scans: 2 + 2 * listed, rows: 2 * listed + 2 * listed }),
       },
     },
     'blocked lanes of a topic': {
       statement: () => stoppedLanesStatement(names)('orders', listed),
       expected: {
-        indexes: { held: 'held', retried: 'retried', behind: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', behind: 'lane' },
         buffers: pages({ scans: 2 + 2 * listed, rows: 2 * looked + 2 * listed }),
       },
     },
     'causes of blocked keys, live relays and who holds back vacuum': {
       statement: () => vitalsStatement(names),
       expected: {
-        indexes: { held: 'held', retried: 'retried', paused: 'lane' },
+        indexes: { held: 'held', retrying: 'retried', paused: 'lane' },
         buffers: pages({ scans: 2 + 100, rows: 2 * lookedAtForBacklog + 100 }),
       },
     },
-    'counts of waiting and failed events': {
-      statement: () => backlogStatement(names),
+    'the counts for the metrics': {
+      statement: () => countEventsStatement(names)(lookedAtForBacklog),
       expected: {
-        indexes: { unpublished: 'lane', waiting: 'waiting', ended: 'failed', oldest: 'arrival' },
+        indexes: { unpublished: 'lane', waiting: 'waiting', held: 'held', ended: 'failed', oldest: 'arrival' },
         buffers: pages({ scans: 5, rows: 3 * lookedAtForBacklog + 1001 }),
       },
     },
     'failures by cause': {
       statement: () => failureGroupsStatement(names)(null, looked),
-      expected: { indexes: { e: 'failed', latest: 'events_pkey' }, buffers: pages({ scans: 100, rows: looked + 100 }) },
+      expected: {
+        indexes: { held: 'held', ended: 'failed', latest: 'events_pkey' },
+        buffers: pages({ scans: 100, rows: looked + 100 }),
+      },
     },
     'members of a group': {
       statement: () => groupMembersStatement(names)('none', null, 4_000_000_000_000, null),
@@ -139,8 +148,9 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       expected: {
         indexes: {
           newest: 'events_pkey',
+          held: 'held',
           ended: 'failed',
-          retried: 'retried',
+          retrying: 'retried',
           unpublished: 'lane',
           named: 'events_event_id_key',
           waiting: 'lane',
@@ -175,9 +185,9 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       statement: () => milestonesStatement(names),
       expected: { indexes: { published: 'published', ended: 'failed' }, buffers: pages({ scans: 2, rows: 2 }) },
     },
-    'unreadable messages': {
-      statement: () => countUnreadableStatement(names),
-      expected: { indexes: { ended: 'failed' }, buffers: pages({ scans: 1, rows: looked }) },
+    'the events of a key whose order is checked': {
+      statement: ({ failed }) => sentByIdStatement(names, failed),
+      expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 1000, rows: 1000 }) },
     },
     'topics at both ends of a backlog': {
       statement: () => sightTopicsStatement(names, looked),
@@ -186,17 +196,36 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
     },
     'published events over time': {
       statement: () => countHistoryStatement(names, 0, 4_000_000_000_000),
-      expected: { indexes: { published: 'published' }, buffers: pages({ scans: 1, rows: looked }) },
+      expected: { indexes: { e: 'published' }, buffers: pages({ scans: 1, rows: looked }) },
     },
-    ...inState('ready', 'lane'),
-    ...inState('blocked', 'lane', 'line-7'),
-    ...inState('retrying', 'retried'),
-    ...inState('scheduled', 'waiting'),
-    ...inState('held', 'held'),
-    ...inState('failed', 'failed'),
+    ...inState('ready', { unpublished: 'lane' }),
+    ...inState('blocked', { unpublished: 'lane' }, 'line-7'),
+    ...inState('retrying', { retrying: 'retried' }),
+    ...inState('scheduled', { waiting: 'waiting' }),
+    ...inState('held', { held: 'held' }),
+    ...inState('failed', { ended: 'failed' }),
     'a page of the audit': {
       statement: () => listAuditStatement(names)(null, listed),
       expected: { indexes: {}, buffers: pages({ scans: 1, rows: listed }) },
     },
   }
+}
+
+const inbox = { isInbox: true }
+const anyEvent = { topic: null, key: null, type: null, cause: null }
+
+/** Statements for an inbox, and how many rows of a flood each may read. */
+export const floodCases: Readonly<Record<string, readonly [Statement, rows: number]>> = {
+  counts: [countEventsStatement(names, inbox)(100), 100],
+  vitals: [vitalsStatement(names, inbox), lookedAtForBacklog * 2],
+  'blocked keys': [stoppedLanesStatement(names, inbox)(null, listed), listed],
+  milestones: [milestonesStatement(names, inbox), 1],
+  'failures by cause': [failureGroupsStatement(names, inbox)(null, 100), 100],
+  'held events': [
+    listInStateStatement(names, { ...anyEvent, state: 'held' }, 0, listed, inbox),
+    searchedInState + listed,
+  ],
+  'blocked events': [listInStateStatement(names, { ...anyEvent, state: 'blocked' }, 0, listed, inbox), 0],
+  search: [findEventsStatement(names, inbox)('none', listed), 2 * scannedRows],
+  'unreadable messages': [countUnreadableStatement(names), looked],
 }

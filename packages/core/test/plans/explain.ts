@@ -10,6 +10,8 @@ export interface Plan {
   readonly indexes: Readonly<Record<string, readonly string[]>>
   /** Aliases of `events` that were read without an index. */
   readonly sequential: readonly string[]
+  /** Rows of `events` that the execution read, including those that a filter then left out. */
+  readonly rows: number
   /** Shared buffers that the execution looked at. */
   readonly buffers: number
   /** What the planner expected; from 100,000 on the server compiles the statement first. */
@@ -22,6 +24,9 @@ interface PlanNode {
   readonly 'Relation Name'?: string
   readonly Alias?: string
   readonly 'Index Name'?: string
+  readonly 'Actual Rows': number
+  readonly 'Actual Loops': number
+  readonly 'Rows Removed by Filter'?: number
   readonly 'Total Cost': number
   readonly 'Shared Hit Blocks': number
   readonly 'Shared Read Blocks': number
@@ -77,12 +82,14 @@ function readPlan(rows: readonly ExplainRow[]): Plan {
   if (root === undefined) throw new Error('EXPLAIN returned no plan')
   const indexes: Record<string, string[]> = {}
   const sequential: string[] = []
+  let read = 0
   const visit = (node: PlanNode, above: string | undefined): void => {
     const isEvents = node['Relation Name'] === 'events'
     // EXPLAIN numbers an alias that occurs several times: e, e_1, e_2.
     const alias = isEvents ? (node.Alias ?? 'events').replace(/_\d+$/, '') : above
     const index = node['Index Name']
     if (isEvents && node['Node Type'] === 'Seq Scan') sequential.push(alias ?? 'events')
+    if (isEvents) read += node['Actual Loops'] * (node['Actual Rows'] + (node['Rows Removed by Filter'] ?? 0))
     // The index below a bitmap scan names no table, so it belongs to the node above it.
     const bitmap = node['Node Type'] === 'Bitmap Index Scan' && index !== primaryKey
     if (index !== undefined && alias !== undefined)
@@ -93,6 +100,7 @@ function readPlan(rows: readonly ExplainRow[]): Plan {
   return {
     indexes,
     sequential,
+    rows: read,
     buffers: root['Shared Hit Blocks'] + root['Shared Read Blocks'],
     cost: root['Total Cost'],
     text: JSON.stringify(root, undefined, 1),

@@ -1,14 +1,17 @@
 import type { EventContent, Why } from '@inorder/core'
-import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
+import type { Vocabulary } from '@inorder/core/watch'
+import { isErased, isEvent, stateName, stateOfRow } from '@inorder/core/wording'
 import { buttonOf, type EventVerb, eventPreview, type Preview } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, keyLink } from '../links.ts'
 import { ago, badge, card, errorChain, table, type Tone, withCode } from '../parts.ts'
-import { readable, stateName, statusOf, time } from '../words.ts'
+import { readable, time } from '../words.ts'
 
 /** What else can be done with an event. The page does not offer to discard a healthy event. */
 function otherActions({ event, state, line }: Why, terms: Vocabulary): Html | false {
-  if (event === undefined || event.topic === unreadableTopic) return false
+  if (event === undefined || !isEvent(event)) return false
+  // No handler runs for an erased event, so a replay would change nothing.
+  if (terms.isInbox && isErased(event)) return false
   const { id, topic, key } = event
   if (state === 'published') return actionLink(`${buttonOf('replay', terms)} …`, { verb: 'replay', id })
   if (state === 'skipped') return actionLink(`${buttonOf(state, terms)} …`, { verb: state, id })
@@ -23,7 +26,7 @@ function otherActions({ event, state, line }: Why, terms: Vocabulary): Html | fa
 
 /** The action that puts an event right, by the state that `why` names. */
 function firstAction({ state, event }: Why): EventVerb | undefined {
-  if (state === 'failed' || state === 'held') return event?.topic === unreadableTopic ? 'discard' : 'requeue'
+  if (state === 'failed' || state === 'held') return event === undefined || isEvent(event) ? 'requeue' : 'discard'
   return state === 'retrying' || state === 'scheduled' ? 'now' : undefined
 }
 
@@ -89,7 +92,7 @@ ${stack !== undefined && card('Stack of the last attempt', html`<pre tabindex="0
     ['topic', event.topic],
     ['key', event.key],
     ['type', event.type],
-    ['status', stateName(statusOf(event), terms)],
+    ['status', stateName(stateOfRow(event), terms)],
     ['written', time(event.createdAtMs)],
     [event.skipped === true ? 'skipped' : terms.published, time(event.publishedAtMs)],
     [

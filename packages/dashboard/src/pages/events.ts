@@ -1,11 +1,12 @@
 import type { EventFacts, ListFilter, Operator } from '@inorder/core'
 import { eventsInState, type ListedState, type Vocabulary, type WatchedOutbox } from '@inorder/core/watch'
+import { stateName, stateOfRow } from '@inorder/core/wording'
 import type { Fields } from '../actions.ts'
 import { findKey } from '../find-key.ts'
 import { given, type Html, html } from '../html.ts'
 import { address, eventLink, keyLink } from '../links.ts'
 import { ago, badge, cause, heading, table, type Tone } from '../parts.ts'
-import { capital, many, stateName, statusOf } from '../words.ts'
+import { capital, many } from '../words.ts'
 
 type ShownState = ListedState | 'published' | 'skipped' | 'all'
 
@@ -99,7 +100,7 @@ async function unpublished(outbox: WatchedOutbox, state: ListedState, filter: Fi
 
 /** The state of an event, as far as its own row tells it. */
 export function stateBadge(event: EventFacts, terms: Vocabulary, listed: ShownState = 'all'): Html {
-  const status = statusOf(event)
+  const status = stateOfRow(event)
   const state =
     listed === 'ready' || listed === 'blocked'
       ? listed

@@ -1,6 +1,6 @@
 import type { EventFacts, Page } from '@inorder/core'
 import type { Vocabulary } from '@inorder/core/watch'
-import { fineSpan } from '@inorder/core/wording'
+import { fineSpan, isErased } from '@inorder/core/wording'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink } from '../links.ts'
 import { badge, cause, heading, table } from '../parts.ts'
@@ -47,11 +47,13 @@ export function keyPage({
   const late = lateEvents(events)
   const first = open.at(-1)
   const failed = events.filter(({ status }) => status === 'failed')
-  const skipped = events.filter((event) => event.skipped).length
-  const exceptions = [
-    ...(failed.length === 0 ? [] : [`${failed.length} failed`]),
-    ...(skipped === 0 ? [] : [`${skipped} had no handler`]),
-  ]
+  const skipped = events.filter((event) => event.skipped)
+  const erased = skipped.filter(isErased).length
+  const exceptions = Object.entries({
+    failed: failed.length,
+    'had no handler': skipped.length - erased,
+    'had no effect before an erase': erased,
+  }).flatMap(([what, count]) => (count === 0 ? [] : `${count} ${what}`))
   const broken = first === undefined ? failed.at(-1) : first.lastError === null ? undefined : first
   const state =
     events.length === 0

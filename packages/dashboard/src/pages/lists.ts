@@ -1,6 +1,6 @@
 import type { AuditFacts, BlockedKey, BlockedKeys, FailureGroups, Page } from '@inorder/core'
-import { unreadableTopic, type Vocabulary } from '@inorder/core/watch'
-import { fineSpan } from '@inorder/core/wording'
+import type { Vocabulary } from '@inorder/core/watch'
+import { fineSpan, isEvent } from '@inorder/core/wording'
 import type { Recoveries } from '../actions.ts'
 import { type Html, html, given } from '../html.ts'
 import { actionLink, address, eventLink, keyLink } from '../links.ts'
@@ -104,7 +104,7 @@ export function failuresPage(
       {
         title: '',
         of: ({ fingerprint, topics, lastId }) =>
-          topics.every((topic) => topic === unreadableTopic)
+          topics.every((topic) => !isEvent({ topic }))
             ? eventLink({ id: lastId }, 'Show the message')
             : html`${given(recoveries.state(fingerprint) ?? '')} ${!readOnly && actionLink('Requeue …', { verb: 'recover', group: fingerprint })}`,
       },

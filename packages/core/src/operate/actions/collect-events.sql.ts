@@ -1,7 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { unreadableTopic } from '../../postgres/schema/vocabulary.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { readArray } from '../../postgres/schema/read-array.ts'
+import { rowSets, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { criteriaCount, criteriaValues, type EventCriteria, filteredColumns, filterSql } from '../filter.sql.ts'
 
 /**
@@ -38,32 +38,32 @@ const withTies = `fetch first ${String(collectedRows)} rows with ties`
 
 const walks: Readonly<Record<CollectPath, Walk>> = {
   failed: {
-    where: `e.status in ('failed', 'held') and e.failed_at > coalesce($15::timestamptz, '-infinity') and $16::bigint is null
+    where: `${rowSets.ended.where} and e.failed_at > coalesce($15::timestamptz, '-infinity') and $16::bigint is null
       and e.failed_at >= coalesce($8::timestamptz, '-infinity') and e.failed_at < coalesce($9::timestamptz, 'infinity')`,
     order: 'e.failed_at',
     limit: withTies,
     cursor: ['failed_at', 'null'],
   },
   undated: {
-    where: `e.status in ('failed', 'held') and e.failed_at is null and $15::timestamptz is null and $16::bigint is null`,
+    where: `${rowSets.ended.where} and e.failed_at is null and $15::timestamptz is null and $16::bigint is null`,
     order: 'e.failed_at',
     limit: withTies,
     cursor: ['null', 'null'],
   },
   'in-line': {
-    where: `e.status in ('pending', 'held') and (e.lane, e.id) > (coalesce($15::bigint, $4::bigint, '-9223372036854775808'::bigint), coalesce($16::bigint, -1)) and e.lane <= coalesce($4::bigint, 9223372036854775807)`,
+    where: `${rowSets.unpublished.where} and (e.lane, e.id) > (coalesce($15::bigint, $4::bigint, '-9223372036854775808'::bigint), coalesce($16::bigint, -1)) and e.lane <= coalesce($4::bigint, 9223372036854775807)`,
     order: 'e.lane, e.id',
     limit: `limit ${String(collectedRows)}`,
     cursor: ['lane', 'id'],
   },
   waiting: {
-    where: `e.available_at is not null and (e.available_at, e.id) > (coalesce($15::timestamptz, '-infinity'), coalesce($16::bigint, -1))`,
+    where: `${rowSets.waiting.where} and (e.available_at, e.id) > (coalesce($15::timestamptz, '-infinity'), coalesce($16::bigint, -1))`,
     order: 'e.available_at, e.id',
     limit: `limit ${String(collectedRows)}`,
     cursor: ['available_at', 'id'],
   },
   published: {
-    where: `e.status = 'published' and e.published_at > coalesce($15::timestamptz, '-infinity') and $16::bigint is null
+    where: `${rowSets.published.where} and e.published_at > coalesce($15::timestamptz, '-infinity') and $16::bigint is null
       and e.published_at >= coalesce($12::timestamptz, '-infinity') and e.published_at < coalesce($13::timestamptz, 'infinity')`,
     order: 'e.published_at',
     limit: withTies,
@@ -133,12 +133,11 @@ export function readAbsentEvents(rows: readonly Row[]): readonly string[] {
   return readArray(rows[0]?.[0])
 }
 
-/** Counts the unreadable messages of an inbox. Parameters: $1 their topic. Index: `failed`, its last 10,000 entries. Locks: none. */
+/** Counts the unreadable messages of an inbox. No parameters. Index: `unreadable`, at most 10,000 entries. Locks: none. */
 export function countUnreadableStatement(names: Names): Statement {
   return {
-    text: `select count(*) from (
-  select topic from ${names.table('events')} ended where status in ('failed', 'held') order by failed_at desc limit 10000) capped where topic = $1`,
-    values: [unreadableTopic],
+    text: `select count(*) from (${scanSql(names, 'unreadable', { columns: '1', most: 10_000 })}) messages`,
+    values: [],
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { forgottenError } from '../../postgres/schema/vocabulary.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { mayBeDuplicateSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { blocksKeySql } from '../inspect/blocked-keys.sql.ts'
 
 /** Most rows behind the first event that are read. */
@@ -34,9 +34,7 @@ export interface LaterPublished {
  */
 export function countLaterPublishedStatement(names: Names): (first: string, ids: readonly string[]) => Statement {
   const textOf = (ofLanes: string): string => `with scanned_events as materialized (
-  select * from (
-    select id, lane, status, topic, key from ${names.table('events')} where id >= $1::bigint order by id limit ${String(laterRows)}) capped
-  limit (select 2147483647)),
+  ${scanSql(names, 'all', { as: 'events', columns: 'id, lane, status, topic, key', and: 'id >= $1::bigint', most: laterRows })}),
 events as materialized (
   select id, max(lane) lane, max(topic) topic, max(key) key, bool_or(published) published, bool_or(given) given from (
     select id, lane, topic, key, status = 'published' published, false given from scanned_events ${ofLanes}
@@ -117,16 +115,16 @@ const firstEvents = 1000
 /**
  * Reads the age of the oldest given event that a consumer may have received.
  *
- * Parameters: $1 the first 1,000 ids, ascending, $2 the error of events that an inbox may have handled and purged. Index: primary key. Locks: none.
+ * Parameters: $1 the first 1,000 ids, ascending. Index: primary key. Locks: none.
  *
  * The age counts from `created_at`. A replay renews `published_at`, but an inbox counts from the first delivery.
  */
 export function oldestTriedStatement(names: Names, ids: readonly string[]): Statement {
   const text = `select extract(epoch from now() - min(created_at) filter (
   where attempts > 0 or requeues > 0 or status in ('published', 'failed', 'held')))::float8 * 1000,
-  bool_or(last_error = $2)
+  bool_or(${mayBeDuplicateSql})
 from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))`
-  return { text, values: [ids.slice(0, firstEvents), forgottenError] }
+  return { text, values: [ids.slice(0, firstEvents)] }
 }
 
 /** The age is 0 when no relay has tried any of them. */

@@ -1,6 +1,7 @@
 import type { Statement } from '../../contract/sql-client.ts'
-import { erasedError, isErasedSql, updateEventsSql } from '../../postgres/schema/events.sql.ts'
+import { updateEventsSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { erasedError, isErasedSql } from '../../postgres/schema/rows.sql.ts'
 import { auditSql, idsDetail, takenColumns, type TakeParameters, takeSql, takeValues } from './take-events.sql.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { countChangeSql } from '../../postgres/schema/changes.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { type AuditEntry, auditValues } from '../audit.sql.ts'
+import { type AuditEntry, auditValues } from './audit.sql.ts'
 
 /** What an operator can pause: a topic, a key, or a lane by its number. */
 export type PauseTarget =
@@ -84,9 +84,4 @@ export function readHeld(rows: readonly Row[]): { readonly count: number; readon
 
 function targetValues(target: PauseTarget): readonly unknown[] {
   return 'lane' in target ? [null, target.lane, null] : [target.topic, null, target.key ?? null]
-}
-
-/** Paused topics and lanes: one row with a list of each, or null. A fragment of other statements. */
-export function holdsSql(names: Names): string {
-  return `select array_agg(topic) filter (where topic is not null) topics, array_agg(lane) filter (where lane is not null) lanes from ${names.table('holds')}`
 }

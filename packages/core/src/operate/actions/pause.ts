@@ -16,7 +16,7 @@ import {
   readHeld,
   releaseHoldStatement,
 } from './pause.sql.ts'
-import type { AuditEntry } from '../audit.sql.ts'
+import type { AuditEntry } from './audit.sql.ts'
 import { laneTable, problemsOf, withoutUndefined } from '../filter.ts'
 import { type OperatorParts, withSession } from '../session.ts'
 import { stampLanes } from './stamp.ts'

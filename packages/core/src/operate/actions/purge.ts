@@ -28,7 +28,7 @@ import {
   readPurge,
 } from '../../postgres/retention/purge.sql.ts'
 import { knownRetentions } from '../inspect/known-retentions.ts'
-import { recordStatement } from '../audit.sql.ts'
+import { recordStatement } from './audit.sql.ts'
 import { type OperatorParts, withSession } from '../session.ts'
 
 export interface PurgeOptions {

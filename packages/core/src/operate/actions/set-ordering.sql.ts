@@ -1,7 +1,7 @@
 import type { Ordering } from '../../contract/event.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { type AuditEntry, recordStatement } from '../audit.sql.ts'
+import { type AuditEntry, recordStatement } from './audit.sql.ts'
 
 /**
  * Changes the ordering mode of the outbox, in two places. An INSERT without an ordering takes the default of the column. An

@@ -3,7 +3,7 @@ import { countChangeSql } from '../../postgres/schema/changes.sql.ts'
 import { updateEventsSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { readArray } from '../../postgres/schema/read-array.ts'
-import { type AuditEntry, auditValues } from '../audit.sql.ts'
+import { type AuditEntry, auditValues } from './audit.sql.ts'
 import { criteriaValues, type EventCriteria, filterSql } from '../filter.sql.ts'
 
 /** Parameters that the statements of all operator actions share. */

@@ -164,9 +164,12 @@ async function statusOf(
 }
 
 function stepsOf(kind: SchemaKind, applied: readonly string[]): Steps {
+  const steps = historyOf(kind)
+  const optional = steps.flatMap(({ name, isOptional }) => (isOptional === true ? name : []))
   return judgeSteps(
-    historyOf(kind).map(({ name }) => name),
+    steps.map(({ name }) => name),
     applied,
+    optional,
   )
 }
 

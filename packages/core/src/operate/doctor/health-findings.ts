@@ -2,6 +2,7 @@ import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import type { VerdictFacts } from '../health/facts.ts'
 import { judge } from '../health/judge.ts'
 import type { HealthCheck, VerdictCause } from '../health/problem.ts'
+import { nothingCounted } from '../inspect/count-events.sql.ts'
 import type { RelayFacts } from '../inspect/list-relays.sql.ts'
 import { advice, command, type Found } from './finding.ts'
 
@@ -35,7 +36,7 @@ export function heartbeatFacts(relays: readonly RelayFacts[], terms: Vocabulary,
     relays: relays.filter(({ live }) => live),
     lastPublishedAtMs: null,
     firstFailedAtMs: null,
-    counted: { rows: [], more: { inLine: false, waiting: false, failed: false }, oldestMs: null },
+    counted: nothingCounted,
     sighted: [],
     blocked: { keys: [], pauses: [], uncounted: [] },
     failed: undefined,

@@ -1,5 +1,6 @@
 import type { Evidence } from '../health/problem.ts'
 import { inboxSkips } from '../../postgres/migrations/inbox-0002-skips.ts'
+import { inboxKinds } from '../../postgres/migrations/inbox-0003-kinds.ts'
 import { inbox } from '../../postgres/migrations/inbox.ts'
 import { madeBy, type MadeBy } from '../../postgres/migrations/made-by.ts'
 import {
@@ -20,6 +21,7 @@ import {
   validateCheckSql,
 } from './repair-schema.sql.ts'
 import type { Names, TableName } from '../../postgres/schema/names.ts'
+import { rowSets } from '../../postgres/schema/rows.sql.ts'
 import { advice, type Found, sql } from './finding.ts'
 
 const ofInboxes = 'processed_events.second_id'
@@ -45,6 +47,15 @@ const inboxTriggers = [
   ['mark_skipped', inboxSkips, 'the skips of older replicas would look like handled events'],
 ] as const
 
+const inboxIndexes = [
+  { sets: ['skipped', 'withoutHandler'], step: inboxSkips, harm: 'operators cannot find skipped events' },
+  {
+    sets: ['heldEvents', 'failedEvents', 'unreadable', 'damage'],
+    step: inboxKinds,
+    harm: 'status and metrics get slower as held and failed rows pile up',
+  },
+] as const
+
 /** What only an inbox has. The statements of its steps can run again, which also enables a trigger. */
 export function judgeInboxDrift(names: Names, objects: readonly SchemaObject[]): Found[] {
   const triggers = inboxTriggers.flatMap(([trigger, step, harm]) => {
@@ -54,17 +65,17 @@ export function judgeInboxDrift(names: Names, objects: readonly SchemaObject[]):
     if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
     return error(`The trigger ${trigger} is missing, disabled or changed, so ${harm}.`, { trigger }, sql(...made))
   })
-  const indexes = ['skipped', 'skipped_kinds'].flatMap((index) => {
-    const there = of(objects, 'index').find(({ name }) => name === index)
-    if (there?.valid === true) return []
-    const made = inboxSkips.statements(names).filter((text) => text.includes(` ${index} on `))
-    const fix = there === undefined ? made.map(concurrently) : [reindexSql(names, index)]
-    return error(
-      `The index ${index} is missing or invalid, so operators cannot find skipped events.`,
-      { index },
-      sql(...fix),
-    )
-  })
+  const indexes = inboxIndexes.flatMap(({ sets, step, harm }) =>
+    sets.flatMap((set): Found[] => {
+      const { index } = rowSets[set]
+      const there = of(objects, 'index').find(({ name }) => name === index)
+      if (there?.valid === true) return []
+      const made = step.statements(names).filter((text) => text.includes(` ${index} on `))
+      const fix = there === undefined ? made.map(concurrently) : [reindexSql(names, index)]
+      const found = error(`The index ${index} is missing or invalid, so ${harm}.`, { index }, sql(...fix))
+      return [step.isOptional === true ? { ...found, severity: 'info' } : found]
+    }),
+  )
   return [...triggers, ...indexes]
 }
 

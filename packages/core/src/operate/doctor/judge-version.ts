@@ -14,6 +14,8 @@ export interface Steps {
   readonly applied: readonly string[]
   /** Steps of this version that were not applied. */
   readonly missing: readonly string[]
+  /** Steps that `migrate` would run, although the schema works without them. Absent if there are none, or if `missing` lists them. */
+  readonly optional?: readonly string[]
   /** Applied steps that this version does not know. */
   readonly unknown: readonly string[]
 }
@@ -29,13 +31,21 @@ export interface MigrationStatus extends Steps {
   readonly refusals: readonly CheckFinding[]
 }
 
-/** @param applied undefined when there is no outbox. */
-export function judgeSteps(known: readonly string[], applied: readonly string[] | undefined): Steps {
+/**
+ * @param applied undefined when there is no outbox.
+ * @param optional those of the known steps without which the schema works.
+ */
+export function judgeSteps(
+  known: readonly string[],
+  applied: readonly string[] | undefined,
+  optional: readonly string[] = [],
+): Steps {
   const ran = applied ?? []
-  const missing = known.filter((step) => !ran.includes(step))
+  const left = known.filter((step) => !ran.includes(step))
+  const missing = left.every((step) => optional.includes(step)) ? [] : left
   const unknown = ran.filter((step) => !known.includes(step))
   const state = ran.length === 0 ? 'missing' : missing.length > 0 ? 'behind' : unknown.length > 0 ? 'ahead' : 'current'
-  return { state, applied: ran, missing, unknown }
+  return { state, applied: ran, missing, unknown, ...(left.length > missing.length && { optional: left }) }
 }
 
 /** The first of all checks. @param state undefined when there is no outbox, or its settings were deleted. */

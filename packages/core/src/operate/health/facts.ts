@@ -1,10 +1,10 @@
 import type { EventKind, HandlerSet } from '../../contract/handler-set.ts'
-import { unreadableTopic, type Vocabulary } from '../../postgres/schema/vocabulary.ts'
+import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../inspect/count-events.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../inspect/list-relays.sql.ts'
 import type { BlockedKeys } from '../inspect/stopped-lanes.sql.ts'
-import type { KeptRows, Milestones, SightedTopic, SkippedKind, TableLock } from '../inspect/verdict-facts.sql.ts'
+import type { Milestones, SightedTopic, SkippedKind, TableLock } from '../inspect/verdict-facts.sql.ts'
 
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {
@@ -21,7 +21,8 @@ export interface VerdictFacts extends Milestones {
   readonly failed: EventFacts | undefined
   /** One of the messages that a consumer could not read. */
   readonly unreadable?: EventFacts | undefined
-  readonly damage?: KeptRows | undefined
+  /** The latest report of damage. */
+  readonly damage?: EventFacts | undefined
   /** Only in an inbox. */
   readonly skipped?: readonly SkippedKind[] | undefined
   /** The kinds of the newest events, if the name of a handler may be mistyped. */
@@ -37,13 +38,14 @@ export function isServed(relays: readonly RelayFacts[], topic: string): boolean 
   return relays.some(({ topics }) => topics === null || topics.includes(topic))
 }
 
-/** Without unreadable messages, which are not events. */
+/** Returns the counts of the events in these states. Unreadable messages and reports of damage are not events. */
 export function rowsIn({ rows }: CountedEvents, ...states: readonly CountedState[]): CountedRow[] {
-  return rows.filter(({ topic, state }) => states.includes(state) && topic !== unreadableTopic)
+  return rows.filter(({ kind, state }) => states.includes(state) && kind === undefined)
 }
 
-export function unreadableRows({ rows }: CountedEvents): CountedRow[] {
-  return rows.filter(({ topic, state }) => (state === 'held' || state === 'failed') && topic === unreadableTopic)
+/** Returns the counts of the rows that an inbox keeps for an operator although they are not events. */
+export function keptRows({ rows }: CountedEvents, wanted: NonNullable<CountedRow['kind']>): CountedRow[] {
+  return rows.filter(({ kind, state }) => (state === 'held' || state === 'failed') && kind === wanted)
 }
 
 export function longestDue(rows: readonly CountedRow[]): {

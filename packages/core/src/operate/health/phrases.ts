@@ -1,5 +1,4 @@
 import { amount, plural, span } from '../../kit/wording.ts'
-import { erasedError } from '../../postgres/schema/events.sql.ts'
 import type { CountedEvents, CountedRow } from '../inspect/count-events.sql.ts'
 import { type EventFacts, type FailureFacts, maxBefore } from '../inspect/event-facts.sql.ts'
 import { sum } from './facts.ts'
@@ -37,8 +36,6 @@ export function inSpan(ms: number): string {
 export function time(ms: number | null): string {
   return ms === null ? 'an unknown time' : new Date(ms).toISOString()
 }
-
-export const isErased = ({ lastError: error }: EventFacts): boolean => error === erasedError
 
 export const wouldBeEmpty = 'Discard it, or requeue it without its content: it then arrives as a tombstone.'
 

@@ -1,15 +1,13 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
-import { damageType, type Vocabulary } from '../../postgres/schema/vocabulary.ts'
+import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { type CountedRow, countEventsStatement, readCounted } from '../inspect/count-events.sql.ts'
 import { type EventFacts, eventFactsStatement, queryFacts } from '../inspect/event-facts.sql.ts'
 import { listRelaysStatement, type RelayFacts } from '../inspect/list-relays.sql.ts'
 import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../inspect/stopped-lanes.sql.ts'
 import {
-  type KeptRows,
-  keptRowsStatement,
   type Milestones,
   milestonesStatement,
   newestKindsStatement,
@@ -22,7 +20,7 @@ import {
 } from '../inspect/verdict-facts.sql.ts'
 import { mayComeFromLock } from './causes/lock.ts'
 import { mayBeMistyped } from './causes/skipped.ts'
-import { rowsIn, unreadableRows, type VerdictFacts } from './facts.ts'
+import { keptRows, rowsIn, type VerdictFacts } from './facts.ts'
 import { judge } from './judge.ts'
 
 /** How many rows are searched for topics at each end of a backlog, for each one that is counted. */
@@ -41,10 +39,10 @@ export async function readHealthFacts(
   terms: Vocabulary,
   limits: FactLimits,
 ): Promise<VerdictFacts & { readonly blocked: BlockedKeys }> {
-  const [milestones] = (await queryFacts<Milestones>(session, milestonesStatement(names))) as [Milestones]
+  const [milestones] = (await queryFacts<Milestones>(session, milestonesStatement(names, terms))) as [Milestones]
   const registered = await queryFacts<RelayFacts>(session, listRelaysStatement(names))
   const relays = registered.filter(({ live }) => live)
-  const counted = readCounted((await session.run(countEventsStatement(names)(limits.events))).rows)
+  const counted = readCounted((await session.run(countEventsStatement(names, terms)(limits.events))).rows)
   const skipped = terms.isInbox
     ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limits.events))
     : undefined
@@ -61,31 +59,14 @@ export async function readHealthFacts(
     sighted: counted.more.inLine
       ? await queryFacts<SightedTopic>(session, sightTopicsStatement(names, sightedPerCounted * limits.events))
       : [],
-    blocked: readBlockedKeys((await session.run(stoppedLanesStatement(names)(null, limits.keys))).rows),
+    blocked: readBlockedKeys((await session.run(stoppedLanesStatement(names, terms)(null, limits.keys))).rows),
     failed: await lastExample(session, names, rowsIn(counted, 'failed')),
-    ...(await readKept(session, names, unreadableRows(counted))),
+    unreadable: await lastExample(session, names, keptRows(counted, 'unreadable')),
+    damage: await lastExample(session, names, keptRows(counted, 'damage')),
   }
   // Reading all locks delays a busy server, so they are read only for a problem that one could explain.
   if (!judge(facts).some(mayComeFromLock)) return facts
   return { ...facts, lock: (await queryFacts<TableLock>(session, tableLockStatement(names)))[0] }
-}
-
-async function readKept(
-  session: SqlSession,
-  names: Names,
-  rows: readonly CountedRow[],
-): Promise<Pick<VerdictFacts, 'unreadable' | 'damage'>> {
-  const latest = await lastExample(session, names, rows)
-  if (latest === undefined) return {}
-  // The example of the counts may be older than what the statement reaches.
-  const kinds = [
-    ...(await queryFacts<KeptRows>(session, keptRowsStatement(names))),
-    { isDamage: latest.type === damageType, count: 1, latest },
-  ]
-  return {
-    unreadable: kinds.findLast(({ isDamage }) => !isDamage)?.latest,
-    damage: kinds.find(({ isDamage }) => isDamage),
-  }
 }
 
 async function lastExample(

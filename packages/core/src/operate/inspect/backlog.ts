@@ -4,11 +4,8 @@ import type { Names } from '../../postgres/schema/names.ts'
 import { countPurgeableStatement, readPurge } from '../../postgres/retention/purge.sql.ts'
 import { knownRetentions } from './known-retentions.ts'
 import {
-  type BacklogFacts,
-  backlogStatement,
   lookedAtForBacklog,
   type OutboxVitals,
-  readBacklogFacts,
   readVitals,
   type Sampled,
   samplingRelayStatement,
@@ -16,7 +13,10 @@ import {
   vitalsStatement,
 } from './backlog.sql.ts'
 import { type ReadingOptions, unlessItTakesLong, withReading } from '../reading.ts'
+import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
+import { type CountedEvents, countEventsStatement, readCounted } from './count-events.sql.ts'
+import { type Count, summarize } from './counts.ts'
 
 /**
  * The state of an outbox, for metrics. Ages are in seconds. Counting can time out, for example because of a transaction
@@ -63,9 +63,10 @@ export async function readBacklogOnce(
       const [row] = (await session.run(samplingRelayStatement(parts.names))).rows
       if (row === undefined || !relays.includes(row[0] as string)) return undefined
     }
-    const vitals = readVitals((await session.run(vitalsStatement(parts.names))).rows)
+    const source = await readVocabulary(session, parts.names)
+    const vitals = readVitals((await session.run(vitalsStatement(parts.names, source))).rows)
     const facts = await unlessItTakesLong(session, async () => ({
-      ...readBacklogFacts((await session.run(backlogStatement(parts.names))).rows),
+      ...readCounted((await session.run(countEventsStatement(parts.names, source)(lookedAtForBacklog))).rows),
       overdueSeconds: await readOverdueSeconds(session, parts.names),
     }))
     return toBacklog(vitals, facts)
@@ -86,13 +87,17 @@ async function readOverdueSeconds(session: SqlSession, names: Names): Promise<nu
 /** Replaces counts that reached their limit with estimates. Pure. */
 export function toBacklog(
   vitals: OutboxVitals,
-  facts: (BacklogFacts & { readonly overdueSeconds: number }) | undefined,
+  facts: (CountedEvents & { readonly overdueSeconds: number }) | undefined,
 ): Backlog {
-  const { held, retried, heldLanes, oldestStopSeconds, oldestTransactionSeconds, relaysAlive } = vitals
+  const { heldRows, held, retried, heldLanes, oldestStopSeconds, oldestTransactionSeconds, relaysAlive } = vitals
   return {
-    events: { ...(facts === undefined ? {} : countEvents(vitals, facts)), retrying: whole(retried), held: whole(held) },
-    oldestPendingAgeSeconds: facts === undefined ? undefined : (facts.oldestPendingSeconds ?? 0),
-    oldestUnpausedAgeSeconds: facts === undefined ? undefined : (facts.oldestUnpausedSeconds ?? 0),
+    events: {
+      ...(facts === undefined ? {} : countEvents(vitals, facts)),
+      retrying: whole(retried),
+      held: whole(heldRows),
+    },
+    oldestPendingAgeSeconds: facts === undefined ? undefined : (facts.oldestMs ?? 0) / 1000,
+    oldestUnpausedAgeSeconds: facts === undefined ? undefined : (facts.oldestUnpausedMs ?? 0) / 1000,
     blockedLanes: lanesOf(retried) + lanesOf(held) + heldLanes,
     oldestBlockedLaneAgeSeconds: oldestStopSeconds ?? 0,
     retentionOverdueSeconds: facts?.overdueSeconds,
@@ -102,31 +107,30 @@ export function toBacklog(
 }
 
 function countEvents(
-  { held, retried, inFlight: inFlightOfRelays }: OutboxVitals,
-  { line, later, ended }: BacklogFacts,
+  { heldRows, retried, estimates, inFlight: inFlightOfRelays }: OutboxVitals,
+  counted: CountedEvents,
 ): Record<Exclude<BacklogState, 'retrying' | 'held'>, number> {
-  // Retrying and held events are in each of these indexes too, and their own index is more exact.
-  const seen = line.stopped + line.moving
-  const open = isWhole(line) ? seen : Math.max(seen, whole(line) - whole(retried) - whole(held))
-  const blocked = seen === 0 ? 0 : Math.round((open * line.stopped) / seen)
-  const moving = open - blocked
-  const inFlight = Math.min(inFlightOfRelays, moving)
+  const counts = summarize(counted, [])
+  // The estimate of a set includes its retrying and held rows, which their own indexes count more exactly.
+  const estimated = ({ count, more }: Count, estimate: number, others: number): number =>
+    more ? Math.max(count, whole({ rows: lookedAtForBacklog, estimate }) - others) : count
+  const seen = counts.ready.count + counts.blocked.count
+  const open = estimated({ ...counts.pending, count: seen }, estimates.unpublished, whole(retried) + whole(heldRows))
+  // The counted keys are a random sample, so their share of blocked events stands for all.
+  const blocked = seen === 0 ? 0 : Math.round((open * counts.blocked.count) / seen)
+  const inFlight = Math.min(inFlightOfRelays, open - blocked)
   return {
-    ready: moving - inFlight,
-    scheduled: isWhole(later) ? later.scheduled : Math.max(later.scheduled, whole(later) - whole(retried)),
+    ready: open - blocked - inFlight,
+    scheduled: estimated(counts.scheduled, estimates.waiting, whole(retried)),
     blocked,
     in_flight: inFlight,
-    failed: isWhole(ended) ? ended.failed : Math.max(ended.failed, whole(ended) - whole(held)),
+    failed: estimated(counts.failed, estimates.ended, whole(heldRows)),
   }
-}
-
-function isWhole({ rows }: Sampled): boolean {
-  return rows < lookedAtForBacklog
 }
 
 /** The number of events: the counted ones, or the planner's estimate when the count reached its limit. */
 function whole(sampled: Sampled): number {
-  return isWhole(sampled) ? sampled.rows : Math.round(Math.max(sampled.rows, sampled.estimate))
+  return sampled.rows < lookedAtForBacklog ? sampled.rows : Math.round(Math.max(sampled.rows, sampled.estimate))
 }
 
 function lanesOf(stops: Stops): number {

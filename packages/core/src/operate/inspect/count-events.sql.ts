@@ -1,8 +1,16 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { isSkippedSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { isBlockedSql } from './blocked-keys.sql.ts'
-import { holdsSql } from '../actions/pause.sql.ts'
+import {
+  type EndedKind,
+  endedRowsSql,
+  isSkippedSql,
+  keysInLineSql,
+  kindOfRowSql,
+  type RowKind,
+  type RowSource,
+  scanSql,
+} from '../../postgres/schema/rows.sql.ts'
+import { holdsSql, isBlockedSql } from './blocked-keys.sql.ts'
 
 /** Most rows of one state that are counted. A literal in the text, so that it caps the planner's estimate. */
 export const maxCounted = 100_000
@@ -21,71 +29,79 @@ export type CountedState = 'ready' | 'retrying' | 'blocked' | 'scheduled' | 'hel
 export interface CountedRow {
   readonly topic: string
   readonly state: CountedState
+  /** Present if the rows are not events. */
+  readonly kind?: Exclude<RowKind, 'event'>
   readonly count: number
   /** How long the oldest of them has been pending, held or failed, in ms. Null for scheduled events. */
   readonly ageMs: number | null
   /** How long a relay could have published the first of them, in ms. Null when none is due. */
   readonly dueMs: number | null
-  /** The id of the first of them; of failed events the last. */
+  /** The id of the first of them; of failed rows and of reports of damage the last. */
   readonly example: string
 }
 
 export interface CountedEvents {
   readonly rows: readonly CountedRow[]
   /** Which scans reached their limit: what they counted is at least that many. */
-  readonly more: { readonly inLine: boolean; readonly waiting: boolean; readonly failed: boolean }
+  readonly more: Readonly<Record<'inLine' | 'waiting' | EndedKind, boolean>>
   /** How long the oldest pending event has been ready, in ms. Null when there is none. */
   readonly oldestMs: number | null
+  /** The same without events that an operator has paused, and those behind them. */
+  readonly oldestUnpausedMs: number | null
+}
+
+export const nothingCounted: CountedEvents = {
+  rows: [],
+  more: { inLine: false, waiting: false, held: false, failed: false, unreadable: false, damage: false },
+  oldestMs: null,
+  oldestUnpausedMs: null,
 }
 
 /**
- * Counts unpublished events by topic and state.
+ * Counts unpublished rows by topic, state and kind. The counts, the verdict and the metrics all come from this statement.
  *
- * Parameters: $1 rows to read in each state, at most 100,000. Indexes: `lane`, `waiting`, `failed`, each once and in its
- * order (`failed` backwards), and the first 1,000 entries of `arrival`. Locks: none.
+ * Parameters: $1 rows to read of each set, at most 100,000. Indexes: `lane`, `waiting`, those of `endedSetsOf`, and the first
+ * 1,000 entries of `arrival`. Locks: none.
  *
- * - The limit is on rows that are read, so the statement takes as long with ten million events as with ten thousand.
+ * - Entries of published and purged rows cost a read each until vacuum removes them. An old snapshot of another session
+ *   delays that.
  * - Below the limit the age of the oldest event is exact. Above it, it is the oldest of the rows that were read and of the
  *   1,000 pending events with the lowest transaction ids.
  */
-export function countEventsStatement(names: Names): (limit: number) => Statement {
-  const events = names.table('events')
-  const literal = String(maxCounted)
+export function countEventsStatement(names: Names, source: RowSource = {}): (limit: number) => Statement {
+  const kind = source.isInbox === true ? kindOfRowSql : "'event'"
+  const bounded = (columns: string) => ({
+    columns: `id, topic, status, ${kind} kind, ${columns}`,
+    most: maxCounted,
+    limit: '$1::int',
+  })
   const text = `with pauses as materialized (${holdsSql(names)}),
 unpublished_events as materialized (
-  select e.id, e.topic, e.status, e.available_at, e.ready_at, ${isBlockedSql('e')} blocked
-  from (
-    select * from (
-      select lane, id, topic, status, available_at, ready_at from ${events} unpublished
-      where status in ('pending', 'held') order by lane, id limit ${literal}) capped
-    limit (select $1::int)) e),
-waiting_events as materialized (
-  select * from (
-    select id, topic, status, available_at, created_at from ${events} waiting where available_at is not null order by available_at, id limit ${literal}) capped
-  limit (select $1::int)),
-ended_events as materialized (
-  select * from (
-    select id, topic, status, failed_at from ${events} ended where status in ('failed', 'held') order by failed_at desc limit ${literal}) capped
-  limit (select $1::int)),
+  select e.*, ${isBlockedSql('e')} blocked from (${keysInLineSql(names, source, bounded('lane, available_at, ready_at'))}) e),
+waiting_events as materialized (${scanSql(names, 'waiting', bounded('available_at, created_at'))}),
+${endedRowsSql(names, source, bounded('failed_at'))},
+pending_events as materialized (
+  select id, lane, topic, ready_at from unpublished_events where status = 'pending'
+  union all (${scanSql(names, 'pending', { as: 'oldest', columns: 'id, lane, topic, ready_at', most: 1000 })})),
 oldest_event as materialized (
-  select min(ready_at) ready_at from (
-    select ready_at from unpublished_events where status = 'pending'
-    union all
-    select ready_at from (
-      select ready_at from (
-        select ready_at from ${events} oldest where (status = 'pending') is true order by xid, id limit 1000) capped
-      limit (select 1000)) earliest) pending),
+  select min(ready_at) ready_at, case when (select topics is null and lanes is null from pauses) then min(ready_at) else (
+    select min(ready_at) from (
+      select ready_at, bool_or(topic = any((select topics from pauses)::text[])) over (partition by lane order by id)
+        or lane = any((select lanes from pauses)::bigint[]) paused from pending_events) e where paused is not true) end unpaused_at
+  from pending_events),
 counts as (
-  select topic, case when available_at is not null then 'retrying' when blocked then 'blocked' else 'ready' end state, count(*) events,
+  select topic, kind, case when available_at is not null then 'retrying' when blocked then 'blocked' else 'ready' end state, count(*) events,
     min(ready_at) since, min(case when available_at is not null or not blocked then greatest(available_at, ready_at) end) due_at, min(id) example
-    from unpublished_events where status = 'pending' group by 1, 2
-  union all select topic, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1]
-    from waiting_events where status = 'scheduled' group by 1
-  union all select topic, status, count(*), min(failed_at), null, case when status = 'failed' then max(id) else min(id) end from ended_events group by 1, 2)
-select (select count(*) from unpublished_events) >= $1::int, (select count(*) from waiting_events) >= $1::int, (select count(*) from ended_events) >= $1::int,
-  (select ${ageSql('ready_at')} from oldest_event),
-  counts.topic, counts.state, counts.events, ${ageSql('since')}, case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example
-from (select 1) one_row left join counts on true`
+    from unpublished_events where status = 'pending' group by 1, 2, 3
+  union all select topic, kind, 'scheduled', count(*), null, min(greatest(available_at, created_at)), (array_agg(id order by available_at, id))[1]
+    from waiting_events where status = 'scheduled' group by 1, 2
+  union all select topic, kind, status, count(*), min(failed_at), null, case when status = 'failed' or kind = 'damage' then max(id) else min(id) end
+    from ended_rows group by 1, 2, 3)
+select (select coalesce(jsonb_object_agg(ended_as, true), '{}') || jsonb_build_object(
+    'inLine', (select count(*) from unpublished_events) >= $1::int, 'waiting', (select count(*) from waiting_events) >= $1::int) from cut_kinds),
+  ${ageSql('ready_at')}, ${ageSql('unpaused_at')},
+  topic, kind, state, events, ${ageSql('since')}, case when due_at <= clock_timestamp() then ${ageSql('due_at')} end, example
+from oldest_event left join counts on true`
   return (limit) => ({ text, values: [limit] })
 }
 
@@ -96,17 +112,19 @@ function ageSql(time: string): string {
 const msOf = (value: unknown): number | null => (value === null || value === undefined ? null : Number(value))
 
 export function readCounted(rows: readonly Row[]): CountedEvents {
-  const [inLine, waiting, failed, oldest] = rows[0] ?? []
+  const [more, oldest, unpaused] = rows[0] ?? []
   return {
-    more: { inLine: inLine === 't', waiting: waiting === 't', failed: failed === 't' },
+    more: { ...nothingCounted.more, ...(JSON.parse(more as string) as Partial<CountedEvents['more']>) },
     oldestMs: msOf(oldest),
-    rows: rows.flatMap(([, , , , topic, state, count, age, due, example]) =>
+    oldestUnpausedMs: msOf(unpaused),
+    rows: rows.flatMap(([, , , topic, kind, state, count, age, due, example]) =>
       topic === null
         ? []
         : [
             {
               topic: topic as string,
               state: state as CountedState,
+              ...(kind !== 'event' && { kind: kind as Exclude<RowKind, 'event'> }),
               count: Number(count),
               ageMs: msOf(age),
               dueMs: msOf(due),
@@ -132,10 +150,7 @@ const sampledPages = 1600
  * - To count 2 million entries of an index takes seconds.
  * - The planner's own estimate is as old as the last ANALYZE: after one of the empty table it is 0.
  */
-export function estimatePublishedStatement(
-  names: Names,
-  { isInbox = false }: { readonly isInbox?: boolean } = {},
-): Statement {
+export function estimatePublishedStatement(names: Names, { isInbox = false }: RowSource = {}): Statement {
   const events = names.table('events')
   const pages = `(select greatest(1, pg_relation_size('${events.replaceAll("'", "''")}'::regclass) / current_setting('block_size')::bigint))`
   return {

@@ -1,5 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { isSkippedSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 
 /** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
 const historyRows = 10_000
@@ -32,10 +33,14 @@ export interface HistoryStep {
  */
 export function countHistoryStatement(names: Names, fromMs: number, toMs: number): Statement {
   const ms = (time: string): string => `date_part('epoch', ${time}) * 1000`
-  const text = `with published_events as materialized (
-  select topic, published_at, greatest(ready_at, 'epoch') ready_at, failed_at is not null is_skipped from ${names.table('events')} published
-  where status = 'published' and published_at >= (select to_timestamp($1::float8 / 1000)) and published_at < (select to_timestamp($2::float8 / 1000))
-  order by published_at desc limit ${String(historyRows)}),
+  const published = scanSql(names, 'published', {
+    as: 'e',
+    columns: `topic, published_at, greatest(ready_at, 'epoch') ready_at, ${isSkippedSql} is_skipped`,
+    and: 'published_at >= (select to_timestamp($1::float8 / 1000)) and published_at < (select to_timestamp($2::float8 / 1000))',
+    direction: 'desc',
+    most: historyRows,
+  })
+  const text = `with published_events as materialized (${published}),
 steps as materialized (
   select date_bin('10 s', published_at, 'epoch') began_at, topic, count(*) events, count(*) filter (where is_skipped) skipped, max(published_at - least(ready_at, published_at)) longest_wait,
     min(least(ready_at, published_at)) first_ready_at, min(published_at) first_published_at from published_events group by 1, 2)
@@ -57,14 +62,13 @@ export const recentRows = 20_000
  * leaves out the events that an inbox skipped.
  */
 export function countRecentStatement(names: Names): (windowMs: number) => Statement {
-  const events = names.table('events')
-  const literal = String(recentRows)
-  const since = `clock_timestamp() - $1::float8 * interval '1 millisecond'`
-  const text = `with recent as materialized (select ${since} as began_at)
+  const [most, since] = [recentRows, '(select began_at from recent)']
+  const text = `with recent as materialized (select clock_timestamp() - $1::float8 * interval '1 millisecond' as began_at)
 select
-  (select count(*) from (select created_at from ${events} enqueued order by id desc limit ${literal}) capped where created_at >= (select began_at from recent)),
-  (select case when count(*) = ${literal} then count(*) else count(*) - count(failed_at) end from (select failed_at from ${events} published where status = 'published' and published_at >= (select began_at from recent) order by published_at limit ${literal}) capped),
-  (select count(*) from (select 1 from ${events} ended where status in ('failed', 'held') and failed_at >= (select began_at from recent) order by failed_at limit ${literal}) capped)`
+  (select count(*) from (${scanSql(names, 'all', { as: 'enqueued', columns: 'created_at', direction: 'desc', most })}) e where created_at >= ${since}),
+  (select case when count(*) = ${String(most)} then count(*) else count(*) filter (where not ${isSkippedSql}) end
+    from (${scanSql(names, 'published', { columns: 'status, failed_at', and: `published_at >= ${since}`, most })}) e),
+  (select count(*) from (${scanSql(names, 'ended', { columns: '1', and: `failed_at >= ${since}`, most })}) e)`
   return (windowMs) => ({ text, values: [windowMs] })
 }
 

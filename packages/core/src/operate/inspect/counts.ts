@@ -9,6 +9,7 @@ import {
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { FoundSchema } from '../../postgres/schema/vocabulary.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import {
   type CountedEvents,
   type CountedState,
@@ -83,7 +84,7 @@ export async function counts(parts: OperatorParts, options: CountsOptions): Prom
   return withReading(parts, options, async (session) => {
     const terms = await readVocabulary(session, names)
     return summarize(
-      readCounted((await session.run(countEventsStatement(names)(limit))).rows),
+      readCounted((await session.run(countEventsStatement(names, terms)(limit))).rows),
       await estimatePublished(session, names, terms, options),
       terms.isInbox ? await queryFacts<SkippedKind>(session, skippedKindsStatement(names, limit)) : undefined,
     )
@@ -118,14 +119,15 @@ export function summarize(
     )
     const kinds = skipped?.filter((kind) => topic === undefined || kind.topic === topic)
     const inLine = (count: number): Count => ({ count, more: more.inLine })
+    const moreMessages = (topic === undefined || !isEvent({ topic })) && (more.unreadable || more.damage)
     return {
       ready: inLine(ready),
       retrying: inLine(retrying),
       blocked: inLine(blocked),
       pending: inLine(ready + retrying + blocked),
       scheduled: { count: sum('scheduled'), more: more.waiting },
-      held: { count: sum('held'), more: more.failed },
-      failed: { count: sum('failed'), more: more.failed },
+      held: { count: sum('held'), more: more.held || moreMessages },
+      failed: { count: sum('failed'), more: more.failed || moreMessages },
       ...(kinds && {
         skipped: { count: kinds.reduce((total, { count }) => total + count, 0), more: kinds.some((kind) => kind.more) },
       }),

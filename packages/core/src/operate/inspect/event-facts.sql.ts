@@ -1,7 +1,7 @@
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, SqlSession, Statement } from '../../contract/sql-client.ts'
-import { isSkippedSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { isSkippedSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import { blocksKeySql } from './blocked-keys.sql.ts'
 
@@ -172,12 +172,10 @@ export const holdFactsSql: string = `jsonb_build_object('topic', h.topic, 'lane'
  */
 export function lineFactsStatement(names: Names): (event: Pick<EventFacts, 'lane' | 'id' | 'topic'>) => Statement {
   const relays = names.table('relays')
+  const isEarlier =
+    "(lane, id) >= ($1::bigint, '-9223372036854775808'::bigint) and (lane, id) < ($1::bigint, $2::bigint)"
   const text = `with earlier_events as materialized (
-  select * from (
-    select e.* from ${names.table('events')} e where e.status in ('pending', 'held')
-      and (e.lane, e.id) >= ($1::bigint, '-9223372036854775808'::bigint) and (e.lane, e.id) < ($1::bigint, $2::bigint)
-    order by e.lane, e.id limit ${String(maxBefore)}) capped
-  limit (select 2147483647)),
+  ${scanSql(names, 'unpublished', { as: 'e', columns: '*', and: isEarlier, most: maxBefore })}),
 relay_groups as materialized (
   select distinct relay_group from ${names.table('group_topics')} where topic is null or topic = $3::text),
 slot_owner as materialized (

@@ -9,6 +9,7 @@ import {
 import { type EventFacts, queryFacts } from './event-facts.sql.ts'
 import { type ListedState, listInStateStatement, searchedInState } from './list-events.sql.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
 
 /** Which events are listed. All given fields must match. */
@@ -48,8 +49,9 @@ const table = {
 export async function eventsInState(parts: ReadingParts, options: InStateOptions): Promise<EventsInState> {
   refuseProblems('eventsInState', optionProblems(options, table))
   const { state, topic = null, key = null, type = null, cause = null, skip = 0, limit = 50 } = options
-  const statement = listInStateStatement(parts.names, { state, topic, key, type, cause }, skip, limit)
   return withReading(parts, options, async (session) => {
+    const source = await readVocabulary(session, parts.names)
+    const statement = listInStateStatement(parts.names, { state, topic, key, type, cause }, skip, limit, source)
     const [page] = (await queryFacts<EventsInState>(session, statement)) as [EventsInState]
     return page
   })

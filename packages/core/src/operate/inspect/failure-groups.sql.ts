@@ -5,7 +5,7 @@ import type { Row, Statement } from '../../contract/sql-client.ts'
 import { millisSql, readFacts } from './event-facts.sql.ts'
 import { uncountedSql } from './list-relays.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { isSkippedSql } from '../../postgres/schema/events.sql.ts'
+import { endedRowsSql, isSkippedSql, rowSets, type RowSource } from '../../postgres/schema/rows.sql.ts'
 
 /** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
 export const maxGrouped = 100_000
@@ -64,20 +64,21 @@ function fingerprintSql(): string {
 /**
  * Groups failed and held events by cause, the largest group first.
  *
- * Parameters: $1 topic or null, $2 rows to read, at most 100,000. Index: `failed`, from the latest failure backwards. Locks:
- * none.
+ * Parameters: $1 topic or null, $2 rows to read of each kind, at most 100,000. Indexes: those of `endedSetsOf`, from the latest
+ * failure backwards. Locks: none.
  */
-export function failureGroupsStatement(names: Names): (topic: string | null, limit: number) => Statement {
-  const text = `with failed_events as materialized (
-  select e.* from (select * from (
-    select e.id, e.status, e.topic, e.failed_at, e.last_error from ${names.table('events')} e
-    where e.status in ('failed', 'held') order by e.failed_at desc limit ${String(maxGrouped)}) capped limit (select $2::int)) e),
+export function failureGroupsStatement(
+  names: Names,
+  source: RowSource = {},
+): (topic: string | null, limit: number) => Statement {
+  const scan = { columns: 'id, status, topic, failed_at, last_error', most: maxGrouped, limit: '$2::int' }
+  const text = `with ${endedRowsSql(names, source, scan)},
 fingerprints as materialized (
-  select ${fingerprintSql()} fingerprint, e.* from failed_events e where $1::text is null or e.topic = $1),
+  select ${fingerprintSql()} fingerprint, e.* from ended_rows e where $1::text is null or e.topic = $1),
 causes as materialized (
   select fingerprint, count(*) failed, count(*) filter (where status = 'held') held, array_agg(distinct topic order by topic) topics,
     min(failed_at) first_at, max(failed_at) last_at, (array_agg(id order by failed_at desc, id desc))[1] last_id from fingerprints group by fingerprint)
-select jsonb_build_object('more', (select count(*) from failed_events) >= $2::int, 'uncounted', ${uncountedSql(names)}, 'groups', coalesce((select jsonb_agg(jsonb_build_object(
+select jsonb_build_object('more', exists (table cut_kinds), 'uncounted', ${uncountedSql(names)}, 'groups', coalesce((select jsonb_agg(jsonb_build_object(
   'fingerprint', fingerprint, 'failed', failed, 'held', held, 'topics', to_jsonb(topics[1:10]),
   'firstFailedAtMs', ${millisSql('first_at')}, 'lastFailedAtMs', ${millisSql('last_at')}, 'lastId', last_id::text,
   'example', (select latest.last_error from ${names.table('events')} latest where latest.id = last_id),
@@ -113,7 +114,7 @@ export function groupMembersStatement(
   const text = `with page as materialized (
   select e.* from (select * from (
     select e.id, e.last_error, e.topic, e.failed_at from ${names.table('events')} e
-    where e.status in ('failed', 'held') and e.failed_at > coalesce($2::timestamptz, '-infinity') and e.failed_at <= to_timestamp($3::float8 / 1000)
+    where ${rowSets.ended.where} and e.failed_at > coalesce($2::timestamptz, '-infinity') and e.failed_at <= to_timestamp($3::float8 / 1000)
     order by e.failed_at fetch first ${String(pageRows)} rows with ties) capped limit (select 2147483647)) e)
 select jsonb_build_object('after', (select max(failed_at) from page having count(*) >= ${String(pageRows)}),
   'ids', coalesce((select jsonb_agg(e.id::text) from page e where ${fingerprintSql()} = $1 and ($4::text is null or e.topic = $4)), '[]'))`

@@ -1,6 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { eventFactsSql } from './event-facts.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { rowSets, scanSql } from '../../postgres/schema/rows.sql.ts'
 
 /** Most events of each kind in one answer. */
 export const changesAtOnce = 1000
@@ -53,11 +54,9 @@ export function listArrivedStatement(
     and ($2::timestamptz is null or e.created_at >= $2::timestamptz)`
   const columns = 'id, xid, created_at, attempts, topic, key'
   const text = `with newest_events as materialized (
-  select * from (select ${columns} from ${events} newest order by id desc limit ${String(scannedRows)}) capped limit (select 2147483647)),
+  ${scanSql(names, 'all', { as: 'newest', columns, direction: 'desc', most: scannedRows })}),
 arrived_events as materialized (
-  select * from (select ${columns} from ${events} arrived
-    where (arrived.status = 'pending') is true and arrived.xid >= pg_snapshot_xmin($1::pg_snapshot)
-    order by arrived.xid, arrived.id limit ${String(scannedRows)}) capped limit (select 2147483647)),
+  ${scanSql(names, 'pending', { as: 'arrived', columns, and: 'xid >= pg_snapshot_xmin($1::pg_snapshot)', most: scannedRows })}),
 changes as materialized (
   select e.id from (table newest_events union all table arrived_events) e
   where ${isNew} and ($1::pg_snapshot is null or e.attempts = 0) and ($3::text is null or e.topic = $3) and ($4::text is null or e.key = $4))
@@ -68,8 +67,8 @@ from ${events} e where e.id = any(array(select id from changes)) order by e.id`
 }
 
 const ends = {
-  published: { predicate: `e.status = 'published'`, time: 'e.published_at' },
-  failed: { predicate: `e.status in ('failed', 'held')`, time: 'e.failed_at' },
+  published: { predicate: rowSets.published.where, time: 'e.published_at' },
+  failed: { predicate: rowSets.ended.where, time: 'e.failed_at' },
 } as const
 
 /**

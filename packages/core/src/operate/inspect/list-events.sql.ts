@@ -1,12 +1,18 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import { isUuid } from '../../kit/uuid.ts'
-import { isSkippedSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { isBlockedSql } from './blocked-keys.sql.ts'
+import {
+  endedRowsSql,
+  isUnreadableSql,
+  keysInLineSql,
+  type RowSource,
+  scanSql,
+  type SetName,
+} from '../../postgres/schema/rows.sql.ts'
+import { holdsSql, isBlockedSql } from './blocked-keys.sql.ts'
 import type { CountedState } from './count-events.sql.ts'
 import { eventFactsSql } from './event-facts.sql.ts'
 import { criteriaCount, criteriaValues, type EventCriteria, filterSql } from '../filter.sql.ts'
-import { holdsSql } from '../actions/pause.sql.ts'
 
 /** Rows that one page reads, however few of them match the filter. */
 const rowsOfAPage = 10_000
@@ -32,23 +38,19 @@ export function listEventsStatement(
 ): (criteria: EventCriteria, before: string | null, limit: number) => Statement {
   const [before, limit] = [`$${String(criteriaCount + 1)}`, `$${String(criteriaCount + 2)}`]
   const lane = 'hashtextextended($2::text || chr(31) || $3::text, 0)'
-  const newest = `(${before}::bigint is null or e.id < ${before}::bigint) order by e.id desc`
-  const ofKey = `e.status in ('pending', 'held') and (e.lane, e.id) < (${lane}, coalesce(${before}::bigint, 9223372036854775807)) and e.lane >= ${lane}
-        order by e.lane desc, e.id desc`
-  const textOf = (where: string): string => `with scanned_events as materialized (
-  select * from (
-    select * from (
-      select * from ${names.table('events')} e where ${where} limit ${String(rowsOfAPage)}) capped
-    limit (select 2147483647)) e),
+  const isOlder = `(${before}::bigint is null or e.id < ${before}::bigint)`
+  const isOfKey = `(e.lane, e.id) < (${lane}, coalesce(${before}::bigint, 9223372036854775807)) and e.lane >= ${lane}`
+  const textOf = (set: SetName, and: string): string => `with scanned_events as materialized (
+  ${scanSql(names, set, { as: 'e', columns: '*', and, direction: 'desc', most: rowsOfAPage })}),
 listed_events as materialized (select * from scanned_events e where ${filterSql(names)} order by e.id desc limit ${limit}::int)
 (select ${eventFactsSql}::text, null from listed_events e order by e.id desc)
 union all
 select null, case when (select count(*) from listed_events) >= ${limit}::int then (select min(id) from listed_events)
   when (select count(*) from scanned_events) >= ${String(rowsOfAPage)} then (select min(id) from scanned_events) end`
   return (criteria, from, count) => ({
-    text: textOf(
-      isOpenKey(criteria) ? ofKey : criteria.only.includes('skipped') ? `${isSkippedSql} and ${newest}` : newest,
-    ),
+    text: isOpenKey(criteria)
+      ? textOf('unpublished', isOfKey)
+      : textOf(criteria.only.includes('skipped') ? 'skipped' : 'all', isOlder),
     values: [...criteriaValues(criteria), from, count],
   })
 }
@@ -99,23 +101,23 @@ const maxTopics = 100
  * first.
  *
  * Parameters: $1 the text, $2 the text as an id or null, $3 as an event id or null, $4 events at most. Indexes: primary key,
- * `failed` and `retried`, the latest 2,000 rows of each; `lane`, the first 500 rows and 100 events of the key in each of 100
- * topics. Locks: none.
+ * `retried` and those of `endedSetsOf`, the latest 2,000 rows of each; `lane`, the first 500 rows and 100 events of the key in
+ * each of 100 topics. Locks: none.
  *
  * - No index has keys. But pending and held events are found by their lane, which is a hash of topic and key.
  * - `union` would sort by id. Without statistics the server then walked the primary key to find an event id, for more than 5 s.
  * - Lanes are hashes, so the first rows in their order are a random sample of the topics.
  */
-export function findEventsStatement(names: Names): (text: string, limit: number) => Statement {
+export function findEventsStatement(names: Names, source: RowSource = {}): (text: string, limit: number) => Statement {
   const events = names.table('events')
-  const some = (name: string, where: string, order: string, rows = scannedRows): string =>
-    `select * from (select id, topic, key, type, last_error from ${events} ${name} where ${where} order by ${order} limit ${String(rows)}) capped limit (select 2147483647)`
+  const latest = { columns: 'id, status, topic, key, type, last_error', direction: 'desc', most: scannedRows } as const
   const lane = `hashtextextended(topics.topic || chr(31) || $1::text, 0)`
-  const sql = `with scanned_events as materialized (
-  (${some('newest', 'true', 'id desc')})
-  union all (${some('ended', "status in ('failed', 'held')", 'failed_at desc')})
-  union all (${some('retried', "status = 'pending' and available_at is not null", 'available_at desc, id desc')})
-  union all (${some('unpublished', "status in ('pending', 'held')", 'lane, id', sampledRows)})),
+  const sql = `with ${endedRowsSql(names, source, latest)},
+scanned_events as materialized (
+  (${scanSql(names, 'all', { ...latest, as: 'newest' })})
+  union all select ${latest.columns} from ended_rows
+  union all (${scanSql(names, 'retrying', latest)})
+  union all (${keysInLineSql(names, source, { columns: latest.columns, most: sampledRows })})),
 topics as materialized (select distinct topic from scanned_events limit ${String(maxTopics)}),
 found_events as materialized (
   select id from scanned_events where key = $1::text or topic = $1::text or type = $1::text or strpos(last_error, $1::text) > 0
@@ -145,59 +147,61 @@ export interface StateCriteria {
   readonly cause: string | null
 }
 
-const unpublished = "status in ('pending', 'held') order by lane, id"
+/** For each state: which of the scanned rows are in it, and the order of its list. */
+const ways: Readonly<Record<ListedState, { readonly is: string; readonly order: string }>> = {
+  pending: { is: "status = 'pending'", order: 'id' },
+  ready: { is: 'not blocked', order: 'id' },
+  blocked: { is: "blocked and status = 'pending' and available_at is null", order: 'id' },
+  retrying: { is: 'true', order: 'id' },
+  scheduled: { is: "status = 'scheduled'", order: 'available_at, id' },
+  held: { is: "status = 'held'", order: 'failed_at desc, id desc' },
+  failed: { is: "status = 'failed'", order: 'failed_at desc, id desc' },
+}
 
-/** For each state: the scan of an index that has its events, which of the rows are in it, and the order of its list. */
-const ways: Readonly<Record<ListedState, { readonly scan: string; readonly is: string; readonly order: string }>> = {
-  pending: { scan: unpublished, is: "status = 'pending'", order: 'id' },
-  ready: { scan: unpublished, is: 'not blocked', order: 'id' },
-  blocked: { scan: unpublished, is: "blocked and status = 'pending' and available_at is null", order: 'id' },
-  retrying: {
-    scan: "status = 'pending' and available_at is not null order by available_at, id",
-    is: 'true',
-    order: 'id',
-  },
-  scheduled: {
-    scan: 'available_at is not null order by available_at, id',
-    is: "status = 'scheduled'",
-    order: 'available_at, id',
-  },
-  held: { scan: "status = 'held' order by failed_at desc", is: 'true', order: 'failed_at desc, id desc' },
-  failed: {
-    scan: "status in ('failed', 'held') order by failed_at desc",
-    is: "status = 'failed'",
-    order: 'failed_at desc, id desc',
-  },
+/** Defines `scanned_events`, which has the rows of a state among others, and `cut_kinds`, which has a row if a scan reached its limit. */
+function scanStateSql(names: Names, source: RowSource, { state, topic, key }: StateCriteria): string {
+  const scan = {
+    columns: 'id, lane, status, topic, key, type, last_error, available_at, failed_at',
+    most: searchedInState,
+  }
+  if (state === 'held' || state === 'failed')
+    return `${endedRowsSql(names, source, scan, state === 'held' ? 'failed' : 'held')}, scanned_events as (table ended_rows)`
+  const fromKey = `lane >= (select case when ordering = 'key' then hashtextextended($1::text || chr(31) || $2::text, 0)
+    else '-9223372036854775808'::bigint end from ${names.table('settings')})`
+  const rows =
+    state === 'retrying' || state === 'scheduled'
+      ? scanSql(names, state === 'retrying' ? state : 'waiting', scan)
+      : `select e.*, ${isBlockedSql('e')} blocked from (${keysInLineSql(names, source, topic === null || key === null ? scan : { ...scan, and: fromKey })}) e`
+  return `scanned_events as materialized (${rows}), cut_kinds as (select from scanned_events having count(*) >= ${String(searchedInState)})`
 }
 
 /**
  * Lists unpublished events in one state, however old they are.
  *
  * Parameters: $1 topic, $2 key, $3 type, $4 text of the last error, each or null; $5 events to skip, $6 events at most.
- * Index: `lane`, `retried`, `waiting`, `held` or `failed`, at most 2,000 entries in the order in which the counts read
+ * Index: `lane`, `retried`, `waiting` or those of `endedSetsOf`, at most 2,000 entries in the order in which the counts read
  * them. With topic and key, `lane` is read from that key on. Locks: none.
+ *
+ * All pages together have at most 2,000 rows. If more rows match, unreadable messages are left out first.
  */
-export function listInStateStatement(names: Names, criteria: StateCriteria, skip: number, limit: number): Statement {
+export function listInStateStatement(
+  names: Names,
+  criteria: StateCriteria,
+  skip: number,
+  limit: number,
+  source: RowSource = {},
+): Statement {
   const { state, topic, key, type, cause } = criteria
-  const { scan, is, order } = ways[state]
+  const { is, order } = ways[state]
   const events = names.table('events')
-  const isOfLanes = scan === unpublished
-  const lane = 'hashtextextended($1::text || chr(31) || $2::text, 0)'
-  const ofKey =
-    isOfLanes && topic !== null && key !== null
-      ? `lane >= (select case when ordering = 'key' then ${lane} else '-9223372036854775808'::bigint end from ${names.table('settings')}) and `
-      : ''
   const text = `with pauses as materialized (${holdsSql(names)}),
-scanned_events as materialized (
-  select e.*${isOfLanes ? `, ${isBlockedSql('e')} blocked` : ''} from (select * from (
-    select id, lane, status, topic, key, type, last_error, available_at, failed_at from ${events} scanned
-    where ${ofKey}${scan} limit ${String(searchedInState)}) capped limit (select 2147483647)) e),
+${scanStateSql(names, source, criteria)},
 matching_events as materialized (
-  select id, row_number() over (order by ${order}) place from scanned_events
-  where ${is} and ($1::text is null or topic = $1) and ($2::text is null or key = $2) and ($3::text is null or type = $3)
-    and ($4::text is null or strpos(last_error, $4) > 0))
+  select id, row_number() over (order by ${order}) place from (select * from scanned_events
+    where ${is} and ($1::text is null or topic = $1) and ($2::text is null or key = $2) and ($3::text is null or type = $3)
+      and ($4::text is null or strpos(last_error, $4) > 0) order by ${isUnreadableSql}, ${order} limit ${String(searchedInState)}) kept)
 select jsonb_build_object('matched', (select count(*) from matching_events),
-  'more', (select count(*) from scanned_events) >= ${String(searchedInState)},
+  'more', exists (table cut_kinds) or (select count(*) from matching_events) >= ${String(searchedInState)},
   'rows', coalesce((select jsonb_agg((select ${eventFactsSql} from ${events} e where e.id = listed.id) order by place)
     from matching_events listed where place > $5::int and place <= $5::int + $6::int), '[]'))`
   return { text, values: [topic, key, type, cause, skip, limit] }

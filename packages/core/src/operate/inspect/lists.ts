@@ -7,14 +7,15 @@ import {
   type TableOf,
   textOption,
 } from '../../kit/option-table.ts'
-import { type AuditFacts, listAuditStatement } from '../audit.sql.ts'
 import { type EventFacts, queryFacts, readFacts } from './event-facts.sql.ts'
 import { findEventsStatement, listEventsStatement } from './list-events.sql.ts'
 import { listRelaysStatement, type RelayFacts } from './list-relays.sql.ts'
 import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from './stopped-lanes.sql.ts'
 import { type ListFilter, listRules, readFilter, rowIdRule } from '../filter.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
+import { readVocabulary } from '../schemas.ts'
 import type { OperatorParts, ReadingParts } from '../session.ts'
+import { type AuditFacts, listAuditStatement } from './list-audit.sql.ts'
 
 export interface PageOptions extends ReadingOptions {
   /** How many rows one page has, up to 1,000. Default: 50. */
@@ -71,17 +72,19 @@ export async function find(
   options: ReadingOptions,
 ): Promise<readonly EventFacts[]> {
   refuseProblems('find', optionProblems({ ...options, text }, { ...readingTable, text: required(textRule) }))
-  return withReading(parts, options, (session) =>
-    queryFacts<EventFacts>(session, findEventsStatement(parts.names)(text, defaultPage)),
-  )
+  return withReading(parts, options, async (session) => {
+    const statement = findEventsStatement(parts.names, await readVocabulary(session, parts.names))
+    return queryFacts<EventFacts>(session, statement(text, defaultPage))
+  })
 }
 
 export async function blockedKeys(parts: OperatorParts, options: BlockedKeysOptions): Promise<BlockedKeys> {
   refuseProblems('blockedKeys', optionProblems(options, blockedKeysTable))
   const { topic = null, limit } = fillDefaults(options, blockedKeysTable)
-  return withReading(parts, options, async (session) =>
-    readBlockedKeys((await session.run(stoppedLanesStatement(parts.names)(topic, limit))).rows),
-  )
+  return withReading(parts, options, async (session) => {
+    const statement = stoppedLanesStatement(parts.names, await readVocabulary(session, parts.names))
+    return readBlockedKeys((await session.run(statement(topic, limit))).rows)
+  })
 }
 
 export async function relays(parts: OperatorParts, options: ReadingOptions): Promise<RelayFacts[]> {

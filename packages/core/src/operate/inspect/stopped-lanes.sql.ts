@@ -1,9 +1,9 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { UncountedTries } from '../../contract/relay-state.ts'
-import { unreadableTopic } from '../../postgres/schema/vocabulary.ts'
 import { type EventFacts, eventFactsSql, type PauseFacts, holdFactsSql, readFacts } from './event-facts.sql.ts'
 import { uncountedSql } from './list-relays.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { endedSetsOf, type RowSource, scanSql } from '../../postgres/schema/rows.sql.ts'
 
 /** Most events behind a blocking event that are counted. */
 const maxBehind = 1000
@@ -39,26 +39,26 @@ export interface BlockedKeys {
 /**
  * Lists keys that a held or retrying event blocks, and the pauses of operators.
  *
- * Parameters: $1 topic or null, $2 keys at most. Indexes: `held` and `retried`, at most $2 entries each in their order, or
+ * Parameters: $1 topic or null, $2 keys at most. Indexes: `held` or `held_events`, and `retried`, at most $2 entries each, or
  * 10,000 to find those of a topic; `lane`, at most 1,000 entries behind each listed event. Locks: none.
  *
  * - Held events come first, in the order in which they failed. Then retrying events, in the order of their next attempts.
- * - An unreadable message is held, but has no key to block.
  * - The limit is on rows that are read, so the statement takes as long with 100,000 blocked keys as with 10,000.
  */
-export function stoppedLanesStatement(names: Names): (topic: string | null, limit: number) => Statement {
+export function stoppedLanesStatement(
+  names: Names,
+  source: RowSource = {},
+): (topic: string | null, limit: number) => Statement {
   const events = names.table('events')
   const eventsBehind = `from ${events} behind where behind.status in ('pending', 'held') and (behind.lane, behind.id) > (e.lane, e.id) and behind.lane <= e.lane
       order by behind.lane, behind.id`
-  const enough = `limit (select case when $1::text is null then $2::int else ${String(scannedRows)} end)`
-  const text = `with held_events as materialized (
-  select e.* from (select * from (
-    select * from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped
-    where topic <> '${unreadableTopic}' ${enough}) e),
-retrying_events as materialized (
-  select e.* from (select * from (
-    select * from ${events} retried where retried.status = 'pending' and retried.available_at is not null
-    order by retried.available_at, retried.id limit ${String(scannedRows)}) capped ${enough}) e),
+  const scan = {
+    columns: '*',
+    most: scannedRows,
+    limit: `case when $1::text is null then $2::int else ${String(scannedRows)} end`,
+  }
+  const text = `with held_events as materialized (${scanSql(names, endedSetsOf(source).held, scan)}),
+retrying_events as materialized (${scanSql(names, 'retrying', scan)}),
 blocking_events as materialized (
   select e.* from (
     (select e.*, 0 rank from held_events e where ($1::text is null or e.topic = $1) order by e.failed_at limit $2::int)
@@ -75,7 +75,7 @@ select jsonb_build_object('keys', coalesce((select jsonb_agg(blocked_key order b
     where $1::text is null or h.topic = $1 or h.lane_topic = $1), '[]'),
   'uncounted', ${uncountedSql(names)},
   'more', (select count(*) from blocking_events) >= $2::int
-    or (select count(*) from (select from ${events} held where held.status = 'held' order by held.failed_at limit ${String(scannedRows)}) capped) >= ${String(scannedRows)}
+    or (select count(*) from held_events) >= ${String(scannedRows)}
     or (select count(*) from retrying_events) >= ${String(scannedRows)})`
   return (topic, limit) => ({ text, values: [topic, limit] })
 }

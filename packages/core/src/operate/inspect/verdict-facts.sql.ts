@@ -1,28 +1,27 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Statement } from '../../contract/sql-client.ts'
-import { damageType, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
-import { erasedError, isSkippedSql } from '../../postgres/schema/events.sql.ts'
-import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
-import { type EventFacts, eventFactsSql, millisSql } from './event-facts.sql.ts'
-import { holdsSql } from '../actions/pause.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { endedSetsOf, rowSets, type RowSource, scanSql } from '../../postgres/schema/rows.sql.ts'
+import { holdsSql } from './blocked-keys.sql.ts'
+import { millisSql } from './event-facts.sql.ts'
 
 /** Times of an outbox, in ms since 1970 by the clock of its database. */
 export interface Milestones {
   readonly nowMs: number
   /** Null when the outbox has no published event. */
   readonly lastPublishedAtMs: number | null
-  /** When the oldest event that is still failed did fail. Null without one, or when 1,000 held events are older. */
+  /** When the oldest event that is still failed did fail. Null without one, or when an outbox has 1,000 older held events. */
   readonly firstFailedAtMs: number | null
 }
 
-/** Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed`, at most 1,000 entries. Locks: none. */
-export function milestonesStatement(names: Names): Statement {
+/** Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed` or `failed_events`, at most 1,000 entries. Locks: none. */
+export function milestonesStatement(names: Names, source: RowSource = {}): Statement {
   const events = names.table('events')
   const text = `select jsonb_build_object('nowMs', ${millisSql('clock_timestamp()')},
   'lastPublishedAtMs', (select ${millisSql('published_at')} from ${events} published
     where status = 'published' and published_at is not null order by published_at desc limit 1),
   'firstFailedAtMs', (select ${millisSql('failed_at')} from (
-    select status, failed_at from ${events} ended where status in ('failed', 'held') order by failed_at limit 1000) capped where status = 'failed' limit 1))`
+    ${scanSql(names, endedSetsOf(source).failed, { columns: 'status, failed_at', most: 1000 })}) earliest where status = 'failed' limit 1))`
   return { text, values: [] }
 }
 
@@ -49,12 +48,12 @@ export interface SightedTopic {
  * other in the table, so each costs a tenth of one in the counts. Locks: none.
  */
 export function sightTopicsStatement(names: Names, rows: number): Statement {
-  const end = (name: string, order: string): string => `select * from (
-    select id, lane, topic, ordering, available_at, ready_at from ${names.table('events')} ${name} where (status = 'pending') is true
-    order by ${order} limit ${String(maxSighted)}) capped limit (select $1::int)`
+  const columns = 'id, lane, topic, ordering, available_at, ready_at'
+  const end = (as: string, direction: 'asc' | 'desc'): string =>
+    scanSql(names, 'pending', { as, columns, direction, most: maxSighted, limit: '$1::int' })
   const text = `with pauses as materialized (${holdsSql(names)})
 select jsonb_build_object('topic', topic, 'sinceMs', ${millisSql('min(ready_at)')}, 'example', min(id)::text)
-from ((${end('oldest', 'xid, id')}) union all (${end('newest', 'xid desc, id desc')})) e
+from ((${end('oldest', 'asc')}) union all (${end('newest', 'desc')})) e
 where available_at is null and (topic = any((select topics from pauses)::text[]) or lane = any((select lanes from pauses)::bigint[])
   or ordering = 'total' and (select topics from pauses) is not null) is not true
 group by topic`
@@ -105,8 +104,8 @@ const searchedRows = 10_000
  * An inbox that lacks the index has recorded no skip, and each jump would read the whole table.
  */
 export function skippedKindsStatement(names: Names, limit: number): Statement {
-  const skipped = `${names.table('events')} e where ${isSkippedSql} and e.last_error is distinct from ${quoteLiteral(erasedError)}`
-  const kind = "e.topic, coalesce(e.type, '')"
+  const { index, order, where } = rowSets.withoutHandler
+  const [skipped, kind] = [`${names.table('events')} e where ${where}`, order.join(', ')]
   const text = `with recursive all_kinds(topic, type, id) as (
   (select ${kind}, e.id from ${skipped} and (select to_regclass($2::text) is not null) order by 1, 2 limit 1)
   union all
@@ -118,29 +117,12 @@ select jsonb_build_object('topic', topic, 'type', nullif(type, ''), 'example', i
 from share, kinds cross join lateral (select count(*) counted from (
   select from ${skipped} and (${kind}) >= (kinds.topic, kinds.type) and (${kind}) <= (kinds.topic, kinds.type)
   order by ${kind} limit (select events + 1 from share)) capped) of_kind`
-  return { text, values: [limit, `${names.quotedSchema}.skipped_kinds`] }
+  return { text, values: [limit, `${names.quotedSchema}.${index}`] }
 }
 
 /** Lists the kinds of the newest events. No parameters. Index: primary key, its last 10,000 entries. Locks: none. */
 export function newestKindsStatement(names: Names): Statement {
   const text = `select jsonb_build_object('topic', topic, 'type', type) from (
-  select topic, type from ${names.table('events')} order by id desc limit ${String(searchedRows)}) newest group by topic, type`
+  ${scanSql(names, 'all', { columns: 'topic, type', direction: 'desc', most: searchedRows })}) newest group by topic, type`
   return { text, values: [] }
-}
-
-/** Unreadable messages, or reports of damage. */
-export interface KeptRows {
-  readonly isDamage: boolean
-  readonly count: number
-  readonly latest: EventFacts
-}
-
-/** Tells reports of damage from unreadable messages. Index: `failed`, its last 10,000 entries. Locks: none. */
-export function keptRowsStatement(names: Names): Statement {
-  const events = names.table('events')
-  const text = `select jsonb_build_object('isDamage', is_damage, 'count', kept, 'latest', (select ${eventFactsSql} from ${events} e where e.id = latest))
-from (select type is not distinct from $2::text is_damage, count(*) kept, max(id) latest from (
-  select id, topic, type from ${events} ended where status in ('failed', 'held') order by failed_at desc limit ${String(searchedRows)}) capped
-  where topic = $1::text group by 1) kinds`
-  return { text, values: [unreadableTopic, damageType] }
 }

@@ -1,7 +1,7 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { isErasedSql, isSkippedSql } from '../../postgres/schema/events.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { isErasedSql, isSkippedSql } from '../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 
@@ -48,6 +48,12 @@ export interface SentFilter {
   readonly marks?: readonly number[]
 }
 
+const keyHashSql = 'hashtextextended(e.topic || chr(31) || e.key, 0)'
+const sentAtSql = "case when e.status = 'scheduled' then e.available_at else coalesce(e.published_at, e.ready_at) end"
+const sentColumns = `e.id, e.event_id, e.topic, e.key, e.type,
+  case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${keyHashSql} & ${2 ** 52 - 1} end,
+  e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(sentAtSql)}, e.xmin`
+
 /**
  * Lists events that are due, from the id $1 downwards.
  *
@@ -56,17 +62,21 @@ export interface SentFilter {
  * The hash is not `lane`: a consumer keeps the order of keys, also when the outbox has a total one.
  */
 export function sentStatement(names: Names, top: string, { from, marks }: SentFilter): Statement {
-  const hash = 'hashtextextended(e.topic || chr(31) || e.key, 0)'
-  const at = "case when e.status = 'scheduled' then e.available_at else coalesce(e.published_at, e.ready_at) end"
   return {
-    text: `select e.id, e.event_id, e.topic, e.key, e.type,
-  case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${hash} & ${2 ** 52 - 1} end,
-  e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(at)}, e.xmin
+    text: `select ${sentColumns}
 from (select xmin, * from ${names.table('events')} where id <= $1::bigint and id > $1::bigint - ${rangeRows} order by id desc offset 0) e
-where ${at} between coalesce($2::timestamptz, 'epoch') and clock_timestamp()
-  and ($3::bigint[] is null or ${hash} & ${markCount - 1} in (select unnest($3::bigint[])))
+where ${sentAtSql} between coalesce($2::timestamptz, 'epoch') and clock_timestamp()
+  and ($3::bigint[] is null or ${keyHashSql} & ${markCount - 1} in (select unnest($3::bigint[])))
 order by e.id desc limit ${sentRows}`,
     values: [top, from?.toISOString() ?? null, marks ?? null],
+  }
+}
+
+/** Lists the events with the ids $1, the newest first. Index: primary key. Locks: none. */
+export function sentByIdStatement(names: Names, ids: readonly string[]): Statement {
+  return {
+    text: `select ${sentColumns} from ${names.table('events')} e where e.id = any(array(select unnest($1::bigint[]))) order by e.id desc`,
+    values: [ids],
   }
 }
 

@@ -5,14 +5,13 @@ import { listener } from '../../kit/user-functions.ts'
 import { handlersOf } from '../health/facts.ts'
 import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
 import { readReceived, readSent, receivedStatement, sentRows, sentStatement } from './deliveries.sql.ts'
-import { originsStatement, readOrigins } from './list-published.sql.ts'
 import { clockStatement, readClock } from '../reading.sql.ts'
-import { verdictOf } from './order-proof.ts'
 import { overview } from '../health/overview.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import type { ReadingParts } from '../session.ts'
+import { judgeOvertakings } from './find-disorders.ts'
 import { startProof, verifyTable } from './verify.ts'
-import { type Delivery, disorderOf, KeyOrder, OrderSieve } from './key-order.ts'
+import { type Delivery, KeyOrder, OrderSieve } from './key-order.ts'
 import { outcomeOf, type OutcomeRules } from './outcome.ts'
 import { askEnd, type End, onOneConnection, readInterest, readPurges, walk } from './read-ends.ts'
 import type { DeliveryReport } from './report.ts'
@@ -193,7 +192,7 @@ async function findOutcomes(comparison: Comparison, reach: number): Promise<Orde
 
 /** Notes the disorders of some keys. Returns how many of their missing events are overtaken. */
 async function checkOrder(comparison: Comparison, marks: readonly number[]): Promise<number> {
-  const [order, { outbox, serialized, tally }] = [new KeyOrder(), comparison]
+  const [order, { outbox, tally }] = [new KeyOrder(), comparison]
   let overtaken = 0
   await compare(comparison, marks, async (page, rules) => {
     const inversions = page.flatMap((late) => {
@@ -203,17 +202,8 @@ async function checkOrder(comparison: Comparison, marks: readonly number[]): Pro
       return earlier.length === 0 ? [] : { late, earlier }
     })
     if (inversions.length === 0) return
-    const ids = inversions.flatMap(({ late, earlier }) => [late, ...earlier].map(({ sent }) => sent.eventId))
-    const origins = new Map(
-      readOrigins(await askEnd(outbox, originsStatement(outbox.names)(ids))).map((each) => [each.eventId, each]),
-    )
-    for (const { late, earlier } of inversions) {
-      const kinds = earlier.map((early) =>
-        disorderOf(late, early, verdictOf(origins.get(early.sent.eventId), origins.get(late.sent.eventId), serialized)),
-      )
-      const worst = (['outOfOrder', 'requeued', 'undecided'] as const).find((kind) => kinds.includes(kind))
-      if (worst !== undefined) tally.note(worst, late.sent, earlier[kinds.indexOf(worst)]?.sent.eventId)
-    }
+    for (const { kind, late, early } of await judgeOvertakings(outbox, inversions, comparison))
+      tally.note(kind, late, early.eventId)
   })
   return overtaken
 }

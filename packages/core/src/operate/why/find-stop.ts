@@ -1,10 +1,10 @@
-import { compareIds } from '../../postgres/schema/lane.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import { span } from '../../kit/wording.ts'
 import { leavesAtBroker } from '../health/problem.ts'
 import type { WhyState } from '../health/why-answer.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import type { Overview } from '../health/overview.ts'
+import type { FoundDisorder } from '../verify/find-disorders.ts'
 import type { PathEvent } from './line-up.ts'
 
 /** An event that has not passed a place, and why. */
@@ -86,33 +86,18 @@ export function notReceived(
   }
 }
 
-/** The first event that an inbox handled after a later one of its key. A delayed event has no place in that order. Pure. */
-export function outOfOrder(events: readonly PathEvent[], place: number): PathStop | undefined {
-  const handled = events.flatMap(({ rows: { 0: sent, [place]: row } }) =>
-    typeof sent === 'object' &&
-    typeof row === 'object' &&
-    sent.ordering !== 'none' &&
-    (sent.requeues > 0 || sent.readyAtMs <= sent.createdAtMs)
-      ? { sent, row, sentMs: sent.publishedAtMs ?? Infinity, handledMs: row.publishedAtMs ?? Infinity }
-      : [],
-  )
-  for (const [index, { sent, row, sentMs, handledMs }] of handled.entries()) {
-    const isRequeued = sent.requeues + row.requeues > 0
-    const early = handled
-      .slice(index + 1)
-      .find(
-        (later) =>
-          later.sent.topic === sent.topic &&
-          (isRequeued || sentMs <= later.sentMs) &&
-          (row.requeues + later.row.requeues > 0 ? later.handledMs < handledMs : compareIds(later.row.id, row.id) < 0),
-      )
-    if (early !== undefined)
-      return {
-        eventId: sent.eventId,
-        state: 'out-of-order',
-        sentence: `It was handled after the later event ${early.sent.eventId} of its key. ${isRequeued ? 'An operator had requeued or replayed it' : 'That is right only if their transactions overlapped'}.`,
-        action: 'Check the result for this key in the tables of the consumer.',
-      }
+const reasons: Readonly<Record<FoundDisorder['kind'], string>> = {
+  outOfOrder: '',
+  requeued: ' An operator had requeued or replayed it.',
+  undecided: ' That is right only if their transactions overlapped.',
+}
+
+/** Explains a disorder that the rule of `verify` has found. Pure. */
+export function outOfOrder({ kind, late, early }: FoundDisorder): PathStop {
+  return {
+    eventId: late.eventId,
+    state: 'out-of-order',
+    sentence: `It was handled after the later event ${early.eventId} of its key.${reasons[kind]}`,
+    action: 'Check the result for this key in the tables of the consumer.',
   }
-  return undefined
 }

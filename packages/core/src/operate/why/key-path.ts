@@ -12,6 +12,7 @@ import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import { scan, type ScanOptions, scanRules } from '../inspect/scan.ts'
 import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
+import { findDisorders } from '../verify/find-disorders.ts'
 import { firstStopped, hasNotArrived, notReceived, outOfOrder, type PathStop } from './find-stop.ts'
 import { lineUp, type PathEvent } from './line-up.ts'
 
@@ -101,10 +102,12 @@ export async function keyPath(places: readonly ReadingParts[], key: string, opti
       unnamedDiscards: discards?.unnamed ?? 0,
     }
     if (page === undefined) return { ...known, error: errorOf(failure) }
-    return stopAt(each, place, events, reading).then(
-      (stop) => (stop === undefined ? known : { ...known, stop }),
-      (cause: unknown) => ({ ...known, error: errorOf(cause) }),
-    )
+    return stopAt(each, place, events, reading)
+      .then((stop) => stop ?? firstDisorder(read[0], each, reading))
+      .then(
+        (stop) => (stop === undefined ? known : { ...known, stop }),
+        (cause: unknown) => ({ ...known, error: errorOf(cause) }),
+      )
   })
   return { key, places: await Promise.all(judged), events }
 }
@@ -118,7 +121,7 @@ async function stopAt(
   const inbox = events.some((event) => hasNotArrived(event, place)) ? await overview(parts, reading) : undefined
   const event = firstStopped(events, place, inbox?.counts.topics.map(({ topic }) => topic) ?? [])
   const eventId = event?.eventId ?? discards?.eventId ?? undefined
-  if (eventId === undefined) return place === 0 ? undefined : outOfOrder(events, place)
+  if (eventId === undefined) return undefined
   const row = event?.rows[place]
   const { state, sentence, action } = await why(parts, typeof row === 'object' ? { id: row.id } : { eventId }, reading)
   // A discarded event has no row either.
@@ -128,6 +131,17 @@ async function stopAt(
     queryFacts<number>(session, purgedUntilStatement(parts.names, event.topic)),
   )
   return notReceived(event, { ...inbox, purgedUntilMs }, terms)
+}
+
+async function firstDisorder(
+  outbox: ReadPlace | undefined,
+  inbox: ReadPlace,
+  reading: ReadingOptions,
+): Promise<PathStop | undefined> {
+  if (outbox?.page === undefined || outbox === inbox) return undefined
+  const ids = outbox.page.rows.map(({ id }) => id)
+  const oldest = (await findDisorders({ ...outbox.parts, ...reading }, { ...inbox.parts, ...reading }, ids)).at(-1)
+  return oldest && outOfOrder(oldest)
 }
 
 function errorOf(failure: unknown): NonNullable<PathPlace['error']> {

@@ -1,4 +1,4 @@
-import { erasedError } from '../../postgres/schema/events.sql.ts'
+import { isErased } from '../../postgres/schema/rows.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import type { Page } from '../inspect/lists.ts'
 
@@ -34,7 +34,7 @@ export function lineUp(
     topic,
     type,
     createdAtMs,
-    isErased: rows.some((row) => row?.lastError === erasedError),
+    isErased: rows.some((row) => row !== undefined && isErased(row)),
     rows: pages.map((page, place) => rows[place] ?? missingFrom(page, createdAtMs)),
   }))
   // Row ids are the order of a key, and times are not. Events that the outbox has purged come before those that it has.

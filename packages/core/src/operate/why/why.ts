@@ -1,11 +1,6 @@
-import {
-  damageType,
-  forgottenAdvice,
-  forgottenError,
-  unreadableTopic,
-  type Vocabulary,
-} from '../../postgres/schema/vocabulary.ts'
+import { forgottenAdvice, type Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import { span } from '../../kit/wording.ts'
+import { forgottenError, isErased, kindOfRow, mayBeDuplicate } from '../../postgres/schema/rows.sql.ts'
 import { whyBetweenOwners } from '../health/causes/between-owners.ts'
 import { whyBlocked } from '../health/causes/blocked.ts'
 import { whyDamage } from '../health/causes/damage.ts'
@@ -18,7 +13,7 @@ import { whySkipped } from '../health/causes/skipped.ts'
 import { whyReady } from '../health/causes/slow.ts'
 import { whyUnavailable } from '../health/causes/unavailable.ts'
 import { whyUnreadable } from '../health/causes/unreadable.ts'
-import { inSpan, isErased, time } from '../health/phrases.ts'
+import { inSpan, time } from '../health/phrases.ts'
 import type { WhyAnswer, WhyState } from '../health/why-answer.ts'
 import type { LaterPublished, Released } from '../actions/consequences.sql.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, LineFacts } from '../inspect/event-facts.sql.ts'
@@ -107,7 +102,7 @@ const neverAgain = 'No handler runs for it again, also not in a replay.'
 
 /** Rows of an inbox that no handler has got. */
 function withoutHandler(event: EventFacts, terms: Vocabulary): WhyAnswer | undefined {
-  const { status: state, topic } = event
+  const [state, kind] = [event.status, kindOfRow(event)]
   if (event.skipped === true && isErased(event))
     return { state: 'skipped', sentence: 'It had no effect.', action: neverAgain }
   if (event.skipped === true) return whySkipped(event, terms)
@@ -118,9 +113,9 @@ function withoutHandler(event: EventFacts, terms: Vocabulary): WhyAnswer | undef
       action: neverAgain,
     }
   if (state !== 'held' && state !== 'failed') return undefined
-  if (event.lastError === forgottenError) return { state, sentence: `${forgottenError}.`, action: forgottenAdvice }
-  if (topic !== unreadableTopic) return undefined
-  return { state, ...(event.type === damageType ? whyDamage(event, terms) : whyUnreadable(event)) }
+  if (mayBeDuplicate(event)) return { state, sentence: `${forgottenError}.`, action: forgottenAdvice }
+  if (kind === 'event') return undefined
+  return { state, ...(kind === 'damage' ? whyDamage(event, terms) : whyUnreadable(event)) }
 }
 
 function absent(discarded: DiscardFacts | undefined, terms: Vocabulary): WhyAnswer {

@@ -51,7 +51,7 @@ export interface MigrationResult {
 /**
  * Brings the schema up to date, one transaction per step. Safe to call from every process at every start: the second
  * caller waits for the first and then has nothing to do. An interrupted step is run again. With nothing to do it only
- * reads, so a role that may not create anything can call it too.
+ * reads, so a role that may not create anything can call it too. Such a role leaves out optional steps.
  *
  * @param afterwards statements that run after the steps, also if none was missing.
  * @param outboxInUse what the steps of an inbox do to an outbox that has events, or had a relay.
@@ -78,8 +78,13 @@ export async function migrate(
       const ask = async (statement: Statement): Promise<readonly Row[]> =>
         (await brief(() => connection.run(statement))).rows
       if (makesInbox && outboxInUse === 'refuse' && (await isOutboxInUse(ask, names))) throw takenByOutbox(names)
-      for (const step of state?.missing.length === 0 ? [] : steps)
-        if (await attempt(() => applyStep(connection, names, step))) applied.push(step.name)
+      for (const step of steps.filter(({ name }) => state?.missing.includes(name) ?? true)) {
+        const hasRun = await attempt(() => applyStep(connection, names, step)).catch((error: unknown) => {
+          if (step.isOptional === true && sqlState(error) === '42501') return false
+          throw error
+        })
+        if (hasRun) applied.push(step.name)
+      }
       for (const statement of afterwards) await brief(() => connection.run(statement))
     } catch (error) {
       throw sqlState(error) === '42501' ? await explainDenied(connection, names, error) : error

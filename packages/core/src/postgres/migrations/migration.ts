@@ -7,6 +7,8 @@ import type { Names } from '../schema/names.ts'
  */
 export interface Migration {
   readonly name: string
+  /** The code works without this step, so a schema that lacks it is not behind. `migrate` runs it if the role is allowed to. */
+  readonly isOptional?: true
   statements(names: Names): readonly string[]
   /**
    * The same for an outbox that has its tables, but lost the record of the step. Absent if `statements` can run twice.

@@ -81,7 +81,7 @@ export function stateOfRow<Status>(row: { readonly status: Status; readonly skip
 }
 
 /** Rows that one index finds. PostgreSQL uses a partial index only for a statement that repeats its condition. */
-export interface RowSet {
+interface RowSet {
   readonly index: string
   /** The columns of the index. */
   readonly order: readonly string[]
@@ -90,17 +90,22 @@ export interface RowSet {
 
 type OutboxSet = 'all' | 'unpublished' | 'pending' | 'waiting' | 'retrying' | 'ended' | 'held' | 'published'
 type InboxSet = 'skipped' | 'withoutHandler' | 'heldEvents' | 'failedEvents' | 'unreadable' | 'damage'
+export type SetName = OutboxSet | InboxSet
 
 const hasEnded = "status in ('failed', 'held')"
 
-export const rowSets: Readonly<Record<OutboxSet | InboxSet, RowSet>> = {
+export const rowSets: Readonly<Record<SetName, RowSet>> = {
   all: { index: 'events_pkey', order: ['id'], where: 'true' },
   // Lanes are hashes, so the first rows of this set are a random sample of the keys.
   unpublished: { index: 'lane', order: ['lane', 'id'], where: "status in ('pending', 'held')" },
   pending: { index: 'arrival', order: ['xid', 'id'], where: "(status = 'pending') is true" },
   // Scheduled and retrying events both wait for a time.
   waiting: { index: 'waiting', order: ['available_at', 'id'], where: 'available_at is not null' },
-  retrying: { index: 'retried', order: ['available_at', 'id'], where: "status = 'pending' and available_at is not null" },
+  retrying: {
+    index: 'retried',
+    order: ['available_at', 'id'],
+    where: "status = 'pending' and available_at is not null",
+  },
   ended: { index: 'failed', order: ['failed_at'], where: hasEnded },
   held: { index: 'held', order: ['failed_at'], where: "status = 'held'" },
   published: { index: 'published', order: ['published_at'], where: "status = 'published'" },
@@ -120,7 +125,7 @@ export const rowSets: Readonly<Record<OutboxSet | InboxSet, RowSet>> = {
   damage: { index: 'damage', order: ['failed_at'], where: `${hasEnded} and ${isDamageSql}` },
 }
 
-export interface RowScan {
+interface RowScan {
   readonly columns: string
   /** The most rows to read. It is a literal in the text, so that it caps the planner's estimate. */
   readonly most: number
@@ -138,9 +143,60 @@ export interface RowScan {
  *
  * The planner cannot see the value of the outer limit. So it prefers the index that is in order to a sort of all rows.
  */
-export function scanSql(names: Names, set: keyof typeof rowSets, scan: RowScan): string {
+export function scanSql(names: Names, set: SetName, scan: RowScan): string {
   const { columns, most, limit = String(most), direction = 'asc', and = 'true', as = set } = scan
   const { where, order } = rowSets[set]
-  return `select * from (select ${columns} from ${names.table('events')} ${as} where ${where} and ${and}
+  return `select * from (select ${columns} from ${names.table('events')} "${as}" where ${where} and ${and}
     order by ${order.map((column) => `${column} ${direction}`).join(', ')} limit ${String(most)}) capped limit (select ${limit})`
+}
+
+/** The schema that a statement reads. Every row of an outbox is an event. */
+export interface RowSource {
+  readonly isInbox?: boolean
+}
+
+/** The kinds of row that wait for an operator. `held` and `failed` stand for events only. */
+export type EndedKind = 'held' | 'failed' | Exclude<RowKind, 'event'>
+
+/** Returns the set that has each of those kinds. In an outbox, the set of the failed events also has the held events. */
+export function endedSetsOf({ isInbox }: RowSource): { readonly held: SetName; readonly failed: SetName } & {
+  readonly [Kind in EndedKind]?: SetName
+} {
+  return isInbox === true
+    ? { held: 'heldEvents', failed: 'failedEvents', unreadable: 'unreadable', damage: 'damage' }
+    : { held: 'held', failed: 'ended' }
+}
+
+/**
+ * Defines two parts of a WITH. `ended_rows` has the latest held and failed rows of each kind, with that kind in `ended_as`.
+ * `cut_kinds` lists the kinds whose scan reached its limit. The columns must include `status`.
+ *
+ * @param without a kind that the caller does not need.
+ */
+export function endedRowsSql(names: Names, source: RowSource, scan: RowScan, without?: EndedKind): string {
+  const scans = Object.entries(endedSetsOf(source))
+    .filter(([kind]) => kind !== without)
+    .map(
+      ([kind, set]) =>
+        `select '${kind}' ended_as, * from (${scanSql(names, set, { ...scan, direction: 'desc' })}) latest`,
+    )
+  return `ended_scans as materialized (${scans.join('\n  union all ')}),
+ended_rows as (select * from ended_scans where (ended_as, status) <> ('failed', 'held')),
+cut_kinds as (select ended_as from ended_scans group by 1 having count(*) >= ${scan.limit ?? String(scan.most)})`
+}
+
+/**
+ * Reads pending events together with the held events that may block them, key by key.
+ *
+ * In an inbox, held messages that are not events could fill the whole limit. So if the pending events are fewer than the limit,
+ * only their keys are read.
+ */
+export function keysInLineSql(names: Names, { isInbox }: RowSource, scan: RowScan): string {
+  if (isInbox !== true) return scanSql(names, 'unpublished', scan)
+  const areFew = `(select count(*) < ${scan.limit ?? String(scan.most)} from pending_lanes)`
+  const rowsIf = (condition: string, as: string): string =>
+    scanSql(names, 'unpublished', { ...scan, as, and: `${scan.and ?? 'true'} and ${condition}` })
+  return `with pending_lanes as materialized (${scanSql(names, 'pending', { ...scan, columns: 'lane', and: 'true' })})
+  (${rowsIf(`${areFew} and lane = any(array(table pending_lanes))`, 'of_pending')})
+  union all (${rowsIf(`not ${areFew}`, 'unpublished')})`
 }

@@ -101,6 +101,11 @@ const ofInbox = (command: Vocabulary['command']): Texts => ({
     'No handler runs for an erased event: those that are not handled yet take no effect, and their keys continue.',
 })
 
+/** Returns the word that people read for a state. Flags, addresses and JSON say `published` also in an inbox. */
+export function stateName(state: string, { isInbox }: Pick<FoundSchema, 'isInbox'>): string {
+  return state === 'published' && isInbox ? 'handled' : state
+}
+
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 const word = (value: string): string => (/^\w[\w.-]*$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`)

@@ -1,7 +1,7 @@
 import { OutboxError, type OutboxErrorCode } from '../../contract/errors.ts'
 import type { Row, SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault } from '../../postgres/connection/sql-state.ts'
-import { history, inboxHistory } from '../../postgres/migrations/history.ts'
+import { historyOf } from '../../postgres/migrations/schema-kind.ts'
 import { schemaStateOf } from '../../postgres/migrations/schema-state.ts'
 import { isBehind, sequencePlaceStatement } from './id-sequence.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
@@ -44,7 +44,8 @@ export async function requireSchema(
     throw deniedError(names, denied, use === 'inbox' ? 'consumer' : 'relay')
   const hidden = obstacles.filter((obstacle) => obstacle.hidden.length > 0)
   if (hidden.length > 0) throw hiddenError(hidden)
-  refuseState(names, await schemaStateOf(session, names, use === 'inbox' ? inboxHistory : history), use)
+  const needed = historyOf(use).filter(({ isOptional }) => isOptional !== true)
+  refuseState(names, await schemaStateOf(session, names, needed), use)
   if (isBehind((await session.run(sequencePlaceStatement(names, 'events'))).rows) !== true) return
   throw new OutboxError(
     'SCHEMA_CHANGED',

@@ -3,13 +3,12 @@ import type { ReceiverStatus, RelayState } from '../../../src/contract/relay-sta
 import { vocabularyOf } from '../../../src/postgres/schema/vocabulary.ts'
 import type { VerdictFacts } from '../../../src/operate/health/facts.ts'
 import { decideVerdict } from '../../../src/operate/health/verdict.ts'
-import type { CountedRow } from '../../../src/operate/inspect/count-events.sql.ts'
+import { type CountedRow, nothingCounted } from '../../../src/operate/inspect/count-events.sql.ts'
 import type { EventFacts, PauseFacts } from '../../../src/operate/inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../../../src/operate/inspect/list-relays.sql.ts'
 import type { BlockedKey } from '../../../src/operate/inspect/stopped-lanes.sql.ts'
 
 const nowMs = 1_000_000_000
-const noMore = { inLine: false, waiting: false, failed: false }
 const relay = (state: Partial<RelayState> = {}, others: Partial<RelayFacts> = {}): RelayFacts =>
   ({
     group: 'default',
@@ -22,7 +21,7 @@ const lost = { publisher: 'connecting', publisherCause: 'Error: no route < Error
 
 function counted(state: CountedRow['state'], ageMs: number, count = 1): Pick<VerdictFacts, 'counted'> {
   const row = { topic: 'orders', state, count, ageMs, dueMs: state === 'ready' ? ageMs : null, example: '7' }
-  return { counted: { rows: [row], more: noMore, oldestMs: ageMs } }
+  return { counted: { ...nothingCounted, rows: [row], oldestMs: ageMs } }
 }
 
 function retrying(ageMs: number, pause?: Partial<PauseFacts>): Partial<VerdictFacts> {
@@ -62,7 +61,7 @@ const judge = (facts: Partial<VerdictFacts>): ReturnType<typeof decideVerdict> =
     nowMs,
     lastPublishedAtMs: nowMs - 100,
     firstFailedAtMs: null,
-    counted: { rows: [], more: noMore, oldestMs: null },
+    counted: nothingCounted,
     blocked: { keys: [], pauses: [], uncounted: [] },
     sighted: [],
     relays: [relay()],

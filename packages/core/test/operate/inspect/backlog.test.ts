@@ -109,7 +109,7 @@ describe('the backlog', () => {
         const sleep = { text: 'select pg_sleep(60)', values: [] }
         return {
           ...connection,
-          run: (statement) => connection.run(statement.text.includes("'oldestPendingSeconds'") ? sleep : statement),
+          run: (statement) => connection.run(statement.text.includes('unpublished_events') ? sleep : statement),
         }
       },
     }

@@ -89,6 +89,8 @@ describe('counts', () => {
       pending: atLeast(100),
       failed: exactly(50),
     })
+    await insertEvents(fixture.pool, 1, { status: `'held'`, failed_at: `now() - interval '1 day'` })
+    expect(await fixture.operator.counts({ limit: 10 })).toMatchObject({ held: exactly(1), failed: atLeast(10) })
     const { oldestPendingAgeMs } = await fixture.operator.counts({ limit: 1 })
     expect(oldestPendingAgeMs).toBeGreaterThan(3_500_000)
     await expect(fixture.operator.counts({ limit: 0, of: 'all' } as never)).rejects.toMatchObject({

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { LineFacts, Row, Statement } from '../../../src/index.ts'
+import { readBacklog } from '../../../src/entries/watch.ts'
+import { fromPg, type LineFacts, type Row, type Statement } from '../../../src/index.ts'
 import { countReleasedStatement, readReleased } from '../../../src/operate/actions/consequences.sql.ts'
-import { backlogStatement, readBacklogFacts } from '../../../src/operate/inspect/backlog.sql.ts'
 import { countEventsStatement, readCounted } from '../../../src/operate/inspect/count-events.sql.ts'
 import { lineFactsStatement, readFacts } from '../../../src/operate/inspect/event-facts.sql.ts'
 import { readBlockedKeys, stoppedLanesStatement } from '../../../src/operate/inspect/stopped-lanes.sql.ts'
@@ -72,7 +72,7 @@ describe('a key', () => {
   })
 
   it('counts as blocked in the backlog as often', async () => {
-    const { line } = readBacklogFacts(await rowsOf(backlogStatement(database.names)))
-    expect(line.stopped).toBe(cases.filter(({ blocks }) => blocks).length)
+    const backlog = await readBacklog({ client: fromPg(database.pool) })
+    expect(backlog?.events.blocked).toBe(cases.filter(({ blocks }) => blocks).length)
   })
 })

@@ -1,17 +1,17 @@
 import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
-import type { VerdictFacts } from '../facts.ts'
+import { keptRows, total, type VerdictFacts } from '../facts.ts'
 import { lastError } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
-export function damaged({ damage, terms }: VerdictFacts): Judged | undefined {
-  if (damage === undefined) return undefined
-  const { count, latest } = damage
+export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judged | undefined {
+  if (latest === undefined) return undefined
+  const count = total(keptRows(counted, 'damage'))
   return {
     cause: 'damage',
     severity: 'critical',
-    sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${count} reports.`}`,
+    sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${counted.more.damage ? 'at least ' : ''}${count} reports.`}`,
     sinceMs: latest.createdAtMs,
     error: latest.lastError,
     action: afterDamage(latest.id, terms),

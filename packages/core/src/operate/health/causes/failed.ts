@@ -1,9 +1,10 @@
-import { capital, forgottenAdvice, forgottenError, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { plural } from '../../../kit/wording.ts'
+import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { LaterPublished } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, total, type VerdictFacts } from '../facts.ts'
-import { eventName, events, isErased, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
+import { eventName, events, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
@@ -17,10 +18,9 @@ export function failed({ counted, failed: latest, firstFailedAtMs, terms }: Verd
     sentence: `${capital(isOne ? eventName(latest) : events(rows, counted))} failed, and will not be retried.`,
     sinceMs: firstFailedAtMs,
     error: latest.lastError,
-    action:
-      latest.lastError === forgottenError
-        ? forgottenAdvice
-        : `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
+    action: mayBeDuplicate(latest)
+      ? forgottenAdvice
+      : `Fix the cause, then requeue. Until then ${terms.consumers} do not get ${isOne ? 'this event' : 'these events'}.`,
     event: latest.id,
     check: 'failed-events',
     entries: [

@@ -1,9 +1,10 @@
-import { capital, forgottenAdvice, forgottenError } from '../../../postgres/schema/vocabulary.ts'
+import { capital, forgottenAdvice } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
+import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
-import { eventName, isErased, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
+import { eventName, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
@@ -17,15 +18,14 @@ export function held({ counted, blocked }: VerdictFacts): Judged | undefined {
     cause: 'held',
     severity: 'critical',
     sentence:
-      count === 1 && !counted.more.failed
+      count === 1 && !counted.more.held
         ? `${capital(eventName(first))} failed, and is held: it blocks its key.`
-        : capital(`${amount(count, counted.more.failed ? 'at least' : 'exactly', 'held event')} block their keys.`),
+        : capital(`${amount(count, counted.more.held ? 'at least' : 'exactly', 'held event')} block their keys.`),
     sinceMs: first.failedAtMs,
     error: first.lastError,
-    action:
-      first.lastError === forgottenError
-        ? forgottenAdvice
-        : 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
+    action: mayBeDuplicate(first)
+      ? forgottenAdvice
+      : 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
     event: first.id,
     check: 'stopped-lanes',
     entries: [

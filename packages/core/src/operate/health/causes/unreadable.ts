@@ -1,17 +1,17 @@
 import { capital } from '../../../postgres/schema/vocabulary.ts'
 import { amount } from '../../../kit/wording.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
-import { total, unreadableRows, type VerdictFacts } from '../facts.ts'
+import { keptRows, total, type VerdictFacts } from '../facts.ts'
 import { lastError } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
-export function unreadable({ nowMs, counted, unreadable: example, damage }: VerdictFacts): Judged | undefined {
+export function unreadable({ nowMs, counted, unreadable: example }: VerdictFacts): Judged | undefined {
   if (example === undefined) return undefined
-  const rows = unreadableRows(counted)
-  const count = Math.max(1, total(rows) - (damage?.count ?? 0))
-  const isOne = count === 1 && !counted.more.failed
-  const messages = amount(count, counted.more.failed ? 'at least' : 'exactly', 'message')
+  const rows = keptRows(counted, 'unreadable')
+  const count = total(rows)
+  const isOne = count === 1 && !counted.more.unreadable
+  const messages = amount(count, counted.more.unreadable ? 'at least' : 'exactly', 'message')
   return {
     cause: 'unreadable',
     severity: 'critical',

@@ -1,0 +1,29 @@
+import type { Statement } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { millisSql } from './event-facts.sql.ts'
+
+/** An operator action, or the part of it that ran in one transaction. */
+export interface AuditFacts {
+  readonly id: string
+  readonly action: string
+  readonly atMs: number
+  readonly actor: string
+  readonly verb: string
+  readonly filter: unknown
+  readonly affected: number
+  /** What the operator gave as the reason. */
+  readonly reason: string | null
+}
+
+/**
+ * Reads a page of the audit, the latest first.
+ *
+ * Parameters: $1 id before which the page begins or null, $2 rows at most. Index: primary key, backwards. Locks: none.
+ */
+export function listAuditStatement(names: Names): (before: string | null, limit: number) => Statement {
+  const text = `select jsonb_build_object('id', a.id::text, 'action', a.action, 'atMs', ${millisSql('a.at')}, 'actor', a.actor,
+  'verb', a.verb, 'filter', a.filter, 'affected', a.affected,
+  'reason', coalesce(a.filter ->> 'reason', a.detail ->> 'reason'))
+from ${names.table('audit')} a where $1::bigint is null or a.id < $1::bigint order by a.id desc limit $2::int`
+  return (before, limit) => ({ text, values: [before, limit] })
+}

@@ -1,0 +1,31 @@
+import { type Names, quoteBody } from '../schema/names.ts'
+import type { Migration } from './migration.ts'
+
+/**
+ * Gives each kind of held or failed row its own index, so that finding one held event among a million unreadable messages reads
+ * one row. The indexes are empty while nothing fails.
+ *
+ * The lock and `if not exists` have the same reasons as in `inbox-0002`.
+ */
+export const inboxKinds: Migration = {
+  name: 'inbox-0003',
+  isOptional: true,
+  statements: (names: Names) => [
+    `do ${quoteBody(`declare
+  usual text := current_setting('lock_timeout');
+begin
+  perform set_config('lock_timeout', '10s', true);
+  lock table ${names.table('events')} in share row exclusive mode;
+  perform set_config('lock_timeout', usual, true);
+end`)}`,
+    ...Object.entries({
+      held_events: "status = 'held' and topic <> 'inorder.unreadable'",
+      failed_events: "status = 'failed' and topic <> 'inorder.unreadable'",
+      unreadable:
+        "status in ('failed', 'held') and topic = 'inorder.unreadable' and type is distinct from 'inorder.damage'",
+      damage: "status in ('failed', 'held') and topic = 'inorder.unreadable' and type = 'inorder.damage'",
+    }).map(
+      ([index, rows]) => `create index if not exists ${index} on ${names.table('events')} (failed_at) where ${rows}`,
+    ),
+  ],
+}
