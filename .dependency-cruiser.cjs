@@ -77,6 +77,21 @@ module.exports = {
       to: { path: '^(test|tools|benchmarks|examples|monitoring|docs|api)/' },
     },
     {
+      name: 'benchmarks-import-only-the-harness',
+      comment: 'A change to a test must not change a measurement. Move what both need to test/harness.',
+      severity: 'error',
+      from: { path: '^benchmarks/' },
+      to: { path: '^(test|packages/[^/]+/test)/', pathNot: '^test/harness/' },
+    },
+    {
+      name: 'the-harness-loads-no-package',
+      comment:
+        'The tests of every package load the harness. Code that needs an adapter belongs in test/harness/brokers.',
+      severity: 'error',
+      from: { path: '^test/harness/src/' },
+      to: { path: '^(packages|test)/', pathNot: '^test/harness/src/' },
+    },
+    {
       name: 'sources-import-no-tests',
       comment: 'Tests import sources. Sources never import tests.',
       severity: 'error',

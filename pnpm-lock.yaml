@@ -261,6 +261,9 @@ catalogs:
     standardwebhooks:
       specifier: 1.4.2
       version: 1.4.2
+    tinyexec:
+      specifier: 1.4.0
+      version: 1.4.0
     tsx:
       specifier: 4.23.15
       version: 4.23.15
@@ -412,6 +415,9 @@ importers:
       '@inorder/harness':
         specifier: workspace:*
         version: link:../test/harness
+      '@inorder/harness-brokers':
+        specifier: workspace:*
+        version: link:../test/harness/brokers
       '@inorder/relay-http':
         specifier: workspace:*
         version: link:../packages/relay-http
@@ -1317,6 +1323,9 @@ importers:
       '@inorder/harness':
         specifier: workspace:*
         version: link:harness
+      '@inorder/harness-brokers':
+        specifier: workspace:*
+        version: link:harness/brokers
       '@inorder/relay-http':
         specifier: workspace:*
         version: link:../packages/relay-http
@@ -1414,6 +1423,9 @@ importers:
       pg:
         specifier: 'catalog:'
         version: 8.23.1
+      tinyexec:
+        specifier: 'catalog:'
+        version: 1.4.0
     devDependencies:
       '@types/pg':
         specifier: 'catalog:'
@@ -1430,6 +1442,39 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.4.0(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  test/harness/brokers:
+    dependencies:
+      '@aws-sdk/client-sqs':
+        specifier: 'catalog:'
+        version: 3.1175.0
+      '@inorder/core':
+        specifier: workspace:*
+        version: link:../../../packages/core
+      '@inorder/harness':
+        specifier: workspace:*
+        version: link:..
+      '@inorder/relay-kafka':
+        specifier: workspace:*
+        version: link:../../../packages/relay-kafka
+      '@inorder/relay-rabbitmq':
+        specifier: workspace:*
+        version: link:../../../packages/relay-rabbitmq
+      '@inorder/relay-redis-streams':
+        specifier: workspace:*
+        version: link:../../../packages/relay-redis-streams
+      '@inorder/relay-sqs-fifo':
+        specifier: workspace:*
+        version: link:../../../packages/relay-sqs-fifo
+      amqplib:
+        specifier: 'catalog:'
+        version: 2.3.1
+      ioredis:
+        specifier: 'catalog:'
+        version: 6.0.0(supports-color@8.1.1)
+      kafkajs:
+        specifier: 'catalog:'
+        version: 2.2.4
 
   tools/demo:
     dependencies:

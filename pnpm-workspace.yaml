@@ -3,6 +3,7 @@ packages:
   - examples/*
   - test
   - test/harness
+  - test/harness/brokers
   - tools/demo
   - benchmarks
   - docs
@@ -96,6 +97,7 @@ catalog:
   rxjs: 7.8.2
   sequelize: 6.37.8
   standardwebhooks: 1.4.2
+  tinyexec: 1.4.0
   tsx: 4.23.15
   turbo: 2.11.11
   typedoc: 0.28.20

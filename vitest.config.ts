@@ -12,7 +12,7 @@ const named = (ending: string): string[] =>
 const [unit, release] = [named('.unit.test.ts'), named('.release.test.ts')]
 
 /** It holds a running system to its times, so it runs last and alone: next to others it would measure those. */
-const timed = ['test/scenarios/orders/scenarios.release.test.ts']
+const timed = ['test/scenarios/orders/timed.release.test.ts']
 
 /** What is SQL and differs between the versions of PostgreSQL. */
 const onOldest = [
@@ -27,7 +27,7 @@ const withoutRedis = available('redis', { own: true }) ? [] : ['packages/relay-r
 /** Projects with the same turn run together. Tests mostly wait for leases and retries, so two cores can serve several. */
 const turns = {
   quick: { maxWorkers: 4, sequence: { groupOrder: 1 } },
-  busy: { maxWorkers: 3, sequence: { groupOrder: 2 } },
+  busy: { maxWorkers: 4, sequence: { groupOrder: 2 } },
   alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
 }
 
@@ -46,11 +46,29 @@ function withPostgres(name: string, include: string[], exclude: string[], turn: 
   }
 }
 
+/** The release run repeats these tests with other settings. They mostly wait, so they share the workers of the release tests. */
+const repeatedForRelease = [
+  withPostgres('release-rabbitmq-4', ['packages/relay-rabbitmq/test/*.test.ts'], release, turns.busy),
+  // The conformance suite covers both clients of Kafka in every run.
+  withPostgres('release-platformatic', ['packages/relay-kafka/test/*.test.ts'], ['**/conformance.test.ts'], {
+    ...turns.busy,
+    env: { INORDER_KAFKA_CLIENT: 'platformatic' },
+  }),
+  withPostgres('release-scripts', ['packages/core/test/relay/random-scripts/model*.test.ts'], [], {
+    ...turns.busy,
+    env: { INORDER_SCRIPTS_MINUTES: process.env.INORDER_SCRIPTS_MINUTES ?? '5' },
+  }),
+]
+
 /** Vitest starts large files first. These are small and take minutes, so they would end long after all others. */
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isLong = ({ moduleId }: TestSpecification): number =>
-      Number(/\/(chaos|random-scripts|release)\//.test(moduleId))
+      Number(
+        /\/(chaos|random-scripts|install)\/|(packed-examples|new-project|tutorial|outage|scenarios)\.release/.test(
+          moduleId,
+        ),
+      )
     return (await super.sort(files)).sort((a, b) => isLong(b) - isLong(a))
   }
 }
@@ -84,6 +102,7 @@ export default defineConfig({
       { extends: true, test: { name: 'unit', include: unit, ...turns.quick } },
       withPostgres('integration', named('.test.ts'), release, turns.quick),
       withPostgres('release', release, timed, turns.busy),
+      ...(process.env.INORDER_RELEASE_RUN === undefined ? [] : repeatedForRelease),
       withPostgres('release-timed', timed, [], turns.alone),
       ...(available('postgres-14', { own: true })
         ? [withPostgres('release-postgres-14', onOldest, [], turns.busy)]

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { startCommand } from '@inorder/harness'
 import { commandsOfNewcomer } from './newcomer/commands-of-newcomer.ts'
-import { type Ran, runCommand } from './newcomer/run-command.ts'
 import { root } from './run-tool.mjs'
 
 // `npm run nightly -- newcomer` tests the first steps of a new user. In a fresh clone it runs the commands of the README, then
@@ -36,6 +36,12 @@ function refuse(message: string): never {
   process.exit(2)
 }
 
+interface Ran {
+  readonly command: string
+  readonly seconds: number
+  readonly exitCode: number | string
+}
+
 function show(all: readonly Ran[]): void {
   const width = Math.max(...all.map(({ command }) => command.length))
   console.log()
@@ -49,10 +55,13 @@ async function visit(clone: string, examples: readonly string[] | undefined): Pr
   const ran: Ran[] = []
   for (const { command, source } of commandsOfNewcomer(clone, examples)) {
     console.log(`$ ${command}`)
-    const result = await runCommand(command, clone)
-    ran.push(result)
-    if (result.exitCode === 0) continue
-    console.log(`${result.output}\n\nThe command of ${source} ended with exit code ${result.exitCode}: ${command}`)
+    const began = performance.now()
+    // A new terminal does not have the NODE_OPTIONS of this process.
+    const { end, printed } = startCommand([command], { NODE_OPTIONS: undefined }, { cwd: clone, shell: true })
+    const { how: exitCode } = await end
+    ran.push({ command, exitCode, seconds: (performance.now() - began) / 1000 })
+    if (exitCode === 0) continue
+    console.log(`${printed().trimEnd()}\n\nThe command of ${source} ended with exit code ${exitCode}: ${command}`)
     show(ran)
     return false
   }

@@ -1,20 +1,17 @@
 // `npm run nightly` is the release run, for a commit that has passed `.ci/run`. `npm run nightly -- PART` runs one part, with its
 // options.
-import { readdirSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { runParts } from './run-parts.mjs'
 
-const kafka = 'packages/relay-kafka/test'
-/** The conformance suite and the unit tests cover both clients in every run. */
-const onOneClient = readdirSync(new URL(`../${kafka}`, import.meta.url))
-  .filter((file) => /(?<!unit|conformance)\.test\.ts$/.test(file))
-  .map((file) => `${kafka}/${file}`)
-
-/** `.ci/run` has already tested the RabbitMQ of the operating system. */
-const withRabbitMq4 = { INORDER_RABBITMQ_MAJOR: '4', ...process.env }
+// The first part that needs the tarballs packs them into this folder, and later parts reuse them.
+const packedOnce = { INORDER_TARBALLS: mkdtempSync(join(tmpdir(), 'inorder-tarballs-')) }
+process.on('exit', () => rmSync(packedOnce.INORDER_TARBALLS, { recursive: true, force: true }))
 
 // The longest part comes last, so that the others report early.
 runParts('nightly', {
-  checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'] },
+  checks: { does: 'the tarballs and the site', run: ['tools/check.mjs', 'packages', 'docs'], env: packedOnce },
   released: {
     does: "the latest release's own tests against today's sources",
     run: ['test/compatibility/released-tests.ts'],
@@ -24,21 +21,20 @@ runParts('nightly', {
     run: ['test/mutants/mutants.ts'],
     hasOptions: true,
   },
+  tests: {
+    does: 'on Node 24: every *.release.test.ts, scripts, kafka, RabbitMQ 4 and the SQL on PostgreSQL 14',
+    run: ['tools/release-tests.ts'],
+    env: packedOnce,
+  },
   scripts: {
-    does: 'checks relays against a model with random scripts, for 3 minutes',
-    run: ['tools/test.mjs', 'packages/core/test/relay/random-scripts/model'],
-    env: { INORDER_SCRIPTS_MINUTES: '3', ...process.env },
+    does: 'a part of tests: checks relays against a model with random scripts, for 5 minutes',
+    run: ['tools/release-tests.ts', '--project=release-scripts'],
+    onRequest: true,
   },
   kafka: {
-    does: 'the tests of the Kafka adapter, with its second client',
-    run: ['tools/test.mjs', ...onOneClient],
-    env: { INORDER_KAFKA_CLIENT: 'platformatic', ...process.env },
-  },
-  'node-24': { does: 'npm test on Node 24, with RabbitMQ 4', run: ['tools/test-on-node-24.ts'], env: withRabbitMq4 },
-  tests: {
-    does: 'every *.release.test.ts with RabbitMQ 4, and the SQL on PostgreSQL 14',
-    run: ['tools/test.mjs', '--project=release*'],
-    env: withRabbitMq4,
+    does: 'a part of tests: the tests of the Kafka adapter, with its second client',
+    run: ['tools/release-tests.ts', '--project=release-platformatic'],
+    onRequest: true,
   },
   effects: {
     does: 'on request: the full campaign from commit to effect: -- effects redis',

@@ -1,5 +1,5 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { root, runTool } from './run-tool.mjs'
 
 /** The folders of the packages that are published. */
@@ -35,13 +35,18 @@ export async function packFolder(folder, target) {
   return join(target, readdirSync(target)[0])
 }
 
-/** Builds and packs all public packages. Resolves with the tarball of each, by the name of its package. */
+/**
+ * Builds and packs all public packages into `target`. Resolves with the tarball of each, by the name of its package. The release run
+ * names a folder in INORDER_TARBALLS that replaces `target`, so that only its first caller packs.
+ */
 export async function packPackages(target) {
   await buildPackages()
   const tarballs = {}
   for (const folder of publicPackages()) {
     const { name } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-    tarballs[name] = await packFolder(folder, join(target, name.split('/').at(-1)))
+    const place = join(process.env.INORDER_TARBALLS ?? target, basename(folder))
+    const [packed] = existsSync(place) ? readdirSync(place) : []
+    tarballs[name] = packed === undefined ? await packFolder(folder, place) : join(place, packed)
   }
   return tarballs
 }

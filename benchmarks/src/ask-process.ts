@@ -1,4 +1,4 @@
-import { startChild } from '../../test/chaos/child-process.ts'
+import { startChild } from '@inorder/harness'
 
 /** A process that answers each message with one message. */
 export interface AskedProcess<Question, Answer> extends AsyncDisposable {

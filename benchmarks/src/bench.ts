@@ -1,9 +1,7 @@
+import { currentCommit } from '@inorder/harness'
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
-import { currentCommit } from '../../test/chaos/current-commit.ts'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
-import { brokersBenchmark } from './brokers.ts'
-import { consumer } from './consumer.ts'
 import { dashboard } from './dashboard.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
@@ -25,13 +23,11 @@ const benchmarks: readonly Benchmark[] = [
   operate,
   verify,
   dashboard,
-  brokersBenchmark,
   peers,
   everyday,
   many,
   neighbours,
   webhooks,
-  consumer,
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 

@@ -2,17 +2,20 @@ import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { brokerPlans } from '@inorder/harness-brokers'
 import { type Benchmark, type BenchmarkContext, type BenchmarkResult, wanted } from './benchmark.ts'
 import { type Figure, rounded } from './figure.ts'
-import { brokerNames } from './pipeline/brokers.ts'
 import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
 import type { Measured } from './pipeline/orders.ts'
+import { measureRestart } from './pipeline/restart.ts'
 import { type Entry, type Part, playRounds } from './pipeline/shares.ts'
 import { startBenchmarkServer } from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 const kinds = ['redis', 'kafka', 'rabbitmq'] as const
+/** The rates of an emulator say nothing about Amazon's service, so SQS is measured only on request. */
+const allKinds = [...kinds, 'sqs'] as const
 
 /** A way to run a part, with its least rate as a share of the hand-written code. */
 interface Variant extends Pick<Entry, 'name' | 'options' | 'wrapper'> {
@@ -25,10 +28,12 @@ const wrapped: readonly Variant[] = [
   { name: 'relay to Redis, wrapped with metrics', wrapper: 'with metrics' },
 ]
 
-const parts: Readonly<Record<string, Part & { readonly variants: readonly Variant[] }>> = {
+type Parts = Readonly<Record<string, Part & { readonly variants: readonly Variant[] }>>
+
+const parts: Parts = {
   ...Object.fromEntries(
     kinds.map((broker) => {
-      const name = `relay to ${brokerNames[broker]}`
+      const name = `relay to ${brokerPlans[broker].title}`
       const variants = broker === 'redis' ? [{ name, atLeast: 0.75 }, ...wrapped] : [{ name, atLeast: 0.65 }]
       return [`relay ${broker}`, { task: 'relay', broker, events: 20_000, keys: 10_000, warmUps: 2, variants }]
     }),
@@ -45,6 +50,27 @@ const parts: Readonly<Record<string, Part & { readonly variants: readonly Varian
     ],
   },
   writer: { task: 'write', events: 1000, keys: 1000, warmUps: 6, variants: [{ name: 'writer', atLeast: 0.8 }] },
+}
+
+const fewKeys = { task: 'consume', broker: 'redis', events: 4000, keys: 100, warmUps: 1 } as const
+const withBatches = (name: string): Variant[] => [
+  { name },
+  { name: `${name}, 10 events a transaction`, options: { eventsPerTransaction: 10 } },
+]
+
+/** These parts run only if `--only` names them, and so do `memory` and `restart`. */
+const partsOnRequest: Parts = {
+  sqs: { task: 'relay', broker: 'sqs', events: 2000, keys: 2000, warmUps: 2, variants: [{ name: 'relay to SQS' }] },
+  ...Object.fromEntries(
+    allKinds.map((broker) => {
+      const variants = [{ name: `one key to ${brokerPlans[broker].title}` }]
+      // The other adapters wait for the acknowledgement of each event before they send the next event of its key.
+      const events = broker === 'redis' || broker === 'kafka' ? 20_000 : 1000
+      return [`one key ${broker}`, { task: 'relay', broker, events, keys: 1, warmUps: 2, variants }]
+    }),
+  ),
+  'handler quick': { ...fewKeys, variants: withBatches('immediate handler') },
+  'handler slow': { ...fewKeys, handlerMs: 10, variants: withBatches('handler of 10 ms') },
 }
 
 /** Disks and background work would hide the difference between two programs in noise. */
@@ -70,11 +96,12 @@ export const pipeline: Benchmark = {
       stdio: ['ignore', 2, 2],
     })
     const [whole, shares] = [await measurePaths(context), await measureShares(context, other)]
+    const results = [whole, shares, await measureMemoryAndRestarts(context)]
     return {
-      tables: [...whole.tables, ...shares.tables].filter(({ rows }) => rows.length > 0),
-      figures: [...whole.figures, ...shares.figures],
+      tables: results.flatMap(({ tables }) => tables).filter(({ rows }) => rows.length > 0),
+      figures: results.flatMap(({ figures }) => figures),
       environment: shares.environment,
-      broken: [...whole.broken, ...shares.broken],
+      broken: results.flatMap(({ broken }) => broken),
     }
   },
 }
@@ -82,10 +109,10 @@ export const pipeline: Benchmark = {
 async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
   for (const kind of kinds.filter((each) => wanted(context.only, `effect ${each}`))) {
-    context.say(`from commit to effect through ${brokerNames[kind]}`)
+    context.say(`from commit to effect through ${brokerPlans[kind].title}`)
     const { p50, p99, rate } = await measureWholePath(kind, repository, context, broken)
-    const name = `commit to effect through ${brokerNames[kind]}`
-    rows.push([brokerNames[kind], ...[p50, p99, rate].map(rounded)])
+    const name = `commit to effect through ${brokerPlans[kind].title}`
+    rows.push([brokerPlans[kind].title, ...[p50, p99, rate].map(rounded)])
     figures.push(
       { name: `${name}, p50`, value: p50, unit: 'ms' },
       { name: `${name}, p99`, value: p99, unit: 'ms' },
@@ -99,9 +126,10 @@ async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkRe
 async function measureShares(context: BenchmarkContext, other: string | undefined): Promise<BenchmarkResult> {
   await using server = await startBenchmarkServer(quietServer)
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
-  for (const [partName, { variants, ...usual }] of Object.entries(parts).filter(([name]) =>
-    wanted(context.only, name),
-  )) {
+  for (const [partName, { variants, ...usual }] of Object.entries({
+    ...parts,
+    ...(context.only && partsOnRequest),
+  }).filter(([name]) => wanted(context.only, name))) {
     const part = { ...usual, events: context.rows ?? usual.events, keys: context.keys ?? usual.keys }
     const entries: (Entry & { readonly atLeast?: number })[] = [
       { name: `${variants[0]?.name ?? partName} by hand`, checkout: repository, isByHand: true },
@@ -133,4 +161,41 @@ async function measureShares(context: BenchmarkContext, other: string | undefine
   const head = ['', 'rounds', 'events/s', 'Node µs', 'server µs', 'share of the hand-written rate', 'of the bare rate']
   const title = 'Each stage compared with hand-written code, without fsync. The error is twice the standard error'
   return { tables: [{ title, head, rows }], figures, environment: server.environment, broken }
+}
+
+async function measureMemoryAndRestarts(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
+  const { only = [], repetitions } = context
+  const [figures, broken]: [Figure[], string[]] = [[], []]
+  for (const [name, usual] of Object.entries({
+    ...parts,
+    ...partsOnRequest,
+    consumer: { ...fewKeys, events: 10_000 },
+  })) {
+    if (!/^(relay|sqs|consumer)/.test(name) || !wanted(only, `memory ${name}`)) continue
+    await using server = await startBenchmarkServer(quietServer)
+    async function megabytesWith(events: number): Promise<number> {
+      const part = { ...usual, events, warmUps: 0, samplesMemory: true } as const
+      const played = await playRounds(server, part, [{ name, checkout: repository }], context, broken)
+      return played[0]?.[0]?.megabytes ?? Number.NaN
+    }
+    const events = context.rows ?? usual.events
+    const [small, large] = [await megabytesWith(events), await megabytesWith(10 * events)]
+    const limit = name === 'consumer' && { target: { atMost: 1.1, tolerance: 0 } }
+    figures.push(
+      { name: `${name}, memory with ${rounded(events)} events`, value: small, unit: 'MB' },
+      { name: `${name}, factor with ten times the backlog`, value: large / small, unit: '', ...limit },
+    )
+  }
+  for (const kind of allKinds.filter((each) => wanted(only, `restart ${each}`))) {
+    await using server = await startBenchmarkServer()
+    const value = await measureRestart(server, kind, repository, repetitions)
+    figures.push({
+      name: `restart of ${brokerPlans[kind].title}`,
+      value,
+      unit: 's',
+      target: { atMost: 2, tolerance: 0 },
+    })
+  }
+  const rows = figures.map(({ name, value, unit }) => [name, `${rounded(value)} ${unit}`])
+  return { tables: [{ title: 'Memory and restarts', head: ['', 'result'], rows }], figures, broken }
 }

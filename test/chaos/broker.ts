@@ -1,13 +1,13 @@
-import type { DestinationReader } from '@inorder/core'
+import type { Broker, BrokerAddress } from '@inorder/harness-brokers'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/remote-publisher.ts'
-import type { BrokerAddress } from './broker-address.ts'
 import type { Arrival } from './duplicates.ts'
+import { topics } from './event-mix.ts'
 import { relayHeader } from './faulty-publisher.ts'
 import { fingerprintOf } from './payload.ts'
 
 /** The broker of a campaign, as its relays reach it and as it is read at the end. */
-export interface Broker extends AsyncDisposable {
+export interface CampaignBroker extends AsyncDisposable {
   /** Where relays connect; undefined when they send `publish` messages instead. */
   readonly address: BrokerAddress | undefined
   /** Publishes the batch of a relay. Brings the batches of all relays into one order. */
@@ -17,7 +17,7 @@ export interface Broker extends AsyncDisposable {
 }
 
 /** A broker in this process that acknowledges events `acknowledgeAfterMs` after it has stored them. */
-export function inProcessBroker(acknowledgeAfterMs: number): Broker {
+export function inProcessBroker(acknowledgeAfterMs: number): CampaignBroker {
   const broker = memoryBroker()
   broker.acknowledgeLate(acknowledgeAfterMs)
   const publisher = memoryPublisher(broker)
@@ -39,16 +39,24 @@ export function inProcessBroker(acknowledgeAfterMs: number): Broker {
   }
 }
 
+/** A real broker, to which the relays connect themselves. */
+export function overNetwork(broker: Broker): CampaignBroker {
+  return {
+    address: broker.address,
+    publish: () => Promise.reject(new Error('Relays publish to this broker themselves.')),
+    read: () => readArrivals(broker),
+    [Symbol.asyncDispose]: () => broker[Symbol.asyncDispose](),
+  }
+}
+
 /** Reads real destinations back. A key has one destination, so its order is the order within that. */
-export async function readArrivals(
-  reader: DestinationReader,
-  timeOf: (position: string) => bigint | undefined = () => undefined,
-): Promise<Arrival[]> {
+async function readArrivals(broker: Broker): Promise<Arrival[]> {
+  const reader = await broker.reader(topics)
   const arrivals: Arrival[] = []
   for await (const arrival of reader.read(endless())) {
     if ('foreign' in arrival) throw new Error(`${arrival.destination} has what no relay wrote: ${arrival.foreign}`)
     const { eventId, payload, headers } = arrival.event
-    const at = timeOf(arrival.position)
+    const at = broker.address.kind === 'redis' ? entryTime(arrival.position) : undefined
     arrivals.push({
       eventId,
       payload: fingerprintOf(payload),
@@ -60,7 +68,7 @@ export async function readArrivals(
 }
 
 /** An entry's id begins with the milliseconds of the server's clock. */
-export function entryTime(position: string): bigint {
+function entryTime(position: string): bigint {
   return microseconds(Number.parseInt(position, 10))
 }
 

@@ -1,5 +1,5 @@
+import { brokerPlans } from '@inorder/harness-brokers'
 import { Command, InvalidArgumentError, Option } from 'commander'
-import { realBrokers } from './brokers/catalogue.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 
 export interface ChaosOptions {
@@ -12,7 +12,6 @@ export interface ChaosOptions {
   readonly timeout: number
   readonly seed: number
   readonly json: boolean
-  readonly save: boolean
   /** The fixture options from the command line. */
   readonly fixture: Partial<FixtureOptions>
 }
@@ -25,7 +24,7 @@ type Given = Omit<ChaosOptions, 'name' | 'kill' | 'fixture'> & { readonly kill: 
   > & { readonly publisher?: FixtureOptions['broker'] }
 
 /** The others have no queues until a receiver creates them. */
-const withDestinations = Object.keys(realBrokers).filter((name) => !name.startsWith('rabbitmq-'))
+const withDestinations = Object.keys(brokerPlans).filter((name) => !name.startsWith('rabbitmq-'))
 
 /** Reads the command line. Prints errors in it and ends the process with 2. */
 export function readChaosOptions(args: readonly string[], list: string): ChaosOptions {
@@ -44,7 +43,6 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
       randomSeed(),
     )
     .option('--json', 'print one JSON object as the last line', false)
-    .option('--save', 'write the result to test/chaos/results', false)
     .optionsGroup('Override the preset:')
     .addOption(new Option('--publisher <broker>', 'the broker').choices(['memory', ...withDestinations]))
     .option('--relays <n>', 'relay processes', whole(1))
@@ -58,10 +56,10 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .addHelpText('after', `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help`)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
-  const { minutes, events, kill, lostAcks, timeout, seed, json, save, publisher, ...fixture } = command.opts<Given>()
+  const { minutes, events, kill, lostAcks, timeout, seed, json, publisher, ...fixture } = command.opts<Given>()
   return {
     name: command.args[0] ?? '',
-    ...{ minutes, events, lostAcks, timeout, seed, json, save },
+    ...{ minutes, events, lostAcks, timeout, seed, json },
     kill: kill === true ? 1 : kill,
     fixture: publisher === undefined ? fixture : { ...fixture, broker: publisher },
   }

@@ -6,7 +6,7 @@ import { neededServers } from './fixture-options.ts'
 import { judge } from './judge.ts'
 import { keepEvidence } from './keep-evidence.ts'
 import { presets } from './presets.ts'
-import { prepareSaving, runProgram } from './program.ts'
+import { runProgram } from './program.ts'
 import type { FaultInFlight } from './relays.ts'
 import { printVerdict } from './report.ts'
 import { runPreset } from './run-preset.ts'
@@ -29,7 +29,6 @@ if (!servers.every((server) => available(server, { own: true }))) process.exit(2
 const events = options.events ?? preset.events
 // With `--events`, the campaign has no time limit.
 const minutes = options.minutes ?? (events === undefined ? 1 : 24 * 60)
-const save = options.save ? prepareSaving(preset.name) : undefined
 
 await runProgram(async ({ say, signal }) => {
   const evidence = await runPreset(preset, {
@@ -49,7 +48,6 @@ await runProgram(async ({ say, signal }) => {
   printVerdict(verdict)
   if (!verdict.ok && preset.fails !== true)
     say(`all evidence is in ${await keepEvidence({ ...evidence, answers: evidence.answers.all() }, verdict)}`)
-  await save?.({ minutes, ...verdict })
   if (options.json) console.log(JSON.stringify(verdict))
   return verdict.ok
 })

@@ -1,6 +1,6 @@
 import type { EventInput } from '@inorder/core'
+import type { Random } from '@inorder/harness'
 import { payloadOf } from './payload.ts'
-import type { Random } from './random.ts'
 
 export interface EventMix {
   /** Topics, at most 3. */

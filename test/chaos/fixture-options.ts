@@ -1,5 +1,5 @@
 import type { ServerName } from '@inorder/harness'
-import { realBrokers } from './brokers/catalogue.ts'
+import { type BrokerName, brokerPlans } from '@inorder/harness-brokers'
 import type { Lies } from './lying-publisher.ts'
 
 /** The servers and processes of a campaign. */
@@ -28,7 +28,7 @@ export interface FixtureOptions {
   readonly openMs: number
   readonly serializeWrites: boolean
   /** `memory` is in this process. Relays reach a real one through a proxy that can fail. */
-  readonly broker: 'memory' | keyof typeof realBrokers
+  readonly broker: 'memory' | BrokerName
   /** How relays and writers reach the database; behind a pooler there is a proxy too. */
   readonly route: 'direct' | 'proxy' | 'pooler'
   readonly leaseMs: number
@@ -80,6 +80,6 @@ export const defaultFixture: FixtureOptions = {
 
 /** Servers that a fixture needs in addition to PostgreSQL. */
 export function neededServers({ broker = 'memory', route }: Partial<FixtureOptions>): readonly ServerName[] {
-  const needs = broker === 'memory' ? [] : realBrokers[broker].needs
+  const needs = broker === 'memory' ? [] : brokerPlans[broker].needs
   return route === 'pooler' ? ['pgbouncer', ...needs] : needs
 }

@@ -1,22 +1,26 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import {
+  createDisposal,
+  createRandom,
+  type Disposal,
+  extractReleasedCore,
   type PgBouncerServer,
   type PostgresServer,
+  type Random,
+  type ReleasedCore,
   startPgBouncer,
   startPostgres,
   startProxy,
   type TcpProxy,
 } from '@inorder/harness'
+import { type Broker, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
-import { type Broker, inProcessBroker } from './broker.ts'
-import { realBrokers } from './brokers/catalogue.ts'
-import { type RealBroker, startBroker } from './brokers/real-broker.ts'
+import { type CampaignBroker, inProcessBroker, overNetwork } from './broker.ts'
 import { createBusinessTables } from './business-rows.ts'
-import { createDisposal, type Disposal } from './disposal.ts'
+import { topics } from './event-mix.ts'
 import { createFaultLog, type FaultLog, wallTime } from './faults.ts'
 import type { FixtureOptions } from './fixture-options.ts'
-import { createRandom, type Random } from './random.ts'
-import { extractReleasedCore, type ReleasedCore, releases } from './released-core.ts'
+import { releases } from './released-core.ts'
 import { createRelays, type Relays } from './relays.ts'
 import { createWriters, type Writers } from './writers.ts'
 
@@ -28,7 +32,7 @@ export interface Fixture extends AsyncDisposable {
   readonly faults: FaultLog
   readonly relays: Relays
   readonly writers: Writers
-  readonly broker: Broker
+  readonly broker: CampaignBroker
   /** The primary. */
   readonly postgres: PostgresServer
   /** Sessions with the primary that faults do not affect. */
@@ -36,7 +40,7 @@ export interface Fixture extends AsyncDisposable {
   readonly databaseProxy: TcpProxy | undefined
   readonly pooler: PgBouncerServer | undefined
   /** The broker, if it is a real one. */
-  readonly realBroker: RealBroker | undefined
+  readonly realBroker: Broker | undefined
   readonly failovers: readonly Failover[]
   /** Unexpected events that the preset found. */
   readonly unexpected: string[]
@@ -95,8 +99,9 @@ async function build(
   await migrate(databaseUrl, options)
   await createBusinessTables(db)
 
-  const realBroker = options.broker === 'memory' ? undefined : open.use(await startBroker(realBrokers[options.broker]))
-  const broker = realBroker ?? open.use(inProcessBroker(acknowledgeAfterMs))
+  const realBroker =
+    options.broker === 'memory' ? undefined : await startBroker(options.broker, { destinations: topics, proxied: true })
+  const broker = open.use(realBroker ? overNetwork(realBroker) : inProcessBroker(acknowledgeAfterMs))
 
   const releasedCores: ReleasedCore[] = []
   if (options.released) for (const commit of releases) releasedCores.push(open.use(await extractReleasedCore(commit)))

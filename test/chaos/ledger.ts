@@ -72,11 +72,6 @@ export interface Ledger {
   hear(news: FromWriter): void
 }
 
-/** Microseconds of the clock that all processes of this machine share and that is never set. */
-export function monotonicTime(): number {
-  return Number(process.hrtime.bigint() / 1000n)
-}
-
 export function createLedger(): Ledger {
   const transactions = new Map<string, LedgerTransaction>()
   const errors: Record<string, number> = {}

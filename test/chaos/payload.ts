@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Random } from './random.ts'
+import type { Random } from '@inorder/harness'
 
 /** A poll returns payloads up to this size. A relay loads larger ones with a separate statement. */
 const inlineBytes = 4096

@@ -1,6 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises'
 import { constants } from 'node:os'
-import { currentCommit } from './current-commit.ts'
 
 export interface Program {
   /** Prints a line of progress. */
@@ -33,15 +31,4 @@ export async function runProgram(play: (program: Program) => Promise<boolean>): 
   // Everything was stopped and printed. Without this, Node 20.20 sometimes loops forever in its clean-up of reset
   // connections: in three of five campaigns behind the pooler.
   process.exit()
-}
-
-/** Call it before a campaign, so that the result names the commit that ran. The returned function saves the result. */
-export function prepareSaving(name: string): (result: object) => Promise<void> {
-  const commit = currentCommit()
-  const file = new URL(`results/${name}.json`, import.meta.url)
-  return async (result) => {
-    const on = new Date().toISOString().slice(0, 10)
-    await mkdir(new URL('.', file), { recursive: true })
-    await writeFile(file, `${JSON.stringify({ on, commit, ...result }, undefined, 2)}\n`)
-  }
 }

@@ -1,6 +1,6 @@
 import type { RelayOptions } from '@inorder/core'
+import type { BrokerAddress } from '@inorder/harness-brokers'
 import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/remote-publisher.ts'
-import type { BrokerAddress } from './broker-address.ts'
 import type { Answer } from './faulty-publisher.ts'
 import type { Lies } from './lying-publisher.ts'
 

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg, OutboxError, type RelaySignal } from '@inorder/core'
+import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
+import { publisherFor } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { remotePublisher } from '../../packages/cli/src/demo/remote-publisher.ts'
-import { publisherFor } from './broker-address.ts'
 import { type Answer, faultyPublisher } from './faulty-publisher.ts'
 import { lyingPublisher } from './lying-publisher.ts'
-import { liveWithParent, readOrders, tellParent } from './parent-channel.ts'
 import type { FromRelay, Look, RelayOrders, ToRelay } from './relay-messages.ts'
 
 // One relay in its own process, as an application would run it, with a publisher that fails on purpose.
@@ -28,7 +28,9 @@ function isLost(answer: Answer): Promise<boolean> {
 }
 
 const remote = remotePublisher('memory', tell)
-const honest = orders.broker === undefined ? remote : await publisherFor(orders.broker, orders.name)
+// A publisher must notice a silent broker within a fault of a few seconds.
+const settings = { name: orders.name, kafka: { requestTimeoutMs: 1000 }, rabbitmq: { heartbeatSeconds: 2 } }
+const honest = orders.broker === undefined ? remote : await publisherFor(orders.broker, settings)
 const broker = orders.lies === undefined ? honest : lyingPublisher(honest, orders.seed, orders.lies)
 const die = (): boolean => process.kill(process.pid, 'SIGKILL')
 

@@ -1,13 +1,12 @@
+import { type Child, type ReleasedCore, startChild } from '@inorder/harness'
 import { type AnswerCounts, countAnswers } from './attempts.ts'
-import type { Broker } from './broker.ts'
+import type { CampaignBroker } from './broker.ts'
 import { bundle } from './bundle.ts'
-import { type Child, startChild } from './child-process.ts'
 import type { Departure } from './duplicates.ts'
 import { type FaultLog, wallTime } from './faults.ts'
 import type { Answer } from './faulty-publisher.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 import type { FromRelay, Look, RelayOrders, ToRelay } from './relay-messages.ts'
-import type { ReleasedCore } from './released-core.ts'
 
 /** The relay processes of a campaign, with their answers and faults. */
 export interface Relays {
@@ -44,7 +43,7 @@ export type FaultInFlight = 'relay killed' | 'acknowledgement lost'
 
 export interface RelaysParts {
   readonly databaseUrl: string
-  readonly broker: Broker
+  readonly broker: CampaignBroker
   /** Versions of `@inorder/core` that take turns with the working tree. */
   readonly releasedCores: readonly ReleasedCore[]
   readonly seed: number

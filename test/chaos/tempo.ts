@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Random } from './random.ts'
+import type { Random } from '@inorder/harness'
 
 interface Waits {
   readonly random: Random

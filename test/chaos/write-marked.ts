@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { createOutbox, fromPg } from '@inorder/core'
+import { monotonicTime } from '@inorder/harness'
 import { book } from './business-rows.ts'
 import { deadlyHeader } from './faulty-publisher.ts'
 import type { Fixture } from './fixture.ts'
-import { monotonicTime } from './ledger.ts'
 import { fingerprintOf } from './payload.ts'
 
 /** A hot key, so that other writers have events before and after a marked one. */

@@ -1,13 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, fromPg } from '@inorder/core'
+import { createRandom, liveWithParent, monotonicTime, type Random, readOrders, tellParent } from '@inorder/harness'
 import pg from 'pg'
 import { book } from './business-rows.ts'
 import { eventIdOf } from './chance.ts'
 import { type MixedEvent, mixBulk, mixEvent, page } from './event-mix.ts'
-import { type FromWriter, type LedgerEvent, monotonicTime, type WriterOrders } from './ledger.ts'
-import { liveWithParent, readOrders, tellParent } from './parent-channel.ts'
+import type { FromWriter, LedgerEvent, WriterOrders } from './ledger.ts'
 import { fingerprintOf } from './payload.ts'
-import { createRandom, type Random } from './random.ts'
 import { lasting } from './tempo.ts'
 
 // One writer process: several loops that write random transactions until the parent stops them. It lists the events of

@@ -1,9 +1,8 @@
+import { type Child, type Random, startChild } from '@inorder/harness'
 import { bundle } from './bundle.ts'
-import { type Child, startChild } from './child-process.ts'
 import type { FaultLog } from './faults.ts'
 import type { FixtureOptions } from './fixture-options.ts'
 import { createLedger, type FromWriter, type Ledger, type WriterOrders } from './ledger.ts'
-import type { Random } from './random.ts'
 
 /** The writer processes of a campaign, and the ledger of their events. */
 export interface Writers {

@@ -3,7 +3,7 @@ import { readdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { extractCommit } from '../chaos/released-core.ts'
+import { extractCommit } from '@inorder/harness'
 import { linkInstalled } from '../mutants/working-copy.ts'
 
 export const root: string = fileURLToPath(new URL('../..', import.meta.url))

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { available, freePort, freshDatabase, startRabbitMq } from '@inorder/harness'
+import { available, freePort, freshDatabase, startProgram, startRabbitMq } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
-import { startProgram } from '../scenarios/run-program.ts'
 
 const read = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
 const page = read('how-to/a-real-application.md')
@@ -10,7 +9,7 @@ const page = read('how-to/a-real-application.md')
 async function start(file: string, RABBITMQ_URL = '') {
   const DATABASE_URL = await freshDatabase(read('samples/application/tables.sql'))
   const PORT = String(await freePort())
-  const env = { ...process.env, DATABASE_URL, RABBITMQ_URL, PORT, HOST: '127.0.0.1', FORCE_COLOR: undefined }
+  const env = { DATABASE_URL, RABBITMQ_URL, PORT, HOST: '127.0.0.1', FORCE_COLOR: undefined }
   const program = startProgram(`docs/samples/application/${file}`, [], env)
   onTestFinished(() => void program.process.kill('SIGKILL'))
   const base = `http://127.0.0.1:${PORT}`

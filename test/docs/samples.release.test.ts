@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { readMigrationStatus } from '@inorder/core/doctor'
-import { available, freshDatabase, startRedis } from '@inorder/harness'
+import { available, freshDatabase, startProgram, startRedis } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { AggregationTemporality, InstrumentType } from '@opentelemetry/sdk-metrics'
 import pg from 'pg'
@@ -10,7 +10,6 @@ import { openPeople } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
 import { openBilling } from '../../docs/samples/how-to/process-once.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
-import { startProgram } from '../scenarios/run-program.ts'
 
 async function database(): Promise<pg.Pool> {
   const pool = new pg.Pool({ connectionString: await freshDatabase() })

@@ -1,9 +1,8 @@
 import { join } from 'node:path'
-import { available } from '@inorder/harness'
+import { available, type Program } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { openEmptyProject, pressCtrlC } from '../install/readme-install.ts'
 import { emptyServers, expectReadmeOutput, readme } from '../scenarios/readme-programs.ts'
-import type { Program } from '../scenarios/run-program.ts'
 import { printedPage, shownOutput } from './printed-page.ts'
 
 const tutorial = printedPage('docs/tutorial/first-event.md')

@@ -2,8 +2,9 @@ import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { runCommand } from '@inorder/harness'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { commitAll, runCommand } from './run-command.ts'
+import { commitAll } from './commit-all.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const changeset = join(root, 'node_modules', '.bin', 'changeset')

@@ -6,13 +6,12 @@ import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, posix } from 'node:path'
 import { parseEnv } from 'node:util'
-import { available, freePort, freshDatabase, startRedis, until } from '@inorder/harness'
+import { available, freePort, freshDatabase, runCommand, startRedis, until } from '@inorder/harness'
 import { redisStreamsReader } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { root } from '../../tools/run-tool.mjs'
 import { readAll } from '../scenarios/brokers/read-all.ts'
-import { runCommand } from './run-command.ts'
 
 interface Stage {
   readonly folder: string

@@ -1,10 +1,9 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { available } from '@inorder/harness'
+import { available, runCommand } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { openEmptyProject } from './readme-install.ts'
-import { runCommand } from './run-command.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 

@@ -1,11 +1,10 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { freshDatabase } from '@inorder/harness'
+import { freshDatabase, runCommand } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { buildPackages, packFolder } from '../../tools/pack-packages.mjs'
+import { packPackages } from '../../tools/pack-packages.mjs'
 import { root } from '../../tools/run-tool.mjs'
-import { runCommand } from './run-command.ts'
 
 /** An npm install took 140 s while other tests kept the machine busy. */
 const installMs = 300_000
@@ -69,8 +68,7 @@ describe('the packed core', () => {
 
   beforeAll(async () => {
     place = await mkdtemp(join(tmpdir(), 'inorder-installed-'))
-    await buildPackages()
-    tarball = await packFolder(join(root, 'packages', 'core'), join(place, 'core'))
+    tarball = (await packPackages(join(place, 'packed')))['@inorder/core'] ?? ''
   }, installMs)
 
   afterAll(() => rm(place, { recursive: true, force: true }), installMs)

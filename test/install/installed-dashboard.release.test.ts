@@ -4,12 +4,10 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createOutbox, fromPg } from '@inorder/core'
-import { freePort, freshDatabase, until } from '@inorder/harness'
+import { freePort, freshDatabase, runCommand, until } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { buildPackages, packFolder } from '../../tools/pack-packages.mjs'
-import { root } from '../../tools/run-tool.mjs'
-import { runCommand } from './run-command.ts'
+import { packPackages } from '../../tools/pack-packages.mjs'
 
 /** An npm install took 6 minutes while other tests kept the machine busy, and Next.js compiles before it starts. */
 const installMs = 600_000
@@ -58,10 +56,8 @@ await app.listen(process.env.PORT)
 let place = ''
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), 'inorder-dashboard-'))
-  await buildPackages()
-  const tarballs: string[] = []
-  for (const name of ['core', 'dashboard'])
-    tarballs.push(await packFolder(join(root, 'packages', name), join(place, 'packed', name)))
+  const packed = await packPackages(join(place, 'packed'))
+  const tarballs = ['core', 'dashboard'].flatMap((name) => packed[`@inorder/${name}`] ?? [])
   for (const [file, text] of Object.entries({ ...files, 'package.json': '{ "private": true }' })) {
     await mkdir(dirname(join(place, file)), { recursive: true })
     await writeFile(join(place, file), text)

@@ -1,10 +1,10 @@
 import { readFile, rm, writeFile, mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { runCommand } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { publicPackages } from '../../tools/pack-packages.mjs'
 import { copyWorkingTree } from '../mutants/working-copy.ts'
-import { runCommand } from './run-command.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const sample = 'packages/relay-memory'

@@ -2,10 +2,9 @@ import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { freshDatabase, startRedis } from '@inorder/harness'
+import { freshDatabase, type Program, runCommand, startCommand, startRedis } from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
-import { type Program, startCommand } from '../scenarios/run-program.ts'
-import { commitAll, runCommand } from './run-command.ts'
+import { commitAll } from './commit-all.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -52,11 +51,7 @@ export async function openEmptyProject(): Promise<EmptyProject> {
     type: (commands) =>
       runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
     start(command, cwd, variables) {
-      const program = startCommand(
-        command.split(' '),
-        { ...process.env, ...env, ...variables },
-        { cwd, detached: true },
-      )
+      const program = startCommand(command.split(' '), { ...env, ...variables }, { cwd, detached: true })
       running.add(program)
       void program.end.then(() => running.delete(program))
       return program

@@ -1,6 +1,5 @@
-import { available } from '@inorder/harness'
+import { available, startProgram } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
-import { startProgram } from '../scenarios/run-program.ts'
 
 describe.skipIf(!available('redis', { own: true }))('a release', () => {
   test('can be installed, run, type-checked and upgraded by a user', { timeout: 1_500_000 }, async () => {

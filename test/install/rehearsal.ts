@@ -1,7 +1,7 @@
 // A complete release, on a private registry: the steps of a maintainer, and then those of a user.
 import { deepStrictEqual } from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
-import { startPostgres, startRedis, startVerdaccio } from '@inorder/harness'
+import { type ProgramEnd, startPostgres, startRedis, startVerdaccio } from '@inorder/harness'
 import { copyRepository, type RepositoryCopy } from './repository-copy.ts'
 import { type Addresses, openShop, type Shop } from './shop.ts'
 import { createSteps, type Steps } from './steps.ts'
@@ -85,9 +85,9 @@ async function useAsProgram(steps: Steps, shop: Shop, addresses: () => Promise<A
 async function leaveBehind(shop: Shop, addresses: Addresses): Promise<string> {
   const ended = await shop.run('node', ['before-upgrade.mjs'], addresses).then(
     () => undefined,
-    (error: unknown) => (error as Error).cause as { signal?: string },
+    (error: unknown) => (error as Error).cause as ProgramEnd,
   )
-  if (ended?.signal !== 'SIGKILL')
+  if (ended?.how !== 'SIGKILL')
     throw new Error('The program of the previous version ended too early.', { cause: ended })
   return 'one key partly published, one not at all, one published without a stored outcome'
 }

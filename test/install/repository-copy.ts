@@ -1,7 +1,8 @@
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
+import { runCommand } from '@inorder/harness'
 import { copyWorkingTree } from '../mutants/working-copy.ts'
-import { commitAll, runCommand } from './run-command.ts'
+import { commitAll } from './commit-all.ts'
 
 interface Manifest {
   readonly name: string

@@ -1,8 +1,7 @@
-import { available, type Runtime, runtimeProgram, startKafka } from '@inorder/harness'
+import { available, type Runtime, runtimeProgram, startCommand, startKafka } from '@inorder/harness'
 import { beforeAll, expect, test } from 'vitest'
 import { buildPackages } from '../../tools/pack-packages.mjs'
 import { expectProgramsToWork } from '../scenarios/readme-programs.ts'
-import { startCommand } from '../scenarios/run-program.ts'
 
 // Without the source condition, programs import the built packages.
 beforeAll(buildPackages)
@@ -10,6 +9,7 @@ beforeAll(buildPackages)
 const canRun = available('redis', { own: true }) && available('micromamba')
 
 test.skipIf(!canRun).each<[Runtime, string[]]>([
+  ['node-20', []],
   ['node-24', []],
   ['node-26', []],
   ['bun-1.5', []],
@@ -25,6 +25,6 @@ test.skipIf(!canRun || !available('kafka'))('kafkajs prints no warning on Node 2
 const publisher = kafkaPublisher({ config: { brokers: ['${kafka.broker}'] } })
 await publisher.connect(AbortSignal.timeout(60_000))
 await publisher.close()`
-  const { end } = startCommand([await runtimeProgram('node-26'), '--input-type=module', '--eval', code], process.env)
+  const { end } = startCommand([await runtimeProgram('node-26'), '--input-type=module', '--eval', code])
   expect(await end).toEqual({ how: 0, stdout: '', stderr: '' })
 })

@@ -2,7 +2,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { runCommand } from './run-command.ts'
+import { runCommand } from '@inorder/harness'
 
 /** Addresses of the servers for a program. */
 export interface Addresses {

@@ -1,8 +1,8 @@
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { closeOnSignal } from '@inorder/core'
+import { startCommand } from '@inorder/harness'
 import { expect, test } from 'vitest'
-import { startCommand } from './run-program.ts'
 
 const node = [process.execPath, '--conditions=@inorder/source', '--import', 'tsx', '--input-type=module']
 
@@ -20,7 +20,7 @@ test.concurrent.each([
   ['ends a process that stays', 'void setInterval(() => {}, 1000)', 1, 'first last', /something else is still open/],
   ['closes the later things if one hangs', 'new Promise(() => {})', 1, 'first last', /argument 2 is still open/],
 ])('closeOnSignal %s', { timeout: 90_000 }, async (_, second, code, closed, complaint) => {
-  const { how, stdout, stderr } = await startCommand([...node, '--eval', program(second)], process.env).end
+  const { how, stdout, stderr } = await startCommand([...node, '--eval', program(second)]).end
   expect([how, stdout.trim().replaceAll('\n', ' '), stderr]).toEqual([code, closed, expect.stringMatching(complaint)])
 })
 
@@ -41,7 +41,7 @@ test.concurrent.for([
 ] as const)(
   'closeOnSignal answers and ends a keep-alive connection %s',
   async ([, closable, sendsMore], { expect }) => {
-    const { printed, end } = startCommand([...node, '--eval', service(closable)], process.env)
+    const { printed, end } = startCommand([...node, '--eval', service(closable)])
     await expect.poll(printed, { timeout: 60_000 }).toMatch(/^\d+\n/)
     const socket = connect(Number(printed()), '127.0.0.1')
     const send = (): boolean => socket.write('GET / HTTP/1.1\r\nHost: shop\r\n\r\n')

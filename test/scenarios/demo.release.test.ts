@@ -3,8 +3,8 @@ import { readdirSync } from 'node:fs'
 import { chmod, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { lastJson, startProgram } from '@inorder/harness'
 import { expect, onTestFinished, test } from 'vitest'
-import { lastJson, startProgram } from './run-program.ts'
 
 const minute = 60_000
 const held = { P1: true, P2: true, P3: true, P4: true, P5: true, P7: true, P9: true }

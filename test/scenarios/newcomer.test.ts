@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type ProgramEnd, startProgram } from '@inorder/harness'
 import { afterEach, describe, expect, test } from 'vitest'
-import { type ProgramEnd, startProgram } from './run-program.ts'
 
 const places: string[] = []
 

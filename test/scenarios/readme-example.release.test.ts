@@ -1,9 +1,8 @@
 import { join } from 'node:path'
-import { available } from '@inorder/harness'
+import { available, startProgram } from '@inorder/harness'
 import ts from 'typescript'
 import { expect, test } from 'vitest'
 import { expectProgramsToWork, folderInCheckout, readme, root } from './readme-programs.ts'
-import { startProgram } from './run-program.ts'
 
 function compilerProblems(files: string[]): string[] {
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), (path) => ts.sys.readFile(path)) as {

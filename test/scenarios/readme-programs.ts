@@ -1,11 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { freshDatabase, startRedis } from '@inorder/harness'
+import { freshDatabase, type Program, startRedis } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished } from 'vitest'
 import { printedPage } from '../docs/printed-page.ts'
-import type { Program } from './run-program.ts'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
 export const readme = printedPage('README.md')

@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import * as current from '@inorder/core'
 import * as currentConsumer from '@inorder/core/consumer'
-import { freshDatabase, until } from '@inorder/harness'
+import { createDisposal, extractReleasedCore, freshDatabase, until } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { createDisposal } from '../chaos/disposal.ts'
-import { extractReleasedCore, hasReleasedCores, releases } from '../chaos/released-core.ts'
+import { hasReleasedCores, releases } from '../chaos/released-core.ts'
 
 describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release %s', (commit) => {
   it('is upgraded while its writers and its relay run, and every key stays in order', async () => {

@@ -9,42 +9,11 @@ export interface ConformanceResult {
   readonly cases: Readonly<Record<string, string>>
 }
 
-/** The result of a campaign that was saved with `--save`. */
-export interface CampaignResult {
-  readonly campaign: string
-  readonly minutes: number
-  readonly on: string
-  /** Absent, like the next two, in a result that did not record it. */
-  readonly commit?: string
-  readonly bulkTransactions?: number
-  readonly wrongPayloads?: number
-  readonly ok: boolean
-  readonly events: number
-  readonly lost: number
-  readonly outOfOrder: number
-  readonly duplicates: number
-  readonly unexplained: number
-  readonly faults: Readonly<Record<string, number>>
-}
-
 /** The adapters, in the order of their columns. */
 export const adapters = ['Redis Streams', 'Kafka', 'RabbitMQ', 'SQS FIFO'] as const
 
-/** The column of each broker campaign. */
-export const campaignColumns: Readonly<Record<string, string>> = {
-  'redis-streams': 'Redis Streams',
-  kafka: 'Kafka, one node',
-  'kafka-cluster': 'Kafka, three nodes',
-  rabbitmq: 'RabbitMQ',
-  'sqs-fifo': 'SQS FIFO (ElasticMQ)',
-}
-
 /** The whole page. Pure: the same results give the same text. */
-export function brokersPage(parts: {
-  readonly conformance: ConformanceResult
-  readonly campaigns: readonly CampaignResult[]
-}): string {
-  const { conformance, campaigns } = parts
+export function brokersPage(conformance: ConformanceResult): string {
   return `# What has been tested on each broker?
 
 This page lists the versions that Inorder is tested with, and the results of each adapter under faults. To compare the brokers, read
@@ -70,10 +39,9 @@ ${conformanceTable(conformance)}
 
 ## Broken on purpose
 
-Relays and writers are processes, the broker is a real server behind a proxy, and each campaign breaks both for minutes:
-\`npm run campaign -- kafka --minutes 5\`. The table counts the injected faults; the last rows show the results.
-
-${faultsTable(campaigns)}
+In a campaign, writers, relays and consumers run as processes while they, their databases and a real broker fail. The release run
+plays short campaigns on each broker, and writes [their results](../../test/chaos/campaigns.md). You can run a longer campaign that
+also breaks the network to the broker: \`npm run campaign -- kafka --minutes 5\`.
 
 Campaigns cannot inject faults that remove acknowledged events or affect single events. Each of these has a test on the same
 servers:
@@ -86,36 +54,6 @@ function conformanceTable({ publishers, cases }: ConformanceResult): string {
   return table(
     ['case', ...publishers, 'a publisher that fails it'],
     Object.entries(cases).map(([name, marks]) => [name, ...Array.from(marks), caseMeanings[name] ?? '']),
-  )
-}
-
-const unrecorded = 'not recorded'
-
-function faultsTable(campaigns: readonly CampaignResult[]): string {
-  const columns = Object.entries(campaignColumns).flatMap(([name, title]) => {
-    const result = campaigns.find(({ campaign }) => campaign === name)
-    return result === undefined ? [] : [{ title, result }]
-  })
-  const faults = [...new Set(columns.flatMap(({ result }) => Object.keys(result.faults)))].toSorted()
-  const row = (name: string, value: (result: CampaignResult) => string): string[] => [
-    name,
-    ...columns.map(({ result }) => value(result)),
-  ]
-  return table(
-    ['', ...columns.map(({ title }) => title)],
-    [
-      ...faults.map((fault) => row(fault, ({ faults: made }) => String(made[fault] ?? ''))),
-      row('**events**', ({ events }) => events.toLocaleString('en-US')),
-      row('**transactions of over 1,000 events**', ({ bulkTransactions }) => String(bulkTransactions ?? unrecorded)),
-      row('**minutes**', ({ minutes }) => String(minutes)),
-      row('**lost**', ({ lost }) => String(lost)),
-      row('**out of order**', ({ outOfOrder }) => String(outOfOrder)),
-      row('**wrong payloads**', ({ wrongPayloads }) => String(wrongPayloads ?? unrecorded)),
-      row('**duplicates, all explained**', ({ duplicates, unexplained }) =>
-        unexplained === 0 ? String(duplicates) : `${duplicates}, ${unexplained} without a reason`,
-      ),
-      row('**commit**', ({ commit }) => (commit === undefined ? unrecorded : `\`${commit}\``)),
-    ],
   )
 }
 

@@ -1,11 +1,16 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
+import { runCommand } from '@inorder/harness'
 import { packPackages } from '../pack-packages.mjs'
-import { runTool } from '../run-tool.mjs'
 
-/** The file of each package, by its name. */
-export type Tarballs = Readonly<Record<string, string>>
+/** What several installations have in common. */
+export interface SharedDownloads {
+  /** The file of each package, by its name. */
+  readonly tarballs: Readonly<Record<string, string>>
+  /** A new folder for the cache of npm. Nothing in it can be outdated, so npm asks the registry only once about each package. */
+  readonly cache: string
+}
 
 export interface InstalledExample extends Disposable {
   readonly folder: string
@@ -16,26 +21,25 @@ const notCopied = new Set(['node_modules', 'generated', '.env'])
 
 /**
  * Copies an example out of this repository, unchanged, and installs it with npm and the tarballs, as a user would.
- *
- * @param packed tarballs from an earlier `packPackages`. Default: it packs them.
+ * Without `shared`, it packs the tarballs itself.
  */
 export async function installPacked(
   example: string,
   say: (line: string) => void,
-  packed?: Tarballs,
+  shared?: SharedDownloads,
 ): Promise<InstalledExample> {
   const place = mkdtempSync(join(tmpdir(), 'inorder-example-'))
   const remove = (): void => rmSync(place, { recursive: true, force: true })
   try {
-    if (packed === undefined) say('Packing …')
-    const tarballs: Tarballs = packed ?? (await packPackages(join(place, 'packages')))
+    if (shared === undefined) say('Packing …')
+    const tarballs = shared?.tarballs ?? (await packPackages(join(place, 'packages')))
     const folder = join(place, basename(example))
     cpSync(example, folder, { recursive: true, filter: (path) => !notCopied.has(basename(path)) })
     say('Installing …')
     const files = dependenciesOf(folder).flatMap((name) => tarballs[name] ?? [])
     const options = ['--no-audit', '--no-fund', '--loglevel=error']
-    const problem = await runTool('npm', ['install', ...options, ...files], { cwd: folder })
-    if (problem !== '') throw new Error(problem)
+    if (shared !== undefined) options.push('--cache', shared.cache, '--prefer-offline')
+    await runCommand('npm', ['install', ...options, ...files], { cwd: folder })
     return { folder, [Symbol.dispose]: remove }
   } catch (error) {
     remove()

@@ -1,102 +1,58 @@
 import {
   available,
+  createDisposal,
+  type Disposal,
   missingPrograms,
-  type OwnServer,
   type ServerName,
-  startElasticMq,
-  startFauxqs,
-  startKafka,
   startNats,
   startPostgres,
-  startRabbitMq,
-  startRedis,
 } from '@inorder/harness'
+// If the root package depended on this package, turbo would rerun every task after a change to an adapter.
+import { type BrokerName, brokerPlans, startBroker } from '../../test/harness/brokers/src/index.ts'
 
 type Variables = Readonly<Record<string, string>>
 
 /** A server that an example may need. */
 interface Need {
-  /** Absent if npm installs it. */
-  readonly server?: ServerName
+  /** The servers that must be installed. */
+  readonly needs: readonly ServerName[]
   /** Its name in messages. */
   readonly title: string
   /** Variables with its address. It is started if the example needs the first one and the environment does not set it. */
   readonly variables: readonly [string, ...string[]]
-  readonly start: () => Promise<readonly [server: OwnServer, values: readonly string[]]>
+  readonly start: (open: Disposal) => Promise<Variables>
 }
+
+function broker(name: BrokerName, ...variables: Need['variables']): Need {
+  return { ...brokerPlans[name], variables, start: async (open) => open.use(await startBroker(name)).variables }
+}
+
+const awsVariables = ['AWS_REGION', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY']
 
 const needs: readonly Need[] = [
   {
-    server: 'postgres',
+    needs: ['postgres'],
     title: 'PostgreSQL',
     variables: ['DATABASE_URL', 'BILLING_DATABASE_URL', 'NOTIFICATIONS_DATABASE_URL'],
-    async start() {
-      const server = await startPostgres()
-      return [
-        server,
-        [server.url(), await server.createDatabase('billing'), await server.createDatabase('notifications')],
-      ]
+    async start(open) {
+      const server = open.use(await startPostgres())
+      return {
+        DATABASE_URL: server.url(),
+        BILLING_DATABASE_URL: await server.createDatabase('billing'),
+        NOTIFICATIONS_DATABASE_URL: await server.createDatabase('notifications'),
+      }
     },
   },
+  broker('redis', 'REDIS_URL'),
+  broker('kafka', 'KAFKA_BROKERS'),
+  broker('rabbitmq', 'RABBITMQ_URL'),
+  broker('sns', 'SNS_ENDPOINT', 'SQS_ENDPOINT', 'AWS_ACCOUNT_ID', ...awsVariables),
+  broker('sqs', 'SQS_ENDPOINT', ...awsVariables),
   {
-    server: 'redis',
-    title: 'Redis',
-    variables: ['REDIS_URL'],
-    async start() {
-      const server = await startRedis({ appendOnly: true })
-      return [server, [server.url]]
-    },
-  },
-  {
-    server: 'kafka',
-    title: 'Kafka',
-    variables: ['KAFKA_BROKERS'],
-    async start() {
-      const server = await startKafka()
-      return [server, [server.broker]]
-    },
-  },
-  {
-    server: 'rabbitmq',
-    title: 'RabbitMQ',
-    variables: ['RABBITMQ_URL'],
-    async start() {
-      const server = await startRabbitMq()
-      return [server, [server.url]]
-    },
-  },
-  {
-    title: 'fauxqs, which stands for SNS and SQS',
-    variables: [
-      'SNS_ENDPOINT',
-      'SQS_ENDPOINT',
-      'AWS_ACCOUNT_ID',
-      'AWS_REGION',
-      'AWS_ACCESS_KEY_ID',
-      'AWS_SECRET_ACCESS_KEY',
-    ],
-    async start() {
-      const server = await startFauxqs()
-      return [server, [server.endpoint, server.endpoint, '000000000000', 'us-east-1', 'any', 'any']]
-    },
-  },
-  {
-    server: 'elasticmq',
-    title: 'ElasticMQ, which stands for SQS',
-    variables: ['SQS_ENDPOINT', 'AWS_REGION', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'],
-    async start() {
-      const server = await startElasticMq()
-      return [server, [server.endpoint, 'elasticmq', 'any', 'any']]
-    },
-  },
-  {
-    server: 'nats',
+    needs: ['nats'],
     title: 'NATS',
     variables: ['NATS_URL'],
-    async start() {
-      const server = await startNats()
-      return [server, [server.url]]
-    },
+    start: async (open) => ({ NATS_URL: open.use(await startNats()).url }),
   },
 ]
 
@@ -108,7 +64,11 @@ export function unknownVariables(names: readonly string[]): string[] {
 
 /** Whether all servers can be started or have an address in the environment. Prints how to install missing ones. */
 export function canStart(names: readonly string[]): boolean {
-  return neededBy(names).filter(({ server }) => server !== undefined && !available(server, { own: true })).length === 0
+  return (
+    neededBy(names)
+      .flatMap((need) => need.needs)
+      .filter((server) => !available(server, { own: true })).length === 0
+  )
 }
 
 function neededBy(names: readonly string[]): Need[] {
@@ -121,8 +81,8 @@ function neededBy(names: readonly string[]): Need[] {
 }
 
 /** Says how to get a missing server. It names programs, because the names of packages differ between systems. */
-function whatIsMissing({ server, title, variables: [variable] }: Need): string[] {
-  const programs = server === undefined ? [] : missingPrograms(server)
+function whatIsMissing({ needs: servers, title, variables: [variable] }: Need): string[] {
+  const programs = servers.flatMap(missingPrograms)
   if (programs.length === 0) return []
   return [
     `${title} cannot be started without ${programs.join(' and ')} on the PATH. Install them, or set ${variable} to the address of your own server.`,
@@ -146,21 +106,16 @@ export async function startServers(names: readonly string[], say: (line: string)
   const needed = neededBy(names)
   const missing = needed.flatMap(whatIsMissing)
   if (missing.length > 0) throw new Error(missing.join('\n'))
-  const running: OwnServer[] = []
+  const open = createDisposal()
   const variables: Record<string, string> = {}
-  const stopAll = async (): Promise<void> => {
-    await Promise.all(running.map((server) => server.stop()))
-  }
   try {
     for (const need of needed) {
       say(`Starting ${need.title} …`)
-      const [server, values] = await need.start()
-      running.push(server)
-      for (const [index, value] of values.entries()) variables[need.variables[index] ?? ''] = value
+      Object.assign(variables, await need.start(open))
     }
   } catch (error) {
-    await stopAll()
+    await open.run()
     throw error
   }
-  return { variables, [Symbol.asyncDispose]: stopAll }
+  return { variables, [Symbol.asyncDispose]: () => open.run() }
 }

@@ -1,4 +1,4 @@
-import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
+import { liveWithParent, tellParent } from '@inorder/harness'
 import { createSink, type Delivery } from '../peers/sink.ts'
 import { libraries, type LibraryName } from './libraries.ts'
 

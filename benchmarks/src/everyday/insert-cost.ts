@@ -1,4 +1,4 @@
-import { extractReleasedCore } from '../../../test/chaos/released-core.ts'
+import { extractReleasedCore } from '@inorder/harness'
 import { type AskedProcess, openProcess } from '../ask-process.ts'
 import type { BenchmarkContext, BenchmarkResult } from '../benchmark.ts'
 import { rounded } from '../figure.ts'

@@ -1,6 +1,6 @@
 import { createOutbox, fromPg } from '@inorder/core'
+import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import pg from 'pg'
-import { liveWithParent, readOrders, tellParent } from '../../../test/chaos/parent-channel.ts'
 import { processCpuSeconds } from '../peers/server-cost.ts'
 import { workOf } from '../peers/work.ts'
 import { openClient } from '../server.ts'

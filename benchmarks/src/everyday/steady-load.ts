@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { createRandom } from '@inorder/harness'
 import type pg from 'pg'
-import { createRandom } from '../../../test/chaos/random.ts'
 import { type AskedProcess, openProcess } from '../ask-process.ts'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { rounded } from '../figure.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { monotonicTime } from '../../../test/chaos/ledger.ts'
+import { monotonicTime } from '@inorder/harness'
 import { openProcess } from '../ask-process.ts'
 import { atRate } from '../at-rate.ts'
 import type { BenchmarkContext } from '../benchmark.ts'

@@ -1,8 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { OutboxEvent, RelaySignal, RunResult } from '@inorder/core'
+import { liveWithParent, monotonicTime, tellParent } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
-import { monotonicTime } from '../../../test/chaos/ledger.ts'
-import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
 import { openOutbox } from '../server.ts'
 
 // One relay with default options. Times are those of `monotonicTime`, in microseconds.

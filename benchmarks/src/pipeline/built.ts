@@ -3,13 +3,15 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type * as Core from '@inorder/core'
 import type * as Consumer from '@inorder/core/consumer'
+import { readOrders } from '@inorder/harness'
+import { anybody, type BrokerAddress } from '@inorder/harness-brokers'
 import type * as Kafka from '@inorder/relay-kafka'
 import type * as RabbitMq from '@inorder/relay-rabbitmq'
 import type * as Redis from '@inorder/relay-redis-streams'
+import type * as Sqs from '@inorder/relay-sqs-fifo'
 import type * as Telemetry from '@inorder/telemetry'
 import type * as Prometheus from '@inorder/telemetry/prometheus'
-import { readOrders } from '../../../test/chaos/parent-channel.ts'
-import type { BrokerAddress, Turn } from './orders.ts'
+import type { Turn } from './orders.ts'
 
 // The built packages of the checkout that this process measures.
 
@@ -29,17 +31,28 @@ async function load<Module>(name: string, entry = '.'): Promise<Module> {
 export const { createOutbox, fromPg } = await load<typeof Core>('core')
 export const { createConsumer } = await load<typeof Consumer>('core', './consumer')
 
-export async function publisherTo({ kind, address }: BrokerAddress, destination: string): Promise<Core.Publisher> {
+export async function publisherTo(address: BrokerAddress, destination: string): Promise<Core.Publisher> {
   const to = (): string => destination
-  if (kind === 'kafka')
-    return (await load<typeof Kafka>('relay-kafka')).kafkaPublisher({ config: { brokers: [address] }, topic: to })
-  if (kind === 'rabbitmq')
+  if (address.kind === 'kafka')
+    return (await load<typeof Kafka>('relay-kafka')).kafkaPublisher({
+      config: { brokers: [...address.brokers] },
+      topic: to,
+    })
+  if (address.kind === 'rabbitmq')
     return (await load<typeof RabbitMq>('relay-rabbitmq')).rabbitMqPublisher({
-      url: address,
+      url: address.url,
       exchange: '',
       routingKey: to,
     })
-  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsPublisher({ connection: address, stream: to })
+  if (address.kind === 'sqs')
+    return (await load<typeof Sqs>('relay-sqs-fifo')).sqsFifoPublisher({
+      config: { ...anybody, endpoint: address.endpoint },
+      queue: `${destination}.fifo`,
+    })
+  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsPublisher({
+    connection: address.url,
+    stream: to,
+  })
 }
 
 /** Creates the same telemetry as `inorder relay run`. */
@@ -52,13 +65,17 @@ export async function telemetryOf(
   return (await load<typeof Prometheus>('telemetry', './prometheus')).createMetrics({ client })
 }
 
-export async function receiverOf({ kind, address }: BrokerAddress, destination: string): Promise<Core.Receiver> {
-  if (kind === 'kafka')
+export async function receiverOf(address: BrokerAddress, destination: string): Promise<Core.Receiver> {
+  if (address.kind === 'kafka')
     return (await load<typeof Kafka>('relay-kafka')).kafkaReceiver({
-      config: { brokers: [address] },
+      config: { brokers: [...address.brokers] },
       topic: destination,
     })
-  if (kind === 'rabbitmq')
-    return (await load<typeof RabbitMq>('relay-rabbitmq')).rabbitMqReceiver({ url: address, queue: destination })
-  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsReceiver({ url: address, stream: destination })
+  if (address.kind === 'rabbitmq')
+    return (await load<typeof RabbitMq>('relay-rabbitmq')).rabbitMqReceiver({ url: address.url, queue: destination })
+  if (address.kind === 'sqs') throw new TypeError('No part of this benchmark receives from SQS.')
+  return (await load<typeof Redis>('relay-redis-streams')).redisStreamsReceiver({
+    url: address.url,
+    stream: destination,
+  })
 }

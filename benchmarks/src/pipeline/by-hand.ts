@@ -1,3 +1,5 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { anybody } from '@inorder/harness-brokers'
 import { connect } from 'amqplib'
 import { Redis } from 'ioredis'
 import kafkajs from 'kafkajs'
@@ -32,8 +34,8 @@ const identityOf = ([id, eventId, topic, key, type, , attempts, requeues, at]: R
   'content-type': type,
 })
 
-const senders: Record<NonNullable<Turn['broker']>['kind'], (address: string) => Promise<Send>> = {
-  async redis(address) {
+const senders = {
+  async redis(address: string): Promise<Send> {
     const redis = new Redis(address)
     await redis.ping()
     return async (rows, stream) => {
@@ -47,8 +49,8 @@ const senders: Record<NonNullable<Turn['broker']>['kind'], (address: string) => 
       for (const [error] of (await pipeline.exec()) ?? []) if (error !== null) throw error
     }
   },
-  async kafka(address) {
-    const kafka = new kafkajs.Kafka({ brokers: [address], logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 10 } })
+  async kafka(brokers: string[]): Promise<Send> {
+    const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 10 } })
     const producer = kafka.producer({ idempotent: true, createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
     await producer.connect()
     return (rows, topic) =>
@@ -58,7 +60,7 @@ const senders: Record<NonNullable<Turn['broker']>['kind'], (address: string) => 
         messages: rows.map((row) => ({ key: row[3], value: row[9], headers: identityOf(row) })),
       })
   },
-  async rabbitmq(address) {
+  async rabbitmq(address: string): Promise<Send> {
     const channel = await (await connect(address, { noDelay: true })).createConfirmChannel()
     return (rows, queue) => {
       for (const row of rows)
@@ -72,9 +74,34 @@ const senders: Record<NonNullable<Turn['broker']>['kind'], (address: string) => 
       return channel.waitForConfirms()
     }
   },
+  async sqs(endpoint: string): Promise<Send> {
+    const client = new (await import('@aws-sdk/client-sqs')).SQS({ ...anybody, endpoint })
+    return async (rows, queue) => {
+      const { QueueUrl } = await client.getQueueUrl({ QueueName: `${queue}.fifo` })
+      const entries = rows.map((row) => ({
+        Id: row[0],
+        MessageBody: String(row[9]),
+        MessageGroupId: row[3],
+        MessageDeduplicationId: row[1],
+        MessageAttributes: Object.fromEntries(
+          Object.entries(identityOf(row)).map(([name, StringValue]) => [name, { DataType: 'String', StringValue }]),
+        ),
+      }))
+      // The adapter has 16 requests in flight. That keeps the order only if each key occurs once.
+      const requests = new Set(rows.map((row) => row[3])).size === rows.length ? 16 : 1
+      async function sendRest(): Promise<void> {
+        while (entries.length > 0) await client.sendMessageBatch({ QueueUrl, Entries: entries.splice(0, 10) })
+      }
+      await Promise.all(Array.from({ length: requests }, sendRest))
+    }
+  },
 }
 
-const senderOf = kept((turn) => senders[brokerOf(turn).kind](brokerOf(turn).address))
+const senderOf = kept((turn) => {
+  const address = brokerOf(turn)
+  if (address.kind === 'kafka') return senders.kafka([...address.brokers])
+  return senders[address.kind](address.kind === 'sqs' ? address.endpoint : address.url)
+})
 
 const readSql = `select id, event_id, topic, key, content_type, headers::text, attempts, requeues, date_part('epoch', created_at) * 1000, payload
 from outbox.events where id > $1 and status || '' = 'pending' order by id limit 1000`
@@ -103,13 +130,17 @@ export async function relayByHand(turn: Turn): Promise<Measured> {
 export function applyEffect(
   tx: Pick<pg.ClientBase, 'query'>,
   payload: Uint8Array | null | undefined,
+  { handlerMs }: Turn,
 ): Promise<unknown> {
   const { key, step } = stepOf(payload)
-  return tx.query('insert into effects (key, step) values ($1, $2)', [key, step])
+  const insert = (): Promise<unknown> => tx.query('insert into effects (key, step) values ($1, $2)', [key, step])
+  return handlerMs === undefined ? insert() : pause(handlerMs).then(insert)
 }
 
 const readerOf = kept(async (turn) => {
-  const redis = new Redis(brokerOf(turn).address)
+  const address = brokerOf(turn)
+  if (address.kind !== 'redis') throw new TypeError('The hand-written consumer reads only from Redis.')
+  const redis = new Redis(address.url)
   await redis.xgroup('CREATE', turn.destination, turn.group, '0')
   return redis
 })
@@ -130,7 +161,7 @@ export async function consumeByHand(turn: Turn): Promise<Measured> {
         values: [`{${ids.join()}}`],
       })
       const fresh = new Set(rows.map(({ event_id }) => event_id))
-      for (const [index, id] of ids.entries()) if (fresh.has(id)) await applyEffect(tx, entries[index]?.at(-1))
+      for (const [index, id] of ids.entries()) if (fresh.has(id)) await applyEffect(tx, entries[index]?.at(-1), turn)
     })
   return measured(turn, async () => {
     for (let left = turn.events; left > 0; ) {

@@ -1,9 +1,9 @@
+import { type BrokerAddress, startBroker } from '@inorder/harness-brokers'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { startBenchmarkServer } from '../server.ts'
 import { percentile } from '../statistics.ts'
-import { startBroker } from './brokers.ts'
 import { faultsOf, openContender } from './contender.ts'
-import type { BrokerAddress, Step } from './orders.ts'
+import type { Step } from './orders.ts'
 import { until } from './turn.ts'
 
 /** Latencies are in ms. */
@@ -32,8 +32,7 @@ export async function measureWholePath(
   broken: string[],
 ): Promise<WholePath> {
   await using server = await startBenchmarkServer({ track_commit_timestamp: 'on' })
-  await using broker = await startBroker[kind]()
-  await broker.create('orders')
+  await using broker = await startBroker(kind, { destinations: ['orders'], durable: false })
   await using producer = await openContender(server, checkout, { broker: broker.address })
   await using consumer = await openContender(server, checkout, { broker: broker.address, url: producer.url })
   await Promise.all([producer.ask('start relay'), consumer.ask('start consumer')])

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { liveWithParent, tellParent } from '@inorder/harness'
 import type pg from 'pg'
-import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
 import { createConsumer, createOutbox, fromPg, publisherTo, receiverOf, telemetryOf } from './built.ts'
 import { applyEffect, consumeByHand, enqueueByHand, relayByHand } from './by-hand.ts'
 import { type Measured, type Order, payloadOf, type Task, type Turn } from './orders.ts'
@@ -17,7 +17,7 @@ const consumerOf = kept(async (turn) => {
     client: fromPg(pool),
     db: pool,
     receiver: await receiverOf(brokerOf(turn), turn.destination),
-    handlers: { orders: ({ payload }, { tx }) => applyEffect(tx, payload) },
+    handlers: { orders: ({ payload }, { tx }) => applyEffect(tx, payload, turn) },
     ...turn.options,
   })
   await consumer.migrate()

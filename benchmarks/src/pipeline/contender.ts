@@ -21,7 +21,7 @@ export async function openContender(
   given: Partial<Turn>,
 ): Promise<Contender> {
   const url = given.url ?? (await server.postgres.createDatabase())
-  const child = await openProcess<Order, Measured>(program, checkout, [], { checkout }, withoutSources)
+  const child = await openProcess<Order, Measured>(program, checkout, ['--expose-gc'], { checkout }, withoutSources)
   const usual = {
     broker: undefined,
     destination: 'orders',

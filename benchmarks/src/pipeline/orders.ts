@@ -1,10 +1,6 @@
-// What the benchmark and its processes say to each other.
+import type { BrokerAddress } from '@inorder/harness-brokers'
 
-export interface BrokerAddress {
-  readonly kind: 'redis' | 'kafka' | 'rabbitmq'
-  /** A URL, or host and port for Kafka. */
-  readonly address: string
-}
+// What the benchmark and its processes say to each other.
 
 /** One turn of a contender. Its events have the numbers from `first` on. */
 export interface Turn {
@@ -22,6 +18,10 @@ export interface Turn {
   readonly options: object
   /** Whether the relay's publisher is wrapped as in `inorder relay run`, and whether that process serves metrics. */
   readonly wrapper?: 'without metrics' | 'with metrics' | undefined
+  /** How long a handler waits before it writes, as if it called another service. */
+  readonly handlerMs?: number
+  /** Whether to measure the memory. That forces garbage collections, so the rate of such a turn means nothing. */
+  readonly samplesMemory?: true
   /** Writers follow the clock, and not each other. */
   readonly perSecond?: number
 }
@@ -39,6 +39,8 @@ export interface Measured {
   readonly postgres: number
   /** How long a fixed piece of work took during the turn, in µs. */
   readonly probe: number
+  /** The most that heap and buffers held after a garbage collection, or 0 without `samplesMemory`. */
+  readonly megabytes: number
 }
 
 /** The events of a key have the steps 0, 1, 2 and so on. */

@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto'
+import { type Broker, type BrokerAddress, startBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { rounded } from '../figure.ts'
 import { fill } from '../fill.ts'
 import { type BenchmarkServer, openClient } from '../server.ts'
-import { type Broker, startBroker } from './brokers.ts'
 import { type Contender, faultsOf, openContender } from './contender.ts'
-import { type BrokerAddress, type Measured, payloadBytes, payloadOf, type Step, type Turn } from './orders.ts'
+import { type Measured, payloadBytes, payloadOf, type Step, stepOf, type Turn } from './orders.ts'
 
 /** One stage of the path, which Inorder and hand-written code run in turns. */
-export interface Part {
+export interface Part extends Pick<Turn, 'handlerMs' | 'samplesMemory'> {
   readonly task: 'relay' | 'consume' | 'write'
   readonly broker?: BrokerAddress['kind']
   readonly events: number
@@ -40,20 +40,23 @@ export async function playRounds(
   { seconds, say }: BenchmarkContext,
   broken: string[],
 ): Promise<Measured[][]> {
-  const { task, events, keys, warmUps } = part
-  await using broker = part.broker && (await startBroker[part.broker]())
+  const { task, broker: kind, warmUps, ...load } = part
+  const { events } = load
+  await using broker = kind && (await startBroker(kind, { durable: false }))
   const players: Player[] = []
   try {
     for (const [index, entry] of entries.entries()) {
       const { options = {}, wrapper } = entry
-      const turn = { broker: broker?.address, events, keys, group: `group${index}`, options, wrapper }
+      const turn = { ...load, broker: broker?.address, group: `group${index}`, options, wrapper }
       const contender = await openContender(server, entry.checkout, turn)
       players.push({ ...entry, contender, rounds: [] })
       if (task === 'relay') await fillOutbox(contender, part)
     }
     const endsAt = performance.now() + seconds * 1000
     let round = 0
-    for (; round < warmUps + leastRounds || performance.now() < endsAt; round++) {
+    const goesOn = (): boolean =>
+      part.samplesMemory ? round === 0 : round < warmUps + leastRounds || performance.now() < endsAt
+    for (; goesOn(); round++) {
       const first = round * events
       if (task === 'consume' && broker) await fillStream(broker, first, part)
       for (const player of round % 2 === 0 ? players : players.toReversed()) {
@@ -91,7 +94,7 @@ async function drain(
   broken: string[],
 ): Promise<Measured> {
   const [url, destination] = [await server.copy(contender.url), `orders-${randomUUID()}`]
-  await broker.create(destination)
+  await broker.create([destination])
   const result = await play({ url, destination })
   {
     await using client = await openClient(url)
@@ -99,7 +102,11 @@ async function drain(
     if (rowCount !== 0) broken.push(`${name}: ${String(rowCount)} events are not marked as published`)
   }
   await server.drop(url)
-  broken.push(...faultsOf(name, await broker.take(destination), events, 'may repeat'))
+  const steps: Step[] = []
+  for await (const arrival of (await broker.reader([destination])).read(AbortSignal.timeout(600_000)))
+    if ('event' in arrival) steps.push(stepOf(arrival.event.payload))
+  await broker.remove(destination)
+  broken.push(...faultsOf(name, steps, events, 'may repeat'))
   return result
 }
 
@@ -115,8 +122,8 @@ async function fillOutbox({ url }: Contender, { events, keys }: Part): Promise<v
 }
 
 /** With the fields that a relay writes. */
-async function fillStream({ address }: Broker, first: number, { events, keys }: Part): Promise<void> {
-  const redis = new Redis(address.address)
+async function fillStream({ server }: Broker, first: number, { events, keys }: Part): Promise<void> {
+  const redis = new Redis(server.port, '127.0.0.1')
   const pipeline = redis.pipeline()
   for (let number = first; number < first + events; number++) {
     const fields = {

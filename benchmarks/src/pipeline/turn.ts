@@ -15,12 +15,25 @@ function probeMicros(): number {
   return (performance.now() - began) * 1000
 }
 
-export async function measured({ events, postgresPid }: Turn, work: () => Promise<unknown>): Promise<Measured> {
+function usedMegabytes(): number {
+  // The buffers that a collection finds are freed in the background. The second collection waits for that.
+  globalThis.gc?.()
+  globalThis.gc?.()
+  const { heapUsed, arrayBuffers } = process.memoryUsage()
+  return (heapUsed + arrayBuffers) / 1e6
+}
+
+export async function measured(
+  { events, postgresPid, samplesMemory }: Turn,
+  work: () => Promise<unknown>,
+): Promise<Measured> {
   const serverBefore = await serverCpuSeconds(postgresPid)
   const probes = [probeMicros()]
   const probing = setInterval(() => probes.push(probeMicros()), 20)
+  const megabytes = [samplesMemory ? usedMegabytes() : 0]
+  const sampling = samplesMemory && setInterval(() => megabytes.push(usedMegabytes()), 500)
   const [cpu, began] = [process.cpuUsage(), performance.now()]
-  await work().finally(() => clearInterval(probing))
+  await work().finally(() => [probing, sampling].forEach(clearInterval))
   const [ms, { user, system }] = [performance.now() - began, process.cpuUsage(cpu)]
   // The longest ones lost their core to another process.
   const kept = probes.toSorted((one, other) => one - other).slice(0, Math.ceil(probes.length * 0.9))
@@ -29,10 +42,12 @@ export async function measured({ events, postgresPid }: Turn, work: () => Promis
     node: (user + system) / events,
     postgres: (((await serverCpuSeconds(postgresPid)) - serverBefore) * 1e6) / events,
     probe: kept.reduce((sum, each) => sum + each) / kept.length,
+    megabytes: Math.max(...megabytes),
   }
 }
 
-const patienceMs = 90_000
+/** The largest backlog of the part `memory` takes minutes. */
+const patienceMs = 600_000
 
 export async function until(what: string, isDone: () => boolean | Promise<boolean>, everyMs = 5): Promise<void> {
   const deadline = performance.now() + patienceMs

@@ -2,8 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
-import { monotonicTime } from '../../../test/chaos/ledger.ts'
-import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
+import { liveWithParent, monotonicTime, tellParent } from '@inorder/harness'
 
 // The receivers of all customers. Times are those of `monotonicTime`, in microseconds.
 

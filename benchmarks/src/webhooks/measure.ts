@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { monotonicTime } from '../../../test/chaos/ledger.ts'
+import { monotonicTime } from '@inorder/harness'
 import { openProcess } from '../ask-process.ts'
 import { atRate } from '../at-rate.ts'
 import { openOutbox } from '../server.ts'

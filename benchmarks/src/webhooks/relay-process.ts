@@ -1,7 +1,7 @@
 import type { OutboxEvent, RelaySignal } from '@inorder/core'
+import { liveWithParent, tellParent } from '@inorder/harness'
 import { type HttpEndpoint, httpPublisher } from '@inorder/relay-http'
 import pg from 'pg'
-import { liveWithParent, tellParent } from '../../../test/chaos/parent-channel.ts'
 import { openOutbox } from '../server.ts'
 
 // One relay with default options, which finds its endpoints in the table `customers`.

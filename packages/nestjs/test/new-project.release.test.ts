@@ -4,11 +4,9 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { freshDatabase } from '@inorder/harness'
+import { freshDatabase, runCommand } from '@inorder/harness'
 import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest'
-import { runCommand } from '../../../test/install/run-command.ts'
-import { buildPackages, packFolder } from '../../../tools/pack-packages.mjs'
-import { root } from '../../../tools/run-tool.mjs'
+import { packPackages } from '../../../tools/pack-packages.mjs'
 
 /** An npm install took 140 s while other tests kept the machine busy. */
 const installMs = 300_000
@@ -82,9 +80,8 @@ describe('a project from the CLI of NestJS', () => {
 
   beforeAll(async () => {
     place = await mkdtemp(join(tmpdir(), 'inorder-nestjs-'))
-    await buildPackages()
-    for (const name of ['core', 'nestjs', 'relay-memory'])
-      tarballs.push(await packFolder(join(root, 'packages', name), join(place, name)))
+    const packed = await packPackages(join(place, 'packed'))
+    tarballs.push(...['core', 'nestjs', 'relay-memory'].flatMap((name) => packed[`@inorder/${name}`] ?? []))
   }, installMs)
 
   afterAll(() => rm(place, { recursive: true, force: true }), installMs)

@@ -1,17 +1,14 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { type DeliveryReport, overview, unreadableTopic } from '@inorder/core/watch'
-import { available, freshDatabase } from '@inorder/harness'
+import { createRandom, deal, freshDatabase, type Random } from '@inorder/harness'
+import { type BrokerAddress, canStartBroker, publisherFor, receiverFor, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { databaseFixture } from '../../../packages/cli/test/database.ts'
 import { objects } from '../../../packages/cli/test/terminal.ts'
-import { type BrokerAddress, publisherFor, receiverFor } from '../broker-address.ts'
-import { realBrokers } from '../brokers/catalogue.ts'
-import { startBroker } from '../brokers/real-broker.ts'
 import { randomSeed } from '../chaos-options.ts'
 import { patience } from '../play.ts'
-import { createRandom, deal, type Random } from '../random.ts'
 import { damagesOf, group, topic } from './damages.ts'
 
 const seed = Number(process.env['DAMAGE_SEED'] ?? randomSeed())
@@ -37,7 +34,7 @@ async function openPath(address: BrokerAddress, random: Random) {
       const event = { topic, key: `k${random.below(40)}`, payload: {}, headers: { n: String(written.length) } }
       written.push((await outbox.transaction(shop.pool, (tx) => outbox.enqueue(tx, event))).eventId)
     }
-    await using relay = outbox.relay({ publisher: await publisherFor(address, 'damage'), onSignal() {} })
+    await using relay = outbox.relay({ publisher: await publisherFor(address), onSignal() {} })
     await relay.start()
     await expect
       .poll(
@@ -101,13 +98,13 @@ async function openPath(address: BrokerAddress, random: Random) {
 }
 
 describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', (name) => {
-  test.skipIf(!realBrokers[name].needs.every((server) => available(server, { own: true })))(
+  test.skipIf(!canStartBroker(name))(
     'verify names exactly the events that damage has lost or reordered, and its replay brings them back',
     { timeout: patience },
     async () => {
       console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage`)
       const random = createRandom(seed)
-      await using broker = await startBroker(realBrokers[name])
+      await using broker = await startBroker(name, { destinations: [topic] })
       const { cli, publish, catchUp, check } = await openPath(broker.address, random)
       // The receiver creates its queue.
       await (await catchUp())[Symbol.asyncDispose]()

@@ -5,11 +5,11 @@ import {
   PurgeQueueCommand,
   SQSClient,
 } from '@aws-sdk/client-sqs'
+import type { Random } from '@inorder/harness'
+import { anybody, type BrokerAddress } from '@inorder/harness-brokers'
 import { type Channel, connect } from 'amqplib'
 import { Redis } from 'ioredis'
 import kafkajs from 'kafkajs'
-import { anybody, type BrokerAddress } from '../broker-address.ts'
-import type { Random } from '../random.ts'
 
 /** The topic, stream or queue of the campaign, and the name of its consumer. */
 export const topic = 'a'

@@ -2,7 +2,7 @@ import { available } from '@inorder/harness'
 import { Command } from 'commander'
 import { randomSeed, whole } from '../chaos-options.ts'
 import { keepEvidence } from '../keep-evidence.ts'
-import { prepareSaving, runProgram } from '../program.ts'
+import { runProgram } from '../program.ts'
 import { listed, printRows, zero } from '../report.ts'
 import { runDeployments, timing } from './campaign.ts'
 import { judgeDeployments } from './judge.ts'
@@ -14,19 +14,17 @@ const sizes = {
 
 /** `npm run campaign -- deployments`. Ends the process. */
 export function runDeploymentsCommand(args: readonly string[]): Promise<never> {
-  const { short, timeout, seed, json, save } = new Command('npm run campaign -- deployments')
+  const { short, timeout, seed, json } = new Command('npm run campaign -- deployments')
     .description('Deploys and rolls back versions of a consumer under load, and judges every effect and every skip.')
     .option('--short', 'deploy each version once and roll back once, with two replicas', false)
     .option('--timeout <s>', 'seconds without any progress until missing effects count as lost', whole(1), 120)
     .option('--seed <n>', 'repeat the events and kills of another run, as far as possible', whole(0), randomSeed())
     .option('--json', 'print one JSON object as the last line', false)
-    .option('--save', 'write the result to test/chaos/results/deployments', false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
-    .opts<{ short: boolean; timeout: number; seed: number; json: boolean; save: boolean }>()
+    .opts<{ short: boolean; timeout: number; seed: number; json: boolean }>()
   if (!available('redis', { own: true })) process.exit(2)
   const size = short ? sizes.short : sizes.full
-  const saveResult = save ? prepareSaving('deployments/redis') : undefined
   return runProgram(async (program) => {
     program.say(`deployments: versions of a consumer replace each other on Redis. Seed ${seed}`)
     const began = performance.now()
@@ -49,7 +47,6 @@ export function runDeploymentsCommand(args: readonly string[]): Promise<never> {
       broken,
     )
     if (!ok) program.say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
-    await saveResult?.(verdict)
     if (json) console.log(JSON.stringify(verdict))
     return ok
   })

@@ -1,12 +1,11 @@
-import { available } from '@inorder/harness'
+import { canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
-import { realBrokers } from '../brokers/catalogue.ts'
 import { patience, play } from '../play.ts'
 
 // short.test.ts has Redis. `npm run nightly -- effects` runs the full campaign on each broker.
 
 describe.each(['rabbitmq-quorum', 'rabbitmq-classic', 'kafka', 'sqs'] as const)('on %s', (broker) => {
-  test.skipIf(!realBrokers[broker].needs.every((server) => available(server, { own: true })))(
+  test.skipIf(!canStartBroker(broker))(
     'each event takes effect once and in order while relays, consumers, the broker and both databases fail',
     { timeout: patience },
     async () => {

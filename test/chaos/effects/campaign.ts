@@ -96,7 +96,7 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
   await noting(flow(signal))
   // Both stay held through all other faults.
   const poison = { eventId: await writeMarked(fixture, 'poison', poisonHeader), lane: marked.lane }
-  await realBroker.sendForeign(marked.topic, foreign)
+  await realBroker.send(marked.topic, [{ body: foreign }])
   for (const kind of ['poison event', 'foreign message']) faults.strike(kind)
   await noting(injectFaults())
   await writers.stop()

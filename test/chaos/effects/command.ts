@@ -1,9 +1,8 @@
-import { available } from '@inorder/harness'
+import { brokerPlans, canStartBroker } from '@inorder/harness-brokers'
 import { Argument, Command } from 'commander'
-import { realBrokers } from '../brokers/catalogue.ts'
 import { randomSeed, whole } from '../chaos-options.ts'
 import { keepEvidence } from '../keep-evidence.ts'
-import { type Program, prepareSaving, runProgram } from '../program.ts'
+import { type Program, runProgram } from '../program.ts'
 import { listed, printRows, zero } from '../report.ts'
 import { type EffectsPlan, replicas, runEffects, timing } from './campaign.ts'
 import { judgeEffects } from './judge.ts'
@@ -22,7 +21,6 @@ interface Options {
   readonly timeout: number
   readonly seed: number
   readonly json: boolean
-  readonly save?: string | true
 }
 
 /** `npm run campaign -- effects`. Ends the process. */
@@ -40,12 +38,10 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
       randomSeed(),
     )
     .option('--json', 'print one JSON object as the last line of each broker', false)
-    .option('--save [suffix]', 'write the result to test/chaos/results/effects, as BROKER.json or BROKER-SUFFIX.json')
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
   const chosen = brokers.filter((broker) => broker === (command.args[0] ?? broker))
-  const servers = chosen.flatMap((broker) => realBrokers[broker].needs)
-  if (!servers.every((server) => available(server, { own: true }))) process.exit(2)
+  if (!chosen.every(canStartBroker)) process.exit(2)
   return runProgram(async (program) => {
     const kept: boolean[] = []
     for (const broker of chosen) kept.push(await play(broker, command.opts<Options>(), program))
@@ -56,10 +52,8 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
 async function play(broker: EffectsPlan['broker'], options: Options, program: Program): Promise<boolean> {
   const { seed } = options
   const size = options.short ? sizes.short : sizes.full
-  const suffix = typeof options.save === 'string' ? `-${options.save}` : ''
-  const save = options.save === undefined ? undefined : prepareSaving(`effects/${broker}${suffix}`)
   const plan = { ...size, events: options.events ?? size.events, broker, seed, standstillMs: options.timeout * 1000 }
-  program.say(`effects: from commit to effect on ${realBrokers[broker].title}. Seed ${seed}`)
+  program.say(`effects: from commit to effect on ${brokerPlans[broker].title}. Seed ${seed}`)
   const began = performance.now()
   const { evidence, faults, consumers, unexpected } = await runEffects(plan, program)
   const judged = judgeEffects(evidence)
@@ -90,7 +84,6 @@ async function play(broker: EffectsPlan['broker'], options: Options, program: Pr
     broken,
   )
   if (!verdict.ok) program.say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
-  await save?.(verdict)
   if (options.json) console.log(JSON.stringify(verdict))
   return verdict.ok
 }

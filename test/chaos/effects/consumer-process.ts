@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { fromPg, type Receiver } from '@inorder/core'
 import { type ConsumerHandler, type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
+import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
+import { receiverFor } from '@inorder/harness-brokers'
 import pg from 'pg'
-import { receiverFor } from '../broker-address.ts'
 import { chance } from '../chance.ts'
-import { liveWithParent, readOrders, tellParent } from '../parent-channel.ts'
 import type { ConsumerOrders, FromConsumer, Place, ToConsumer } from './consumers.ts'
 import { consumerName, poisonHeader } from './tables.ts'
 

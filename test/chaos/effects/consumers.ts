@@ -1,6 +1,6 @@
-import type { BrokerAddress } from '../broker-address.ts'
+import { type Child, startChild } from '@inorder/harness'
+import type { BrokerAddress } from '@inorder/harness-brokers'
 import { bundle } from '../bundle.ts'
-import { type Child, startChild } from '../child-process.ts'
 import { isReplacedPublisher } from '../relays.ts'
 
 /** Where a kill or a freeze does the most harm. In a handler, the effect is written and not committed. */

@@ -1,8 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { OwnServer } from '@inorder/harness'
-import { type Breakage, serverBreakages } from '../brokers/real-broker.ts'
+import { deal, type OwnServer } from '@inorder/harness'
+import { type ServerFault, serverFaults } from '@inorder/harness-brokers'
 import type { Fixture } from '../fixture.ts'
-import { deal } from '../random.ts'
 import { lasting } from '../tempo.ts'
 import { marked } from '../write-marked.ts'
 import { type Consumers, places, type Version } from './consumers.ts'
@@ -37,14 +36,11 @@ export async function breakProcesses(parts: FaultParts): Promise<void> {
 /** Each server dies and restarts, if it keeps its data. */
 export function breakServers(parts: FaultParts): Promise<void> {
   const { fixture, consumerPostgres, outageMs, signal } = parts
-  const { killed, restarted = killed } = fixture.realBroker?.breakages ?? {}
-  const away = (kind: string, breakage: Breakage, ms: number): Fault => [
-    kind,
-    () => breakage(() => lasting(ms, signal)),
-  ]
+  const { killed, restarted = killed } = fixture.realBroker?.faults ?? {}
+  const away = (kind: string, fault: ServerFault, ms: number): Fault => [kind, () => fault(() => lasting(ms, signal))]
   return injectEach(parts, [
-    away('database of the consumer away', serverBreakages(consumerPostgres).killed, outageMs),
-    away('database of the producer away', serverBreakages(fixture.postgres).killed, outageMs),
+    away('database of the consumer away', serverFaults(consumerPostgres).killed, outageMs),
+    away('database of the producer away', serverFaults(fixture.postgres).killed, outageMs),
     ...(restarted === undefined ? [] : [away('broker restarted', restarted, outageMs / 10)]),
   ])
 }

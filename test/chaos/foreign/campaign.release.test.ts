@@ -1,26 +1,26 @@
 import type { Decoder } from '@inorder/core/consumer'
-import { available, startPostgres } from '@inorder/harness'
+import { createRandom, startPostgres } from '@inorder/harness'
+import { type Broker, canStartBroker, type PlainMessage, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { consumerFixture, effect } from '../../../packages/core/test/support/consumer-fixture.ts'
 import { clients } from '../../../packages/relay-kafka/test/clients.ts'
-import { receiverFor } from '../broker-address.ts'
-import { realBrokers } from '../brokers/catalogue.ts'
-import { startBroker } from '../brokers/real-broker.ts'
 import { randomSeed } from '../chaos-options.ts'
 import { createConsumers, places } from '../effects/consumers.ts'
 import { countAccounted, createTables, inbox, readUnhandled } from '../effects/tables.ts'
 import { patience } from '../play.ts'
-import { createRandom } from '../random.ts'
-import { type PlainMessage, produce } from './plain-producer.ts'
 
 const seed = Number(process.env['FOREIGN_SEED'] ?? randomSeed())
 const slowly = { timeout: 120_000, interval: 200 }
-const isMissing = (name: keyof typeof realBrokers): boolean =>
-  !realBrokers[name].needs.every((server) => available(server, { own: true }))
+const destinations = [
+  'a',
+  ...['held', 'redis', 'kafkajs', 'platformatic'].flatMap((test) => [`${test}-a`, `${test}-b`]),
+]
+/** The clients of the brokers that keep a history, in which a new group can choose where to start. */
+const clientsOf = { redis: ['redis'], kafka: ['kafkajs', 'platformatic'], 'rabbitmq-classic': [], sqs: [] } as const
 
 /** The two modes take turns. */
-function cloudEvent(number: number, key: string): PlainMessage {
+function cloudEvent(number: number, key: string): Required<PlainMessage> {
   const attributes = { specversion: '1.0', source: '/shop', id: `payment ${number}`, type: 'paid', subject: key }
   if (number % 2 === 0) return { key, headers: {}, body: JSON.stringify({ ...attributes, data: number }) }
   return {
@@ -36,12 +36,17 @@ const decode: Decoder = ({ headers }) => ({ key: headers['order'], type: 'paid' 
 const handlers = { paid: effect }
 
 describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', { timeout: patience }, (name) => {
-  test.skipIf(isMissing(name))(
+  let broker: Broker
+  beforeAll(async () => {
+    broker = await startBroker(name, { destinations, durable: false })
+    return () => broker[Symbol.asyncDispose]()
+  })
+
+  test.skipIf(!canStartBroker(name))(
     '5,000 messages of a plain client take effect once and in order, while replicas are killed and frozen',
     async () => {
       console.log(`FOREIGN_SEED=${seed} npm test -- chaos/foreign`)
       const random = createRandom(seed)
-      await using broker = await startBroker(realBrokers[name])
       await using postgres = await startPostgres({ settings: { track_commit_timestamp: 'on' } })
       const databaseUrl = await postgres.createDatabase()
       const db = new pg.Pool({ connectionString: databaseUrl }).on('error', () => undefined)
@@ -62,8 +67,7 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', {
         const part = messages.slice(sent, sent + Math.ceil(messages.length / strikes.length))
         const repeat = (index: number): PlainMessage[] =>
           random.chance(0.1) ? [random.pick(messages.slice(0, sent + index + 1))] : []
-        await produce(
-          broker.address,
+        await broker.send(
           'a',
           part.flatMap((message, index) => [message, ...repeat(index)]),
         )
@@ -85,70 +89,63 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', {
     },
   )
 
-  test.skipIf(isMissing(name))(
+  test.skipIf(!canStartBroker(name))(
     'held messages of two queues take effect in order when the consumer gets decode',
     async () => {
-      await using broker = await startBroker(realBrokers[name])
       await using fixture = await consumerFixture()
-      const receiver = await Promise.all(['a', 'b'].map((topic) => receiverFor(broker.address, [topic])))
+      const receiver = await Promise.all(['held-a', 'held-b'].map((topic) => broker.receiver([topic])))
       const before = await fixture.started({ receiver, handlers })
       // Without an id, two equal messages are two events.
       const labels = ['1', '2', '2', '3', '4', '5']
-      await produce(broker.address, 'a', labelled(...labels))
+      await broker.send('held-a', labelled(...labels))
       await expect.poll(() => before.counts().failed, slowly).toBe(6)
       await before.stop()
       await fixture.started({ receiver, handlers, decode })
       await expect.poll(() => fixture.effects(), slowly).toEqual(labels)
-      await produce(broker.address, 'b', labelled('6'))
+      await broker.send('held-b', labelled('6'))
       await expect.poll(() => fixture.effects(), slowly).toEqual([...labels, '6'])
       expect((await fixture.pool.query('select distinct key from inbox_billing.events')).rows).toEqual([
         { key: 'größe' },
       ])
     },
   )
-})
 
-describe.each([
-  ['redis', 'redis'],
-  ['kafkajs', 'kafka'],
-  ['platformatic', 'kafka'],
-] as const)('with %s', { timeout: patience }, (client, name) => {
-  test.skipIf(isMissing(name))(
-    'a new group starts now or at a time, has one consumer, and skips nothing later',
-    async () => {
-      await using broker = await startBroker(realBrokers[name])
+  test.skipIf(!canStartBroker(name)).each(clientsOf[name])(
+    'a new group starts now or at a time, has one consumer, and skips nothing later, with %s',
+    async (client) => {
+      const [a, b] = [`${client}-a`, `${client}-b`]
       await using now = await consumerFixture()
       await using atTime = await consumerFixture()
       const { address } = broker
       const receiverOf = async (...topic: string[]) =>
         address.kind === 'kafka' && client !== 'redis'
           ? clients[client].kafkaReceiver({ config: { brokers: [...address.brokers] }, topic })
-          : receiverFor(address, topic)
-      await produce(address, 'a', labelled('ancient'))
+          : broker.receiver(topic)
+      await broker.send(a, labelled('ancient'))
       const startAt = new Date(Date.now() + 1)
       await expect.poll(Date.now).toBeGreaterThan(startAt.getTime())
-      await produce(address, 'a', labelled('old'))
+      await broker.send(a, labelled('old'))
 
-      const options = { handlers, decode, group: 'Acme.Billing v2', startAt: 'now' } as const
-      const first = await now.started({ ...options, receiver: await receiverOf('a') })
-      await produce(address, 'a', labelled('new'))
+      const options = { handlers, decode, group: `Acme.Billing ${client} v2`, startAt: 'now' } as const
+      const first = await now.started({ ...options, receiver: await receiverOf(a) })
+      await broker.send(a, labelled('new'))
       await expect.poll(() => now.effects(), slowly).toEqual(['new'])
-      const rival = atTime.replica({ ...options, name: 'mail', receiver: await receiverOf('a') })
+      const rival = atTime.replica({ ...options, name: 'mail', receiver: await receiverOf(a) })
       await rival.migrate()
       const refusal = await rival.start().catch(String)
       await expect.poll(() => refusal ?? String(rival.health().receiver.cause), slowly).toContain('another name')
       await rival.stop()
       await first.stop()
       // The group has no position in this topic, as after its loss.
-      await produce(address, 'b', labelled('while down'))
-      const second = await now.started({ ...options, receiver: await receiverOf('a', 'b') })
+      await broker.send(b, labelled('while down'))
+      const second = await now.started({ ...options, receiver: await receiverOf(a, b) })
       await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down'])
       await second.stop()
-      await produce(address, 'b', labelled('renamed'))
-      await now.started({ ...options, group: 'Acme.Billing v3', receiver: await receiverOf('a', 'b') })
+      await broker.send(b, labelled('renamed'))
+      await now.started({ ...options, group: `Acme.Billing ${client} v3`, receiver: await receiverOf(a, b) })
       await expect.poll(() => now.effects(), slowly).toEqual(['new', 'while down', 'renamed'])
 
-      await atTime.started({ handlers, decode, startAt, receiver: await receiverOf('a') })
+      await atTime.started({ handlers, decode, startAt, group: client, receiver: await receiverOf(a) })
       await expect.poll(() => atTime.effects(), slowly).toEqual(['old', 'new'])
       expect([Object.keys(await now.rows()), Object.keys(await atTime.rows())].flat()).toHaveLength(5)
     },

@@ -1,9 +1,8 @@
+import { deal } from '@inorder/harness'
+import { type Broker, type BrokerName, brokerPlans } from '@inorder/harness-brokers'
 import type { Preset } from '../preset.ts'
-import { realBrokers } from '../brokers/catalogue.ts'
-import type { RealBroker } from '../brokers/real-broker.ts'
 import type { Fixture } from '../fixture.ts'
 import { lasting, repeatedly } from '../tempo.ts'
-import { deal } from '../random.ts'
 import { breakConnections, waysOfNetworks } from './network.ts'
 
 export const redis: Preset = brokerCampaign('redis-streams', 'redis')
@@ -13,8 +12,8 @@ export const rabbitMq: Preset = brokerCampaign('rabbitmq', 'rabbitmq')
 export const sqs: Preset = brokerCampaign('sqs-fifo', 'sqs')
 
 /** The broker and its network fail in every way. The broker keeps all acknowledged events. */
-function brokerCampaign(name: string, broker: keyof typeof realBrokers): Preset {
-  const { title } = realBrokers[broker]
+function brokerCampaign(name: string, broker: BrokerName): Preset {
+  const { title } = brokerPlans[broker]
   return {
     name,
     about: `${title} fails in every way it can, and so does the network to it`,
@@ -31,28 +30,27 @@ function brokerCampaign(name: string, broker: keyof typeof realBrokers): Preset 
 function everyWay(fixture: Fixture, until: AbortSignal): (() => Promise<void>)[] {
   const { realBroker } = fixture
   if (realBroker === undefined) return []
-  const { proxy, breakages } = realBroker
+  const { proxy, faults } = realBroker
   const cuts =
     proxy === undefined ? [] : waysOfNetworks.map((way) => () => breakConnections(proxy, way, 'broker', fixture, until))
-  return [...Object.keys(breakages).map((way) => () => breakIn(way, realBroker, fixture, until)), ...cuts]
+  return [...Object.keys(faults).map((way) => () => breakIn(way, realBroker, fixture, until)), ...cuts]
 }
 
 /** Breaks the broker itself in some way, and repairs it. */
 export async function breakBroker(fixture: Fixture, until: AbortSignal): Promise<void> {
   const { realBroker, random } = fixture
-  if (realBroker !== undefined)
-    await breakIn(random.pick(Object.keys(realBroker.breakages)), realBroker, fixture, until)
+  if (realBroker !== undefined) await breakIn(random.pick(Object.keys(realBroker.faults)), realBroker, fixture, until)
 }
 
 async function breakIn(
   way: string,
-  { title, breakages }: RealBroker,
+  broker: Broker,
   { random, faults, say }: Fixture,
   until: AbortSignal,
 ): Promise<void> {
   const ms = 100 + random.below(3500)
-  say(`${title}: ${way}, ${ms} ms`)
+  say(`${broker.title}: ${way}, ${ms} ms`)
   const end = faults.begin(way)
-  await breakages[way]?.(() => lasting(ms, until))
+  await broker.faults[way]?.(() => lasting(ms, until))
   end()
 }

@@ -1,4 +1,8 @@
+export { type Child, startChild } from './child-process.ts'
+export { currentCommit } from './current-commit.ts'
+export { createDisposal, type Disposal } from './disposal.ts'
 export { type ElasticMqServer, startElasticMq } from './elasticmq.ts'
+export { extractCommit, extractReleasedCore, type ReleasedCore } from './extract-commit.ts'
 export { type FauxqsServer, startFauxqs } from './fauxqs.ts'
 export { freePort } from './free-port.ts'
 export { freshDatabase } from './fresh-database.ts'
@@ -7,11 +11,13 @@ export { createKafkaTopics } from './kafka-topics.ts'
 export { type NatsServer, startNats } from './nats.ts'
 export { type NginxOptions, startNginx } from './nginx.ts'
 export type { OwnServer } from './own-server.ts'
+export { liveWithParent, monotonicTime, readOrders, tellParent } from './parent-channel.ts'
 export { type PgBouncerOptions, type PgBouncerServer, startPgBouncer } from './pgbouncer.ts'
 export { createDatabase, type PostgresOptions, type PostgresServer, startPostgres } from './postgres.ts'
 export type { PostgresMajor } from './postgres-majors.ts'
 export { programOnPath } from './program-on-path.ts'
 export { type RabbitMqOptions, type RabbitMqServer, startRabbitMq } from './rabbitmq.ts'
+export { createRandom, deal, type Random } from './random.ts'
 export {
   type RedisOptions,
   type RedisServer,
@@ -21,6 +27,7 @@ export {
   startSentinel,
 } from './redis.ts'
 export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
+export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'
 export { createServerFolder } from './server-folder.ts'
 export { type StandbyOptions, type StandbyServer, startStandby } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'

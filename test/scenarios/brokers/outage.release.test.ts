@@ -1,24 +1,17 @@
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
 import { type Arrival, createOutbox, type DestinationReader, fromPg } from '@inorder/core'
-import { available, type OwnServer, startProxy, type TcpProxy } from '@inorder/harness'
+import { type OwnServer, runCommand, type TcpProxy } from '@inorder/harness'
+import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
 import pg from 'pg'
-import { describe, expect, it, onTestFinished } from 'vitest'
-import {
-  type Destination,
-  kafkaDestination,
-  rabbitMqDestination,
-  redisDestination,
-  sqsDestination,
-} from './destinations.ts'
+import { assert, describe, expect, it, onTestFinished } from 'vitest'
 import { freshOutbox } from '../../../packages/core/test/support/fresh-outbox.ts'
 import { clientName } from '../../../packages/relay-kafka/test/clients.ts'
 import { readAll } from './read-all.ts'
 
-/** A broker, whether its server is installed, and the faults that it must survive. */
-type BrokerRow = [string, boolean, () => Promise<Destination>, (typeof kill)[]]
+/** A broker, and the faults that it must survive. */
+type BrokerRow = [BrokerName, (typeof kill)[]]
 
+const destinations = ['orders']
 const keys = Array.from({ length: 10 }, (_, number) => `key-${number}`)
 const rounds = 30
 
@@ -34,7 +27,7 @@ async function freeze(server: OwnServer): Promise<() => Promise<void>> {
 
 /** Stops its files from growing, like a full disk. Kafka ends when it cannot write. */
 async function fillDisk(server: OwnServer): Promise<() => Promise<void>> {
-  await promisify(execFile)('prlimit', ['--pid', String(server.pid), '--fsize=0'])
+  await runCommand('prlimit', ['--pid', String(server.pid), '--fsize=0'])
   return () => server.restart()
 }
 
@@ -42,23 +35,19 @@ async function* replay(arrivals: readonly Arrival[]): AsyncGenerator<Arrival> {
   yield* arrivals
 }
 
-const kafka: BrokerRow = ['Kafka', available('kafka'), kafkaDestination, [kill, freeze, fillDisk]]
+const kafka: BrokerRow = ['kafka', [kill, freeze, fillDisk]]
 /** ElasticMQ keeps everything in memory, so it is not killed. */
-const brokers: BrokerRow[] = [
-  ['Redis Streams', available('redis', { own: true }), redisDestination, [kill, freeze]],
-  kafka,
-  ['RabbitMQ', available('rabbitmq'), rabbitMqDestination, [kill, freeze]],
-  ['SQS FIFO', available('elasticmq'), sqsDestination, [freeze]],
-]
+const brokers: BrokerRow[] = [['redis', [kill, freeze]], kafka, ['rabbitmq', [kill, freeze]], ['sqs', [freeze]]]
 
 // The run for the second client of Kafka is not about the other brokers.
-describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to %s', (_, present, open, faults) => {
-  it.skipIf(!present).each(faults)(
+describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to %s', (name, faults) => {
+  it.skipIf(!canStartBroker(name)).each(faults)(
     'survive an outage of the broker: none is lost or failed, each key stays in order, no attempt is spent: %o',
     async (breakIt) => {
       const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 12 })
       const outbox = createOutbox({ client: fromPg(pool) })
-      const { server, publisher, reader } = await open()
+      await using broker = await startBroker(name, { destinations })
+      const publisher = await broker.publisher({ sqs: { queue: 'orders.fifo' } })
       let failures = 0
       const relay = outbox.relay({
         publisher,
@@ -86,7 +75,7 @@ describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to
 
       for (let round = 0; round < rounds / 3; round++) await write()
       await published(keys.length)
-      const repair = await breakIt(server)
+      const repair = await breakIt(broker.server)
       for (let round = 0; round < rounds / 3; round++) await write()
       await expect.poll(() => failures, { timeout: 60_000 }).toBeGreaterThan(0)
       await repair()
@@ -95,6 +84,7 @@ describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to
       await relay.stop()
 
       const seen = new Map<string, Set<string>>(keys.map((key) => [key, new Set()]))
+      const reader = await broker.reader(destinations)
       const arrivals = await readAll(reader)
       for (const { event } of arrivals) seen.get(event.key ?? '')?.add(event.eventId)
       for (const key of keys) expect([...(seen.get(key) ?? [])]).toEqual(written.get(key))
@@ -112,7 +102,6 @@ describe.each(clientName === 'kafkajs' ? brokers : [kafka])('events in flight to
       expect(rows).toEqual([])
       await outbox.close()
       await pool.end()
-      await server.stop()
     },
     400_000,
   )
@@ -136,21 +125,27 @@ const pauseWrites: Silence = async ({ port }) => {
 }
 
 /** RabbitMQ never withholds the confirm of a single message: see rabbitmq.release.test.ts. */
-const quiet: [string, boolean, (proxy: TcpProxy) => Promise<Destination>, number, Silence[]][] = [
-  ['Kafka', available('kafka'), kafkaDestination, 1500, [freeze, blackHole]],
-  ['Redis Streams', available('redis', { own: true }), redisDestination, 500, [freeze, blackHole, pauseWrites]],
-  ['SQS FIFO', available('elasticmq'), sqsDestination, 500, [freeze, blackHole]],
+const quiet: [BrokerName, number, Silence[]][] = [
+  ['kafka', 1500, [freeze, blackHole]],
+  ['redis', 500, [freeze, blackHole, pauseWrites]],
+  ['sqs', 500, [freeze, blackHole]],
 ]
 
 describe.each(clientName === 'kafkajs' ? quiet : quiet.slice(0, 1))(
   'timeouts on a quiet topic of %s',
-  (_, present, open, publishTimeoutMs, outages) => {
-    it.skipIf(!present)(
+  (name, publishTimeoutMs, outages) => {
+    it.skipIf(!canStartBroker(name))(
       'cost no attempt in an outage, and fail an event that alone gets no answer',
       async () => {
-        await using proxy = await startProxy(1)
-        const { server, publisher } = await open(proxy)
-        onTestFinished(() => server.stop())
+        await using broker = await startBroker(name, { destinations, proxied: true })
+        const { server, proxy } = broker
+        assert(proxy)
+        const publisher = await broker.publisher({
+          // This test waits for several timeouts.
+          kafka: { requestTimeoutMs: 1000 },
+          // The publisher's check fails because of the second queue, which must not decide about timeouts.
+          sqs: { queue: 'orders.fifo', queues: ['orders.fifo', 'missing.fifo'] },
+        })
         const pool = new pg.Pool({ connectionString: await freshOutbox() })
         onTestFinished(() => pool.end())
         await using outbox = createOutbox({ client: fromPg(pool) })

@@ -1,8 +1,7 @@
-import { borrowRedis } from '@inorder/harness'
+import { borrowRedis, type Program, startProgram } from '@inorder/harness'
 import { afterEach, describe, expect, test } from 'vitest'
 import { exampleNames, exampleFolder, variablesOf } from '../../../tools/example/example-folder.ts'
 import { canStart } from '../../../tools/example/servers.ts'
-import { type Program, startProgram } from '../run-program.ts'
 import { freshDatabases } from './start-example.ts'
 
 let program: Program | undefined

@@ -1,6 +1,4 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { guardProcess, releaseProcess } from '@inorder/harness'
+import { guardProcess, releaseProcess, startCommand } from '@inorder/harness'
 import { expect } from 'vitest'
 import { environmentWith } from './start-example.ts'
 
@@ -21,29 +19,24 @@ export function startProcess(
   [program, ...args]: readonly [string, ...string[]],
   variables: Readonly<Record<string, string>>,
 ): ExampleProcess {
-  const child = spawn(process.execPath, ['--import', 'tsx', `src/${program}.ts`, ...args], {
-    cwd: folder,
-    env: environmentWith(variables),
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
+  const command = [process.execPath, '--import', 'tsx', `src/${program}.ts`, ...args]
+  const { process: child, printed, end: closed } = startCommand(command, environmentWith(variables), { cwd: folder })
   const { pid } = child
   if (pid !== undefined) guardProcess(pid, 'SIGKILL')
-  let output = ''
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: Buffer) => (output += String(text)))
-  const ended = once(child, 'close').then(([code, signal]) => {
+  const ended = closed.then(({ how }) => {
     if (pid !== undefined) releaseProcess(pid)
-    return (signal ?? code) as number | string
+    return how
   })
   function end(signal: NodeJS.Signals): Promise<number | string> {
     child.kill(signal)
     return ended
   }
   return {
-    output: () => output,
+    output: printed,
     ended,
     async heard(pattern) {
-      await expect.poll(() => output, { timeout: 60_000 }).toMatch(pattern)
-      return pattern.exec(output) as RegExpExecArray
+      await expect.poll(printed, { timeout: 60_000 }).toMatch(pattern)
+      return pattern.exec(printed()) as RegExpExecArray
     },
     end,
     async [Symbol.asyncDispose]() {

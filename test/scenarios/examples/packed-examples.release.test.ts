@@ -1,11 +1,10 @@
-import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
+import { runCommand } from '@inorder/harness'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { exampleFolder, exampleNames, outputOf, variablesOf } from '../../../tools/example/example-folder.ts'
-import { installPacked, type Tarballs } from '../../../tools/example/install-packed.ts'
+import { installPacked, type SharedDownloads } from '../../../tools/example/install-packed.ts'
 import { canStart, startServers } from '../../../tools/example/servers.ts'
 import { packPackages } from '../../../tools/pack-packages.mjs'
 import { proveBrokerExample } from './prove-broker-example.ts'
@@ -15,11 +14,11 @@ const installMs = 300_000
 const runMs = 120_000
 const quietly = (): void => undefined
 
-let tarballs: Tarballs = {}
+let shared: SharedDownloads
 
 beforeAll(async () => {
   const place = mkdtempSync(join(tmpdir(), 'inorder-tarballs-'))
-  tarballs = await packPackages(place)
+  shared = { tarballs: await packPackages(place), cache: join(place, 'npm-cache') }
   return () => rmSync(place, { recursive: true })
 }, installMs)
 
@@ -31,7 +30,7 @@ for (const name of exampleNames()) {
     let variables: Record<string, string> = {}
 
     beforeAll(async () => {
-      const installed = await installPacked(source, quietly, tarballs)
+      const installed = await installPacked(source, quietly, shared)
       folder = installed.folder
       return () => installed[Symbol.dispose]()
     }, installMs)
@@ -71,7 +70,7 @@ for (const name of exampleNames()) {
 
     if (existsSync(join(source, 'test')))
       test('passes its own tests', { timeout: 2 * runMs }, async () => {
-        const { stdout } = await promisify(execFile)('npx', ['vitest', 'run'], {
+        const stdout = await runCommand('npx', ['vitest', 'run'], {
           cwd: folder,
           env: environmentWith({}),
         })

@@ -1,7 +1,6 @@
-import { execFileSync, spawn } from 'node:child_process'
-import { text } from 'node:stream/consumers'
+import { execFileSync } from 'node:child_process'
 import { setTimeout as delay } from 'node:timers/promises'
-import { freshDatabase } from '@inorder/harness'
+import { freshDatabase, startCommand } from '@inorder/harness'
 import { variablesOf } from '../../../tools/example/example-folder.ts'
 
 export interface ExampleEnd {
@@ -23,10 +22,9 @@ export async function freshDatabases(folder: string): Promise<Record<string, str
   return urls
 }
 
-/** The environment of a user's shell. */
+/** The variables that make a program run as in a user's shell. */
 export function environmentWith(variables: Readonly<Record<string, string | undefined>>): NodeJS.ProcessEnv {
   return {
-    ...process.env,
     // Hides the SDK's warning about the end of support for this Node version.
     AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true',
     NO_COLOR: '1',
@@ -43,11 +41,10 @@ export async function startExample(
   { mostMs, args = [] }: { readonly mostMs: number; readonly args?: readonly string[] },
 ): Promise<ExampleEnd> {
   // The leader of a separate process group, whose members can be counted afterwards.
-  const child = spawn('npm', ['start', '--silent', '--', ...args], {
+  const command = ['npm', 'start', '--silent', '--', ...args]
+  const { process: child, end: outputs } = startCommand(command, environmentWith(variables), {
     cwd: folder,
     detached: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: environmentWith(variables),
   })
   const group = child.pid ?? Number.NaN
   const exit = new Promise<number | string>((resolve, reject) => {
@@ -56,7 +53,6 @@ export async function startExample(
   })
   const late = new AbortController()
   const tooLate = delay(mostMs, 'too late', { signal: late.signal }).catch(() => 'in time')
-  const outputs = Promise.all([text(child.stdout), text(child.stderr)])
   const how = await Promise.race([exit, tooLate])
   late.abort()
   // What compiles its sources ends when it sees that the program has, and closes its output with that.
@@ -65,7 +61,7 @@ export async function startExample(
   settled.abort()
   const leftRunning = processesOf(group)
   for (const pid of leftRunning) process.kill(pid, 'SIGKILL')
-  const [stdout, stderr] = await outputs
+  const { stdout, stderr } = await outputs
   return { how, stdout, stderr, leftRunning }
 }
 

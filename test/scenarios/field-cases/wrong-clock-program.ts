@@ -1,7 +1,7 @@
 import { createOutbox, fromPg, type RelaySignal } from '@inorder/core'
+import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import pg from 'pg'
-import { liveWithParent, readOrders, tellParent } from '../../chaos/parent-channel.ts'
 
 // An application on a machine whose clock is wrong: it writes three events, and its relay publishes them.
 

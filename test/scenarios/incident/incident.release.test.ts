@@ -1,9 +1,8 @@
-import { available } from '@inorder/harness'
+import { available, createDisposal } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Program } from '../../../packages/cli/test/program.ts'
 import { objects } from '../../../packages/cli/test/terminal.ts'
-import { createDisposal } from '../../chaos/disposal.ts'
 import { maxEventBytes, objectOf, openShop, type ShopFixture } from './shop-fixture.ts'
 
 const keys = ['order-1', 'order-2', 'order-3', 'order-4', 'order-5']

@@ -1,10 +1,9 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import { type RedisServer, startPostgres, startRedis, until } from '@inorder/harness'
+import { type Disposal, type RedisServer, startPostgres, startRedis, until } from '@inorder/harness'
 import { redisStreamsReader } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { folderWithConfig, type Program, startInorder } from '../../../packages/cli/test/program.ts'
 import { type Ended, inorder, objects } from '../../../packages/cli/test/terminal.ts'
-import type { Disposal } from '../../chaos/disposal.ts'
 import { readAll } from '../brokers/read-all.ts'
 
 /** The largest event that the broker of the shop takes. */

@@ -1,12 +1,16 @@
 import { once } from 'node:events'
 import { guardProcess, type PostgresServer, releaseProcess, startPostgres, until } from '@inorder/harness'
+import { type Broker, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { type Child, startChild } from '../../../examples/orders/src/children.ts'
 import { closePools, type Pools, type Service } from '../../../examples/orders/src/database.ts'
 import type { NewOrder } from '../../../examples/orders/src/events.ts'
 import { prove, type Proof } from '../../../examples/orders/src/figures.ts'
 import type { Account } from './account.ts'
-import { type BrokerName, type BrokerServer, startBroker } from './broker-server.ts'
+
+/** The values of the example's option `--broker`, each with the broker that it needs. */
+export const ordersBrokers = { redis: 'redis', kafka: 'kafka', rabbitmq: 'rabbitmq', sqs: 'sns' } as const
+export type OrdersBroker = keyof typeof ordersBrokers
 
 const patienceMs = 60_000
 /** Routine lines. Each process shows only the first few. */
@@ -40,7 +44,7 @@ export interface OrdersFixture {
   readonly pool: pg.Pool
   readonly pools: Pools
   readonly postgres: PostgresServer
-  readonly broker: BrokerServer
+  readonly broker: Broker
   /** Starts a process of the system and resolves when it is ready. `title` distinguishes several of one kind. */
   start(name: PartName, title?: string): Promise<Part>
   /** Runs a program of the system to its end and resolves with whether it ended well. */
@@ -61,14 +65,16 @@ export const order: NewOrder = {
 
 /** Starts the system, runs a scenario, and always cleans up. */
 export async function withOrdersFixture<T>(
-  brokerName: BrokerName,
+  brokerName: OrdersBroker,
   account: Account,
   play: (fixture: OrdersFixture) => Promise<T>,
 ): Promise<T> {
   account.say(`starting a private PostgreSQL and ${brokerName}`)
   // Stores the time of each commit.
   await using postgres = await startPostgres({ settings: { track_commit_timestamp: 'on' } })
-  await using broker = await startBroker[brokerName]()
+  // The scenario poison-payload needs a broker that refuses more than a megabyte.
+  const rabbitMqSettings = { max_message_size: '1048576' }
+  await using broker = await startBroker(ordersBrokers[brokerName], { rabbitMqSettings })
   const urls = {
     DATABASE_URL: await postgres.createDatabase('orders'),
     BILLING_DATABASE_URL: await postgres.createDatabase('billing'),

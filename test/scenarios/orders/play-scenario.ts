@@ -1,11 +1,10 @@
 import { createAccount, type Finding } from './account.ts'
-import type { BrokerName } from './broker-server.ts'
 import type { ScenarioPlan } from './scenario-plan.ts'
-import { withOrdersFixture } from './orders-fixture.ts'
+import { type OrdersBroker, withOrdersFixture } from './orders-fixture.ts'
 
 export interface PlayedScenario {
   readonly scenario: string
-  readonly broker: BrokerName
+  readonly broker: OrdersBroker
   readonly fault: string
   readonly findings: readonly Finding[]
   readonly ok: boolean
@@ -15,7 +14,7 @@ export interface PlayedScenario {
 /** Runs a scenario. An error that stops it counts as a finding. */
 export async function playScenario(
   plan: ScenarioPlan,
-  broker: BrokerName,
+  broker: OrdersBroker,
   print: (line: string) => void,
 ): Promise<PlayedScenario> {
   const { name, fault } = plan

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { available } from '@inorder/harness'
-import { type BrokerName, brokerNames, canStart } from './broker-server.ts'
+import { canStartBroker } from '@inorder/harness-brokers'
+import { type OrdersBroker, ordersBrokers } from './orders-fixture.ts'
 import { catalogue } from './catalogue.ts'
 import { type PlayedScenario, playScenario } from './play-scenario.ts'
 import type { ScenarioPlan } from './scenario-plan.ts'
@@ -8,6 +9,7 @@ import type { ScenarioPlan } from './scenario-plan.ts'
 // `npm run nightly -- orders broker-down`: injects a fault into the orders example, with private processes and servers,
 // and checks the result. Exit codes: 0 everything held, 1 something did not, 2 wrong options or a server is missing.
 
+const brokerNames = Object.keys(ordersBrokers) as OrdersBroker[]
 const usage = `npm run nightly -- orders NAME [--broker redis] [--json]
 
 ${['all', ...catalogue.map(({ name }) => name)]
@@ -19,7 +21,7 @@ ${['all', ...catalogue.map(({ name }) => name)]
 
 interface Order {
   readonly plans: readonly ScenarioPlan[]
-  readonly broker: BrokerName
+  readonly broker: OrdersBroker
   readonly json: boolean
 }
 
@@ -59,7 +61,7 @@ async function main(): Promise<number> {
     return 2
   }
   const { plans, broker, json } = order
-  if (!canStart(broker) || !available('postgres', { own: true })) return 2
+  if (!canStartBroker(ordersBrokers[broker]) || !available('postgres', { own: true })) return 2
   const print = (line: string): void => (json ? console.error(line) : console.log(line))
   const played: PlayedScenario[] = []
   for (const plan of plans) played.push(await playScenario(plan, broker, print))

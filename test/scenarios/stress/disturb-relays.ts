@@ -1,9 +1,9 @@
 /* eslint-disable @typescript-eslint/no-deprecated -- released relays know only the old names of their options */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { createOutbox, fromPg, Publisher, RelayOptions } from '@inorder/core'
+import { createRandom, type Random } from '@inorder/harness'
 import pg from 'pg'
 import { findOvertakings, type Placed } from '../../chaos/causal-order.ts'
-import { createRandom, type Random } from '../../chaos/random.ts'
 
 /** The part of `@inorder/core` that makes relays, of any version. */
 export interface Core {

@@ -1,8 +1,8 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import { freshDatabase } from '@inorder/harness'
+import { extractReleasedCore, freshDatabase, type ReleasedCore } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { extractReleasedCore, hasReleasedCores, type ReleasedCore, releases } from '../../chaos/released-core.ts'
+import { hasReleasedCores, releases } from '../../chaos/released-core.ts'
 import { type Core, disturbRelays } from './disturb-relays.ts'
 
 const current: Core = { createOutbox, fromPg }

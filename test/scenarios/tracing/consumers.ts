@@ -9,12 +9,12 @@ export type Traceparents = Record<string, string | undefined>
 /** Consumes `count` messages like an application with an instrumentation. */
 export type Consume = (count: number) => Promise<Traceparents>
 
-export function kafkaConsumer(broker: string): Consume {
+export function kafkaConsumer(brokers: readonly string[], topic: string): Consume {
   return async (count) => {
-    const kafka = new kafkajs.Kafka({ brokers: [broker], logLevel: kafkajs.logLevel.NOTHING })
-    const consumer = kafka.consumer({ groupId: 'billing' })
+    const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING })
+    const consumer = kafka.consumer({ groupId: topic })
     await consumer.connect()
-    await consumer.subscribe({ topic: 'orders', fromBeginning: true })
+    await consumer.subscribe({ topic, fromBeginning: true })
     const seen: Traceparents = {}
     await new Promise<void>((resolve, reject) => {
       consumer
@@ -33,14 +33,14 @@ export function kafkaConsumer(broker: string): Consume {
   }
 }
 
-export function rabbitMqConsumer(url: string): Consume {
+export function rabbitMqConsumer(url: string, queue: string): Consume {
   return async (count) => {
     const model = await connect(url)
     const channel = await model.createChannel()
     const seen: Traceparents = {}
     await new Promise<void>((resolve, reject) => {
       channel
-        .consume('orders', (message) => {
+        .consume(queue, (message) => {
           if (message === null) return
           seen[message.content.toString()] = message.properties.headers?.traceparent as string | undefined
           channel.ack(message)

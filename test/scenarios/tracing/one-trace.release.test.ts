@@ -1,12 +1,15 @@
 import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { available, freshDatabase } from '@inorder/harness'
-import { describe, expect, it } from 'vitest'
-import type { BrokerName, TracedOrders, TracedReport } from './traced-program.ts'
+import { freshDatabase } from '@inorder/harness'
+import { type Broker, canStartBroker, startBroker } from '@inorder/harness-brokers'
+import { beforeAll, describe, expect, it } from 'vitest'
+import type { TracedOrders, TracedReport } from './traced-program.ts'
 
 /** Runs the program with the SDK and the instrumentations loaded before it. */
-async function traced(broker: BrokerName, wrapped: boolean): Promise<TracedReport> {
-  const orders: TracedOrders = { url: await freshDatabase(), broker, wrapped }
+async function traced(broker: Broker | undefined, wrapped: boolean): Promise<TracedReport> {
+  const topic = wrapped ? 'wrapped' : 'bare'
+  await broker?.create([topic])
+  const orders: TracedOrders = { url: await freshDatabase(), broker: broker?.address, topic, wrapped }
   const program = fileURLToPath(new URL('traced-program.ts', import.meta.url))
   const child = fork(program, [JSON.stringify(orders)], {
     // JSON would leave out what is undefined.
@@ -31,14 +34,22 @@ async function traced(broker: BrokerName, wrapped: boolean): Promise<TracedRepor
   })
 }
 
-const brokers: readonly [BrokerName, boolean][] = [
-  ['kafka', available('kafka')],
-  ['rabbitmq', available('rabbitmq')],
-  ['sqs', available('elasticmq')],
-  ['redis', available('redis', { own: true })],
-]
+async function expectTracesOfBarePublisher(broker: Broker | undefined): Promise<void> {
+  const { transactions, received } = await traced(broker, false)
+  for (const [payload, { traceId, spanId }] of Object.entries(transactions))
+    expect(received[payload], payload).toBe(`00-${traceId}-${spanId}-01`)
+  // Where each event has its own request, an event without a stored trace is still instrumented.
+  if (broker === undefined || broker.address.kind === 'rabbitmq') expect(received.untraced).toBeDefined()
+}
 
-describe.each(brokers)('one trace over %s', (broker, present) => {
+describe.each(['kafka', 'rabbitmq', 'sqs', 'redis'] as const)('one trace over %s', (name) => {
+  const present = canStartBroker(name)
+  let broker: Broker
+  beforeAll(async () => {
+    broker = await startBroker(name, { durable: false })
+    return () => broker[Symbol.asyncDispose]()
+  })
+
   it.skipIf(!present)(
     'leads from each transaction of a batch to the consumer of its event, with all instrumentations on',
     { timeout: 120_000 },
@@ -58,20 +69,17 @@ describe.each(brokers)('one trace over %s', (broker, present) => {
       )
     },
   )
+
+  it.skipIf(!present)(
+    'needs no wrapper: a bare publisher sends the trace of each transaction, with all instrumentations on',
+    () => expectTracesOfBarePublisher(broker),
+  )
 })
 
-describe.each<[BrokerName, boolean]>([...brokers, ['webhooks', true]])('a bare publisher to %s', (broker, present) => {
-  it.skipIf(!present)('sends the trace of each transaction, with all instrumentations on', async () => {
-    const { transactions, received } = await traced(broker, false)
-    for (const [payload, { traceId, spanId }] of Object.entries(transactions))
-      expect(received[payload], payload).toBe(`00-${traceId}-${spanId}-01`)
-    // Where each event has its own request, an event without a stored trace is still instrumented.
-    if (broker === 'rabbitmq' || broker === 'webhooks') expect(received.untraced).toBeDefined()
-  })
-})
+it('a bare publisher of webhooks sends the trace of each transaction', () => expectTracesOfBarePublisher(undefined))
 
 it("a webhook of a wrapped publisher is a span in its transaction's trace", async () => {
-  const { transactions, received } = await traced('webhooks', true)
+  const { transactions, received } = await traced(undefined, true)
   for (const [payload, { traceId, spanId }] of Object.entries(transactions)) {
     expect(received[payload], payload).toContain(traceId)
     expect(received[payload], payload).not.toContain(spanId)

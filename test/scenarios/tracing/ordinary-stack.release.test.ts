@@ -1,7 +1,6 @@
-import { available, freePort, freshDatabase, startRabbitMq } from '@inorder/harness'
+import { available, freePort, freshDatabase, startCommand, startRabbitMq } from '@inorder/harness'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
-import { startCommand } from '../run-program.ts'
 
 const folder = './test/scenarios/tracing'
 const node = [
@@ -18,7 +17,7 @@ const patience = { timeout: 120_000 }
 
 async function startService(env: NodeJS.ProcessEnv) {
   const PORT = String(await freePort())
-  const program = startCommand([...node, `${folder}/shop-process.ts`], { ...process.env, ...env, PORT })
+  const program = startCommand([...node, `${folder}/shop-process.ts`], { ...env, PORT })
   onTestFinished(() => void program.process.kill('SIGKILL'))
   const ask = async (path: string, method = 'GET'): Promise<string> =>
     (await fetch(`http://127.0.0.1:${PORT}${path}`, { method })).text()

@@ -3,33 +3,25 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import type { Publisher } from '@inorder/core'
-import type { KafkaServer, RabbitMqServer } from '@inorder/harness'
+import { type BrokerAddress, publisherFor, readerFor } from '@inorder/harness-brokers'
 import { httpPublisher } from '@inorder/relay-http'
-import {
-  type Destination,
-  kafkaDestination,
-  rabbitMqDestination,
-  redisDestination,
-  sqsDestination,
-} from '../brokers/destinations.ts'
 import { type Consume, kafkaConsumer, rabbitMqConsumer, readingConsumer, type Traceparents } from './consumers.ts'
 
 /** A publisher, and a consumer of what it publishes. */
 interface Route {
   readonly publisher: Publisher
   readonly consume: Consume
-  stop(): Promise<void>
+  stop?(): Promise<void>
 }
 
-async function throughBroker(
-  opening: Promise<Destination>,
-  consumerOf: (opened: Destination) => Consume,
-): Promise<Route> {
-  const opened = await opening
-  return { publisher: opened.publisher, consume: consumerOf(opened), stop: () => opened.server.stop() }
+export async function throughBroker(address: BrokerAddress, topic: string): Promise<Route> {
+  const publisher = await publisherFor(address)
+  if (address.kind === 'kafka') return { publisher, consume: kafkaConsumer(address.brokers, topic) }
+  if (address.kind === 'rabbitmq') return { publisher, consume: rabbitMqConsumer(address.url, topic) }
+  return { publisher, consume: readingConsumer(await readerFor(address, [topic])) }
 }
 
-async function webhooks(): Promise<Route> {
+export async function webhooks(): Promise<Route> {
   const seen: Traceparents = {}
   const server = createServer((request, response) => {
     void text(request).then((payload) => {
@@ -45,13 +37,4 @@ async function webhooks(): Promise<Route> {
     consume: () => Promise.resolve(seen),
     stop: () => server[Symbol.asyncDispose](),
   }
-}
-
-export const routes = {
-  kafka: () => throughBroker(kafkaDestination(), ({ server }) => kafkaConsumer((server as KafkaServer).broker)),
-  rabbitmq: () =>
-    throughBroker(rabbitMqDestination(), ({ server }) => rabbitMqConsumer((server as RabbitMqServer).url)),
-  sqs: () => throughBroker(sqsDestination(), ({ reader }) => readingConsumer(reader)),
-  redis: () => throughBroker(redisDestination(), ({ reader }) => readingConsumer(reader)),
-  webhooks,
 }

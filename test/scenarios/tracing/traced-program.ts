@@ -1,10 +1,11 @@
 import { createOutbox, fromPg } from '@inorder/core'
+import type { BrokerAddress } from '@inorder/harness-brokers'
 import { createTelemetry, traceContext } from '@inorder/telemetry'
 import { SpanKind, trace } from '@opentelemetry/api'
 import type { ReadableSpan } from '@opentelemetry/sdk-trace-node'
 import pg from 'pg'
 import type { Traceparents } from './consumers.ts'
-import { routes } from './routes.ts'
+import { throughBroker, webhooks } from './routes.ts'
 
 // An application, its relay and a consumer in one process, started with instrument.cjs loaded before. It enqueues
 // events of one key in separate transactions, so that they are published in one batch, and reports what the consumer
@@ -12,7 +13,9 @@ import { routes } from './routes.ts'
 
 export interface TracedOrders {
   readonly url: string
-  readonly broker: BrokerName
+  /** Without a broker, the events are sent as webhooks. */
+  readonly broker: BrokerAddress | undefined
+  readonly topic: string
   /** Whether the publisher is wrapped by telemetry, or is the bare one. */
   readonly wrapped: boolean
 }
@@ -26,14 +29,12 @@ export interface TracedReport {
   readonly links: readonly (readonly string[])[]
 }
 
-export type BrokerName = keyof typeof routes
-
 declare global {
   var finishedSpans: () => readonly ReadableSpan[]
 }
 
-const { url, broker, wrapped } = JSON.parse(process.argv[2] ?? '{}') as TracedOrders
-const route = await routes[broker]()
+const { url, broker, topic, wrapped } = JSON.parse(process.argv[2] ?? '{}') as TracedOrders
+const route = await (broker ? throughBroker(broker, topic) : webhooks())
 const pool = new pg.Pool({ connectionString: url })
 const client = fromPg(pool)
 const outbox = createOutbox({ client, traceContext })
@@ -42,10 +43,10 @@ const tracer = trace.getTracer('shop')
 const transactions: Record<string, { traceId: string; spanId: string }> = {}
 
 // An SQS message with a key has no room for more attributes, so the instrumentation would leave it alone.
-const key = broker === 'sqs' ? null : 'order-1'
+const key = broker?.kind === 'sqs' ? null : 'order-1'
 
 function enqueue(payload: string): Promise<unknown> {
-  return outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic: 'orders', key, payload: Buffer.from(payload) }))
+  return outbox.transaction(pool, (tx) => outbox.enqueue(tx, { topic, key, payload: Buffer.from(payload) }))
 }
 
 for (const payload of ['placed', 'paid', 'shipped']) {
@@ -82,5 +83,5 @@ process.send?.(report)
 await telemetry.close()
 await outbox.close()
 await pool.end()
-await route.stop()
+await route.stop?.()
 process.disconnect()

@@ -26,22 +26,23 @@ export const brokerDown: ScenarioPlan = {
       'the acknowledgement of the first order',
     )
     account.say('the broker is stopped')
-    await broker.down()
-    const answers = []
-    for (let n = 1; n <= orders; n++) answers.push((await fixture.post('/orders', order)).status)
-    account.find(
-      'the API still answers 201',
-      answers.join(' '),
-      answers.every((status) => status === 201),
-    )
-    if (!broker.dropsDuplicates) await relay.heard(/^the broker is unavailable/)
-    const waiting = await fixture.value<string>(
-      `select count(*) || ' pending, ' || sum(attempts) || ' attempts' from outbox.events where status = 'pending'`,
-    )
-    account.find('the rows stay pending and lose no attempt', waiting, waiting === `${orders} pending, 0 attempts`)
-    await alertAbove60Seconds(fixture, watch)
-    account.say('the broker is started again')
-    await broker.up()
+    await broker.outage(async () => {
+      const answers = []
+      for (let n = 1; n <= orders; n++) answers.push((await fixture.post('/orders', order)).status)
+      account.find(
+        'the API still answers 201',
+        answers.join(' '),
+        answers.every((status) => status === 201),
+      )
+      // The emulator of SQS is only frozen, which the relay notices much later.
+      if (broker.address.kind !== 'sqs') await relay.heard(/^the broker is unavailable/)
+      const waiting = await fixture.value<string>(
+        `select count(*) || ' pending, ' || sum(attempts) || ' attempts' from outbox.events where status = 'pending'`,
+      )
+      account.find('the rows stay pending and lose no attempt', waiting, waiting === `${orders} pending, 0 attempts`)
+      await alertAbove60Seconds(fixture, watch)
+      account.say('the broker is started again')
+    })
     const { missing, outOfOrder, doubled } = await fixture.proof()
     account.find(
       'every event is published',

@@ -1,3 +1,5 @@
+import type { BrokerAddress } from '@inorder/harness-brokers'
+import { Redis } from 'ioredis'
 import { contract } from '../../../../examples/orders/src/contract.ts'
 import type { NewOrder } from '../../../../examples/orders/src/events.ts'
 import { isBackoff } from '../backoff.ts'
@@ -23,7 +25,7 @@ export const poisonPayload: ScenarioPlan = {
       fixture.start('notifications'),
       fixture.start('api'),
     ])
-    const refusal = await broker.refuseLargeOrders()
+    const refusal = await refuseLargeOrders(broker.address)
     account.say('the broker takes no message of more than a megabyte')
     const placed = await fixture.post('/orders', wholesale)
     const { id } = placed.body as { id: string }
@@ -51,6 +53,19 @@ export const poisonPayload: ScenarioPlan = {
     const { missing, doubled } = await fixture.proof()
     account.find('its invoice and notice are there', `${missing} missing, ${doubled} doubled`, missing + doubled === 0)
   },
+}
+
+/** Returns the number of attempts after which a large order fails, and a way to lift the limit if the broker has one. */
+async function refuseLargeOrders(address: BrokerAddress): Promise<{ attempts: number; lift?(): Promise<unknown> }> {
+  // The publishers of the other brokers know the limit, so they do not try again.
+  if (address.kind !== 'redis') return { attempts: 1 }
+  const limit = (bytes: string): Promise<unknown> => {
+    const redis = new Redis(address.url)
+    return redis.config('SET', 'client-query-buffer-limit', bytes).finally(() => redis.disconnect())
+  }
+  await limit('1mb')
+  // Redis closes the connection without naming the event, so each attempt has an unknown outcome.
+  return { attempts: 10, lift: () => limit('1gb') }
 }
 
 /**

@@ -48,7 +48,7 @@ export const relayDiesAfterAck: ScenarioPlan = {
       'the row PUBLISHED',
     )
     account.find('the row is PUBLISHED', 'by the other relay', true)
-    if (broker.dropsDuplicates) account.say('the broker drops the duplicate')
+    if (broker.address.kind === 'sqs') account.say('the broker drops the duplicate')
     else
       for (const consumer of [billing, notifications]) {
         const [line] = await consumer.heard(/^dropped duplicates: \d+$/)

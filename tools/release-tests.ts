@@ -1,0 +1,37 @@
+import { spawnSync } from 'node:child_process'
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { available, createServerFolder, currentCommit, runtimeProgram } from '@inorder/harness'
+import { campaignsPage, campaignsPageFile } from '../test/chaos/campaigns-page.ts'
+import { packPackages } from './pack-packages.mjs'
+
+// Runs the projects `release*` of vitest.config.ts on Node 24 with RabbitMQ 4. Arguments go to `npm test`. A run without
+// arguments plays all campaigns, so it also writes their table.
+
+if (!available('micromamba')) process.exit(2)
+const [given, commit, folder] = [process.argv.slice(2), currentCommit(), createServerFolder('release').path]
+const [node, campaignRows] = [await runtimeProgram('node-24'), join(folder, 'campaigns')]
+// Node's own folder also has an openssl, which no longer finds its files after the move into the cache.
+symlinkSync(node, join(folder, 'node'))
+writeFileSync(campaignRows, '')
+// The tests share these tarballs, so they must exist before the first test starts.
+await packPackages((process.env.INORDER_TARBALLS ??= join(folder, 'tarballs')))
+
+const projects = given.some((word) => word.startsWith('--project')) ? [] : ['--project=release*']
+const { status } = spawnSync(node, ['tools/test.mjs', ...projects, ...given], {
+  stdio: 'inherit',
+  env: {
+    // `.ci/run` has already tested the RabbitMQ of the operating system.
+    INORDER_RABBITMQ_MAJOR: '4',
+    // The tests start hundreds of processes, which would all compile the same libraries.
+    NODE_COMPILE_CACHE: join(folder, 'compiled'),
+    ...process.env,
+    PATH: [folder, process.env.PATH].join(delimiter),
+    INORDER_RELEASE_RUN: 'true',
+    INORDER_CAMPAIGN_ROWS: campaignRows,
+  },
+})
+const rows = readFileSync(campaignRows, 'utf8').match(/.+/g)
+if (rows !== null && given.length === 0) writeFileSync(campaignsPageFile, campaignsPage(commit, rows))
+else if (rows !== null) console.log(campaignsPage(commit, rows))
+process.exitCode = status ?? 1
