@@ -5,16 +5,11 @@ import { fileURLToPath } from 'node:url'
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
-/**
- * Runs a program of the installed dependencies. Resolves with its output if it failed, else with an empty text.
- * `cwd` defaults to the root of the repository.
- */
-export async function runTool(name, args, { cwd = root } = {}) {
-  const windows = process.platform === 'win32'
-  const child = spawn(name, args, {
-    cwd,
-    shell: windows,
-    stdio: ['ignore', 'pipe', 'pipe'],
+/** The options of `spawn` for a program of the installed dependencies. */
+export function toolOptions() {
+  return {
+    cwd: root,
+    shell: process.platform === 'win32',
     env: {
       ...process.env,
       // turbo looks for pnpm on the PATH. It is a dependency of the root, so that contributors need not install it.
@@ -23,7 +18,15 @@ export async function runTool(name, args, { cwd = root } = {}) {
       FORCE_COLOR: undefined,
       TURBO_TELEMETRY_DISABLED: '1',
     },
-  })
+  }
+}
+
+/**
+ * Runs a program of the installed dependencies. Resolves with its output if it failed, else with an empty text.
+ * `cwd` defaults to the root of the repository.
+ */
+export async function runTool(name, args, { cwd = root } = {}) {
+  const child = spawn(name, args, { ...toolOptions(), cwd, stdio: ['ignore', 'pipe', 'pipe'] })
   const exit = new Promise((resolve, reject) => {
     child.on('error', reject)
     child.on('close', resolve)
