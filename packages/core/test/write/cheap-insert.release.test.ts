@@ -2,9 +2,7 @@ import { available, freshDatabase, startPgBouncer, startPostgres } from '@inorde
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createOutbox, fromPg } from '../../src/index.ts'
-import { migrationSql } from '../../src/postgres/migrations/migrate.ts'
-import { namesOf } from '../../src/postgres/schema/names.ts'
-import { freshOutbox } from '../support/fresh-outbox.ts'
+import { freshOutbox, outboxSql } from '../support/fresh-outbox.ts'
 
 function poolOf(url: string, max = 1): pg.Pool {
   const pool = new pg.Pool({ connectionString: url, max }).on('error', () => undefined)
@@ -69,8 +67,7 @@ describe('the insert of one event', () => {
 })
 
 describe('the one check of the events', () => {
-  const current = migrationSql(namesOf('outbox'))
-  const [before = '', step = ''] = current.split(/(?=-- 0007-)/)
+  const [before = '', step = ''] = outboxSql.split(/(?=-- 0007-)/)
 
   const values: Readonly<Record<string, readonly string[]>> = {
     topic: [`''`, `repeat('x', 255)`, `repeat('é', 128)`],
@@ -107,7 +104,7 @@ describe('the one check of the events', () => {
     }
     const separate = await verdicts(before)
     expect(new Set(Object.values(separate)).size).toBe(11)
-    expect(await verdicts(current)).toEqual(separate)
+    expect(await verdicts(outboxSql)).toEqual(separate)
   })
 
   it('tells an SQL writer what is wrong, also where no role may execute new functions', async () => {

@@ -2,10 +2,10 @@ import { freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createOutbox, fromPg } from '../../../src/index.ts'
-import { history } from '../../../src/postgres/migrations/history.ts'
+import { outboxSql } from '../../support/fresh-outbox.ts'
 import { describeSchema, objectsOutside, runByHand } from './catalog.ts'
 
-const steps = history.map(({ name }) => name)
+const steps = outboxSql.match(/(?<=^-- )\d{4}-[a-z-]+/gm) ?? []
 const pools: pg.Pool[] = []
 afterAll(() => Promise.all(pools.map((pool) => pool.end())))
 

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import type { Limits } from '../../../src/relay/limits.ts'
 import { insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 
 const first = Array.from({ length: 6 }, (_, index) => String(index + 1))
@@ -12,7 +11,11 @@ async function copiesGrowOld(fixture: OutboxFixture): Promise<void> {
 }
 
 /** Each of these happens during every call, so a key that lost its turn to it would lose it again and again. */
-const disturbances: [string, Partial<Limits>, (fixture: OutboxFixture, call: number) => Promise<unknown>][] = [
+const disturbances: [
+  string,
+  Parameters<OutboxFixture['limited']>[0],
+  (fixture: OutboxFixture, call: number) => Promise<unknown>,
+][] = [
   ['their copies grow old', { copyMs }, copiesGrowOld],
   ['an operator acts', {}, ({ operator }, call) => operator.pause({ topic: `other-${call}` }, { reason: 'test' })],
   ['the queues overflow', { queue: 4, patienceMs: 0 }, (fixture) => fixture.polled()],
