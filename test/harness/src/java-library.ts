@@ -44,5 +44,5 @@ function projectOf(artifacts: readonly string[]): string {
 <dependencies>${dependencies.join('')}</dependencies></project>`
 }
 
-/** Options for a program that lives for minutes on few cores. */
-export const quickJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const
+/** Options for a program that lives for minutes on few cores. Verifying every class would slow its start. */
+export const quickJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xverify:none'] as const

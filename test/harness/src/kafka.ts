@@ -149,6 +149,8 @@ function propertiesOf(
     'auto.create.topics.enable': 'false',
     'num.network.threads': '2',
     'num.io.threads': '2',
+    // The default of 128 MB would take half of the heap.
+    'log.cleaner.dedupe.buffer.size': String(4 * 1024 * 1024),
     ...secured?.settingsIn(folder),
     ...settings,
   }

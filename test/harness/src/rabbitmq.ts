@@ -50,6 +50,8 @@ export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<Rabb
     ERL_EPMD_PORT: String(mapper.port),
     // Erlang starts a port mapper on every address without a listener, and that one never ends.
     ERL_EPMD_ADDRESS: '127.0.0.1',
+    // Idle threads of Erlang would otherwise spin, and take the cores from the tests.
+    ERL_FLAGS: '+sbwt none +sbwtdcpu none +sbwtdio none',
     RABBITMQ_NODENAME: name,
     RABBITMQ_NODE_PORT: String(port),
     RABBITMQ_NODE_IP_ADDRESS: '127.0.0.1',
