@@ -1,6 +1,6 @@
 // Runs `npm run check`, `generate` or `nightly`. Each is a group of tasks in turbo.json, such as `check:lint` and `check:types`.
 // `npm run check` runs the group's default tasks, and `npm run check -- lint types` runs only these two. Further arguments go to
-// the task. With --json, progress goes to stderr, and the last line of stdout is one JSON object.
+// the task. With `check --json`, progress goes to stderr, and the last line of stdout is one JSON object.
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,8 +10,7 @@ const [group, ...given] = process.argv.slice(2)
 const { tasks } = JSON.parse(readFileSync(join(root, 'turbo.json'), 'utf8'))
 const prefix = `//#${group}:`
 const defaults = tasks[`${prefix}default`].dependsOn
-// The campaigns of the release run have their own --json.
-const json = group !== 'nightly' && given.includes('--json')
+const json = group === 'check' && given.includes('--json')
 const words = given.filter((word) => !json || word !== '--json')
 const named = []
 // In the release run, a second name belongs to the first task: `nightly effects kafka` is one campaign.
@@ -28,8 +27,8 @@ if (words.length > 0 && (named.length !== 1 || group === 'check')) {
   process.exit(asksForHelp ? 0 : 2)
 }
 
-// A task with arguments runs without turbo, so that its own last line and exit code reach the caller.
-if (words.length > 0) {
+// A single generator or campaign runs without turbo, so that its own last line and exit code reach the caller.
+if (named.length === 1 && group !== 'check') {
   const script = named[0].slice('//#'.length)
   process.exit(
     spawnSync('npm', ['run', '--silent', script, '--', ...words], { ...toolOptions(), stdio: 'inherit' }).status ?? 1,
@@ -58,11 +57,7 @@ const steps = {}
 const report = json ? console.error : console.log
 for (const { taskId, execution } of JSON.parse(readFileSync(join(summaries, readdirSync(summaries)[0]), 'utf8'))
   .tasks) {
-  const [name, ok, ms] = [
-    taskId.slice(prefix.length),
-    execution.exitCode === 0,
-    execution.endTime - execution.startTime,
-  ]
+  const [name, ok, ms] = [taskId.split(':')[1], execution.exitCode === 0, execution.endTime - execution.startTime]
   steps[name] = { ok, ms }
   report(`${name.padEnd(10)} ${ok ? 'ok    ' : 'FAILED'} ${(ms / 1000).toFixed(1).padStart(6)} s`)
 }

@@ -1,6 +1,6 @@
 name: Nightly
 
-# What takes too long for every change. tools/nightly.mjs lists it.
+# What takes too long for every change. `npm run nightly -- --help` lists it.
 on:
   schedule:
     - cron: "17 2 * * *"
