@@ -7,9 +7,7 @@ import pg from 'pg'
 export interface BenchmarkServer extends AsyncDisposable {
   readonly postgres: PostgresServer
   readonly environment: Readonly<Record<string, string>>
-  /** Creates a database with a migrated, empty outbox. */
-  outbox(): Promise<OutboxUnderTest>
-  /** Creates the same without connecting to it. Returns its address. */
+  /** Creates a database with a migrated, empty outbox, and returns its address. */
   emptyOutbox(): Promise<string>
   /** Copies a database with its pages and statistics. It must have no connections. */
   copy(template: string): Promise<string>
@@ -43,9 +41,6 @@ export async function startBenchmarkServer(settings: Record<string, string> = {}
   return {
     postgres,
     environment,
-    async outbox() {
-      return openOutbox(await postgres.createDatabase())
-    },
     async emptyOutbox() {
       await using under = await openOutbox(await postgres.createDatabase())
       return under.url
