@@ -66,10 +66,10 @@ from ${events} e where e.id = any(array(select id from changes)) order by e.id`
   return ({ snapshot, at }, { topic, key }) => ({ text, values: [snapshot, at, topic, key] })
 }
 
-const ends = {
+const ends: Readonly<Record<'published' | 'failed', { predicate: string; time: string }>> = {
   published: { predicate: rowSets.published.where, time: 'e.published_at' },
   failed: { predicate: rowSets.ended.where, time: 'e.failed_at' },
-} as const
+}
 
 /**
  * Lists events that were published, or that failed, after a time, in the order of these times.
