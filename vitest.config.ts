@@ -12,7 +12,7 @@ const named = (ending: string): string[] =>
 const [unit, release] = [named('.unit.test.ts'), named('.release.test.ts')]
 
 /** It holds a running system to its times, so it runs last and alone: next to others it would measure those. */
-const timed = ['test/scenarios/orders/timed.release.test.ts']
+const timed = ['test/scenarios/orders/scenarios.release.test.ts']
 
 /** What is SQL and differs between the versions of PostgreSQL. */
 const onOldest = [
@@ -60,16 +60,23 @@ const repeatedForRelease = [
   }),
 ]
 
-/** Vitest starts large files first. These are small and take minutes, so they would end long after all others. */
+/** These files are small but take minutes. The longest come first. */
+const longFiles = [
+  /packed-examples|random-scripts\/model|effects\/short/,
+  /(new-project|presets|effects\/brokers|rehearsal)\.release/,
+  /(\/(chaos|install)\/.*|tutorial|brokers\/outage)\.release/,
+]
+
+/**
+ * Vitest starts large files first, so the long files would end long after all others. They also need the most CPU, and would starve
+ * each other if they started together. So each long file is followed by three other files, which mostly wait.
+ */
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification): number =>
-      Number(
-        /\/(chaos|random-scripts|install)\/|(packed-examples|new-project|tutorial|outage|scenarios)\.release/.test(
-          moduleId,
-        ),
-      )
-    return (await super.sort(files)).sort((a, b) => isLong(b) - isLong(a))
+    const sorted = await super.sort(files)
+    const long = new Set(longFiles.flatMap((pattern) => sorted.filter(({ moduleId }) => pattern.test(moduleId))))
+    const others = sorted.filter((file) => !long.has(file))
+    return [...long].flatMap((file) => [file, ...others.splice(0, 3)]).concat(others)
   }
 }
 

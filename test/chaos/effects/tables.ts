@@ -35,13 +35,16 @@ export async function countAccounted(db: pg.Pool, blockedKey: string | null = nu
 export interface UnhandledEvent {
   readonly eventId: string
   readonly status: string
+  /** Why its last attempt failed. Only people read this, in the evidence of a failed campaign. */
+  readonly error?: string | null
   /** The message, if it was not an event. */
   readonly unreadable: string | null
 }
 
 export async function readUnhandled(db: pg.Pool): Promise<UnhandledEvent[]> {
   const { rows } = await db.query<UnhandledEvent>(
-    `select event_id::text "eventId", status, case when topic = $1 then encode(payload, 'escape') end unreadable
+    `select event_id::text "eventId", status, last_error error,
+       case when topic = $1 then encode(payload, 'escape') end unreadable
      from ${inbox} where status <> 'published' order by id`,
     [unreadableTopic],
   )

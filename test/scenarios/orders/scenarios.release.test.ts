@@ -1,8 +1,35 @@
-import { startProgram } from '@inorder/harness'
+import { lastJson, startProgram } from '@inorder/harness'
+import { canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
-import { program, testScenarios } from './test-scenarios.ts'
+import { catalogue } from './catalogue.ts'
+import { type OrdersBroker, ordersBrokers } from './orders-fixture.ts'
 
-testScenarios('outages')
+const program = 'test/scenarios/orders/scenario.ts'
+
+/** The failed expectations of each scenario. */
+async function play(name: string, broker: OrdersBroker): Promise<unknown> {
+  const end = await startProgram(program, [name, '--broker', broker, '--json']).end
+  expect(end.how, end.stderr).toBe(0)
+  return lastJson(end)
+}
+
+/** Redis has all of them, because it starts soonest; the others those in which the broker itself is the subject. */
+const inShort: Partial<Record<OrdersBroker, readonly string[]>> = {
+  redis: catalogue.map(({ name }) => name),
+  kafka: ['broker-down', 'relay-dies-after-ack'],
+  rabbitmq: ['no-fault', 'broker-down'],
+  sqs: ['no-fault', 'broker-down'],
+}
+
+for (const [broker, names = []] of Object.entries(inShort) as [OrdersBroker, readonly string[]][]) {
+  describe.skipIf(!canStartBroker(ordersBrokers[broker]))(`the orders system on ${broker}`, () => {
+    for (const { name, fault, outcome } of catalogue.filter((plan) => names.includes(plan.name))) {
+      test(`${fault}: ${outcome}`, { timeout: 180_000 }, async () => {
+        expect(await play(name, broker)).toMatchObject({ ok: true, scenarios: [{ scenario: name, broker, ok: true }] })
+      })
+    }
+  })
+}
 
 describe('npm run nightly -- orders', () => {
   test.each([[[]], [['nonsense']], [['broker-down', '--broker', 'nonsense']], [['all', '--nonsense']]])(
