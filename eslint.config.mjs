@@ -34,7 +34,7 @@ const noTestSwitches = [
 
 const timerNames = ['setTimeout', 'setInterval']
 const noTimers =
-  'Only postgres/connection/pace.ts, kit/user-functions.ts, kit/waits.ts and publish/deadlines.ts own timers. Take a signal, a deadline or a pace from your caller.'
+  'Only a few files of core own timers, and each says why in its first line. Take a signal, a deadline or a pace from your caller.'
 
 export default defineConfig(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/.turbo/**', '**/generated/**'] },
@@ -103,12 +103,6 @@ export default defineConfig(
   },
   {
     files: ['packages/core/src/**/*.ts'],
-    ignores: [
-      'packages/core/src/postgres/connection/pace.ts',
-      'packages/core/src/kit/user-functions.ts',
-      'packages/core/src/kit/waits.ts',
-      'packages/core/src/relay/publish/deadlines.ts',
-    ],
     rules: {
       'no-restricted-globals': ['error', ...timerNames.map((name) => ({ name, message: noTimers }))],
       'no-restricted-properties': [

@@ -6,6 +6,3 @@ export function lockFileFaults(content: string): string[]
 
 /** Returns the lines of a file that name one of these folders or a home folder. */
 export function machinePathFaults(path: string, content: string, machineFolders: string[]): string[]
-
-/** Returns the lines of a file with a phrase to replace, each with the plain one. */
-export function phraseFaults(path: string, content: string): string[]

@@ -14,6 +14,11 @@ function read(path: string): string {
   return readFileSync(join(root, path), 'utf8')
 }
 
+/** Returns the contents of all files with this name, in whichever folder they are. */
+function named(name: string): string[] {
+  return files.filter((path) => path.endsWith(`/${name}`)).map(read)
+}
+
 function faults(rule: Rule, paths: string[]): string[] {
   return paths.flatMap((path) => rule(path, read(path)))
 }
@@ -102,8 +107,46 @@ test.each([
 test('every guarantee is listed with a test that exists', () => {
   const listed = [...read('docs/contributing/tested-guarantees.md').matchAll(/^\|.*\| `(.+?)`: (.+) \|$/gm)]
   expect(listed.length).toBeGreaterThan(20)
-  const missing = listed.filter(
-    ([, path = '', title = '']) => !existsSync(join(root, path)) || !read(path).includes(title),
-  )
+  const missing = listed.filter(([, name = '', title = '']) => !named(name).some((content) => content.includes(title)))
   expect(missing.map(([row]) => row)).toEqual([])
+})
+
+test('every option that takes a function has a test of its faults, and is on the page about functions', () => {
+  /** Webhooks and NestJS describe and test their own functions. */
+  const reports = files.filter((path) => /^api\/(?!relay-http|nestjs|conformance)/.test(path))
+  const options = reports.flatMap(
+    (path) => read(path).match(/interface \w*(Options|Config|Definition)\b.*?^}/gms) ?? [],
+  )
+  const members = options
+    .join('\n')
+    .matchAll(/^ +(?:readonly )?(\w+)\??(?:\(|: .*(?:=>|\b(?:Serialize|Parse|Handler|Made)\b))/gm)
+  const names = [...new Set([...members].map(([, name = '']) => name))].filter(
+    // An adapter gives these to `coalesce` and `keepConnected`. No application does.
+    (name) => !['send', 'sizeOf', 'passed', 'open', 'end', 'onOpen', 'isWanted', 'closing'].includes(name),
+  )
+
+  const [tests, page] = ['user-functions.release.test.ts', 'your-functions.md']
+  const rows = [
+    ...named(tests)
+      .join()
+      .matchAll(/^ {2}(?:async )?'\w+ (\w+)/gm),
+  ].map(([, name]) => name)
+  /** Tests without a table cover these, or tests of their packages. `onSkipped` is called as `onProgress` is. */
+  const elsewhere = [
+    'authorize',
+    'redact',
+    'password',
+    'publisher',
+    'reader',
+    'now',
+    'onSkipped',
+    'onProgress',
+    'otherwise',
+  ]
+
+  expect(names).toContain('routingKey')
+  const untested = names.filter((name) => !rows.includes(name) && !elsewhere.includes(name))
+  const undescribed = names.filter((name) => !new RegExp(`[\`.]${name}\``).test(named(page).join()))
+  expect.soft(untested, `Add a row to ${tests}.`).toEqual([])
+  expect.soft(undescribed, `Describe these functions in ${page}.`).toEqual([])
 })

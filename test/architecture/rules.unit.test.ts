@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { lockFileFaults, machinePathFaults, phraseFaults } from '../../tools/text-checks.mjs'
+import { lockFileFaults, machinePathFaults } from '../../tools/text-checks.mjs'
 import { packageFaults } from './package-rules.ts'
 import { indexFaults, nameFaults, sqlFaults } from './rules.ts'
 
@@ -114,27 +114,5 @@ describe('the text checks', () => {
       machinePathFaults('a.md', 'packages/build/place/file and https://x.org/build/place', ['/build/place']),
     ).toEqual([])
     expect(machinePathFaults('a.md', 'see /build/placebo', ['/build/place'])).toEqual([])
-  })
-})
-
-describe('the phrase rule', () => {
-  // In two parts, so that this file passes its own rule.
-  const phrase = ['who', 'ever'].join('')
-
-  test('names the plain phrase, in pages, comments and texts of packages', () => {
-    expect(phraseFaults('docs/a.md', `Ask ${phrase} runs it.`)).toEqual([
-      `docs/a.md:1: "${phrase}". Write the role: the caller, the operator, a writer.`,
-    ])
-    expect(phraseFaults('docs/contributing/decisions/0001-a.md', phrase)).toHaveLength(1)
-    expect(phraseFaults('test/a.ts', `run() // ${phrase} runs it`)).toHaveLength(1)
-    expect(phraseFaults('packages/cli/src/a.ts', `const help = 'for ${phrase} runs it'`)).toHaveLength(1)
-  })
-
-  test('leaves titles of tests and changelogs alone', () => {
-    expect(phraseFaults('test/a.ts', `test('${phrase} runs it', run)`)).toEqual([])
-    expect(
-      phraseFaults('docs/contributing/tested-guarantees.md', `| a | b | \`a.test.ts\`: ${phrase} runs it |`),
-    ).toEqual([])
-    expect(phraseFaults('packages/core/CHANGELOG.md', phrase)).toEqual([])
   })
 })

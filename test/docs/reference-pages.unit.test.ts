@@ -1,12 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { checkIds } from '@inorder/core/doctor'
 import { brokerMetricNames, type MetricName, metricNames } from '@inorder/telemetry'
 import { expect, test } from 'vitest'
 import { errorsPage } from '../../tools/reference-pages/errors-page.ts'
 import { described } from '../../tools/reference-pages/described-options.ts'
-import { optionsOf, optionsPage } from '../../tools/reference-pages/options-page.ts'
-import { valueOfDefault } from '../../tools/reference-pages/read-options.ts'
+import { entryPoints, findDeclaration } from '../../tools/reference-pages/find-declaration.ts'
+import { optionsPage } from '../../tools/reference-pages/options-page.ts'
+import { readOptions, valueOfDefault } from '../../tools/reference-pages/read-options.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -19,10 +20,8 @@ test('the page about options matches the sources', () => {
 })
 
 test('every exported options type is on the page', () => {
-  const indexes = readdirSync(`${root}packages`).map((name) => `packages/${name}/src/index.ts`)
-  const exported = [...indexes, 'packages/core/src/entries/doctor.ts'].flatMap((path) =>
-    [...read(path).matchAll(/\b(\w+Options)\b/g)].map(([, type = '']) => type),
-  )
+  const sources = [...entryPoints].filter(([name]) => /^@inorder\/([^/]+|core\/(doctor|consumer))$/.test(name))
+  const exported = sources.flatMap(([, file]) => readFileSync(file, 'utf8').match(/\b\w+Options\b/g) ?? [])
   const told = new Set(described.map(({ interface: type }) => type))
   // Both clients of Kafka have the same options, which the page shows once.
   const kafka = ['KafkaPublisherOptions', 'KafkaReaderOptions', 'KafkaReceiverOptions']
@@ -45,7 +44,7 @@ test('every exported options type is on the page', () => {
 test.each(described.map((each) => [`${each.title}, ${each.interface}`, each] as const))(
   'each option of %s has a meaning, and the default in its comment matches the code',
   (_, each) => {
-    const options = optionsOf(each)
+    const options = readOptions(each)
     expect(options.length).toBeGreaterThan(0)
     for (const { name, meaning, default: stated, defaultInCode } of options) {
       expect(meaning, name).not.toBe('')
@@ -75,8 +74,7 @@ test('the page of the doctor has exactly one row for each check', () => {
 })
 
 test('every state of why has a row, with its meaning and what to do', () => {
-  const source = read('packages/core/src/operate/health/why-answer.ts')
-  const [, union = ''] = /^export type WhyState =\n([^]*?)\n\n/m.exec(source) ?? []
+  const union = findDeclaration('WhyState').getText()
   const states = [...union.matchAll(/'([\w-]+)'/g)].map(([, state]) => state)
   const rows = [...read('docs/reference/states.md').matchAll(/^\| `([\w-]+)` \| .+ \| .+ \|$/gm)]
   expect(states.length).toBeGreaterThan(10)

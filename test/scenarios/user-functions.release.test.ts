@@ -1,4 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { createOutbox, defineEvents, fromPg, type OutboxEvent, type Publisher, type RelayOptions } from '@inorder/core'
 import { diagnose } from '@inorder/core/doctor'
@@ -360,46 +359,5 @@ describe('a handler', () => {
       const kinds: Partial<Record<Way, string>> = { throws: 'rejected', rejects: 'rejected', hangs: 'unknown' }
       expect(failure?.kind).toBe(kinds[way])
     }
-  })
-})
-
-describe('the functions in the API reports', () => {
-  const root = new URL('../../', import.meta.url)
-  const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
-  /** Webhooks and NestJS describe and test their own functions. */
-  const reports = readdirSync(new URL('api', root)).filter((name) => !/^(relay-http|nestjs|conformance)/.test(name))
-  const options = reports.flatMap(
-    (name) => read(`api/${name}`).match(/interface \w*(Options|Config|Definition)\b.*?^}/gms) ?? [],
-  )
-  const members = options
-    .join('\n')
-    .matchAll(/^ +(?:readonly )?(\w+)\??(?:\(|: .*(?:=>|\b(?:Serialize|Parse|Handler|Made)\b))/gm)
-  const names = [...new Set([...members].map(([, name = '']) => name))].filter(
-    // An adapter gives these to `coalesce` and `keepConnected`. No application does.
-    (name) => !['send', 'sizeOf', 'passed', 'open', 'end', 'onOpen', 'isWanted', 'closing'].includes(name),
-  )
-
-  const rows = [ofAnEvent, ofEnqueue, unwaited, awaitedOnes].flatMap(Object.keys).map((row) => row.split(' ')[1])
-  /** Tests above without a table cover these, or tests of their packages. `onSkipped` is called as `onProgress` is. */
-  const elsewhere = [
-    'authorize',
-    'redact',
-    'password',
-    'publisher',
-    'reader',
-    'now',
-    'onSkipped',
-    'onProgress',
-    'otherwise',
-  ]
-
-  it('have a row here', () => {
-    expect(names).toContain('routingKey')
-    expect(names.filter((name) => !rows.includes(name) && !elsewhere.includes(name))).toEqual([])
-  })
-
-  it('are on the reference page', () => {
-    const page = read('docs/contributing/your-functions.md')
-    expect(names.filter((name) => !new RegExp(`[\`.]${name}\``).test(page))).toEqual([])
   })
 })

@@ -1,13 +1,7 @@
-import { fileURLToPath } from 'node:url'
 import { described } from './described-options.ts'
 import { type Described, type Option, readOptions } from './read-options.ts'
 
-const root = fileURLToPath(new URL('../../', import.meta.url))
 const tableHead = '| Name | Default | Description |\n| --- | --- | --- |'
-
-export function optionsOf({ file, interface: name, table, omitted = [] }: Described): Option[] {
-  return readOptions(`${root}${file}`, name, table).filter((option) => !omitted.includes(option.name))
-}
 
 /** The whole page. The same sources always give the same text. */
 export function optionsPage(): string {
@@ -37,7 +31,7 @@ ${described.map(section).join('\n\n')}
 
 function section(each: Described): string {
   const { title, text, usual = [] } = each
-  const options = optionsOf(each)
+  const options = readOptions(each)
   const tables = [
     options.filter(({ name }) => usual.includes(name)),
     options.filter(({ name }) => !usual.includes(name)),

@@ -1,13 +1,14 @@
-import { readFileSync } from 'node:fs'
 import type { OptionTable } from '@inorder/core/adapter'
 import ts from 'typescript'
+import { findDeclaration } from './find-declaration.ts'
 
 /** A section of the page. */
 export interface Described {
   readonly title: string
   readonly text: string
-  readonly file: string
   readonly interface: string
+  /** The folder of the interface's package. It is needed only if another package has a type of the same name. */
+  readonly inPackage?: string
   /** The options that most programs set. They come first. */
   readonly usual?: readonly string[]
   /** The members of the interface that this function does not take. */
@@ -30,14 +31,13 @@ export interface Option {
 }
 
 /** The options of an interface, in its order. */
-export function readOptions(file: string, interfaceName: string, table: OptionTable = {}): Option[] {
-  const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true)
-  const found = source.statements.find(
-    (statement) => ts.isInterfaceDeclaration(statement) && statement.name.text === interfaceName,
-  )
-  if (found === undefined || !ts.isInterfaceDeclaration(found)) throw new Error(`${file} has no ${interfaceName}`)
+export function readOptions({ interface: type, inPackage, table = {}, omitted = [] }: Described): Option[] {
+  const found = findDeclaration(type, inPackage)
+  if (!ts.isInterfaceDeclaration(found)) throw new Error(`${type} is not an interface.`)
   // The changelog lists deprecated names.
-  const members = found.members.filter(ts.isPropertySignature).filter((member) => !ts.getJSDocDeprecatedTag(member))
+  const members = found.members
+    .filter(ts.isPropertySignature)
+    .filter((member) => !ts.getJSDocDeprecatedTag(member) && !omitted.includes(member.name.getText()))
   return members.map((member) => {
     const name = member.name.getText()
     const [meaning = '', stated = ''] = commentOf(member).split(/\sDefault: (.+)\.$/)

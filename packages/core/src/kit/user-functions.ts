@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-globals -- This file owns the timer that limits a user's function. */
 /**
  * The one rule for functions that users give us. Each is of one kind:
  *

@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-globals, no-restricted-imports -- This file owns the timers behind the waits that other files use. */
 import { setTimeout as delay } from 'node:timers/promises'
 
 /** Longest wait of one timer: a larger number of milliseconds overflows and fires immediately. */

@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-globals -- This file owns the timer that paces a loop. */
 import { backoff, longestTimerMs } from '../../kit/waits.ts'
 
 /** The waits of a loop. */

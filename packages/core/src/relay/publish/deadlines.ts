@@ -1,3 +1,4 @@
+/* eslint-disable no-restricted-globals -- This file owns the timers that publish calls share. */
 import { longestTimerMs } from '../../kit/waits.ts'
 
 export interface Deadlines {
