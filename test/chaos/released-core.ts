@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { lacking } from '@inorder/harness'
 
-export const latestRelease = 'c042da9e'
+export const latestRelease = '04af1c61'
+/** The releases from 0.1 on, which have consumers. */
+export const numberedReleases: readonly string[] = ['c042da9e', latestRelease]
 /** The commit of each release, the oldest first. */
-export const releases = ['f8c6282', '03a5604', latestRelease] as const
+export const releases = ['f8c6282', '03a5604', ...numberedReleases] as const
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 
 /** False in a shallow clone, with one line that explains how to get the commit. */

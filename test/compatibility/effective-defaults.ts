@@ -19,20 +19,24 @@ const publishers: readonly (readonly [string, string, object])[] = [
   ],
 ]
 
+/** Imports the source of a package that exports this function, because its file differs between releases. */
+export async function importSourceOf(name: string, packageUrl: string): Promise<Record<string, unknown>> {
+  const file = readdirSync(new URL(`${packageUrl}/src`), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts'))
+    .map((path) => `${packageUrl}/src/${path}`)
+    .find((url) => new RegExp(`^export function ${name}\\b`, 'm').test(readFileSync(new URL(url), 'utf8')))
+  if (file === undefined) throw new Error(`No source in ${packageUrl} exports a function ${name}.`)
+  return (await import(file)) as Record<string, unknown>
+}
+
 /** The defaults that the code computes. The page of options knows them only from comments. */
 export async function effectiveDefaults(
   urlOf: (path: string) => string,
   client: SqlClient<unknown, unknown>,
   parts: { readonly publisher: Publisher; readonly receiver: object },
 ): Promise<[string, string][]> {
-  /** Finds the function by its name, because its file differs between releases. */
   async function call(owner: string, name: string, options: object): Promise<object> {
-    const file = readdirSync(new URL(urlOf(`${owner}/src`)), { recursive: true, encoding: 'utf8' })
-      .filter((path) => path.endsWith('.ts'))
-      .map((path) => urlOf(`${owner}/src/${path}`))
-      .find((url) => new RegExp(`^export function ${name}\\b`, 'm').test(readFileSync(new URL(url), 'utf8')))
-    const make = file === undefined ? undefined : ((await import(file)) as Record<string, Make | undefined>)[name]
-    if (make === undefined) throw new Error(`No source of the package ${owner} exports a function ${name}.`)
+    const make = (await importSourceOf(name, urlOf(owner)))[name] as Make
     return make(options)
   }
   const relay = (publisher: object): Promise<object> => call('core', 'readRelayOptions', { publisher })

@@ -55,3 +55,11 @@ const exceptions: readonly Exception[] = [
 export function exceptedIn(commit: string): string[] {
   return exceptions.flatMap(({ release, names }) => (release === commit ? names : []))
 }
+
+/**
+ * Version 0.2 changed these types before the compiler guarded them. Restoring one would break programs of 0.2, so
+ * docs/reference/older-releases.md tells users what to change. Do not add to this list.
+ */
+export const brokenTypes: Readonly<Record<string, readonly string[]>> = {
+  c042da9e: [],
+}

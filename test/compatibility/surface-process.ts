@@ -10,7 +10,7 @@ import type { Command } from 'commander'
 import pg from 'pg'
 import type * as Cli from '../../packages/cli/src/run.ts'
 import type * as Dashboards from '../../packages/dashboard/src/index.ts'
-import { effectiveDefaults } from './effective-defaults.ts'
+import { effectiveDefaults, importSourceOf } from './effective-defaults.ts'
 import { commandLines, fillSql, pages, unsentSql } from './samples.ts'
 import { fieldsOf } from './surface.ts'
 
@@ -19,9 +19,9 @@ import { fieldsOf } from './surface.ts'
 const [folder = '', url = ''] = process.argv.slice(2)
 const urlOf = (path: string): string => pathToFileURL(join(folder, 'packages', path)).href
 const core = (await import(urlOf('core/src/index.ts'))) as typeof Core
-const cli = (await import(urlOf('cli/src/run.ts'))) as typeof Cli
+const cli = (await importSourceOf('createProgram', urlOf('cli'))) as typeof Cli
 const { createDashboard } = (await import(urlOf('dashboard/src/index.ts'))) as typeof Dashboards
-const { metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
+const { brokerMetricNames, metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
 const { memoryBroker, memoryPublisher, memoryReceiver } = (await import(
   urlOf('relay-memory/src/index.ts')
 )) as typeof Memory
@@ -68,7 +68,7 @@ async function noteAnswer(line: string): Promise<unknown[]> {
 }
 
 async function noteRoutes(): Promise<void> {
-  await using dashboard = createDashboard({ client, authorize: () => 'jane' })
+  await using dashboard = createDashboard({ client, authorize: () => 'jane', consumers: [{ name: 'billing' }] })
   for (const page of pages)
     surface.set(
       `route /${page} of the dashboard`,
@@ -130,8 +130,8 @@ async function noteSchema(): Promise<void> {
   const { rows } = await pool.query<{
     name: string
     type: string
-  }>(`select 'column ' || table_name || '.' || column_name "name", data_type::text "type"
-from information_schema.columns where table_schema = 'outbox'
+  }>(`select 'column ' || table_schema || '.' || table_name || '.' || column_name "name", data_type::text "type"
+from information_schema.columns where table_schema in ('outbox', 'inbox_billing')
 union all select 'function ' || proname || '(' || pg_get_function_arguments(oid) || ')', pg_get_function_result(oid)
 from pg_proc where pronamespace = 'outbox'::regnamespace`)
   for (const { name, type } of rows) surface.set(name, type)
@@ -145,7 +145,7 @@ noteFlags(
   ),
   'inorder',
 )
-for (const { prometheus, kind, unit, labels } of Object.values(metricNames)) {
+for (const { prometheus, kind, unit, labels } of Object.values({ ...metricNames, ...brokerMetricNames })) {
   surface.set(`metric ${prometheus}`, `${kind} of ${unit}`)
   for (const label of labels) surface.set(`label ${label} of ${prometheus}`, 'present')
 }

@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { freshDatabase } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
-import { declaredSurface } from './declared-surface.ts'
+import { documentedDefaults } from './documented-defaults.ts'
 import { exceptedIn } from './exceptions.ts'
 import { copyRelease, root } from './release-copy.ts'
 import { differences, fieldsOf, type Surface } from './surface.ts'
@@ -14,7 +14,7 @@ async function surfaceOf(folder: string): Promise<Surface> {
   const { stdout } = await promisify(execFile)(process.execPath, [...program, folder, await freshDatabase()], {
     cwd: root,
   })
-  return { ...declaredSurface(folder), ...(JSON.parse(stdout) as Surface) }
+  return { ...Object.fromEntries(documentedDefaults(folder)), ...(JSON.parse(stdout) as Surface) }
 }
 
 test.skipIf(!hasReleasedCores())(
@@ -24,7 +24,7 @@ test.skipIf(!hasReleasedCores())(
     await using release = await copyRelease(latestRelease)
     const [released, today] = await Promise.all([surfaceOf(release.folder), surfaceOf(root)])
     // A kind that is no longer read would let every change pass.
-    for (const kind of ['export', 'default', 'setting', 'flag', 'route', 'JSON', 'exit code', 'label', 'column'])
+    for (const kind of ['default', 'setting', 'flag', 'route', 'JSON', 'exit code', 'label', 'column'])
       expect(Object.keys(released).filter((name) => name.startsWith(kind)).length, kind).toBeGreaterThan(10)
     const names = Object.keys(released)
     const unasked = names
@@ -50,14 +50,4 @@ test.each<[string, unknown, string[]]>([
 ])('%s', (_, today, names) => {
   const surface = (value: unknown): Surface => Object.fromEntries(fieldsOf(value, ''))
   expect(differences(surface({ rows: [{ id: 1 }] }), surface(today)).map(({ name }) => name)).toEqual(names)
-})
-
-test.each([
-  ['url', 0],
-  ['', 0],
-  ['queue, url', 0],
-  ['exchange, url', 1],
-])('options that required queue and url may require "%s" with %i differences', (today, count) => {
-  const name = 'required members of Options'
-  expect(differences({ [name]: 'queue, url' }, { [name]: today })).toHaveLength(count)
 })

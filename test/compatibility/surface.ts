@@ -10,14 +10,8 @@ export interface Difference {
 /** Everything of a release that is missing or has another value today. Additions are no difference. */
 export function differences(released: Surface, today: Surface): Difference[] {
   return Object.entries(released)
-    .filter(([name, value]) => !isKept(name, value, today[name]))
+    .filter(([name, value]) => today[name] !== value)
     .map(([name, value]) => ({ name, released: value, today: today[name] ?? 'missing' }))
-}
-
-/** Fewer required members are an addition too. */
-function isKept(name: string, released: string, today: string | undefined): boolean {
-  if (today === undefined || !name.startsWith('required members')) return today === released
-  return today.split(', ').every((member) => member === '' || released.split(', ').includes(member))
 }
 
 /** The path and type of every field of a JSON value. The items of a list share a path. Null says nothing about the type. */

@@ -5,7 +5,7 @@ import { createDisposal, extractReleasedCore, freshDatabase, until } from '@inor
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
-import { hasReleasedCores, releases } from '../chaos/released-core.ts'
+import { hasReleasedCores, numberedReleases, releases } from '../chaos/released-core.ts'
 
 describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release %s', (commit) => {
   it('is upgraded while its writers and its relay run, and every key stays in order', async () => {
@@ -44,7 +44,7 @@ describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release
     const writers = [write(old, 'old-1'), write(old, 'old-2'), write(upgraded, 'new before the migration')]
     await moreArrive()
     const { applied } = await upgraded.migrate()
-    expect(applied.includes('0007-one-check')).toBe(commit !== 'c042da9e')
+    expect(applied.includes('0007-one-check')).toBe(!numberedReleases.includes(commit))
     await moreArrive()
     await relays[1]?.start()
     await expect.poll(() => relays.map((relay) => relay.health().slots)).toEqual([128, 128])
@@ -69,17 +69,17 @@ grant select, insert, delete on failures, group_topics to ${role};
 grant select, insert, update on slots, retentions to ${role};
 grant select, update, delete on processed_events to ${role}`
 
-describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
+describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the release %s', (commit) => {
   it('is upgraded and rolled back while its consumers run, and records the skips of both versions', {
     timeout: 300_000,
   }, async () => {
     const open = createDisposal()
     await using _open = { [Symbol.asyncDispose]: () => open.run() }
-    const { entry } = open.use(await extractReleasedCore('c042da9e'))
+    const { entry, entryOf } = open.use(await extractReleasedCore(commit))
     const upgraded = { ...current, ...currentConsumer }
     const old = {
       ...(await import(entry)),
-      ...(await import(new URL('entries/consumer.ts', entry).href)),
+      ...(await import(entryOf('./consumer'))),
     } as typeof upgraded
     const url = new URL(await freshDatabase())
     function connect(): pg.Pool {
@@ -167,7 +167,7 @@ describe.skipIf(!hasReleasedCores())('an inbox of the release c042da9e', () => {
     const writing = Promise.all([...written].map(write))
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
-    expect(await newOwner.migrate()).toEqual({ applied: ['inbox-0002', 'inbox-0003'] })
+    expect(await newOwner.migrate()).toEqual({ applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003'] })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
     await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))

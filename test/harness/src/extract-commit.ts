@@ -1,4 +1,4 @@
-import { mkdtemp, realpath, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, realpath, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -8,6 +8,8 @@ import { runCommand } from './run-program.ts'
 export interface ReleasedCore extends AsyncDisposable {
   readonly commit: string
   readonly entry: string
+  /** Returns the URL of another entry point, such as `./consumer`. */
+  readonly entryOf: (name: string) => string
   /** Options of node that make a process import this version as `@inorder/core`. */
   readonly nodeOptions: readonly string[]
 }
@@ -23,11 +25,17 @@ export async function extractCommit(commit: string, ...paths: readonly string[])
 
 export async function extractReleasedCore(commit: string): Promise<ReleasedCore> {
   const folder = await extractCommit(commit, 'packages/core/src', 'packages/core/package.json')
-  const entry = pathToFileURL(join(folder, 'packages/core/src/index.ts')).href
+  const manifest = pathToFileURL(join(folder, 'packages/core/package.json'))
+  const { exports } = JSON.parse(await readFile(manifest, 'utf8')) as {
+    exports: Record<string, Record<string, string>>
+  }
+  const entryOf = (name: string): string => new URL(exports[name]?.['@inorder/source'] ?? name, manifest).href
+  const entry = entryOf('.')
   const replacement = String(new URLSearchParams({ from: '@inorder/core', to: entry }))
   return {
     commit,
     entry,
+    entryOf,
     nodeOptions: ['--import', new URL(`./replace-module.mjs?${replacement}`, import.meta.url).href],
     [Symbol.asyncDispose]: () => rm(folder, { recursive: true }),
   }

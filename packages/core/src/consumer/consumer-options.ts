@@ -87,7 +87,7 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    * The receiver that reads messages from your broker, such as `kafkaReceiver(…)`. Pass a list to read several queues or
    * brokers.
    */
-  readonly receiver: Receiver | readonly Receiver[]
+  readonly receiver: Receiver | (readonly Receiver[] & { readonly name?: undefined })
   /**
    * The name of the consumer group on Kafka and Redis. Set it to continue an existing group, or to match an ACL. No other
    * consumer may use the same group. RabbitMQ and SQS have no consumer groups, so the option only causes a warning there.

@@ -21,6 +21,13 @@ import { WrittenSlots } from '../write/written-slots.ts'
 import type { InputFor } from '../write/typed-event.ts'
 import type { EventInput } from '../write/validate-event.ts'
 
+/**
+ * The function that `transaction` runs. No value has the second type of this union. It exists for fakes and wrappers that implement
+ * only `transaction(db, work)`: the compiler compares overloads with `any` for `T`, which makes this whole type `any`. For the same
+ * programs, one overload has the parameter `unused`, and another accepts the type that a wrapper's `db` is inferred to have.
+ */
+type TransactionWork<Tx, T> = ((tx: Tx) => Promise<T>) | (NoInfer<T> & { readonly '~never': never })
+
 /** One outbox: a schema, the client that reaches it, and the relays of this process. */
 export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input = EventInput> extends AsyncDisposable {
   /**
@@ -45,12 +52,14 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
    */
   enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
   enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
+  /** Runs `work` as `transaction(work)` does, but on another pool or ORM than the client's, or as a savepoint of a transaction. */
+  transaction<T>(db: Db | NoInfer<TransactionWork<Given, T>>, work: (tx: Given) => Promise<T>): Promise<T>
   /**
    * Runs `work` in a transaction and wakes the relays once it has committed. `tx` fails every statement after that. If `work`
-   * returns an array of queries, they run in the transaction.
+   * returns an array of queries, they run in the transaction. Pass nothing for `unused`.
    */
-  transaction<T>(work: (tx: Given) => Promise<T>): Promise<T>
-  /** The same on another pool or ORM than that of the client, or as a savepoint of a transaction. */
+  transaction<T>(work: TransactionWork<Given, T>, ...unused: ((tx: Given) => Promise<T>)[]): Promise<T>
+  // eslint-disable-next-line @typescript-eslint/unified-signatures -- `Parameters` and mocks read the last overload, so it stays exact.
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /** The pool or ORM of the client, on which `transaction` runs by default. */
   readonly db?: unknown
