@@ -37,11 +37,11 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   SCHEMA_MISSING: {
     happened: 'This schema of this database has no outbox.',
-    fix: 'Check the option `schema` and the database. Then run `outbox.migrate()`, or run the text of `outbox.migrationSql()` with your migration tool in one transaction.',
+    fix: 'Check the option `schema` and the database. Then run `outbox.migrate()`, or run the SQL that `inorder migrate sql --missing` prints with your migration tool, in one transaction.',
   },
   SCHEMA_BEHIND: {
     happened: 'The schema lacks migrations that this code needs.',
-    fix: 'Migrate as for [SCHEMA_MISSING](#schema_missing). Old code works with the newer schema, so migrate before you deploy.',
+    fix: 'Run `outbox.migrate()`, or `consumer.migrate()` for an inbox. With [your own migration tool](../how-to/your-migration-tool.md), run the SQL that `inorder migrate sql --missing` prints. Old code works with the newer schema, so migrate before you deploy.',
   },
   SCHEMA_CHANGED: {
     happened: `The outbox was moved from another server, and one of two things differs:

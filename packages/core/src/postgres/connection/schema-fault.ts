@@ -1,5 +1,6 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { reasonOf, removeParameters, withCauses } from '../../kit/reason-of.ts'
+import { vocabularyOf } from '../schema/vocabulary.ts'
 import { sqlFault, sqlState } from './sql-state.ts'
 
 /**
@@ -15,7 +16,14 @@ export function explainSchema(error: unknown, what: string, schema: string): nev
   const missing = sqlState(cause) === '42P01' || sqlState(cause) === '3F000'
   throw new OutboxError(
     missing ? 'SCHEMA_MISSING' : 'SCHEMA_BEHIND',
-    `${what}: ${reasonOf(cause)}. ${missing ? `There is no outbox in schema "${schema}" of this database` : `The outbox in schema "${schema}" is older than this code`}. Run outbox.migrate() once, or the statements of outbox.migrationSql() with your own migration tool.`,
+    `${what}: ${reasonOf(cause)}. ${missing ? `There is no outbox in schema "${schema}" of this database` : `The outbox in schema "${schema}" is older than this code`}. ${migrationAdvice(schema)}`,
     { cause },
   )
+}
+
+/** Says how to migrate a schema. It may already have some of its tables, and the SQL of all migrations would then fail. */
+export function migrationAdvice(schema: string, isInbox?: boolean): string {
+  const vocabulary = vocabularyOf({ schema, isInbox })
+  const owner = vocabulary.isInbox ? 'consumer' : 'outbox'
+  return `Run ${owner}.migrate() once. With your own migration tool, run the SQL that \`${vocabulary.command('inorder migrate sql --missing')}\` prints. The SQL of ${owner}.migrationSql() works only for a new schema.`
 }

@@ -2,6 +2,7 @@ import { advised } from '../connection/connection-errors.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { type Names, quoteIdentifier } from '../schema/names.ts'
+import { vocabularyOf } from '../schema/vocabulary.ts'
 
 /**
  * Adds to the server's refusal of a migration what an administrator must do.
@@ -21,7 +22,7 @@ from (select) one left join pg_namespace n on n.nspname = $1`,
   const [user, mayCreate, otherOwner, mayRead] = rows[0] ?? []
   const role = quoteIdentifier(String(user))
   if (typeof otherOwner === 'string') {
-    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the statements of migrationSql().`
+    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the SQL that \`${vocabularyOf(names).command('inorder migrate sql --missing')}\` prints.`
     const grant = `grant usage on schema ${names.quotedSchema} to ${role}; grant select on ${names.table('migrations')}, ${names.table('settings')} to ${role};`
     const toRead = mayRead === 't' ? '' : ` If no step is missing, it is enough that the owner runs: ${grant}`
     return advised(error, new OutboxError('SCHEMA_DENIED', advice + toRead))

@@ -1,5 +1,6 @@
 import { OutboxError, type OutboxErrorCode } from '../../contract/errors.ts'
 import type { Row, SqlSession } from '../../contract/sql-client.ts'
+import { migrationAdvice } from '../../postgres/connection/schema-fault.ts'
 import { sqlFault } from '../../postgres/connection/sql-state.ts'
 import { historyOf } from '../../postgres/migrations/schema-kind.ts'
 import { schemaStateOf } from '../../postgres/migrations/schema-state.ts'
@@ -76,8 +77,7 @@ function refuseRemoteRows(names: Names, rows: readonly Row[]): void {
 }
 
 function refuseState({ schema }: Names, state: SchemaState | undefined, use: 'outbox' | 'inbox'): void {
-  const owner = use === 'inbox' ? 'consumer' : 'outbox'
-  const remedy = `Run ${owner}.migrate() once, or the statements of ${owner}.migrationSql() with your own migration tool.`
+  const remedy = migrationAdvice(schema, use === 'inbox')
   if (state === undefined) {
     throw new OutboxError('SCHEMA_MISSING', `There is no ${use} in schema "${schema}" of this database. ${remedy}`)
   }
