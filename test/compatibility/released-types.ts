@@ -88,8 +88,11 @@ function comparisonOf(name: string, statements: readonly ts.Statement[]): string
       const isFree = constraint === undefined || all.some((other) => other.name.text === bound)
       lines.push(`type ${text} = ${bound}${isFree ? ` & { ${text}: true }` : ''}`)
     }
-    for (const given of [all, all.filter((each) => each.default === undefined)]) {
-      const list = given.length === 0 ? '' : `<${given.map((each) => each.name.text).join()}>`
+    const samples = all.map((each) => each.name.text)
+    const withDefaults = samples.filter((_, place) => all[place]?.default === undefined)
+    const withoutTypedEvents = samples.map((sample) => (sample === 'Schemas' ? 'never' : sample))
+    for (const given of new Set([samples, withDefaults, withoutTypedEvents].map(String))) {
+      const list = given === '' ? '' : `<${given}>`
       lines.push(`function types(old: AsReleased${list}, now: ${name}${list}): void`)
     }
   }

@@ -167,7 +167,9 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
     const writing = Promise.all([...written].map(write))
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
-    expect(await newOwner.migrate()).toEqual({ applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003'] })
+    expect(await newOwner.migrate()).toEqual({
+      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003'],
+    })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
     await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))

@@ -135,7 +135,10 @@ describe('the inbox of a consumer', () => {
     const consumer = fixture.replica({ name: 'mail-2' })
     await expect(consumer.start()).rejects.toThrow(/no inbox in schema "inbox_mail-2".*consumer\.migrate\(\)/)
     await createOutbox({ client, schema: consumer.schema }).migrate()
-    await expect(consumer.start()).rejects.toMatchObject({ code: 'SCHEMA_BEHIND', message: expect.stringContaining('`inorder migrate sql --missing --schema inbox_mail-2`') as string })
+    await expect(consumer.start()).rejects.toMatchObject({
+      code: 'SCHEMA_BEHIND',
+      message: expect.stringContaining('`inorder migrate sql --missing --schema inbox_mail-2`') as string,
+    })
     expect(await consumer.migrate()).toEqual({ applied: ['inbox-0001', 'inbox-0002', 'inbox-0003'] })
     expect(await consumer.migrate()).toEqual({ applied: [] })
     await consumer.start()
