@@ -3,7 +3,6 @@ import { sessionsOfAConsumer } from '../postgres/connection/pool-budget.ts'
 import type { Problem } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
 import type { EventRegistry, EventSchemas, NamedEvent, SchemasOf } from '../write/event-registry.ts'
-import type { HandlerSet } from '../contract/handler-set.ts'
 import type { Logger } from '../contract/logger.ts'
 import {
   choiceOption,
@@ -26,7 +25,7 @@ import { retainOption } from '../postgres/retention/retention.ts'
 import type { SignalEvent } from '../contract/signals.ts'
 import type { SqlClient, TransactionFor } from '../contract/sql-client.ts'
 import { syncFunctionOption } from '../kit/user-functions.ts'
-import { handlerProblems } from './handle/named-handlers.ts'
+import { handlerProblems } from './handle/choose-handler.ts'
 import { relayTable } from '../relay/relay-options.ts'
 import type { Decoder } from './receive/decode/decoder.ts'
 import { decoders } from './receive/decode/foreign-event.ts'
@@ -246,6 +245,7 @@ export type AnyConsumerOptions = ConsumerOptions<unknown, unknown>
 
 export type ConsumerSettings = Filled<AnyConsumerOptions, typeof consumerTable> & {
   readonly receivers: readonly Receiver[]
+  readonly isConcurrencyDefault: boolean
 }
 
 /** Options that a consumer passes to its relay. */
@@ -344,7 +344,7 @@ export function readConsumerOptions(options: AnyConsumerOptions, owner = 'create
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
   if (isValid('receiver')) problems.push(...receiverProblems(given))
   refuseProblems(owner, problems)
-  return { ...fillDefaults(given, consumerTable), receivers: [given.receiver].flat() }
+  return { ...fillDefaults(given, consumerTable), receivers: [given.receiver].flat(), isConcurrencyDefault: given.concurrency === undefined }
 }
 
 /** An undefined `db` stays, and is refused: it is usually one that is not ready yet. */
@@ -367,14 +367,3 @@ function receiverProblems({ receiver, decode, alwaysDecode, startAt }: AnyConsum
   return problems
 }
 
-/** Without names that no event can have, because the database could not store them. */
-export function handlerSetOf({ handlers, events, otherwise }: ConsumerSettings): HandlerSet {
-  const registry: EventRegistry | undefined = events
-  const names = Object.keys(registry?.definitions ?? handlers).filter(
-    (name) => name.isWellFormed() && !name.includes('\0'),
-  )
-  return {
-    named: Object.fromEntries(names.map((name) => [name, Object.hasOwn(handlers, name)])),
-    otherwise: otherwise !== undefined,
-  }
-}

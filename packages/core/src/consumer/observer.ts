@@ -40,13 +40,13 @@ export function observerOf(
 export interface Notices {
   /** Something may be wrong, so the doctor shows it too. */
   readonly warn: (what: string, fix: string, outdated?: AbortSignal) => void
-  /** Many programs do this on purpose, such as to skip events. */
-  readonly ofUsual: (what: string, fix: string) => void
+  /** Reports something that many programs do on purpose, such as skipping events. The doctor does not show it. */
+  readonly inform: (what: string, fix: string) => void
   /** The warnings for the heartbeat, the newest first. */
   readonly latest: () => Finding[]
 }
 
-/** Of each kind. Producers choose the types of events, so they may be countless. */
+/** At most this many texts of each kind are remembered. Texts name event types, of which producers can send any number. */
 const mostNotices = 100
 
 export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
@@ -61,7 +61,7 @@ export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
       outdated?.addEventListener('abort', () => warnings.delete(what))
       tell({ kind: 'notice', what, fix })
     },
-    ofUsual(what, fix) {
+    inform(what, fix) {
       if (usual.has(what) || usual.size >= mostNotices) return
       usual.add(what)
       tell({ kind: 'notice', what, fix })

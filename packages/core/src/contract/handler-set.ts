@@ -10,10 +10,15 @@ export interface HandlerSet {
 /** What decides which handler gets an event. */
 export type EventKind = Pick<OutboxEvent, 'topic' | 'type'>
 
+/** Returns the name under which an event looks for its handler: its type if the set knows that name, or else its topic. */
+export function routingName({ named }: HandlerSet, { type, topic }: EventKind): string {
+  return type !== null && Object.hasOwn(named, type) ? type : topic
+}
+
 /** The named handler of an event: that of its type, or else of its topic. `postgres/schema/events.sql.ts` has the same rule in SQL. */
-export function handlerIn({ named }: HandlerSet, { type, topic }: EventKind): string | undefined {
-  const name = type !== null && Object.hasOwn(named, type) ? type : topic
-  return named[name] === true ? name : undefined
+export function handlerIn(handlers: HandlerSet, kind: EventKind): string | undefined {
+  const name = routingName(handlers, kind)
+  return handlers.named[name] === true ? name : undefined
 }
 
 export function canHandle(handlers: HandlerSet, kind: EventKind): boolean {

@@ -62,6 +62,11 @@ export interface ReceiverState {
   /** How long it has had this status. */
   readonly forMs: number
   readonly cause: string | null
+  /**
+   * With the status `not-storing`, this is true if the replica has stopped because it could read no message so far, and false if
+   * the database is the cause. Older replicas do not report it.
+   */
+  readonly isNothingReadable?: boolean
   /** Absent while it is unknown. */
   readonly backlog?: BrokerBacklog
 }

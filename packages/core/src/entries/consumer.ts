@@ -1,6 +1,7 @@
 // The entry point `@inorder/core/consumer`: each event takes effect once in your database, in the order of its key.
 export { permanent, retryAt, retryIn, transient } from '../consumer/handle/handler-answer.ts'
-export { type Consumer, type ConsumerCounts, type ConsumerHealth, createConsumer } from '../consumer/consumer.ts'
+export { type Consumer, createConsumer } from '../consumer/consumer.ts'
+export type { ConsumerCounts, ConsumerHealth } from '../consumer/replica.ts'
 export type {
   ConsumerContext,
   ConsumerHandler,
@@ -11,6 +12,6 @@ export type {
   TraceHandler,
 } from '../consumer/consumer-options.ts'
 export type { DecodedMessage, Decoder, ForeignMessage } from '../consumer/receive/decode/decoder.ts'
-export { unreadableTopic } from '../consumer/receive/received-event.ts'
+export { unreadableTopic } from '../postgres/schema/vocabulary.ts'
 export type { ReceiverHealth } from '../consumer/receive/receiving.ts'
 export { consumerChannel, type ConsumerMessage, type ConsumerSignal, type ReceiverSignal } from '../consumer/signals.ts'

@@ -3,14 +3,14 @@
 import {
   type AnyConsumerOptions,
   type ConsumerOptions,
-  handlerSetOf,
   readConsumerOptions,
 } from '../consumer/consumer-options.ts'
+import { chooseHandler, handlerChoicesOf } from '../consumer/handle/choose-handler.ts'
 import { runHandlers } from '../consumer/handle/handler-transaction.ts'
 import { OutboxError } from '../contract/errors.ts'
 import type { OutboxEvent } from '../contract/event.ts'
-import type { EventRegistry, EventSchemas } from '../write/event-registry.ts'
-import { handlerIn, handlerNames, kindText } from '../contract/handler-set.ts'
+import { decodingError, type EventRegistry, type EventSchemas } from '../write/event-registry.ts'
+import { canHandle, handlerNames, kindText } from '../contract/handler-set.ts'
 import { mostBytes } from '../kit/adapter/raw-message.ts'
 import { noop, within } from '../kit/waits.ts'
 import { DeadlineError } from '../relay/index.ts'
@@ -42,16 +42,15 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
   const unused = { name: 'test', receiver: { receive: noop }, decode: undefined, startAt: undefined }
   const settings = readConsumerOptions({ ...options, ...unused } as unknown as AnyConsumerOptions, 'deliver')
   const { client, db, isolationLevel, handlerTimeoutMs: timeoutMs } = settings
-  const registry: EventRegistry | undefined = settings.events
-  const [event, own] = [await eventOf(input as EventInput, registry), handlerSetOf(settings)]
-  const name = handlerIn(own, event)
-  const handler = name === undefined ? settings.otherwise : settings.handlers[name]
-  if (handler === undefined)
+  const choices = handlerChoicesOf(settings.handlers, settings)
+  const event = await eventOf(input as EventInput, choices.registry)
+  if (!canHandle(choices.set, event))
     throw new OutboxError(
       'EVENT_INVALID',
-      `A consumer would skip this event of ${kindText(event)}. It has handlers for ${handlerNames(own).join(', ')}.`,
+      `A consumer would skip this event of ${kindText(event)}. It has handlers for ${handlerNames(choices.set).join(', ')}.`,
     )
-  const given = name === undefined || registry === undefined ? event : ((await registry.decode(event)) as OutboxEvent)
+  const chosen = await chooseHandler(choices, event)
+  if ('problems' in chosen) throw decodingError(event, chosen)
   const limit = new AbortController()
   const { signal } = limit
   const running = runHandlers({
@@ -61,7 +60,7 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
     timeoutMs,
     signal,
     claim: probeStatement,
-    handlers: [(tx) => handler(given, { tx, signal })],
+    handlers: [(tx) => chosen.call({ tx, signal })],
     isDatabaseAnswering: () => true,
     endStuck: noop,
   })

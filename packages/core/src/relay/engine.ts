@@ -276,15 +276,14 @@ export class Engine {
     const answered = scheduler.answered(batch, batch.rows.length, judgement.nowMs)
     const rows = answered.slice(0, decision.entries.length)
     scheduler.ended(batch, outcome, decision, judgement.nowMs)
-    this.#release(batch, outcome.isSettled === true ? answered : answered.slice(rows.length))
+    this.#release(batch, outcome.isStoredByPublisher === true ? answered : answered.slice(rows.length))
     // A key or a destination may have a new time to wait for.
     if (outcome.failure !== undefined) this.#timer.wake()
-    if (outcome.isSettled === true) {
+    if (outcome.isStoredByPublisher === true) {
       this.#afterStoring()
       this.#options.emit(settledSignal(rows.length))
     } else if (rows.length > 0) {
-      const { runsHandlers } = this.#options.settings.publisher.capabilities
-      const entries = withStack(decision.entries, runsHandlers === true ? outcome.failure?.cause : undefined)
+      const entries = withStack(decision.entries, outcome.failure?.cause, this.#options.rules.settle.stackOf)
       settler.store(batch, rows, entries, decision.ended)
     }
     if (scheduler.publishing === 0) this.#onQuiet?.()
@@ -301,23 +300,12 @@ export class Engine {
   }
 
   #stored(settlement: Settlement): void {
-    const { slots, scheduler } = this.stages
-    const { batch, rows, isOwned, isChanged } = settlement
+    const { slots, lease, scheduler } = this.stages
+    const { batch, rows, isOwned } = settlement
     if (!isOwned && slots.epoch(batch.key.slot) === batch.epoch) slots.lose(batch.key.slot)
-    if (this.#isSkipRefused(settlement) || isChanged) scheduler.keys.readAgain(batch.key)
+    if (this.#options.rules.settle.review(settlement, lease).isChanged) scheduler.keys.readAgain(batch.key)
     this.#release(batch, rows)
     this.#afterStoring()
-  }
-
-  /** In an inbox, an acknowledgement is a skip. A refused one stays pending, because another replica has its handler. */
-  #isSkipRefused({ rows, entries, stored }: Settlement): boolean {
-    const { replica } = this.#options
-    if (replica === undefined) return false
-    const skips = rows.filter((_, index) => entries[index]?.failure === undefined)
-    const skipped = skips.filter(({ id }) => stored.has(id))
-    for (const row of skipped) replica.skipped(row)
-    if (skipped.length < skips.length) this.stages.lease.hurry()
-    return skipped.length < skips.length
   }
 
   /** A drain ends with a round that finds nothing in flight. */

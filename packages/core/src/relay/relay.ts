@@ -17,7 +17,7 @@ import { countsOf, type RelayCounts } from './relay-counts.ts'
 import { readRelayHealth, type RelayHealth } from './relay-health.ts'
 import { createRateBudget, type RateBudget } from './schedule/rate-budget.ts'
 import { leastSessions, requireSessions } from './sessions.ts'
-import type { Replica } from './stages.ts'
+import { outboxRules, type RelayRules } from './relay-rules.ts'
 
 export interface Relay extends AsyncDisposable {
   /**
@@ -71,18 +71,20 @@ export interface RelayParts {
     readonly pool: Lender
     readonly demand: Demand
   }
-  /** In a consumer, whose schema is an inbox. */
-  readonly replica?: Replica
+  /** The name in its log. Default: the name of its outbox. */
+  readonly name?: string
+  /** Default: the rules for an outbox. A consumer passes the rules for its inbox. */
+  readonly rules?: RelayRules
 }
 
 export function createRelay(parts: RelayParts): Relay {
-  const { client, names, settings, limits = usualLimits, sender, observe, listed, replica, onRunning } = parts
+  const { client, names, settings, limits = usualLimits, sender, observe, listed, onRunning } = parts
   const budget = listed?.budget ?? createRateBudget(settings.maxPerSecond, settings.topics, settings.publisher)
   const origin = { schema: names.schema, ...(listed === undefined ? {} : { outbox: listed.name }) }
   const log = parts.log ?? new Log(settings)
   const logOrigin = {
-    name: replica?.name ?? listed?.name ?? names.schema,
-    terms: vocabularyOf({ schema: names.schema, isInbox: replica !== undefined }),
+    name: parts.name ?? listed?.name ?? names.schema,
+    terms: vocabularyOf({ schema: names.schema, isInbox: parts.rules?.schemaKind === 'inbox' }),
   }
   const counts = { published: 0, failedAttempts: 0, failed: 0 }
   const databaseErrors = new Map<string, unknown>()
@@ -151,7 +153,8 @@ export function createRelay(parts: RelayParts): Relay {
     if (listed === undefined) requireSessions(client, sessions)
     databaseErrors.clear()
     const { name: outbox = names.schema, pool, demand } = listed ?? {}
-    engine = new Engine({ client, pool, demand, names, outbox, settings, budget, limits, replica, sender, emit })
+    const rules = parts.rules ?? outboxRules(settings.publisher.capabilities)
+    engine = new Engine({ client, pool, demand, names, outbox, settings, budget, limits, rules, sender, emit })
     await engine.join()
     state = 'running'
     engine.run()

@@ -1,12 +1,10 @@
 import type { Lender } from '../postgres/connection/pool.ts'
-import type { EventKind } from '../contract/handler-set.ts'
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector, SqlSession } from '../contract/sql-client.ts'
 import { withoutPromise } from '../kit/user-functions.ts'
 import type { RelaySettings } from './relay-options.ts'
 import type { Names } from '../postgres/schema/names.ts'
-import type { OtherReplica } from './lease/slots.sql.ts'
 import type { WakeUp } from '../postgres/connection/wake.sql.ts'
 import { samplerChannel } from './diagnostics.ts'
 import type { Demand } from './lease/demand.ts'
@@ -19,6 +17,7 @@ import { createPayloadLoader } from './publish/payload-loader.ts'
 import { PublisherLink } from './publish/publisher-link.ts'
 import { Sender, type SenderOptions } from './publish/sender.ts'
 import { Reader } from './read/reader.ts'
+import type { RelayRules } from './relay-rules.ts'
 import { relayState } from './relay-state.ts'
 import { requireSchema } from './start/require-schema.ts'
 import { Congestion } from './schedule/congestion.ts'
@@ -30,23 +29,9 @@ import { type JudgingRules, judgingRulesOf } from './settle/decide-outcome.ts'
 import { createPurger, type Purger } from './settle/purger.ts'
 import { Settler, type SettlerOptions } from './settle/settler.ts'
 
-/** The consumer around the relay of an inbox. An event that its publisher acknowledges without settling it is skipped. */
-export interface Replica {
-  readonly name: string
-  /** What it adds to each heartbeat. */
-  readonly state: () => Pick<RelayState, 'receiver' | 'handlers' | 'handled'>
-  /** Gets the live replicas with other handlers, from each heartbeat. */
-  readonly see: (others: readonly OtherReplica[]) => void
-  readonly skipped: (event: EventKind) => void
-  /** How many batches its share of the pool allows now. */
-  readonly concurrency: () => number
-  /** The most batches, including those that exceed `concurrency` next to a slow handler. */
-  readonly ceiling: () => number
-}
-
 export interface StageOptions {
   readonly client: SqlConnector
-  /** Those of `relayMany`. */
+  /** Only `relayMany` sets these two: the connections that its outboxes share, and the slots that this outbox needs. */
   readonly pool: Lender | undefined
   readonly demand: Demand | undefined
   readonly names: Names
@@ -55,7 +40,7 @@ export interface StageOptions {
   readonly settings: RelaySettings
   readonly budget: RateBudget
   readonly limits: Limits
-  readonly replica: Replica | undefined
+  readonly rules: RelayRules
   readonly emit: (signal: RelaySignal) => void
 }
 
@@ -90,31 +75,28 @@ const enoughToStore = 200
 
 /** Each part knows only those above it. Nothing runs yet. */
 export function createStages(options: StageOptions, events: StageEvents): Stages {
-  const { client, names, outbox, settings, budget, limits, replica, emit } = options
+  const { client, names, outbox, settings, budget, limits, rules, emit } = options
   const { publisher } = settings
-  const isConsumer = replica !== undefined
   const batchSize = Math.min(settings.batchSize, publisher.capabilities.maxRun)
   const common = { ...settings, ...events, batchSize, names, outbox, limits, budget, emit }
   const oneByOne = settings.batchSize === 1
-  // An event that a consumer skips is stored before the next one takes effect, or a new handler could get it out of order.
-  const waitsUntilStored = oneByOne || isConsumer
+  const waitsUntilStored = oneByOne || rules.schedule.waitsUntilStored
   const checkSchema = (session: SqlSession): Promise<void> =>
-    requireSchema(session, names, settings, replica && 'inbox')
+    requireSchema(session, names, settings, rules.schemaKind)
 
   const sessions = createSessions(client, options.pool, names, settings, events)
   const slots = createSlotTable(settings)
   const isolation = new Isolation(slots)
   const congestion =
-    publisher.capabilities.runsHandlers === true ? undefined : new Congestion(settings.publishTimeoutMs)
+    rules.publish.callsShareConnection ? new Congestion(settings.publishTimeoutMs) : undefined
   const scheduler = new Scheduler({
     ...common,
+...rules.schedule,
     slots,
     isolation,
     oneByOne,
     waitsUntilStored,
-    countsCalls: isConsumer,
-    cap: () => congestion?.limit ?? replica?.concurrency() ?? Infinity,
-    ceiling: replica?.ceiling,
+    cap: () => Math.min(congestion?.limit ?? Infinity, rules.schedule.cap()),
     destinationOf: (row) => destinationOfRow(row, outbox, publisher),
   })
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
@@ -128,8 +110,8 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     link,
     purger,
     inFlight: scheduler.inFlight,
-    state: () => ({ ...stateOf(options, scheduler, link), ...replica?.state() }),
-    onReplicas: replica?.see,
+    state: () => stateOf(options, scheduler, link),
+    rules: rules.lease,
   })
   const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })
   const checkServer = (): Promise<void> => checkSchema(sessions.read)
@@ -145,6 +127,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     ...common,
     link,
     congestion,
+    rules: rules.publish,
     suspects,
     reader,
     scheduler,
@@ -160,7 +143,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     exhausted: retryRules.policy.exhausted,
     // A key may wait for each, and with a small `maxInFlight` all keys soon do.
     enough: waitsUntilStored ? 1 : Math.min(enoughToStore, scheduler.inFlight.maxUnsaved / 2),
-    acknowledged: isConsumer ? () => 'skipped' : purger.acknowledged,
+    acknowledgement: () => rules.settle.acknowledgement(purger.acknowledgement()),
   })
   return { sessions, checkSchema, slots, lease, suspects, reader, scheduler, link, sender, retryRules, settler, purger }
 }

@@ -164,12 +164,7 @@ export function defineEvents<Schemas extends EventSchemas>(
     async decode(event) {
       const read = await readPayload(registry, event)
       if (!('problems' in read)) return { ...event, name: read.name, payload: read.payload }
-      const which = event.eventId === undefined ? 'An event' : `The event ${event.eventId}`
-      throw new OutboxError(
-        'EVENT_INVALID',
-        `${which} of topic ${event.topic} could not be decoded: ${read.problems.map(({ path, message }) => `${path} ${message}`).join('; ')}`,
-        { problems: read.problems, ...('cause' in read ? { cause: read.cause } : {}) },
-      )
+      throw decodingError(event, read)
     },
   }
   return registry as EventRegistry<Schemas>
@@ -184,6 +179,15 @@ export function nameIn({ definitions }: EventRegistry, type: unknown, topic: unk
 export type Reading =
   | { readonly name: string; readonly payload: unknown }
   | { readonly problems: readonly Problem[]; readonly cause?: unknown }
+
+export function decodingError(event: EncodedEvent, read: Extract<Reading, { problems: unknown }>): OutboxError {
+      const which = event.eventId === undefined ? 'An event' : `The event ${event.eventId}`
+      return new OutboxError(
+        'EVENT_INVALID',
+        `${which} of topic ${event.topic} could not be decoded: ${read.problems.map(({ path, message }) => `${path} ${message}`).join('; ')}`,
+        { problems: read.problems, ...('cause' in read ? { cause: read.cause } : {}) },
+      )
+}
 
 /** `decode` without throwing. */
 export async function readPayload(registry: EventRegistry, event: EncodedEvent): Promise<Reading> {

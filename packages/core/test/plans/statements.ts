@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { claimStatement } from '../../src/consumer/handle/claim-for-handler.sql.ts'
-import { storeEventsStatement } from '../../src/consumer/receive/store-events.sql.ts'
+import { storeEventsStatement } from '../../src/consumer/receive/store-and-drop-duplicates.sql.ts'
 import type { Statement } from '../../src/index.ts'
 import { firstLane, lastLane, slotCount } from '../../src/postgres/schema/lane.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'

@@ -2,7 +2,7 @@ import type { OutboxEvent } from '../../contract/event.ts'
 import type { Statement } from '../../contract/sql-client.ts'
 import { refusedEnd } from '../../postgres/clients/guarded-statement.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
-import { publishedSql } from '../../relay/settle/settle.sql.ts'
+import { keepAsPublished } from '../../relay/settle/settle.sql.ts'
 import { hasHandlerSql } from '../../postgres/schema/events.sql.ts'
 
 type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
@@ -19,6 +19,8 @@ type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
  *   they work through a pooler.
  * - `otherwise` gets no event for which a replica has a named handler, also one that started since the last heartbeat.
  * - No other index can serve these forms of the conditions, as in `acknowledge`.
+ * - The inbox's trigger `mark_skipped` searches the running query for `owned_slots as materialized`. If those words were in this
+ *   statement, or in another that is sent in the same message, handled events would be marked as skipped.
  */
 export function claimStatement(
   names: Names,
@@ -29,7 +31,7 @@ export function claimStatement(
   const locked = (ids: string): string =>
     `select id from ${names.table('events')} where id = ${ids} for update skip locked`
   function statement(rows: string, expected: string): Omit<Statement, 'values'> {
-    const text = `${publishedSql(names, 'kept')}
+    const text = `${keepAsPublished(names).change}
 where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true${isMine}
 returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), txid_current() % 4294967296, pg_backend_pid()`
     return { text, directName: statementName('claim', text) }

@@ -1,5 +1,6 @@
 import type { OutboxEvent } from '../../contract/event.ts'
-import { type EventRegistry, type EventSchemas, type NamedEvent, readPayload } from '../../write/event-registry.ts'
+import { canHandle, routingName } from '../../contract/handler-set.ts'
+import type { EventRegistry, EventSchemas, NamedEvent } from '../../write/event-registry.ts'
 import {
   fillDefaults,
   functionOption,
@@ -19,7 +20,7 @@ import type {
 } from '../../contract/publisher.ts'
 import { answerOf, failureOf } from './handler-answer.ts'
 import { createLateCalls } from './late-calls.ts'
-import { handlerName, handlerProblems, undecoded } from './named-handlers.ts'
+import { chooseHandler, decodingFailure, handlerChoicesOf, handlerProblems } from './choose-handler.ts'
 
 /** What a handler receives next to its event. */
 export interface HandlerContext {
@@ -117,23 +118,16 @@ export function handlerPublisher(
   options: HandlerPublisherOptions<EventSchemas> = {},
 ): Publisher {
   refuseBadHandlers(handlers, options)
-  const { name, otherwise, events: registry } = fillDefaults(options, handlerTable)
-  const named = new Map(Object.entries(handlers))
+  const { name, ...settings } = fillDefaults(options, handlerTable)
+  const choices = handlerChoicesOf(handlers, settings)
   const late = createLateCalls()
   /** The publish calls in flight; undefined without a connection. */
   let open: Map<AbortController, Promise<RunResult>> | undefined
 
-  const nameOf = (event: Pick<OutboxEvent, 'type' | 'topic'>): string | undefined => handlerName(event, named, registry)
-
-  function handlerOf(event: OutboxEvent): Handler<never> | undefined {
-    const found = nameOf(event)
-    return found === undefined ? undefined : named.get(found)
-  }
-
   function validate(event: OutboxEvent): Rejection | undefined {
     const bytes = event.payload?.byteLength ?? 0
     if (bytes > capabilities.maxEventBytes) return { reason: `The payload has ${String(bytes)} bytes` }
-    if (otherwise !== undefined || handlerOf(event) !== undefined) return undefined
+    if (canHandle(choices.set, event)) return undefined
     const type = event.type === null ? '' : `of type ${event.type} `
     return { reason: `There is no handler for events ${type}in topic ${event.topic}` }
   }
@@ -142,12 +136,9 @@ export function handlerPublisher(
   async function call(event: OutboxEvent, signal: AbortSignal): Promise<Failure | undefined> {
     const refusal = validate(event)
     if (refusal !== undefined) return { kind: 'permanent', cause: new Error(refusal.reason) }
-    const handler = handlerOf(event)
-    if (handler === undefined) return outcomeOf(async () => otherwise?.(event, { signal }), signal)
-    if (registry === undefined) return outcomeOf(async () => handler(event as never, { signal }), signal)
-    const read = await readPayload(registry, event)
-    if ('problems' in read) return undecoded(read)
-    return outcomeOf(async () => handler({ ...event, ...read } as never, { signal }), signal)
+    const choice = chooseHandler(choices, event)
+    const chosen = choice instanceof Promise ? await choice : choice
+    return 'problems' in chosen ? decodingFailure(chosen) : outcomeOf(async () => chosen.call({ signal }), signal)
   }
 
   async function publishInOrder(run: readonly OutboxEvent[], signal: AbortSignal): Promise<RunResult> {
@@ -163,7 +154,7 @@ export function handlerPublisher(
   function notices(): Finding[] {
     return late.running().map((event) => ({
       severity: 'warning',
-      what: `The handler of event ${event.eventId} (${nameOf(event) ?? event.topic}) still runs although its signal aborted`,
+      what: `The handler of event ${event.eventId} (${routingName(choices.set, event)}) still runs although its signal aborted`,
       fix: 'It may keep a connection of your pool from other handlers. Pass the signal on to what the handler waits for, or give it more time with publishTimeoutMs',
     }))
   }
@@ -172,7 +163,7 @@ export function handlerPublisher(
     name,
     capabilities,
     validate,
-    destination: (event) => nameOf(event) ?? event.topic,
+    destination: (event) => routingName(choices.set, event),
     async connect(signal) {
       signal.throwIfAborted()
       open ??= new Map()

@@ -1,16 +1,20 @@
 import type { Receiver } from '../../contract/receiver.ts'
-import type { BrokerBacklog, ReceiverStatus } from '../../contract/relay-state.ts'
+import type { BrokerBacklog, ReceiverState, ReceiverStatus } from '../../contract/relay-state.ts'
+import { errorText } from '../../kit/error-text.ts'
 import { noop, orAbort, sleep } from '../../kit/waits.ts'
-import { createReceiving, type ReceiverHealth, type Receiving, type ReceivingOptions } from './receiving.ts'
+import { type ReceiverHealth, Receiving, type ReceivingOptions } from './receiving.ts'
 import type { ReceiverSignal } from '../signals.ts'
+import { NothingReadableError } from './unreadable-messages.ts'
+
+export type AllReceivers = Pick<Receiving, 'check' | 'run' | 'health'>
 
 const worstFirst: readonly ReceiverStatus[] = ['refused', 'not-storing', 'connecting', 'full', 'receiving']
 const readAgainEveryMs = 10_000
 
-/** Runs each receiver separately, so that a fault of one stops no other. They report as one: the worst. */
-export function receiveFromAll(receivers: readonly Receiver[], options: Omit<ReceivingOptions, 'receiver'>): Receiving {
+/** Runs each receiver separately, so that a fault of one stops no other. Together they report the worst status among them. */
+export function receiveFromAll(receivers: readonly Receiver[], options: Omit<ReceivingOptions, 'receiver'>): AllReceivers {
   const { writer, stopped } = options
-  const all = receivers.map((receiver) => createReceiving({ ...options, receiver, emit }))
+  const all = receivers.map((receiver) => new Receiving({ ...options, receiver, emit }))
 
   function health(): ReceiverHealth {
     const healths = all.map((each) => each.health())
@@ -27,7 +31,7 @@ export function receiveFromAll(receivers: readonly Receiver[], options: Omit<Rec
     else options.emit({ ...signal, status: health().status })
   }
 
-  /** No new message may come. A failure needs no report: the messages stay held, which is one. */
+  /** Retries unreadable messages while no new batch arrives. After a failure they stay held, which operators already see. */
   async function keepReadingAgain(): Promise<void> {
     do await orAbort(writer.readAgain(), stopped).catch(noop)
     while (await sleep(readAgainEveryMs, stopped))
@@ -40,7 +44,20 @@ export function receiveFromAll(receivers: readonly Receiver[], options: Omit<Rec
   }
 }
 
-/** An empty queue says nothing about one that is unknown. */
+/** Returns the health of the receivers in the form that a heartbeat stores for operators. */
+export function receiverStateOf(receivers: readonly Receiver[], health: ReceiverHealth): ReceiverState {
+  const { status, forMs, cause, backlog } = health
+  return {
+    name: [...new Set(receivers.map((each) => each.name ?? 'receiver'))].join(', '),
+    status,
+    forMs: Math.round(forMs),
+    cause: cause === undefined ? null : errorText(cause, 500),
+    ...(status === 'not-storing' && { isNothingReadable: cause instanceof NothingReadableError }),
+    ...(backlog && { backlog }),
+  }
+}
+
+/** A total of 0 counts as unknown if any backlog is unknown, because messages may be waiting there. */
 function totalOf(backlogs: readonly (BrokerBacklog | undefined)[]): BrokerBacklog | undefined {
   const messages = backlogs.reduce((sum, each) => sum + (each?.messages ?? 0), 0)
   if (messages === 0 && backlogs.includes(undefined)) return undefined

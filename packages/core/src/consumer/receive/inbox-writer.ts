@@ -1,102 +1,157 @@
-import { rawSize } from '../../kit/adapter/raw-message.ts'
+import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { ReceivedMessage } from '../../contract/receiver.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
+import { rawSize } from '../../kit/adapter/raw-message.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
-import { purgeInboxStatement, readPurgedInbox } from '../processed-events.sql.ts'
-import {
-  countBacklogStatement,
-  otherPayloadsStatement,
-  readCount,
-  readOtherPayloads,
-  readStored,
-  type StoredEvents,
-  type ReceivedEvent,
-  storeEventsStatement,
-} from './store-events.sql.ts'
-import type { Names } from '../../postgres/schema/names.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
-import { type ConsumerSettings, handlerSetOf } from '../consumer-options.ts'
-import { brokerMessageOf, foreignReader } from './decode/foreign-event.ts'
-import { inBatches } from './message-size.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import type { ConsumerSettings } from '../consumer-options.ts'
 import type { Notices } from '../observer.ts'
-import {
-  copiedHeadersAdvice,
-  knownIdEvent,
-  problemOf,
-  receivedEvent,
-  unreadableEvent,
-  unreadableTopic,
-} from './received-event.ts'
+import { purgeInboxStatement, readPurgedInbox } from '../processed-events.sql.ts'
+import { judgeDuplicate } from './false-duplicates.ts'
+import { asDamage, asUnreadable, isHeldRow } from './held-row.ts'
+import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
+import { inBatches } from './message-size.ts'
+import { MessageReader, type ReadMessage } from './read-message.ts'
+import { otherPayloadsStatement, readOtherPayloads, readStored, type StoredEvents, storeEventsStatement } from './store-and-drop-duplicates.sql.ts'
 import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
-interface Written {
-  readonly added: number
-  readonly unreadable: number
-}
-
-export interface InboxWriter {
-  /** Stores messages in their order. After a rejection some may be stored: call it again with all. */
-  write(messages: readonly ReceivedMessage[]): Promise<Written>
-  /** Stores the events of held messages that `decode` can read. `write` does that first. */
-  readAgain(): Promise<void>
-  /** Whether the inbox has `maxBacklog` unhandled events. The answer may be a second old. */
-  isFull(): Promise<boolean>
+export interface InboxWriterOptions {
+  readonly session: SqlSession
+  readonly names: Names
+  readonly settings: ConsumerSettings
+  readonly handlers: HandlerSet
+  readonly notices: Notices
+  /** Called after each statement that stores rows has committed. */
+  readonly onStored: (stored: StoredEvents) => void
 }
 
 interface Entry {
-  readonly message: ReceivedMessage
-  /** Becomes an unreadable one if the database refuses it, or if it has the id of another event. */
-  event: ReceivedEvent
+  /** An event becomes unreadable here if the database refuses it, or if it turns out to have the id of another event. */
+  message: ReadMessage
 }
 
-/** The most events that one statement stores. */
-const mostEvents = 1000
+/** The most rows that one statement stores. */
+const mostRows = 1000
 
-/** More come from a unique index of the user, or from a sequence that is behind. */
+/** More conflicts than this do not come from other replicas, but from a user's unique index or a sequence that is behind. */
 const mostConflicts = 3
-
-/** How far the clock of the broker may be ahead of the database's. */
-const skewMs = 300_000
 
 const countEveryMs = 1000
 const forgetEveryMs = 3_600_000
 
-export function createInboxWriter(
-  session: SqlSession,
-  names: Names,
-  settings: ConsumerSettings,
-  { onStored, notices }: { onStored: (stored: StoredEvents) => void; notices: Notices },
-): InboxWriter {
-  const { maxBacklog, retainPublishedMs, onExhausted, decode, alwaysDecode = [], receivers } = settings
-  const isAlwaysDecoded = (message: ReceivedMessage): boolean =>
-    alwaysDecode.length > 0 && alwaysDecode.includes(sourceOf(message) ?? '')
-  const foreign = decode && { read: foreignReader(decode, receivers, handlerSetOf(settings)), isAlwaysDecoded }
-  const unreadable = new UnreadableMessages(session, names, notices.ofUsual, isAlwaysDecoded)
-  const storeEvents = storeEventsStatement(
-    names,
-    onExhausted === 'block' ? 'held' : 'failed',
-    decode === 'debezium' ? 'may be missing' : 'fixed',
-  )
-  let backlog = { events: 0, countedAt: -Infinity }
-  let forgetAt = retainPublishedMs === Infinity ? Infinity : 0
+/** Stores messages in the inbox in their order, and drops duplicates. No bad message can stop the others of its batch. */
+export class InboxWriter {
+  readonly #options: InboxWriterOptions
+  readonly #reader: MessageReader
+  readonly #unreadable: UnreadableMessages
+  readonly #storeStatement: ReturnType<typeof storeEventsStatement>
+  #backlog = { events: 0, countedAt: -Infinity }
+  #forgetAt: number
 
-  /** Returns the topic, stream or queue of a message, if its receiver can tell. */
-  function sourceOf({ raw }: ReceivedMessage): string | undefined {
+  constructor(options: InboxWriterOptions) {
+    const { session, names, settings, handlers, notices } = options
+    this.#options = options
+    this.#reader = new MessageReader(settings, handlers)
+    this.#unreadable = new UnreadableMessages(session, names, notices.inform, this.#reader)
+    this.#storeStatement = storeEventsStatement(
+      names,
+      settings.onExhausted === 'block' ? 'held' : 'failed',
+      settings.decode === 'debezium' ? 'may be missing' : 'fixed',
+    )
+    this.#forgetAt = settings.retainPublishedMs === Infinity ? Infinity : 0
+  }
+
+  /** If this rejects, some of the messages may be stored. Call it again with all of them, because duplicates are dropped. */
+  async write(messages: readonly ReceivedMessage[]): Promise<{ added: number; unreadable: number }> {
+    await this.#beforeWriting()
+    const entries = messages.map((message) => ({ message: this.#reader.read(message) }))
+    const problems = entries.map(problemOf)
+    // If no message at all can be read, the consumer may have the wrong queue, and must not empty it.
+    const problem = problems.includes(undefined) ? undefined : problems[0]
+    let added = 0
+    for (const batch of inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
+      if (problem !== undefined) await this.#unreadable.requireRoom(problem)
+      added += await this.#insertOrHalve(batch)
+    }
+    return { added, unreadable: entries.filter(({ message }) => isHeldRow(message.row)).length }
+  }
+
+  /** Stores a receiver's report of lost or reordered events. Reports with the same `id` become one row. */
+  async writeDamage(report: string, id: string): Promise<void> {
+    await this.#beforeWriting()
+    await this.#insertOrHalve([{ message: asDamage({ damage: id }, new Error(report)) }])
+  }
+
+  /** Replaces the unreadable messages in the inbox with their events, if the option `decode` can read them now. */
+  async readAgain(): Promise<void> {
+    if (this.#options.settings.decode === undefined) return
+    await this.#unreadable.readAgain(async (messages) => {
+      const entries = messages.map((message) => ({ message }))
+      const readable = entries.filter(({ message }) => message.kind !== 'unreadable')
+      await this.#insertEach(inBatches(readable, mostRows, sizeOf))
+      return entries.map(problemOf)
+    })
+  }
+
+  /** Tells whether the inbox has `maxBacklog` unhandled events. The answer may be a second old. */
+  async isFull(): Promise<boolean> {
+    const { session, names, settings } = this.#options
+    if (performance.now() >= this.#backlog.countedAt + countEveryMs) {
+      const events = readNumber((await session.run(countBacklogStatement(names, settings.maxBacklog))).rows)
+      this.#backlog = { events, countedAt: performance.now() }
+    }
+    return this.#backlog.events >= settings.maxBacklog
+  }
+
+  async #beforeWriting(): Promise<void> {
+    if (performance.now() >= this.#forgetAt) await this.#forgetDiscarded()
+    // A held message that has become readable must get its row before any later message of its key does.
+    await this.readAgain()
+  }
+
+  /** Deletes the expired ids of discarded events, which the relay's purge does not reach. After a failure they wait an hour. */
+  async #forgetDiscarded(): Promise<void> {
+    const { session, names, settings } = this.#options
+    this.#forgetAt = performance.now() + forgetEveryMs
+    const parameters = { consumer: names.schema, retentionMs: settings.retainPublishedMs, limit: maxPurge }
+    const { rows } = await session.run(purgeInboxStatement(names)(parameters))
+    if (readPurgedInbox(rows) === maxPurge) this.#forgetAt = 0
+  }
+
+  /** This method and those below it resolve with the number of new rows. */
+  async #insertEach(batches: readonly (readonly Entry[])[]): Promise<number> {
+    let added = 0
+    for (const batch of batches) added += await this.#insertOrHalve(batch)
+    return added
+  }
+
+  /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused row is alone. */
+  async #insertOrHalve(entries: readonly Entry[]): Promise<number> {
+    const [first] = entries
     try {
-      return brokerMessageOf(raw, receivers)?.topic
-    } catch {
-      // A receiver may expect only foreign messages in `messageOf`, and its error would stop the batch at every delivery.
-      return undefined
+      const added = await this.#insert(entries)
+      return added < entries.length ? added + (await this.#holdFalseDuplicates(entries)) : added
+    } catch (error) {
+      if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
+      if (entries.length === 1) {
+        const { kind, raw } = first.message
+        first.message = kind === 'damage' ? asDamage(raw, error) : asUnreadable(raw, error)
+        return this.#insert(entries)
+      }
+      const middle = Math.ceil(entries.length / 2)
+      return this.#insertEach([entries.slice(0, middle), entries.slice(middle)])
     }
   }
 
-  /** A conflict means that a competing insert has committed. The next statement sees its rows. */
-  async function insert(entries: readonly Entry[]): Promise<number> {
-    const events = entries.map(({ event }) => event)
+  /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
+  async #insert(entries: readonly Entry[]): Promise<number> {
+    const { session, onStored } = this.#options
+    const rows = entries.map(rowOf)
     for (let conflicts = 0; ; conflicts++) {
       try {
-        const stored = readStored((await session.run(storeEvents(events))).rows)
-        backlog.events += stored.added
+        const stored = readStored((await session.run(this.#storeStatement(rows))).rows)
+        this.#backlog.events += stored.added
         onStored(stored)
         return stored.added
       } catch (error) {
@@ -105,121 +160,24 @@ export function createInboxWriter(
     }
   }
 
-  /**
-   * Holds the messages that were dropped as duplicates although their payload differs. Our headers do not prove that a relay wrote a
-   * message, because stream processors copy them from their input to their output. Resolves with the number of new rows.
-   */
-  async function holdFalseDuplicates(entries: readonly Entry[]): Promise<number> {
-    const readable = entries.filter(({ event }) => event.topic !== unreadableTopic)
-    if (readable.length === 0) return 0
-    const events = readable.map(({ event }) => event)
-    const held: Entry[] = []
-    for (const { index, isDiscarded } of readOtherPayloads(
-      (await session.run(otherPayloadsStatement(names, events))).rows,
-    )) {
-      const entry = readable[index] as Entry
-      const { message, event } = entry
-      if (event.heldAs !== undefined) {
-        if (!isDiscarded) warnOfWrongId(event)
-      } else if (isDiscarded || event.payload === null) noteUncompared(entry)
-      else {
-        entry.event = knownIdEvent(message, event.eventId, sourceOf(message))
-        held.push(entry)
-      }
+  /** The insert recognises duplicates without looking at payloads. Those are compared here, only after it has dropped some. */
+  async #holdFalseDuplicates(entries: readonly Entry[]): Promise<number> {
+    const { session, names, notices } = this.#options
+    const events = entries.filter(({ message }) => !isHeldRow(message.row))
+    if (events.length === 0) return 0
+    const { rows } = await session.run(otherPayloadsStatement(names, events.map(rowOf)))
+    const toHold: Entry[] = []
+    for (const { index, isDiscarded } of readOtherPayloads(rows)) {
+      const entry = events[index] as Entry
+      const held = judgeDuplicate(entry.message, { isDiscarded, reader: this.#reader, notices })
+      if (held === undefined) continue
+      entry.message = held
+      toHold.push(entry)
     }
-    return insertEach(inBatches(held, mostEvents, sizeOf))
-  }
-
-  /** An id that `decode` chose gets only a warning, because a producer may put a new time into each try. */
-  function warnOfWrongId({ topic }: ReceivedEvent): void {
-    notices.warn(
-      `A message of the topic ${topic} was dropped as a duplicate, but has another payload than the first with its id.`,
-      'Check that decode returns the id of the message, and not that of an order.',
-    )
-  }
-
-  /**
-   * A discarded event leaves no payload to compare, and a relay repeats an erased event without its payload. So such messages stay
-   * duplicates. They are in doubt only if they come from another source than the topic that their headers name.
-   */
-  function noteUncompared({ message, event: { topic } }: Entry): void {
-    const source = sourceOf(message) ?? topic
-    if (source === topic) return
-    notices.ofUsual(
-      `A message from ${source} was dropped as a duplicate of an event of the topic ${topic}, by its headers alone: the message has no payload, or the event was discarded.`,
-      `That is right if a relay repeated an erased or discarded event. ${copiedHeadersAdvice}.`,
-    )
-  }
-
-  /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused event is alone. */
-  async function insertOrHalve(entries: readonly Entry[]): Promise<number> {
-    const [first] = entries
-    try {
-      const added = await insert(entries)
-      return added < entries.length ? added + (await holdFalseDuplicates(entries)) : added
-    } catch (error) {
-      if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
-      if (entries.length === 1) {
-        first.event = unreadableEvent(first.message, error)
-        return insert(entries)
-      }
-      const middle = Math.ceil(entries.length / 2)
-      return insertEach([entries.slice(0, middle), entries.slice(middle)])
-    }
-  }
-
-  async function insertEach(batches: readonly (readonly Entry[])[]): Promise<number> {
-    let added = 0
-    for (const batch of batches) added += await insertOrHalve(batch)
-    return added
-  }
-
-  function entryOf(message: ReceivedMessage): Entry {
-    const offeredMs = (message.storedAt?.getTime() ?? Number.NaN) - Math.min(skewMs, retainPublishedMs / 2)
-    const offeredAt = Number.isNaN(offeredMs) ? undefined : new Date(offeredMs).toISOString()
-    return { message, event: { ...receivedEvent(message, foreign), offeredAt } }
-  }
-
-  async function readAgain(): Promise<void> {
-    if (foreign === undefined) return
-    await unreadable.readAgain(async (messages) => {
-      const entries = messages.map(entryOf)
-      const readable = entries.filter(({ event }) => problemOf(event) === undefined)
-      await insertEach(inBatches(readable, mostEvents, sizeOf))
-      return entries.map(({ event }) => problemOf(event))
-    })
-  }
-
-  /** The relay purges handled events. These are the ids of discarded ones. A failure waits for the next turn. */
-  async function forgetDiscarded(): Promise<void> {
-    forgetAt = performance.now() + forgetEveryMs
-    const parameters = { consumer: names.schema, retentionMs: retainPublishedMs, limit: maxPurge }
-    if (readPurgedInbox((await session.run(purgeInboxStatement(names)(parameters))).rows) === maxPurge) forgetAt = 0
-  }
-
-  return {
-    async write(messages) {
-      if (performance.now() >= forgetAt) await forgetDiscarded()
-      await readAgain()
-      const entries = messages.map(entryOf)
-      const problems = entries.map(({ event }) => problemOf(event))
-      const problem = problems.includes(undefined) ? undefined : problems[0]
-      let added = 0
-      for (const batch of inBatches(entries, problem === undefined ? mostEvents : mostUnreadable, sizeOf)) {
-        if (problem !== undefined) await unreadable.requireRoom(problem)
-        added += await insertOrHalve(batch)
-      }
-      return { added, unreadable: entries.filter(({ event }) => event.topic === unreadableTopic).length }
-    },
-    readAgain,
-    async isFull() {
-      if (performance.now() >= backlog.countedAt + countEveryMs) {
-        const events = readCount((await session.run(countBacklogStatement(names, maxBacklog))).rows)
-        backlog = { events, countedAt: performance.now() }
-      }
-      return backlog.events >= maxBacklog
-    },
+    return this.#insertEach(inBatches(toHold, mostRows, sizeOf))
   }
 }
 
-const sizeOf = ({ event }: Entry): number => rawSize(event)
+const rowOf = ({ message }: Entry): ReadMessage['row'] => message.row
+const sizeOf = ({ message }: Entry): number => rawSize(message.row)
+const problemOf = ({ message }: Entry): string | undefined => (message.kind === 'unreadable' ? message.problem : undefined)

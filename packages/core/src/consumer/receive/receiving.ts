@@ -4,12 +4,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { retryPauseMs } from '../../postgres/connection/pace.ts'
 import { firstAbort, orAbort, sleep, withDeadline, within } from '../../kit/waits.ts'
 import { OutboxError } from '../../contract/errors.ts'
-import type { CountWaiting, ReceivedMessage, Receiver } from '../../contract/receiver.ts'
+import type { CountWaiting, ReceivedMessage, Receiver, ReceiverContext } from '../../contract/receiver.ts'
 import { reconnectPauseMs } from '../../kit/reconnect.ts'
 import type { BrokerBacklog, ReceiverStatus } from '../../contract/relay-state.ts'
 import { BacklogCounts } from './backlog-counts.ts'
 import type { InboxWriter } from './inbox-writer.ts'
-import { damageReport } from './received-event.ts'
 import type { ReceiverSignal } from '../signals.ts'
 
 export interface ReceiverHealth {
@@ -22,47 +21,36 @@ export interface ReceiverHealth {
   readonly backlog?: BrokerBacklog
 }
 
-/** Moves messages from the broker to the inbox, from one start to its stop. */
-export interface Receiving {
-  /**
-   * Resolves when the first check has passed, has failed for a reason that may pass, or takes long.
-   *
-   * @throws OutboxError QUEUE_UNSAFE
-   */
-  check(): Promise<void>
-  /** Receives and reconnects until the stop. Resolves when the last connection has ended. Never rejects. */
-  run(): Promise<void>
-  health(): ReceiverHealth
-}
-
 export interface ReceivingOptions {
-  readonly name: string
+  /** The name of the consumer group at the broker. */
+  readonly group: string
+  /** The name of the consumer, if it differs from the name of its group. */
   readonly owner: string | undefined
   readonly receiver: Receiver
   readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
-  /** Whether keys wait for a handler. If none does, more messages may be work for one that is idle. */
-  readonly isBusy: () => boolean
+  /** A full inbox stops receiving only while this is true. Otherwise, more messages may be work for an idle handler. */
+  readonly areHandlersBusy: () => boolean
   readonly emit: (signal: ReceiverSignal) => void
   readonly notice: (what: string, fix: string, outdated?: AbortSignal) => void
   readonly onDamage: (what: string, fix: string) => void
   readonly stopped: AbortSignal
 }
 
-const checkMs = 30_000
-/** A start does not wait longer for the first check: the inbox has work while the broker is silent. */
+const checkTimeoutMs = 30_000
+/** A start waits no longer for the first check, because the inbox may have work while the broker is silent. */
 const firstCheckMs = 10_000
-/** The time until the first count of a connection, and between the counts after a fault. */
-const provenMs = 2000
+/** A new connection, or one that has yet to prove that it works, counts the broker's backlog after this time. */
+const countSoonMs = 2000
 const countEveryMs = 10_000
-/** A replica that is not the active one may never see progress. After this long its connection counts as working. */
-const doubtedMs = 60_000
-/** An operator has to change the queue. */
+/** A replica that the broker keeps as a standby may never see progress. After this time its connection counts as working. */
+const longestUnprovenMs = 60_000
+/** A refused queue is checked rarely, because an operator has to change it first. */
 const refusedPauseMs = 5000
 const fullPauseMs = 20
 
-/** One call of `receive`. */
-interface Reception {
+/** One call of the receiver's `receive`. */
+interface BrokerConnection {
   readonly signal: AbortSignal
   count?: CountWaiting
   received: number
@@ -71,57 +59,136 @@ interface Reception {
 
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
 
-export function createReceiving(options: ReceivingOptions): Receiving {
-  const { name, owner, receiver, writer, isBusy, emit, notice, stopped } = options
-  let now = { status: 'connecting' as ReceiverStatus, since: performance.now(), cause: undefined as unknown }
-  let failures = 0
-  let startAt: Date | undefined
-  let backlog: BrokerBacklog | undefined
-  const isDoubted = (): boolean => now.status === 'connecting' || now.status === 'refused'
-  /** The check of the start, for the first connection. */
-  let checking: Promise<void> | undefined
+/**
+ * Moves the messages of one receiver to the inbox, from a start of the consumer to its stop. Its status is:
+ *
+ * connecting: it checks the broker and connects. It begins here, and returns here whenever a connection ends.
+ * refused: the check found a setting that would lose or reorder events. It checks again every 5 seconds.
+ * receiving: it stores messages or waits for them. After a fault, it gets here only with evidence that the connection works.
+ * full: the inbox has `maxBacklog` events and the handlers are busy. It keeps its batch until either has changed.
+ * not-storing: the database refuses a batch, or no message so far could be read. It keeps the batch and tries again.
+ */
+export class Receiving {
+  readonly #options: ReceivingOptions
+  #state: { status: ReceiverStatus; since: number; cause?: unknown } = { status: 'connecting', since: performance.now() }
+  #reconnects = 0
+  #startAt: Date | undefined
+  #backlog: BrokerBacklog | undefined
+  /** The first connection uses the check of the consumer's start, which may still be running. */
+  #firstCheck: Promise<void> | undefined
 
-  function become(status: ReceiverStatus, cause?: unknown): void {
-    if (stopped.aborted) return
-    const before = now
-    now = { status, since: status === before.status ? before.since : performance.now(), cause }
-    if (status === 'receiving') failures = 0
-    if (status !== before.status || (before.cause === undefined && cause !== undefined))
-      emit({ kind: 'receiver', status, cause })
+  constructor(options: ReceivingOptions) {
+    this.#options = options
   }
 
-  /** A batch that went back to the broker would use up its delivery limit, so only the end of its connection ends the wait. */
-  async function store(messages: readonly ReceivedMessage[], reception: Reception): Promise<void> {
-    const { signal, count } = reception
+  /**
+   * Resolves when the first check has passed, has failed for a reason that may be temporary, or has taken 10 seconds.
+   *
+   * @throws OutboxError QUEUE_UNSAFE
+   */
+  async check(): Promise<void> {
+    this.#firstCheck = this.#checkBroker()
+    await within(this.#firstCheck, firstCheckMs).catch((error: unknown) => {
+      if (isRefusal(error)) throw error
+    })
+  }
+
+  /** Receives and reconnects until the stop. It resolves when the last connection has ended, and never rejects. */
+  async run(): Promise<void> {
+    const { stopped } = this.#options
+    while (!stopped.aborted) {
+      try {
+        await (this.#firstCheck ?? this.#checkBroker())
+        await this.#receive()
+        this.#become('connecting')
+      } catch (cause) {
+        this.#become(isRefusal(cause) ? 'refused' : 'connecting', cause)
+      }
+      this.#firstCheck = undefined
+      await sleep(this.#state.status === 'refused' ? refusedPauseMs : reconnectPauseMs(this.#reconnects), stopped)
+      this.#reconnects += 1
+    }
+  }
+
+  health(): ReceiverHealth {
+    const { status, since, cause } = this.#state
+    return { status, forMs: performance.now() - since, cause, ...(this.#backlog && { backlog: this.#backlog }) }
+  }
+
+  #become(status: ReceiverStatus, cause?: unknown): void {
+    if (this.#options.stopped.aborted) return
+    const before = this.#state
+    this.#state = { status, since: status === before.status ? before.since : performance.now(), cause }
+    if (status === 'receiving') this.#reconnects = 0
+    if (status !== before.status || (before.cause === undefined && cause !== undefined))
+      this.#options.emit({ kind: 'receiver', status, cause })
+  }
+
+  #isUnproven(): boolean {
+    return this.#state.status === 'connecting' || this.#state.status === 'refused'
+  }
+
+  #checkBroker(): Promise<void> {
+    const { receiver, startAt } = this.#options
+    return this.#withSignal(async (signal) => {
+      if (startAt !== undefined) this.#startAt ??= await orAbort(startAt(), signal)
+      const checked = orAbort(Promise.resolve(receiver.check?.(this.#contextOf(signal))), signal)
+      if (!(await within(checked, checkTimeoutMs)))
+        throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${checkTimeoutMs} ms`)
+    })
+  }
+
+  #receive(): Promise<void> {
+    return this.#withSignal(async (signal) => {
+      const connection: BrokerConnection = { signal, received: 0, hasNewEvents: false }
+      void this.#watchBacklog(connection)
+      await this.#options.receiver.receive({
+        ...this.#contextOf(signal),
+        store: (messages) => this.#store(messages, connection),
+        countWith: (count) => void (connection.count = count),
+      })
+    })
+  }
+
+  #contextOf(signal: AbortSignal): Omit<ReceiverContext, 'store'> {
+    const { group, owner, notice } = this.#options
+    return { name: group, owner, startAt: this.#startAt, signal, notice, damage: this.#storeDamage }
+  }
+
+  /** Tries until the connection ends, because a batch that went back to the broker would use up its delivery limit there. */
+  async #store(messages: readonly ReceivedMessage[], connection: BrokerConnection): Promise<void> {
+    const { writer, areHandlersBusy, emit } = this.#options
+    const { signal, count } = connection
     for (let faults = 0; ; ) {
       signal.throwIfAborted()
       try {
-        if (isBusy() && (await orAbort(writer.isFull(), signal))) {
-          become('full')
+        if (areHandlersBusy() && (await orAbort(writer.isFull(), signal))) {
+          this.#become('full')
           await sleep(fullPauseMs, signal)
           continue
         }
         const { added, unreadable } = await orAbort(writer.write(messages), signal)
-        reception.received += messages.length
-        reception.hasNewEvents ||= added > 0
-        // The step that failed may be the acknowledgement, which comes next.
-        if (count === undefined || !isDoubted()) become('receiving')
+        connection.received += messages.length
+        connection.hasNewEvents ||= added > 0
+        // A stored batch does not end a fault if a count can: what failed may be the acknowledgement, which comes next.
+        if (count === undefined || !this.#isUnproven()) this.#become('receiving')
         emit({ kind: 'received', messages: messages.length, duplicates: messages.length - added, unreadable })
         return
       } catch (cause) {
         signal.throwIfAborted()
-        become('not-storing', cause)
+        this.#become('not-storing', cause)
         await sleep(retryPauseMs(faults++), signal)
       }
     }
   }
 
-  /** It outlasts the connection, because the next one may find no trace of the damage. The log has it before the inbox does. */
-  async function damage(what: string, fix: string, id: string = randomUUID()): Promise<void> {
-    options.onDamage(what, fix)
+  /** Logs the report, and tries to store it until the consumer stops, because the next connection may not see the damage. */
+  readonly #storeDamage = async (what: string, fix: string, id: string = randomUUID()): Promise<void> => {
+    const { writer, onDamage, stopped } = this.#options
+    onDamage(what, fix)
     for (let faults = 0; ; faults++) {
       try {
-        await orAbort(writer.write([damageReport(what, fix, id)]), stopped)
+        await orAbort(writer.writeDamage(`${what} ${fix}`, id), stopped)
         return
       } catch (error) {
         if (!(await sleep(retryPauseMs(faults), stopped))) throw error
@@ -129,39 +196,39 @@ export function createReceiving(options: ReceivingOptions): Receiving {
     }
   }
 
-  function know(counted: BrokerBacklog | undefined): void {
-    if (isDeepStrictEqual(counted, backlog)) return
-    backlog = counted
-    emit({ kind: 'backlog', backlog })
-  }
-
   /**
    * Counts what waits at the broker until the connection ends. A fault ends with evidence: nothing waits, less waits, or new events
    * have come. Without a count, the only evidence is that the connection has lasted.
    */
-  async function watch(reception: Reception): Promise<void> {
-    const { signal } = reception
+  async #watchBacklog(connection: BrokerConnection): Promise<void> {
+    const { signal } = connection
     const [began, counts] = [performance.now(), new BacklogCounts()]
-    if (failures === 0 && (await sleep(0, signal)) && isDoubted()) become('receiving')
-    for (let pauseMs = provenMs; await sleep(pauseMs, signal); pauseMs = isDoubted() ? provenMs : countEveryMs) {
+    if (this.#reconnects === 0 && (await sleep(0, signal)) && this.#isUnproven()) this.#become('receiving')
+    for (let ms = countSoonMs; await sleep(ms, signal); ms = this.#isUnproven() ? countSoonMs : countEveryMs) {
       const answer = await withDeadline({ ms: countEveryMs, signal }, async (limit) => {
-        const places = await reception.count?.(limit)
-        if (now.status === 'full' || now.status === 'not-storing') counts.forget()
-        return places && counts.compare(places, reception.received, performance.now())
+        const waiting = await connection.count?.(limit)
+        if (this.#state.status === 'full' || this.#state.status === 'not-storing') counts.forget()
+        return waiting && counts.compare(waiting, connection.received, performance.now())
       }).catch(() => 'failed' as const)
       if (signal.aborted) break
-      const hasProgress =
-        answer !== 'failed' && (reception.hasNewEvents || (answer?.messages ?? 0) < Math.max(1, backlog?.messages ?? 0))
-      know(answer === 'failed' ? undefined : answer)
-      if (isDoubted() && (hasProgress || performance.now() - began > doubtedMs)) become('receiving')
+      const before = Math.max(1, this.#backlog?.messages ?? 0)
+      const hasProgress = answer !== 'failed' && (connection.hasNewEvents || (answer?.messages ?? 0) < before)
+      this.#setBacklog(answer === 'failed' ? undefined : answer)
+      if (this.#isUnproven() && (hasProgress || performance.now() - began > longestUnprovenMs)) this.#become('receiving')
     }
-    know(undefined)
+    this.#setBacklog(undefined)
   }
 
-  /** Runs `work` with a signal that aborts at the stop, and when `work` has ended. */
-  async function scoped(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
+  #setBacklog(backlog: BrokerBacklog | undefined): void {
+    if (isDeepStrictEqual(backlog, this.#backlog)) return
+    this.#backlog = backlog
+    this.#options.emit({ kind: 'backlog', backlog })
+  }
+
+  /** Runs `work` with a signal that aborts when the consumer stops, and when `work` has ended. */
+  async #withSignal(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const ended = new AbortController()
-    const scope = firstAbort([stopped, ended.signal])
+    const scope = firstAbort([this.#options.stopped, ended.signal])
     // A receiver may wait for many shards or requests, and Node reports more than ten listeners as a leak.
     setMaxListeners(0, scope.signal)
     try {
@@ -172,59 +239,4 @@ export function createReceiving(options: ReceivingOptions): Receiving {
     }
   }
 
-  const check = (): Promise<void> =>
-    scoped(async (signal) => {
-      if (options.startAt !== undefined) startAt ??= await orAbort(options.startAt(), signal)
-      const checked = orAbort(
-        Promise.resolve(receiver.check?.({ name, owner, startAt, signal, notice, damage })),
-        signal,
-      )
-      if (!(await within(checked, checkMs)))
-        throw new Error(`${receiver.name ?? 'The receiver'} did not answer within ${String(checkMs)} ms`)
-    })
-
-  const receive = (): Promise<void> =>
-    scoped(async (signal) => {
-      const reception: Reception = { signal, received: 0, hasNewEvents: false }
-      void watch(reception)
-      await receiver.receive({
-        name,
-        owner,
-        startAt,
-        signal,
-        notice,
-        damage,
-        store: (messages) => store(messages, reception),
-        countWith: (count) => void (reception.count = count),
-      })
-    })
-
-  return {
-    async check() {
-      checking = check()
-      await within(checking, firstCheckMs).catch((error: unknown) => {
-        if (isRefusal(error)) throw error
-      })
-    },
-    async run() {
-      while (!stopped.aborted) {
-        try {
-          await (checking ?? check())
-          await receive()
-          become('connecting')
-        } catch (cause) {
-          become(isRefusal(cause) ? 'refused' : 'connecting', cause)
-        }
-        checking = undefined
-        await sleep(now.status === 'refused' ? refusedPauseMs : reconnectPauseMs(failures), stopped)
-        failures += 1
-      }
-    },
-    health: () => ({
-      status: now.status,
-      forMs: performance.now() - now.since,
-      cause: now.cause,
-      ...(backlog && { backlog }),
-    }),
-  }
 }

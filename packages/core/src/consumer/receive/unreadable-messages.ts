@@ -1,8 +1,7 @@
-import type { ReceivedMessage } from '../../contract/receiver.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { readsNothing } from '../../postgres/schema/vocabulary.ts'
 import { noop } from '../../kit/waits.ts'
-import { readCount } from './store-events.sql.ts'
+import { readNumber } from './inbox-state.sql.ts'
 import {
   countOnlyUnreadableStatement,
   deleteUnreadableStatement,
@@ -10,24 +9,32 @@ import {
   readUnreadableLook,
   readUnreadableRows,
   type UnreadableLook,
-  type UnreadableRow,
   unreadableRowsStatement,
 } from './unreadable-rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { heapProblem, inBatches } from './message-size.ts'
+import type { MessageReader, ReadMessage } from './read-message.ts'
 
-/** More than a few strays, in an inbox that has never had an event. */
+/** An inbox that has never had an event takes this many unreadable messages. More suggest a wrong queue or a wrong `decode`. */
 export const mostUnreadable = 100
 
-/** Stores the readable ones. Resolves with the problem of each message, which is undefined if the inbox has its event now. */
-type Store = (messages: readonly ReceivedMessage[]) => Promise<readonly (string | undefined)[]>
+/** The reason why a consumer stops receiving at `mostUnreadable`. */
+export class NothingReadableError extends Error {
+  constructor(nextProblem: string) {
+    // The command line and the dashboard of earlier releases recognise this error by its first words.
+    super(`${readsNothing}, so the others stay at the broker. Check the receiver and the option decode. The next one: ${nextProblem}`)
+  }
+}
+
+/** Stores the readable messages. Resolves with the problem of each message, which is undefined if the inbox has its event now. */
+type Store = (messages: readonly ReadMessage[]) => Promise<readonly (string | undefined)[]>
 
 /** The messages that an inbox holds because it could not read them. */
 export class UnreadableMessages {
   readonly #session: SqlSession
   readonly #names: Names
   readonly #notice: (what: string, fix: string) => void
-  readonly #isAlwaysDecoded: (message: ReceivedMessage) => boolean
+  readonly #reader: MessageReader
   #hadEvent = false
   #lastLook: UnreadableLook | undefined
   #reading: Promise<void> = Promise.resolve()
@@ -36,27 +43,25 @@ export class UnreadableMessages {
     session: SqlSession,
     names: Names,
     notice: (what: string, fix: string) => void,
-    isAlwaysDecoded: (message: ReceivedMessage) => boolean,
+    reader: MessageReader,
   ) {
     this.#session = session
     this.#names = names
     this.#notice = notice
-    this.#isAlwaysDecoded = isAlwaysDecoded
+    this.#reader = reader
   }
 
-  /** @throws Error if the consumer would only empty its queue with more of them. */
+  /** @throws NothingReadableError if the inbox has never had an event, and has `mostUnreadable` messages already. */
   async requireRoom(problem: string): Promise<void> {
     if (this.#hadEvent) return
-    const count = readCount((await this.#session.run(countOnlyUnreadableStatement(this.#names, mostUnreadable))).rows)
+    const count = readNumber((await this.#session.run(countOnlyUnreadableStatement(this.#names, mostUnreadable))).rows)
     this.#hadEvent = count < 0
     if (count >= mostUnreadable)
-      throw new Error(
-        `${readsNothing}, so the others stay at the broker. Check the receiver and the option decode. The next one: ${problem}`,
-      )
+      throw new NothingReadableError(problem)
   }
 
   /**
-   * Replaces those that `store` can read by their events. It tries each once. Call it before every batch: in a rolling deployment,
+   * Tries each held message once more, and replaces it with its event. Call it before every batch: in a rolling deployment,
    * an old replica may just have held an earlier message of the same key.
    */
   readAgain(store: Store): Promise<void> {
@@ -75,12 +80,12 @@ export class UnreadableMessages {
     return this.#reading
   }
 
-  /** After a crash between the two steps, the events are duplicates. */
+  /** If the process dies between storing the events and deleting the messages, the next try drops the events as duplicates. */
   async #replace(ids: readonly string[], store: Store): Promise<void> {
     const all = readUnreadableRows((await this.#session.run(unreadableRowsStatement(this.#names, ids))).rows)
     // A message with a known id may only repeat that event. Under an id from `decode`, it would take effect a second time.
-    const rows = all.filter((row) => !row.hasKnownId || this.#isAlwaysDecoded(messageOf(row)))
-    const problems = await store(rows.map(messageOf))
+    const rows = all.filter((row) => !row.hasKnownId || this.#reader.isAlwaysDecoded(JSON.parse(row.json)))
+    const problems = await store(rows.map(({ json }) => this.#reader.readWithDecode({ raw: JSON.parse(json) })))
     const other = problems.find((problem, index) => problem !== undefined && problem !== rows[index]?.problem)
     if (other !== undefined)
       this.#notice(`A held message is still unreadable: ${other}.`, 'Correct decode, or discard the message.')
@@ -94,11 +99,3 @@ export class UnreadableMessages {
   }
 }
 
-function messageOf({ json, problem }: UnreadableRow): ReceivedMessage {
-  return {
-    raw: JSON.parse(json),
-    decode() {
-      throw new Error(problem)
-    },
-  }
-}

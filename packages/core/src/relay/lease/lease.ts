@@ -11,13 +11,13 @@ import {
   forgiveStatement,
   type Heartbeat,
   heartbeatStatement,
-  type OtherReplica,
   readClaimed,
   readHeartbeat,
   releaseStatement,
   waitingSlotsStatement,
 } from './slots.sql.ts'
 import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
+import type { RelayRules } from '../relay-rules.ts'
 import { findDeadRelays, type SeenProcesses } from './dead-relays.ts'
 import { type Demand, mostEvents } from './demand.ts'
 import { decideSlots } from './fair-share.ts'
@@ -35,8 +35,7 @@ export interface LeaseOptions extends Registration {
   readonly inFlight: { hasIn(slot: number): boolean }
   /** What each heartbeat reports. */
   readonly state: () => RelayState
-  /** Gets the answer of each heartbeat before any event of a new slot is read. */
-  readonly onReplicas: ((others: readonly OtherReplica[]) => void) | undefined
+  readonly rules: RelayRules['lease']
   /** Slots were gained or are being given up, crashes of their old owners are forgiven, or an operator acted. */
   readonly onChange: () => void
   readonly emit: (signal: RelaySignal) => void
@@ -173,7 +172,7 @@ export class Lease {
   /** Others count a relay from its first renewal on. So one that crashes at every start takes only free slots. */
   async #beat(kind: 'first' | 'renewal'): Promise<void> {
     if (this.#isAbandoned) return
-    const { slots, emit, onChange } = this.#options
+    const { slots, rules, emit, onChange } = this.#options
     const clock = this.#clock
     clock.beginBeat()
     const sent = performance.now()
@@ -184,7 +183,7 @@ export class Lease {
       await this.#register()
       return this.#beat('first')
     }
-    this.#options.onReplicas?.(answer.replicas)
+    rules.onHeartbeat(answer)
     const wasAlone = !this.#hasOthers
     this.#hasOthers = answer.nextExpiryMs < Infinity
     if (wasAlone && this.#hasOthers) return this.#beat(kind)
@@ -195,8 +194,7 @@ export class Lease {
     if (answer.process !== before?.process) this.#seen = new Map()
     if (before !== undefined && before.holdsVersion !== answer.holdsVersion) onChange()
     await this.#share(answer, sent)
-    // They must learn of its handlers, or their `otherwise` would try its events until their next heartbeat.
-    if (!clock.hasJoined && answer.replicas.length > 0) await this.#announce()
+    if (!clock.hasJoined && rules.mustAnnounceStart(answer)) await this.#announce()
     clock.joined()
     await this.#forgive(sent)
     await this.#releaseDrained()
@@ -205,9 +203,9 @@ export class Lease {
     if (lacksSlots && clock.wantsShare(performance.now())) await this.#announce()
   }
 
-  /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only its handlers. */
+  /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only the essential part. */
   async #renew(kind: 'first' | 'renewal', sent: number): Promise<RowSet> {
-    const { session, group, leaseMs } = this.#options
+    const { session, group, leaseMs, rules } = this.#options
     const renewal = kind === 'renewal' && this.#wantsShare
     const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal }
     const send = (state: Partial<RelayState>): Promise<RowSet> =>
@@ -216,12 +214,12 @@ export class Lease {
         if (processId !== undefined) this.#clock.naming(sent)
         return this.#heartbeatSql({ ...lease, processId, state })
       })
-    const state = this.#options.state()
+    const state = { ...this.#options.state(), ...rules.extraState(), ...rules.essentialState }
     try {
       return await send(state)
     } catch (error) {
       if (sqlState(error)?.startsWith('22') !== true) throw error
-      return send(state.handlers === undefined ? {} : { handlers: state.handlers })
+      return send(rules.essentialState)
     }
   }
 

@@ -12,8 +12,8 @@ export interface Outcome {
   readonly isEventAtFault?: boolean
   /** The failure arose before the publish call, so it says nothing about the broker. */
   readonly isUnsent?: boolean
-  /** The publisher has stored the outcomes of its last call itself. */
-  readonly isSettled?: boolean
+  /** The publisher has marked the events of its last call in the table itself, which any publisher can report with `settled`. */
+  readonly isStoredByPublisher?: boolean
   /** How the adapter broke the contract; reported as a fault of the adapter. */
   readonly fault?: string
 }
@@ -37,7 +37,7 @@ function readResult(result: unknown, length: number): Outcome {
     return outside(`acknowledged ${String(acknowledged)} events`)
   }
   if (acknowledged > length) return outside(`acknowledged ${String(acknowledged)} events of a run of ${String(length)}`)
-  if (settled === true && failure === undefined && acknowledged > 0) return { acknowledged, isSettled: true }
+  if (settled === true && failure === undefined && acknowledged > 0) return { acknowledged, isStoredByPublisher: true }
   if (acknowledged === length && failure !== undefined)
     return outside('acknowledged the whole run and reported a failure')
   if (acknowledged === length) return { acknowledged }

@@ -4,6 +4,7 @@ import type { PublishMany } from '../../contract/publisher.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
 import type { Suspects } from '../lease/isolation.ts'
 import type { Reader } from '../read/reader.ts'
+import type { RelayRules } from '../relay-rules.ts'
 import type { CallStart, Congestion } from '../schedule/congestion.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import type { Scheduler } from '../schedule/scheduler.ts'
@@ -18,7 +19,8 @@ export interface SenderOptions extends CallContext {
   readonly publishTimeoutMs: number
   readonly publishGraceMs: number
   readonly link: PublisherLink
-  /** Absent for handlers, which no link connects. */
+  readonly rules: RelayRules['publish']
+  /** This is undefined if calls share no connection on which they could queue. */
   readonly congestion: Congestion | undefined
   readonly suspects: Suspects
   readonly reader: Pick<Reader, 'confirm'>
@@ -58,7 +60,7 @@ export class Sender {
   constructor(options: SenderOptions) {
     this.#options = options
     this.#deadlines = createDeadlines({ ms: options.publishTimeoutMs, graceMs: options.publishGraceMs })
-    this.#timeouts = createTimeouts(options.publisher, this.#deadlines)
+    this.#timeouts = createTimeouts(options.publisher, this.#deadlines, options.rules)
     this.#many = usableMany(options)
   }
 
@@ -156,7 +158,7 @@ export class Sender {
       const outcome = await this.#call(call, next, timedOut)
       done += outcome.acknowledged
       if (outcome.failure !== undefined) return { ...outcome, acknowledged: done, destination: call.destination }
-      if (outcome.isSettled === true) return { ...outcome, acknowledged: done }
+      if (outcome.isStoredByPublisher === true) return { ...outcome, acknowledged: done }
     }
     return { acknowledged: done }
   }

@@ -1,5 +1,6 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import type { Answering, Publisher } from '../../contract/publisher.ts'
+import type { RelayRules } from '../relay-rules.ts'
 import { wholePublisher } from '../schedule/breaker.ts'
 import type { Deadlines } from './deadlines.ts'
 import type { Outcome } from './outcome.ts'
@@ -23,7 +24,7 @@ interface Question {
 
 const several: unique symbol = Symbol('several')
 
-export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Timeouts {
+export function createTimeouts(publisher: Publisher, deadlines: Deadlines, rules: RelayRules['publish']): Timeouts {
   const open = new Map<string, Question>()
   /** For each destination, which event has timed out since its last acknowledgement. */
   const timedOut = new Map<string, string | typeof several>()
@@ -60,7 +61,7 @@ export function createTimeouts(publisher: Publisher, deadlines: Deadlines): Time
       const { answer } = question
       if (outcome.failure?.timedOut !== true || answer === undefined) return outcome
       // The other retries may have waited behind that call.
-      if (question.eventId !== event.eventId && publisher.capabilities.runsHandlers !== true) return outcome
+      if (question.eventId !== event.eventId && rules.callsShareConnection) return outcome
       // A later answer may be the end of an outage, which left the call too little time.
       if (answer.at > (started + performance.now()) / 2) return outcome
       // A destination can answer reads while every write hangs. A second event that times out suggests that.

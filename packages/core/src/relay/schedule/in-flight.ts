@@ -1,21 +1,16 @@
 import { slotCount } from '../../postgres/schema/lane.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
+import type { RelayRules } from '../relay-rules.ts'
 import type { Key } from './key.ts'
 import type { RateLimits } from './rate-limits.ts'
 
-export interface InFlightLimits {
+export interface InFlightLimits extends Partial<Pick<RelayRules['schedule'], 'countsCalls' | 'cap' | 'ceiling'>> {
   readonly maxInFlight: number
   readonly maxInFlightBytes: number
   readonly maxInFlightPerDestination: number
   readonly batchSize: number
   readonly batchBytes: number
   readonly slowMs: number
-  /** The limits of events count batches instead, and a batch is one call. For a consumer, where each call takes a connection. */
-  readonly countsCalls?: boolean
-  /** Takes the place of `maxInFlight` while it is lower. */
-  readonly cap?: () => number
-  /** A limit that also holds for a destination with nothing in flight, because a consumer's pool has no more connections. */
-  readonly ceiling?: (() => number) | undefined
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */

@@ -1,5 +1,4 @@
 import type { Failure } from '../../contract/publisher.ts'
-import { stackOf } from '../../kit/stack.ts'
 import { withFallback } from '../../kit/user-functions.ts'
 import type { RelaySettings } from '../relay-options.ts'
 import { erasedError } from '../../postgres/schema/events.sql.ts'
@@ -190,7 +189,7 @@ export function insteadOf(
 }
 
 /** Adds the stack of `cause` to the entry that failed with it. */
-export function withStack(entries: readonly SettleEntry[], cause: unknown): readonly SettleEntry[] {
+export function withStack(entries: readonly SettleEntry[], cause: unknown, stackOf: (cause: unknown) => string): readonly SettleEntry[] {
   const last = entries.at(-1)
   return last?.failure === undefined
     ? entries

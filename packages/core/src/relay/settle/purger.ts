@@ -16,7 +16,7 @@ import type { RelaySettings } from '../relay-options.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { purgeStatement, readPurge } from '../../postgres/retention/purge.sql.ts'
 import { deregisterStatement } from '../lease/relays.sql.ts'
-import type { Acknowledged } from './settle.sql.ts'
+import { type Acknowledgement, deleteAtOnce, keepAsPublished } from './settle.sql.ts'
 import {
   readRetentions,
   readWishAccess,
@@ -38,7 +38,7 @@ export interface Purger {
   /** Ends the registration of a relay, and restores a longer wish of its group. */
   readonly deregistration: (relay: string) => Statement
   /** What happens to an acknowledged event, by the wishes that were read last. */
-  readonly acknowledged: () => Acknowledged
+  readonly acknowledgement: () => Acknowledgement
   /** Purges in the background. */
   start(): void
   /** Purges a bounded amount, which grows with the events that were `published`. Signals errors, and never rejects. */
@@ -81,7 +81,7 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
   const intervalMs = purgeIntervalMs(retainMs)
   /** Scans that a round left unfinished. The cursor must not pass a locked row, which may be free at the next purge. */
   const scans = new Map<string, { after: string | undefined; hasSkipped: boolean }>()
-  let acknowledged: Acknowledged = 'kept'
+  let acknowledgement = keepAsPublished
   let failures = 0
   let access: WishAccess = { mayStore: true, readable: 'all' }
 
@@ -98,7 +98,7 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
     const known = readRetentions((await run(retentionsStatement(names, access.readable))).rows)
     const rules = decideRules([...known.wishes, ...wishesOf(own)])
     const isKept = rules.some((rule) => rule.retainMs > 0 && covers(own, rule.topic))
-    acknowledged = isKept ? 'kept' : 'deleted'
+    acknowledgement = isKept ? keepAsPublished : deleteAtOnce
     return { ...known, rules }
   }
 
@@ -165,7 +165,7 @@ export function createPurger({ session, names, settings, emit, stopped }: Purger
       if (retainMs === 0) await read(run)
     },
     deregistration: (relay) => deregisterStatement(names, relay, access.mayStore ? restoreWishSql(names) : undefined),
-    acknowledged: () => acknowledged,
+    acknowledgement: () => acknowledgement,
     start() {
       void loop()
     },

@@ -1,6 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { stackSeparator } from '../../kit/stack.ts'
-import { hasHandlerSql, isErasedSql, updateEventsSql } from '../../postgres/schema/events.sql.ts'
+import { isErasedSql, updateEventsSql } from '../../postgres/schema/events.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 import { readArray } from '../../postgres/schema/read-array.ts'
 
@@ -66,8 +66,9 @@ export interface Settled {
  */
 export function settleStatement(
   names: Names,
-  acknowledged: Acknowledged = 'kept',
+  acknowledgement: Acknowledgement = keepAsPublished,
 ): (parameters: SettleParameters) => Statement {
+  const { change, condition = '', cleanUp = '' } = acknowledgement(names)
   const events = names.table('events')
   // A binary search for the position of the row's id among the failures.
   const position = 'width_bucket(e.id, failures.ids)'
@@ -82,8 +83,8 @@ outcomes as materialized (
   select given.* from locked_events locked join given using (id, event_id)
   where locked.status = 'pending' and locked.requeues = given.requeues and locked.attempts = given.attempts
     and (given.error is null or ((locked.lane >> 56) + 128)::int = any(array(select slot from owned_slots)))),
-published as (${publishedSql(names, acknowledged)}
-  where e.id = any(array(select id from outcomes where error is null))${mayPublishSql(names, acknowledged)} returning e.id)${forgetFailuresSql(names, acknowledged)},
+published as (${change}
+  where e.id = any(array(select id from outcomes where error is null))${condition} returning e.id)${cleanUp},
 failures as materialized (
   select array_agg(id order by id) ids, array_agg(error order by id) errors, array_agg(retry_in_ms order by id) retries_in_ms,
     array_agg(end_status order by id) end_statuses, array_agg(outcome order by id) outcomes, array_agg(stack order by id) stacks
@@ -128,30 +129,27 @@ function oneMoreSql(attempts: string): string {
   return `${attempts} + (${attempts} < 2147483647)::int`
 }
 
-/**
- * Whether an acknowledged event stays as a published row until a purge, or is deleted immediately. In an inbox it is `skipped`,
- * because a handled event was marked by the transaction of its handler.
- */
-export type Acknowledged = 'kept' | 'deleted' | 'skipped'
-
-/** The beginning of the statement that marks or deletes acknowledged events `e`. */
-export function publishedSql(names: Names, acknowledged: Acknowledged): string {
-  if (acknowledged === 'deleted') return `delete from ${names.table('events')} e`
-  const mark = acknowledged === 'skipped' ? ', failed_at = clock_timestamp()' : ''
-  return `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null${mark}`
+/** What an acknowledgement does to the row of its event, as parts of the two statements of this file. */
+export type Acknowledgement = (names: Names) => {
+  /** An update or a delete of the events `e`, up to its `where`. */
+  readonly change: string
+  /** A further condition, which begins with ` and`. An event that does not meet it stays pending. */
+  readonly condition?: string
+  /** Further steps of the `with` clause, which begin with a comma. They find the changed ids in `published`. */
+  readonly cleanUp?: string
 }
 
-/** The end of its condition. A replica with the handler may have started since the last heartbeat of the one that skips. */
-function mayPublishSql(names: Names, acknowledged: Acknowledged): string {
-  return acknowledged === 'skipped' ? ` and not ${hasHandlerSql(names, 'any')}` : ''
-}
+/** The row stays until a purge deletes it. */
+export const keepAsPublished: Acknowledgement = (names) => ({
+  change: `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null`,
+})
 
-/** Deletes the failures of deleted events. It follows `published`. */
-function forgetFailuresSql(names: Names, acknowledged: Acknowledged): string {
-  if (acknowledged !== 'deleted') return ''
-  return `,
-failures_of_published as (delete from ${names.table('failures')} f using published where f.event = published.id)`
-}
+/** The row and its failures are deleted, as `retainPublishedMs: 0` asks. */
+export const deleteAtOnce: Acknowledgement = (names) => ({
+  change: `delete from ${names.table('events')} e`,
+  cleanUp: `,
+failures_of_published as (delete from ${names.table('failures')} f using published where f.event = published.id)`,
+})
 
 /**
  * Slots of the batch that still have the same owner and epoch. Parameters: $1 to $4.
@@ -206,15 +204,16 @@ const lockTimeoutMs = 20
  */
 export function acknowledgeStatement(
   names: Names,
-  acknowledged: Acknowledged = 'kept',
+  acknowledgement: Acknowledgement = keepAsPublished,
 ): (parameters: SettleParameters) => Statement {
+  const { change, condition = '', cleanUp = '' } = acknowledgement(names)
   const text = `with lock_timeout as materialized (select set_config('lock_timeout', '${String(lockTimeoutMs)}', true)),
 owned_slots as materialized (${ownedSlotsSql(names)}),
-published as (${publishedSql(names, acknowledged)}
+published as (${change}
   where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
     and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) in (select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[]))) is true
-    and e.status in ('pending', '')${mayPublishSql(names, acknowledged)}
-  returning e.id)${forgetFailuresSql(names, acknowledged)}
+    and e.status in ('pending', '')${condition}
+  returning e.id)${cleanUp}
 select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
   const name = statementName('acknowledge', text)
   return (parameters) => ({ name, text, values: batchValues(parameters) })

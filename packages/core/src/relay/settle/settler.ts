@@ -4,7 +4,7 @@ import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { type Acknowledged, acknowledgeStatement, readSettled, type Settled, settleStatement } from './settle.sql.ts'
+import { type Acknowledgement, acknowledgeStatement, readSettled, type Settled, settleStatement } from './settle.sql.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
 import { toSignalEvent } from '../publish/relay-event.ts'
 import type { Batch } from '../schedule/in-flight.ts'
@@ -33,6 +33,9 @@ interface SettlementPart extends Queued {
   readonly slot: number
 }
 
+/** One statement stores any outcomes, and a quicker one stores only acknowledgements. */
+type Statements = Record<'any' | 'acknowledged', ReturnType<typeof settleStatement>>
+
 export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
   readonly session: SqlSession
   readonly names: Names
@@ -42,7 +45,7 @@ export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
   /** This many acknowledgements do not wait for more. */
   readonly enough: number
   /** What happens to an acknowledged event. */
-  readonly acknowledged: () => Acknowledged
+  readonly acknowledgement: () => Acknowledgement
   readonly onStored: (settlement: Settlement) => void
   /** The database refuses every outcome for this event, and is asked again later. */
   readonly onRefused: (batch: Batch, row: EventRow, cause: unknown) => void
@@ -70,7 +73,7 @@ const refusedPauseMs = 2000
 export class Settler {
   readonly #options: SettlerOptions
   readonly #queue: SettleQueue<SettlementPart>
-  readonly #sql: Record<'any' | 'acknowledged', Record<Acknowledged, ReturnType<typeof settleStatement>>>
+  readonly #statements = new Map<Acknowledgement, Statements>()
   readonly #pace = createPace()
   readonly #idleWaiters = new Set<() => void>()
   #isActive = false
@@ -78,14 +81,8 @@ export class Settler {
   #cautiousUntil = 0
 
   constructor(options: SettlerOptions) {
-    const formsOf = (statement: typeof settleStatement): Record<Acknowledged, ReturnType<typeof statement>> => ({
-      kept: statement(options.names, 'kept'),
-      deleted: statement(options.names, 'deleted'),
-      skipped: statement(options.names, 'skipped'),
-    })
     this.#options = options
     this.#queue = new SettleQueue(options.enough, options.hasMore)
-    this.#sql = { any: formsOf(settleStatement), acknowledged: formsOf(acknowledgeStatement) }
     options.stopped.addEventListener('abort', this.#pace.wake)
   }
 
@@ -145,7 +142,7 @@ export class Settler {
   }
 
   async #write(parts: readonly SettlementPart[]): Promise<void> {
-    const { session, group, lease, acknowledged, stopped } = this.#options
+    const { session, group, lease, stopped } = this.#options
     const entries = parts.flatMap((part) => part.entries)
     // All events in flight of a slot have one epoch, unless it was lost and gained again.
     const epochs = new Map<number, string>()
@@ -158,7 +155,7 @@ export class Settler {
       const started = performance.now()
       const kind = started > this.#cautiousUntil && parts.every(isAcknowledged) ? 'acknowledged' : 'any'
       try {
-        const toStatement = this.#sql[kind][acknowledged()]
+        const toStatement = this.#currentStatements()[kind]
         const { rows } = await session.run(toStatement({ group, owner: lease.relay, slots, entries }))
         this.#report(undefined)
         this.#apply(parts, readSettled(rows), performance.now() - started)
@@ -173,6 +170,18 @@ export class Settler {
         if (!(await sleep(retryPauseMs(failures), stopped))) return
       }
     }
+  }
+
+  /** The retention can change while the relay runs, and with it what an acknowledgement does. */
+  #currentStatements(): Statements {
+    const { names } = this.#options
+    const acknowledgement = this.#options.acknowledgement()
+    const statements = this.#statements.get(acknowledgement) ?? {
+      any: settleStatement(names, acknowledgement),
+      acknowledged: acknowledgeStatement(names, acknowledgement),
+    }
+    this.#statements.set(acknowledgement, statements)
+    return statements
   }
 
   /** The statement is refused because of one row. It is halved until that row is alone. */

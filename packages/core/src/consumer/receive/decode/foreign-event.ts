@@ -19,7 +19,12 @@ import { decodeCloudEvent } from './cloud-events.ts'
 import { decodeDebezium, hasOptionalType } from './debezium.ts'
 import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
 
-type ForeignEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
+export type DecodedEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
+
+interface ForeignEvent extends DecodedEvent {
+  /** `decode` has returned the reserved topic `ignored`, with which users skip a message on purpose. */
+  readonly isIgnored: boolean
+}
 
 /** @throws Error with the reason, if `decode` cannot read the message. */
 export type ReadForeign = (message: Pick<ReceivedMessage, 'raw' | 'storedAt'>) => ForeignEvent
@@ -99,20 +104,22 @@ function eventOf(message: ForeignMessage, decoded: DecodedMessage): Omit<Foreign
   const kind = { topic, key: key?.toString() ?? null, type }
   const identity = hasOptionalType in decoded ? { ...kind, type: null } : kind
   const ofBody = payload === message.body ? headerIn(message, 'content-type') : undefined
+  const isIgnored = topic === 'ignored'
+  // Equal messages without an id or a position become one event, which is harmless only if they are ignored.
+  if (id === undefined && message.position === null && !isIgnored)
+    throw new Error('The message has no id at the broker. Let decode return one')
   return {
     ...kind,
-    eventId: id === undefined ? positionId(message, topic) : isUuid(id) ? id : hashed(JSON.stringify([id, identity])),
+    isIgnored,
+    eventId: id === undefined ? positionId(message) : isUuid(id) ? id : hashed(JSON.stringify([id, identity])),
     payload: bytesOf(payload),
     contentType: decoded.contentType ?? ofBody ?? 'application/json',
     headers: id === undefined || id.includes('\0') ? headers : { ...headers, [wireNames.eventId]: id },
   }
 }
 
-/** With the body, because a topic that is created again repeats its offsets. */
-function positionId({ topic, position, body }: ForeignMessage, decodedTopic: string): string {
-  // Equal messages without a position become one event, which is harmless only if they are skipped.
-  if (position === null && decodedTopic !== 'ignored')
-    throw new Error('The message has no id at the broker. Let decode return one')
+/** The hash includes the body, because a topic that is created again repeats its offsets. */
+function positionId({ topic, position, body }: ForeignMessage): string {
   return hashed(JSON.stringify([topic, position]), body ?? '')
 }
 

@@ -1,0 +1,180 @@
+import { OutboxError } from '../../contract/errors.ts'
+import type { OutboxEvent } from '../../contract/event.ts'
+import { handlerIn, kindText } from '../../contract/handler-set.ts'
+import type { Failure } from '../../contract/publisher.ts'
+import { reasonOf } from '../../kit/reason-of.ts'
+import { orAbort } from '../../kit/waits.ts'
+import { Session } from '../../postgres/connection/session.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import type { ConsumerContext, ConsumerSettings } from '../consumer-options.ts'
+import type { Notices } from '../observer.ts'
+import { reasonToHold } from '../receive/held-row.ts'
+import { chooseHandler, decodingFailure, type HandlerChoices, type Undecoded } from './choose-handler.ts'
+import { claimStatement, endClaimStatement } from './claim-for-handler.sql.ts'
+import type { HandlerConnections } from './handler-connections.ts'
+import { runHandlers } from './handler-transaction.ts'
+import type { OtherReplicas } from './other-replicas.ts'
+import { SharedTransactions } from './shared-transactions.ts'
+import { createTracer, type Tracer } from './trace-handler.ts'
+
+/** What became of a batch. `events` counts from its start, and the relay offers the remaining events again. */
+export type HandlingResult =
+  | { readonly kind: 'handled' | 'skipped'; readonly events: number }
+  | { readonly kind: 'failed'; readonly failure: Failure }
+
+export interface HandlingOptions {
+  readonly settings: ConsumerSettings
+  readonly names: Names
+  readonly handlers: HandlerChoices<ConsumerContext<unknown>>
+  readonly others: OtherReplicas
+  readonly connections: HandlerConnections
+  readonly notices: Notices
+  readonly isDatabaseAnswering: () => boolean
+}
+
+/** The server's timeouts are meant for a frozen process. They come this much later, so that a running process acts first. */
+const serverTimeoutMarginMs = 1000
+
+/** At most this many events are remembered as having to run alone. A forgotten event only shares a transaction once more. */
+const mostAlone = 100_000
+
+/**
+ * Takes batches from the relay of the inbox to their handlers. The events of a batch have one key and one handler. A batch is:
+ *
+ * queued: with `keysPerTransaction`, it waits for a transaction that it may share with other keys (`shared-transactions.ts`).
+ * decoding: its handler is chosen, and its payloads are validated (`choose-handler.ts`).
+ * running: one transaction claims its events and calls the handler for each of them (`handler-transaction.ts`).
+ *
+ * It ends in one of three ways:
+ *
+ * handled: the transaction has committed, and the marks of the events have committed with it.
+ * skipped: no replica is known to have a handler, so nothing ran. The relay still has to store the skip.
+ * failed: the kind of the failure tells the relay whether to count an attempt, and when to retry.
+ */
+export class Handling {
+  readonly #options: HandlingOptions
+  readonly #claims: Record<'named' | 'otherwise', ReturnType<typeof claimStatement>>
+  readonly #trace: Tracer
+  readonly #shared: SharedTransactions | undefined
+  /** The ids of events that were in a failed transaction with others. Only an event that fails alone spends an attempt. */
+  readonly #mustRunAlone = new Set<string>()
+
+  constructor(options: HandlingOptions) {
+    const { settings, names, connections, notices } = options
+    const serverTimeoutMs = settings.handlerTimeoutMs + serverTimeoutMarginMs
+    this.#options = options
+    this.#claims = {
+      named: claimStatement(names, serverTimeoutMs),
+      otherwise: claimStatement(names, serverTimeoutMs, 'otherwise'),
+    }
+    this.#trace = createTracer(settings.traceHandler)
+    if (settings.keysPerTransaction > 1)
+      this.#shared = new SharedTransactions({
+        mostKeys: settings.keysPerTransaction,
+        timeoutMs: settings.handlerTimeoutMs,
+        concurrency: () => connections.limit,
+        ceiling: () => connections.ceiling,
+        apply: (events, signal) => this.#runTransaction(events, signal),
+        warn: notices.warn,
+      })
+  }
+
+  async handle(batch: readonly OutboxEvent[], signal: AbortSignal): Promise<HandlingResult> {
+    const { handlers, others } = this.#options
+    const first = batch[0] as OutboxEvent
+    const reason = reasonToHold(first)
+    if (reason !== undefined) return failed({ kind: 'permanent', cause: new Error(reason) })
+    const handler = handlerIn(handlers.set, first)
+    if (handler === undefined) {
+      const replica = others.better(first)
+      if (replica !== undefined) return failed(waitFor(replica, first, others.destination(first)))
+      if (!handlers.set.otherwise) return { kind: 'skipped', events: batch.length }
+    }
+    const isAlone = first.attempt > 1 || this.#mustRunAlone.has(first.eventId)
+    const events = isAlone ? [first] : batch
+    const { failure, events: inTransaction } =
+      this.#shared === undefined
+        ? { failure: await this.#runTransaction(events, signal), events: events.length }
+        : await this.#shared.run({ events, handler, isAlone, signal })
+    if (failure === undefined) {
+      for (const { eventId } of events) this.#mustRunAlone.delete(eventId)
+      return { kind: 'handled', events: events.length }
+    }
+    this.#warnOfWrongDatabase(failure)
+    return failed(inTransaction === 1 ? failure : this.#retryAlone(events, inTransaction, failure))
+  }
+
+  /** Resolves with undefined if the transaction has committed. It never rejects. */
+  async #runTransaction(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
+    const { settings, handlers, connections, isDatabaseAnswering } = this.#options
+    const calls: ((tx: unknown) => unknown)[] = []
+    let claim = this.#claims.otherwise
+    for (const event of events) {
+      const choice = chooseHandler(handlers, event)
+      const chosen = choice instanceof Promise ? await orAbort(choice, signal).catch(notValidatedInTime) : choice
+      if ('problems' in chosen) return decodingFailure(chosen)
+      if (chosen.name !== undefined) claim = this.#claims.named
+      const traced = { consumer: settings.name, handler: chosen.name ?? event.topic, event }
+      calls.push((tx) => this.#trace(traced, () => chosen.call({ tx, signal }), () => outcome))
+    }
+    const outcome = runHandlers({
+      client: settings.client,
+      db: settings.db,
+      isolationLevel: settings.isolationLevel,
+      claim: claim(events),
+      handlers: calls,
+      timeoutMs: settings.handlerTimeoutMs,
+      signal,
+      isDatabaseAnswering,
+      endStuck: (claimed) => void this.#endStuckTransaction(claimed),
+      onAbandoned: (ended) => connections.abandon(ended),
+    })
+    return connections.running(outcome)
+  }
+
+  /** Any event of the transaction may have caused its failure, so each is retried at once, alone, and without an attempt. */
+  #retryAlone(events: readonly OutboxEvent[], inTransaction: number, { cause }: Failure): Failure {
+    if (this.#mustRunAlone.size > mostAlone) this.#mustRunAlone.clear()
+    for (const { eventId } of events) this.#mustRunAlone.add(eventId)
+    const what = `A transaction of ${inTransaction} events failed, so they run one at a time`
+    return { kind: 'transient', retryAfterMs: 0, cause: new Error(what, { cause }) }
+  }
+
+  #warnOfWrongDatabase({ kind, cause }: Failure): void {
+    const { settings, notices } = this.#options
+    if (kind === 'transient' && cause instanceof OutboxError && cause.code === 'SCHEMA_MISSING')
+      notices.warn(
+        `${cause.message} So the consumer ${settings.name} handles nothing.`,
+        'Give it a `db` that reaches the database of `client`.',
+      )
+  }
+
+  async #endStuckTransaction(claimed: readonly unknown[]): Promise<void> {
+    const { settings, notices } = this.#options
+    const session = new Session({ client: settings.client, timeoutMs: settings.handlerTimeoutMs })
+    try {
+      await session.run(endClaimStatement(claimed))
+    } catch (error) {
+      const what = `The transaction of a handler is stuck, and the consumer ${settings.name} could not end it: ${reasonOf(error)}.`
+      notices.warn(what, 'Let handlers close their streams and cursors.')
+    } finally {
+      await session.close()
+    }
+  }
+}
+
+const failed = (failure: Failure): HandlingResult => ({ kind: 'failed', failure })
+
+/**
+ * A handler that only another replica has counts as an unavailable destination. Its keys then wait without spending an attempt,
+ * until they have moved to that replica or that replica has stopped.
+ */
+function waitFor(replica: string, event: OutboxEvent, destination: string): Failure {
+  const what = `This replica has no handler for events of ${kindText(event)}, but the replica ${replica} has one`
+  const cause = new Error(`${what}. Finish the deployment, so that all replicas have the same handlers`)
+  return { kind: 'unavailable', destination, cause }
+}
+
+function notValidatedInTime(cause: unknown): Undecoded {
+  return { problems: [{ path: '/payload', message: 'was not validated in time' }], cause }
+}

@@ -1,0 +1,42 @@
+import { knownIdHeader } from '../../postgres/schema/vocabulary.ts'
+import type { Notices } from '../observer.ts'
+import { type HeldMessage, heldMessage } from './held-row.ts'
+import type { MessageReader, ReadMessage } from './read-message.ts'
+
+const copiedHeadersAdvice =
+  "If another producer copies Inorder's headers, set the option decode, and list that producer's topic, stream or queue in alwaysDecode"
+
+/**
+ * Judges a message that was dropped as a duplicate, although the known event has another payload or was discarded. Our headers do
+ * not prove that a relay wrote a message, because stream processors copy them from their input to their output.
+ *
+ * Returns what the inbox must hold for an operator, or undefined if the message stays dropped.
+ */
+export function judgeDuplicate(
+  { raw, row }: ReadMessage,
+  { isDiscarded, reader, notices }: { isDiscarded: boolean; reader: MessageReader; notices: Notices },
+): HeldMessage | undefined {
+  // An id that `decode` chose gets only a warning, because a producer may put a new time into each try.
+  if (row.heldAs !== undefined) {
+    if (!isDiscarded)
+      notices.warn(
+        `A message of the topic ${row.topic} was dropped as a duplicate, but has another payload than the first with its id.`,
+        'Check that decode returns the id of the message, and not that of an order.',
+      )
+    return undefined
+  }
+  const source = reader.sourceOf(raw)
+  // A discarded event leaves no payload to compare, and a relay repeats an erased event without its payload. Such messages are in
+  // doubt only if they come from another source than the topic that their headers name.
+  if (isDiscarded || row.payload === null) {
+    if (source !== undefined && source !== row.topic)
+      notices.inform(
+        `A message from ${source} was dropped as a duplicate of an event of the topic ${row.topic}, by its headers alone: the message has no payload, or the event was discarded.`,
+        `That is right if a relay repeated an erased or discarded event. ${copiedHeadersAdvice}.`,
+      )
+    return undefined
+  }
+  const reason = `It came from ${source ?? 'the broker'} with the headers of the known event ${row.eventId}, but with another payload`
+  const advice = `${copiedHeadersAdvice}. If this message is the real event and a copy came first, correct the copy's effect, and enqueue the event again with a new id. Then discard this message, as you can if it only repeats the event`
+  return heldMessage('unreadable', raw, reason, { [knownIdHeader]: row.eventId, advice })
+}

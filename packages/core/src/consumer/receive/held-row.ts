@@ -1,0 +1,78 @@
+import { createHash } from 'node:crypto'
+import type { OutboxEvent } from '../../contract/event.ts'
+import { mostBytes, rawJsonParts } from '../../kit/adapter/raw-message.ts'
+import { reasonOf } from '../../kit/reason-of.ts'
+import { damageType, inOrderHeader, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import type { ReceivedEvent } from './store-and-drop-duplicates.sql.ts'
+
+/** Something that is not an event, with the row in which the inbox holds it for an operator. No handler gets such a row. */
+export interface HeldMessage {
+  readonly kind: 'unreadable' | 'damage'
+  readonly raw: unknown
+  readonly row: ReceivedEvent
+  /** Why the message could not be read, or what the damage is. */
+  readonly problem: string
+}
+
+export const mostReasonCharacters = 500
+const beginningBytes = 64 * 1024
+const usualAdvice = 'Its payload has the message. Set or correct the option decode, or discard the message'
+const cutAdvice =
+  'The inbox keeps at most 64 MiB, so it has only the first 64 KiB of this message. Ask the producer to send a smaller message, and then discard this one'
+
+/** Holds a message that could not be read or stored. `advice` replaces the usual advice to correct the option `decode`. */
+export function asUnreadable(raw: unknown, cause: unknown, advice?: string): HeldMessage {
+  return heldMessage('unreadable', raw, reasonOf(cause), { [inOrderHeader]: 'true', advice })
+}
+
+/** Holds a receiver's report that events were lost or reordered at the broker. */
+export function asDamage(raw: unknown, report: unknown): HeldMessage {
+  return heldMessage('damage', raw, reasonOf(report), {})
+}
+
+/** The row has the message as its payload. It has no key, so it blocks no event. */
+export function heldMessage(kind: HeldMessage['kind'], raw: unknown, reason: string, headers: object): HeldMessage {
+  const { payload, isCut } = keptPart(raw)
+  // ASCII fits every encoding of a database.
+  const problem = reason.slice(0, mostReasonCharacters).replace(/[^ -~]/g, '?')
+  const row = {
+    eventId: heldIdOf(raw),
+    topic: unreadableTopic,
+    key: null,
+    type: kind === 'damage' ? damageType : null,
+    payload,
+    contentType: isCut ? 'application/octet-stream' : 'application/json',
+    headers: JSON.stringify({ problem, ...headers, ...(isCut && { advice: cutAdvice }) }),
+    createdAt: new Date().toISOString(),
+  }
+  return { kind, raw, row, problem }
+}
+
+/** The event id of a held row is a hash of its message, so that a second delivery is a duplicate. */
+export function heldIdOf(raw: unknown): string {
+  const hash = createHash('sha256')
+  for (const part of rawJsonParts(raw)) hash.update(part)
+  return hash.digest('hex').slice(0, 32)
+}
+
+export const isHeldRow = ({ topic }: { topic: string }): boolean => topic === unreadableTopic
+
+/** Returns the error with which such a row becomes a dead letter when the relay reads it, or undefined for a real event. */
+export function reasonToHold(row: OutboxEvent): string | undefined {
+  if (!isHeldRow(row)) return undefined
+  const { problem = 'the reason was erased', advice = usualAdvice } = row.headers
+  return row.type === damageType ? problem : `A message could not be read: ${problem}. ${advice}`
+}
+
+/** Returns the message as JSON, or only its beginning if the table cannot take all of it. */
+function keptPart(raw: unknown): { readonly payload: Buffer; readonly isCut: boolean } {
+  const parts: Buffer[] = []
+  let bytes = 0
+  for (const part of rawJsonParts(raw)) {
+    parts.push(Buffer.from(part))
+    bytes += Buffer.byteLength(part)
+    if (bytes > mostBytes) return { payload: Buffer.concat(parts, beginningBytes), isCut: true }
+  }
+  return { payload: Buffer.concat(parts), isCut: false }
+}
+

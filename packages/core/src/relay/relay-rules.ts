@@ -1,0 +1,64 @@
+import type { PublisherCapabilities } from '../contract/publisher.ts'
+import type { RelayState } from '../contract/relay-state.ts'
+import { stackOf } from '../kit/stack.ts'
+import { noop } from '../kit/waits.ts'
+import type { Heartbeat } from './lease/slots.sql.ts'
+import type { Acknowledgement } from './settle/settle.sql.ts'
+import type { Settlement } from './settle/settler.ts'
+
+/**
+ * Everything that depends on what a relay is used for, by stage. The stages follow these rules without knowing whose they are.
+ * `outboxRules` has the rules for an outbox, and `consumer/handle/inbox-relay.ts` has the rules for a consumer's inbox.
+ */
+export interface RelayRules {
+  /** Decides which migrations and permissions the relay requires at its start, and which words its log uses. */
+  readonly schemaKind: 'outbox' | 'inbox'
+  readonly lease: {
+    /** Other relays act on this part of the state, so a heartbeat stores it even if the database refuses the rest. */
+    readonly essentialState: Partial<RelayState>
+    /** Returns what each heartbeat reports to operators, in addition to the relay's own state. */
+    readonly extraState: () => Partial<RelayState>
+    /** Gets the answer to each heartbeat, before any event of a new slot is read. */
+    readonly onHeartbeat: (answer: Heartbeat) => void
+    /** Decides whether the other relays must learn of this relay's start before their next heartbeat. */
+    readonly mustAnnounceStart: (answer: Heartbeat) => boolean
+  }
+  readonly schedule: {
+    /** If true, a key sends its next batch only after the outcome of its previous batch is stored. */
+    readonly waitsUntilStored: boolean
+    /** If true, each batch is a single publish call, and the limits on what is in flight count calls instead of events. */
+    readonly countsCalls: boolean
+    /** Returns a limit that takes the place of `maxInFlight` while it is lower. */
+    readonly cap: () => number
+    /** Returns a limit that even a destination with nothing in flight must not exceed. */
+    readonly ceiling: () => number
+  }
+  readonly publish: {
+    /** If true, calls can queue behind each other on their way, so the timeout of one call may be the fault of another. */
+    readonly callsShareConnection: boolean
+  }
+  readonly settle: {
+    /** Returns the stack trace to store with a failure, or an empty text to store none. */
+    readonly stackOf: (cause: unknown) => string
+    /** Chooses what an acknowledgement does to its row, given what the retention of published events asks for. */
+    readonly acknowledgement: (byRetention: Acknowledgement) => Acknowledgement
+    /** Looks at outcomes after their statement and before their key continues. With `isChanged`, the key is read again. */
+    readonly review: (settlement: Settlement, lease: { hurry(): void }) => Pick<Settlement, 'isChanged'>
+  }
+}
+
+/** Returns the rules for the relay of an outbox. This is the only place that reads the capability `runsHandlers`. */
+export function outboxRules({ runsHandlers }: PublisherCapabilities): RelayRules {
+  return {
+    schemaKind: 'outbox',
+    lease: { essentialState: {}, extraState: () => ({}), onHeartbeat: noop, mustAnnounceStart: () => false },
+    schedule: { waitsUntilStored: false, countsCalls: false, cap: () => Infinity, ceiling: () => Infinity },
+    publish: { callsShareConnection: runsHandlers !== true },
+    settle: {
+      // The stack of a broker's client tells an operator nothing, but a handler's stack points to the application's bug.
+      stackOf: runsHandlers === true ? stackOf : () => '',
+      acknowledgement: (byRetention) => byRetention,
+      review: (settlement) => settlement,
+    },
+  }
+}
