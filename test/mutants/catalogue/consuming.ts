@@ -60,15 +60,15 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'key-continues-after-a-refused-skip',
     breaks: 'The next event of a key overtakes one whose skip the table has refused.',
-    text: 'return skipped.length < skips.length',
-    becomes: 'return false',
+    text: 'isChanged || isSkipRefused',
+    becomes: 'isChanged',
     test: 'waits with its key if that replica has started since the last heartbeat',
   },
   {
     name: 'skip-without-its-mark',
     breaks: 'Only the trigger for earlier releases marks a skip, with a second write of its row.',
-    text: "', failed_at = clock_timestamp()'",
-    becomes: "', failed_at = null'",
+    text: '.change}, failed_at = clock_timestamp()',
+    becomes: '.change}, failed_at = null',
     test: 'is marked by the statement that skips it, without the trigger for earlier releases',
   },
   {

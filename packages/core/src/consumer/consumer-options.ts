@@ -344,7 +344,11 @@ export function readConsumerOptions(options: AnyConsumerOptions, owner = 'create
   if (isValid('handlers') && isValid('events')) problems.push(...handlerProblems(given.handlers, given))
   if (isValid('receiver')) problems.push(...receiverProblems(given))
   refuseProblems(owner, problems)
-  return { ...fillDefaults(given, consumerTable), receivers: [given.receiver].flat(), isConcurrencyDefault: given.concurrency === undefined }
+  return {
+    ...fillDefaults(given, consumerTable),
+    receivers: [given.receiver].flat(),
+    isConcurrencyDefault: given.concurrency === undefined,
+  }
 }
 
 /** An undefined `db` stays, and is refused: it is usually one that is not ready yet. */
@@ -366,4 +370,3 @@ function receiverProblems({ receiver, decode, alwaysDecode, startAt }: AnyConsum
   }
   return problems
 }
-

@@ -7,8 +7,16 @@ import { noop, orAbort, within } from '../kit/waits.ts'
 import { type HandlerReservation, reserveHandlers } from '../postgres/connection/pool-budget.ts'
 import { Session } from '../postgres/connection/session.ts'
 import type { Names } from '../postgres/schema/names.ts'
-import { forgottenError } from '../postgres/schema/vocabulary.ts'
-import { createWaker, leastSessions, leftToStop, Log, type RelayHealth, requireSessions, type Waker } from '../relay/index.ts'
+import { forgottenError } from '../postgres/schema/rows.sql.ts'
+import {
+  createWaker,
+  leastSessions,
+  leftToStop,
+  Log,
+  type RelayHealth,
+  requireSessions,
+  type Waker,
+} from '../relay/index.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
 import { handlerChoicesOf } from './handle/choose-handler.ts'
 import { InboxRelay } from './handle/inbox-relay.ts'

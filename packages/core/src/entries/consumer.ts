@@ -12,6 +12,6 @@ export type {
   TraceHandler,
 } from '../consumer/consumer-options.ts'
 export type { DecodedMessage, Decoder, ForeignMessage } from '../consumer/receive/decode/decoder.ts'
-export { unreadableTopic } from '../postgres/schema/vocabulary.ts'
+export { unreadableTopic } from '../postgres/schema/rows.sql.ts'
 export type { ReceiverHealth } from '../consumer/receive/receiving.ts'
 export { consumerChannel, type ConsumerMessage, type ConsumerSignal, type ReceiverSignal } from '../consumer/signals.ts'

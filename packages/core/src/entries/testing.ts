@@ -1,10 +1,6 @@
 // The entry point `@inorder/core/testing`: tests of handlers, without a broker or an inbox.
 
-import {
-  type AnyConsumerOptions,
-  type ConsumerOptions,
-  readConsumerOptions,
-} from '../consumer/consumer-options.ts'
+import { type AnyConsumerOptions, type ConsumerOptions, readConsumerOptions } from '../consumer/consumer-options.ts'
 import { chooseHandler, handlerChoicesOf } from '../consumer/handle/choose-handler.ts'
 import { runHandlers } from '../consumer/handle/handler-transaction.ts'
 import { OutboxError } from '../contract/errors.ts'

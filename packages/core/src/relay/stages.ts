@@ -81,17 +81,15 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const common = { ...settings, ...events, batchSize, names, outbox, limits, budget, emit }
   const oneByOne = settings.batchSize === 1
   const waitsUntilStored = oneByOne || rules.schedule.waitsUntilStored
-  const checkSchema = (session: SqlSession): Promise<void> =>
-    requireSchema(session, names, settings, rules.schemaKind)
+  const checkSchema = (session: SqlSession): Promise<void> => requireSchema(session, names, settings, rules.schemaKind)
 
   const sessions = createSessions(client, options.pool, names, settings, events)
   const slots = createSlotTable(settings)
   const isolation = new Isolation(slots)
-  const congestion =
-    rules.publish.callsShareConnection ? new Congestion(settings.publishTimeoutMs) : undefined
+  const congestion = rules.publish.callsShareConnection ? new Congestion(settings.publishTimeoutMs) : undefined
   const scheduler = new Scheduler({
     ...common,
-...rules.schedule,
+    ...rules.schedule,
     slots,
     isolation,
     oneByOne,

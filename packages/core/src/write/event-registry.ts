@@ -181,12 +181,12 @@ export type Reading =
   | { readonly problems: readonly Problem[]; readonly cause?: unknown }
 
 export function decodingError(event: EncodedEvent, read: Extract<Reading, { problems: unknown }>): OutboxError {
-      const which = event.eventId === undefined ? 'An event' : `The event ${event.eventId}`
-      return new OutboxError(
-        'EVENT_INVALID',
-        `${which} of topic ${event.topic} could not be decoded: ${read.problems.map(({ path, message }) => `${path} ${message}`).join('; ')}`,
-        { problems: read.problems, ...('cause' in read ? { cause: read.cause } : {}) },
-      )
+  const which = event.eventId === undefined ? 'An event' : `The event ${event.eventId}`
+  return new OutboxError(
+    'EVENT_INVALID',
+    `${which} of topic ${event.topic} could not be decoded: ${read.problems.map(({ path, message }) => `${path} ${message}`).join('; ')}`,
+    { problems: read.problems, ...('cause' in read ? { cause: read.cause } : {}) },
+  )
 }
 
 /** `decode` without throwing. */

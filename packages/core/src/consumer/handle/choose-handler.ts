@@ -39,7 +39,10 @@ export function chooseHandler<Context>(
 ): ChosenHandler<Context> | Promise<ChosenHandler<Context> | Undecoded> {
   const name = handlerIn(set, event)
   const handler = name === undefined ? otherwise : named.get(name)
-  const callWith = (given: object): ChosenHandler<Context> => ({ name, call: (context) => handler?.(given as never, context) })
+  const callWith = (given: object): ChosenHandler<Context> => ({
+    name,
+    call: (context) => handler?.(given as never, context),
+  })
   if (name === undefined || registry === undefined) return callWith(event)
   return readPayload(registry, event).then((read) => ('problems' in read ? read : callWith({ ...event, ...read })))
 }
@@ -50,7 +53,9 @@ export function handlerChoicesOf<Context>(
 ): HandlerChoices<Context> {
   const { events: registry, otherwise } = options
   // A name that PostgreSQL cannot store would fail every heartbeat, and no event can have it.
-  const names = Object.keys(registry?.definitions ?? handlers).filter((name) => name.isWellFormed() && !name.includes('\0'))
+  const names = Object.keys(registry?.definitions ?? handlers).filter(
+    (name) => name.isWellFormed() && !name.includes('\0'),
+  )
   const set = {
     named: Object.fromEntries(names.map((name) => [name, Object.hasOwn(handlers, name)])),
     otherwise: otherwise !== undefined,

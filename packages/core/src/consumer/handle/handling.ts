@@ -115,7 +115,13 @@ export class Handling {
       if ('problems' in chosen) return decodingFailure(chosen)
       if (chosen.name !== undefined) claim = this.#claims.named
       const traced = { consumer: settings.name, handler: chosen.name ?? event.topic, event }
-      calls.push((tx) => this.#trace(traced, () => chosen.call({ tx, signal }), () => outcome))
+      calls.push((tx) =>
+        this.#trace(
+          traced,
+          () => chosen.call({ tx, signal }),
+          () => outcome,
+        ),
+      )
     }
     const outcome = runHandlers({
       client: settings.client,

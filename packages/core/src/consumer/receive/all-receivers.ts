@@ -12,7 +12,10 @@ const worstFirst: readonly ReceiverStatus[] = ['refused', 'not-storing', 'connec
 const readAgainEveryMs = 10_000
 
 /** Runs each receiver separately, so that a fault of one stops no other. Together they report the worst status among them. */
-export function receiveFromAll(receivers: readonly Receiver[], options: Omit<ReceivingOptions, 'receiver'>): AllReceivers {
+export function receiveFromAll(
+  receivers: readonly Receiver[],
+  options: Omit<ReceivingOptions, 'receiver'>,
+): AllReceivers {
   const { writer, stopped } = options
   const all = receivers.map((receiver) => new Receiving({ ...options, receiver, emit }))
 

@@ -1,4 +1,4 @@
-import { knownIdHeader } from '../../postgres/schema/vocabulary.ts'
+import { knownIdHeader } from '../../postgres/schema/rows.sql.ts'
 import type { Notices } from '../observer.ts'
 import { type HeldMessage, heldMessage } from './held-row.ts'
 import type { MessageReader, ReadMessage } from './read-message.ts'

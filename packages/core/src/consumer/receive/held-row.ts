@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { OutboxEvent } from '../../contract/event.ts'
 import { mostBytes, rawJsonParts } from '../../kit/adapter/raw-message.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
-import { damageType, inOrderHeader, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import { damageType, inOrderHeader, kindOfRow, unreadableTopic } from '../../postgres/schema/rows.sql.ts'
 import type { ReceivedEvent } from './store-and-drop-duplicates.sql.ts'
 
 /** Something that is not an event, with the row in which the inbox holds it for an operator. No handler gets such a row. */
@@ -55,13 +55,12 @@ export function heldIdOf(raw: unknown): string {
   return hash.digest('hex').slice(0, 32)
 }
 
-export const isHeldRow = ({ topic }: { topic: string }): boolean => topic === unreadableTopic
-
 /** Returns the error with which such a row becomes a dead letter when the relay reads it, or undefined for a real event. */
 export function reasonToHold(row: OutboxEvent): string | undefined {
-  if (!isHeldRow(row)) return undefined
+  const kind = kindOfRow(row)
+  if (kind === 'event') return undefined
   const { problem = 'the reason was erased', advice = usualAdvice } = row.headers
-  return row.type === damageType ? problem : `A message could not be read: ${problem}. ${advice}`
+  return kind === 'damage' ? problem : `A message could not be read: ${problem}. ${advice}`
 }
 
 /** Returns the message as JSON, or only its beginning if the table cannot take all of it. */
@@ -75,4 +74,3 @@ function keptPart(raw: unknown): { readonly payload: Buffer; readonly isCut: boo
   }
   return { payload: Buffer.concat(parts), isCut: false }
 }
-

@@ -5,15 +5,22 @@ import { rawSize } from '../../kit/adapter/raw-message.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
 import type { Notices } from '../observer.ts'
 import { purgeInboxStatement, readPurgedInbox } from '../processed-events.sql.ts'
 import { judgeDuplicate } from './false-duplicates.ts'
-import { asDamage, asUnreadable, isHeldRow } from './held-row.ts'
+import { asDamage, asUnreadable } from './held-row.ts'
 import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
-import { otherPayloadsStatement, readOtherPayloads, readStored, type StoredEvents, storeEventsStatement } from './store-and-drop-duplicates.sql.ts'
+import {
+  otherPayloadsStatement,
+  readOtherPayloads,
+  readStored,
+  type StoredEvents,
+  storeEventsStatement,
+} from './store-and-drop-duplicates.sql.ts'
 import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
 export interface InboxWriterOptions {
@@ -74,7 +81,7 @@ export class InboxWriter {
       if (problem !== undefined) await this.#unreadable.requireRoom(problem)
       added += await this.#insertOrHalve(batch)
     }
-    return { added, unreadable: entries.filter(({ message }) => isHeldRow(message.row)).length }
+    return { added, unreadable: entries.filter(({ message }) => !isEvent(message.row)).length }
   }
 
   /** Stores a receiver's report of lost or reordered events. Reports with the same `id` become one row. */
@@ -163,7 +170,7 @@ export class InboxWriter {
   /** The insert recognises duplicates without looking at payloads. Those are compared here, only after it has dropped some. */
   async #holdFalseDuplicates(entries: readonly Entry[]): Promise<number> {
     const { session, names, notices } = this.#options
-    const events = entries.filter(({ message }) => !isHeldRow(message.row))
+    const events = entries.filter(({ message }) => isEvent(message.row))
     if (events.length === 0) return 0
     const { rows } = await session.run(otherPayloadsStatement(names, events.map(rowOf)))
     const toHold: Entry[] = []
@@ -180,4 +187,5 @@ export class InboxWriter {
 
 const rowOf = ({ message }: Entry): ReadMessage['row'] => message.row
 const sizeOf = ({ message }: Entry): number => rawSize(message.row)
-const problemOf = ({ message }: Entry): string | undefined => (message.kind === 'unreadable' ? message.problem : undefined)
+const problemOf = ({ message }: Entry): string | undefined =>
+  message.kind === 'unreadable' ? message.problem : undefined

@@ -135,4 +135,3 @@ function unstorableIn(text: unknown): string | undefined {
   if (text.includes('\0')) return 'a NUL character (Unicode 0x00)'
   return text.isWellFormed() ? undefined : 'half of a Unicode surrogate pair'
 }
-

@@ -70,7 +70,10 @@ const isRefusal = (error: unknown): boolean => error instanceof OutboxError && e
  */
 export class Receiving {
   readonly #options: ReceivingOptions
-  #state: { status: ReceiverStatus; since: number; cause?: unknown } = { status: 'connecting', since: performance.now() }
+  #state: { status: ReceiverStatus; since: number; cause?: unknown } = {
+    status: 'connecting',
+    since: performance.now(),
+  }
   #reconnects = 0
   #startAt: Date | undefined
   #backlog: BrokerBacklog | undefined
@@ -214,7 +217,8 @@ export class Receiving {
       const before = Math.max(1, this.#backlog?.messages ?? 0)
       const hasProgress = answer !== 'failed' && (connection.hasNewEvents || (answer?.messages ?? 0) < before)
       this.#setBacklog(answer === 'failed' ? undefined : answer)
-      if (this.#isUnproven() && (hasProgress || performance.now() - began > longestUnprovenMs)) this.#become('receiving')
+      if (this.#isUnproven() && (hasProgress || performance.now() - began > longestUnprovenMs))
+        this.#become('receiving')
     }
     this.#setBacklog(undefined)
   }
@@ -238,5 +242,4 @@ export class Receiving {
       scope.release()
     }
   }
-
 }

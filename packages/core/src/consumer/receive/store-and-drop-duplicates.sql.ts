@@ -3,8 +3,7 @@ import { wireNames } from '../../contract/event.ts'
 import { asBuffer } from '../../kit/adapter/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { forgottenError, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
-import { isErasedSql } from '../../postgres/schema/events.sql.ts'
+import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
 import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 
@@ -89,7 +88,7 @@ stored as (
     case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
     case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
-  from fresh order by topic collate "C", case when topic <> '${unreadableTopic}' then coalesce(key, event_id::text) end collate "C", position
+  from fresh order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
   returning id, event_id, topic, key, attempts)
 select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
@@ -142,4 +141,3 @@ export function readOtherPayloads(rows: readonly Row[]): { index: number; isDisc
 export function readStored(rows: readonly Row[]): StoredEvents {
   return JSON.parse(rows[0]?.[0] as string) as StoredEvents
 }
-

@@ -22,7 +22,9 @@ export const mostUnreadable = 100
 export class NothingReadableError extends Error {
   constructor(nextProblem: string) {
     // The command line and the dashboard of earlier releases recognise this error by its first words.
-    super(`${readsNothing}, so the others stay at the broker. Check the receiver and the option decode. The next one: ${nextProblem}`)
+    super(
+      `${readsNothing}, so the others stay at the broker. Check the receiver and the option decode. The next one: ${nextProblem}`,
+    )
   }
 }
 
@@ -39,12 +41,7 @@ export class UnreadableMessages {
   #lastLook: UnreadableLook | undefined
   #reading: Promise<void> = Promise.resolve()
 
-  constructor(
-    session: SqlSession,
-    names: Names,
-    notice: (what: string, fix: string) => void,
-    reader: MessageReader,
-  ) {
+  constructor(session: SqlSession, names: Names, notice: (what: string, fix: string) => void, reader: MessageReader) {
     this.#session = session
     this.#names = names
     this.#notice = notice
@@ -56,8 +53,7 @@ export class UnreadableMessages {
     if (this.#hadEvent) return
     const count = readNumber((await this.#session.run(countOnlyUnreadableStatement(this.#names, mostUnreadable))).rows)
     this.#hadEvent = count < 0
-    if (count >= mostUnreadable)
-      throw new NothingReadableError(problem)
+    if (count >= mostUnreadable) throw new NothingReadableError(problem)
   }
 
   /**
@@ -98,4 +94,3 @@ export class UnreadableMessages {
     )
   }
 }
-

@@ -1,9 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { inOrderHeader, knownIdHeader, unreadableTopic } from '../../postgres/schema/vocabulary.ts'
+import { hasKnownIdSql, isEventSql, isUnreadableSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-
-/** A report of damage has a type. */
-const isUnreadableSql = `topic = '${unreadableTopic}' and type is null`
 
 /**
  * Counts unreadable messages up to $1. The answer is -1 if the inbox has ever had an event.
@@ -11,7 +8,7 @@ const isUnreadableSql = `topic = '${unreadableTopic}' and type is null`
  * It scans the table up to the first event. Locks: none.
  */
 export function countOnlyUnreadableStatement(names: Names, limit: number): Statement {
-  const has = (table: string): string => `exists (select from ${table} where topic <> '${unreadableTopic}')`
+  const has = (table: string): string => `exists (select from ${table} where ${isEventSql})`
   const text = `select case when ${has(`${names.quotedSchema}.purged_topics`)} or ${has(names.table('events'))} then -1
   else (select count(*) from (select from ${names.table('events')} where ${isUnreadableSql} limit $1::int) kept) end`
   return { text, values: [limit] }
@@ -29,12 +26,10 @@ export interface UnreadableLook {
  *
  * Parameters: $1 the snapshot and $2 the time of that look. Indexes: `arrival` and `failed`, their newest entries. Locks: none.
  *
- * - By snapshot, because ids become visible out of order.
- * - Rows of earlier releases are not in order, so they count only after a requeue.
+ * It continues from a snapshot and not from an id, because ids become visible out of order.
  */
 export function newUnreadableStatement(names: Names, last: UnreadableLook | undefined): Statement {
-  const rows = `select id, coalesce(octet_length(payload), 0) bytes from ${names.table('events')} where ${isUnreadableSql}
-    and (coalesce(headers ->> '${inOrderHeader}', headers ->> '${knownIdHeader}') is not null or requeues > 0)
+  const rows = `select id, coalesce(octet_length(payload), 0) bytes from ${names.table('events')} where ${mayBeReadAgainSql}
     and (xid >= pg_snapshot_xmax($1::text::pg_snapshot) or xid = any(array(select pg_snapshot_xip($1::text::pg_snapshot))))`
   const text = `select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'at', now(),
   'found', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'bytes', bytes) order by id), '[]')) from (
@@ -58,7 +53,7 @@ export interface UnreadableRow {
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem', headers ->> '${knownIdHeader}' from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', ${hasKnownIdSql}::int from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }
@@ -68,7 +63,7 @@ export function readUnreadableRows(rows: readonly Row[]): UnreadableRow[] {
     id: id as string,
     json: Buffer.from(payload as Uint8Array).toString(),
     problem: problem as string,
-    hasKnownId: knownId !== null,
+    hasKnownId: knownId === '1',
   }))
 }
 

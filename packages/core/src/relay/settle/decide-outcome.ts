@@ -189,7 +189,11 @@ export function insteadOf(
 }
 
 /** Adds the stack of `cause` to the entry that failed with it. */
-export function withStack(entries: readonly SettleEntry[], cause: unknown, stackOf: (cause: unknown) => string): readonly SettleEntry[] {
+export function withStack(
+  entries: readonly SettleEntry[],
+  cause: unknown,
+  stackOf: (cause: unknown) => string,
+): readonly SettleEntry[] {
   const last = entries.at(-1)
   return last?.failure === undefined
     ? entries

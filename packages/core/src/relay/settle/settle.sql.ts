@@ -1,6 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { stackSeparator } from '../../kit/stack.ts'
-import { isErasedSql, updateEventsSql } from '../../postgres/schema/events.sql.ts'
+import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
+import { updateEventsSql } from '../../postgres/schema/events.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 import { readArray } from '../../postgres/schema/read-array.ts'
 

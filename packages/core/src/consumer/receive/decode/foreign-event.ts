@@ -13,7 +13,7 @@ import { asBuffer } from '../../../kit/adapter/raw-message.ts'
 import type { BrokerMessage, ReceivedMessage, Receiver } from '../../../contract/receiver.ts'
 import { syncResult } from '../../../kit/user-functions.ts'
 import { isUuid } from '../../../kit/uuid.ts'
-import { unreadableTopic } from '../../../postgres/schema/vocabulary.ts'
+import { isEvent } from '../../../postgres/schema/rows.sql.ts'
 import { readWithText } from './body-text.ts'
 import { decodeCloudEvent } from './cloud-events.ts'
 import { decodeDebezium, hasOptionalType } from './debezium.ts'
@@ -73,7 +73,7 @@ const table: OptionTable = {
   key: identifier,
   type: { check: (value) => (value === null ? undefined : shortText.check(value)) },
   payload: { check: () => undefined },
-  topic: { check: (value) => (value === unreadableTopic ? 'is reserved' : shortText.check(value)) },
+  topic: { check: (value) => (isEvent({ topic: value }) ? shortText.check(value) : 'is reserved') },
   contentType: shortText,
   headers: objectOption(),
 }
