@@ -11,8 +11,6 @@ export function updateEventsSql(names: Names): string {
   return `update ${names.table('events')} e set ordering = e.ordering,`
 }
 
-export { erasedError, isErasedSql, isSkippedSql } from './rows.sql.ts'
-
 /**
  * Whether a live replica has a named handler for event `e`, or with `any` also `otherwise`. The rule is that of `handlerIn`.
  *

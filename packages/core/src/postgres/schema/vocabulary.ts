@@ -1,5 +1,3 @@
-export { damageType, forgottenError, inOrderHeader, knownIdHeader, unreadableTopic } from './rows.sql.ts'
-
 /** How the cause begins with which a consumer stops receiving. */
 export const readsNothing = 'No message so far could be read'
 

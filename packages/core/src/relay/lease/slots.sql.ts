@@ -36,7 +36,7 @@ export interface Heartbeat {
   readonly nextExpiryMs: number
   /** By this note other relays see in `pg_stat_activity` whether this one has died. Absent behind a pooler. */
   readonly process: string | undefined
-  /** Those that report other handlers than this one. Empty in an outbox. */
+  /** The live relays that report other handlers than this one does. Only the rules of an inbox read this list. */
   readonly replicas: readonly OtherReplica[]
 }
 

@@ -1,5 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { isErasedSql } from '../../postgres/schema/events.sql.ts'
+import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 
 /** A pending or held event, as polls and key reads return it. */

@@ -1,7 +1,7 @@
 import type { Failure } from '../../contract/publisher.ts'
 import { withFallback } from '../../kit/user-functions.ts'
 import type { RelaySettings } from '../relay-options.ts'
-import { erasedError } from '../../postgres/schema/events.sql.ts'
+import { erasedError } from '../../postgres/schema/rows.sql.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
 import type { SettleEntry } from './settle.sql.ts'
 import { type Backoff, backoffMs } from './backoff.ts'
