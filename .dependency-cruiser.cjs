@@ -10,6 +10,8 @@ const parts = [
   ['operate', 'the questions and actions of operators'],
   ['consumer', 'receiving messages and running handlers'],
 ]
+/** The folders of operate/. Each may import only the folders before it. */
+const operateFolders = ['inspect', 'actions', 'health', 'verify', 'why', 'doctor']
 const entryPoints = Object.values(require('./packages/core/package.json').exports)
   .flatMap((conditions) => conditions['@inorder/source'] ?? [])
   .map((file) => `^packages/core/${file.slice('./'.length)}$`)
@@ -38,6 +40,13 @@ module.exports = {
       severity: 'error',
       from: { path: `${core}${part}/` },
       to: { path: core, pathNot: parts.slice(0, place + 1).map(([above]) => `${core}${above}/`) },
+    })),
+    ...operateFolders.slice(0, -1).map((folder, place) => ({
+      name: `operate-${folder}-imports-only-the-folders-before-it`,
+      comment: `The folders of operate/ depend one way: ${operateFolders.join(', ')}.`,
+      severity: 'error',
+      from: { path: `${core}operate/${folder}/` },
+      to: { path: `${core}operate/(${operateFolders.slice(place + 1).join('|')})/` },
     })),
     {
       name: 'the-main-entry-stays-small',

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { type Manifest, packageFaults } from './package-rules.ts'
-import { indexFaults, nameFaults, type Rule, sqlFaults } from './rules.ts'
+import { indexFaults, markFaults, nameFaults, type Rule, sqlFaults } from './rules.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const files = ownFiles(root)
@@ -35,6 +35,10 @@ test('the repository has files to check', () => {
 
 test('SQL appears only in .sql.ts files and migrations', () => {
   expect(faults(sqlFaults, sources)).toEqual([])
+})
+
+test('only one file and the migrations compare the marks of rows', () => {
+  expect(faults(markFaults, sources)).toEqual([])
 })
 
 test('files have kebab-case names that say what is inside', () => {

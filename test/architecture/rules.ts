@@ -24,6 +24,24 @@ export const sqlFaults: Rule = (path, content) => {
     )
 }
 
+const MARK_HOMES = /\/(rows\.sql\.ts$|migrations\/)/
+const MARK = '(unreadableTopic|damageType|erasedError|forgottenError|inOrderHeader|knownIdHeader)'
+const MARK_USES = [
+  // The mark is spelled out.
+  /inorder\.(unreadable|damage)|'(known-id|in-order)'|error text was erased|has purged events of that age\. It may/,
+  // TypeScript or SQL compares it.
+  new RegExp(String.raw`([=!]==|\bcase) ${MARK}|${MARK} [=!]==|(=|<>|->>|distinct from) '?\$\{(\w+\()?${MARK}`),
+  /failed_at is not null|count\((e\.)?failed_at\)/,
+]
+
+export const markFaults: Rule = (path, content) => {
+  if (!/^packages\/[^/]+\/src\//.test(path) || MARK_HOMES.test(path)) return []
+  return content
+    .split('\n')
+    .filter((line) => !/^\s*(\/\/|\/?\*)/.test(line) && MARK_USES.some((use) => use.test(line)))
+    .map((line) => `${path}: ask postgres/schema/rows.sql.ts what kind of row this is: ${line.trim()}`)
+}
+
 const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/
 const CAPITALS = /^([A-Z]+(_[A-Z]+)*(\.md)?|Dockerfile)$/
 const SAYS_NOTHING = /^(utils?|helpers?|common|misc|jobs?|tasks?|managers?|services?|data|infos?)$/

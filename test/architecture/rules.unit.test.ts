@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lockFileFaults, machinePathFaults } from '../../tools/text-checks.mjs'
 import { packageFaults } from './package-rules.ts'
-import { indexFaults, nameFaults, sqlFaults } from './rules.ts'
+import { indexFaults, markFaults, nameFaults, sqlFaults } from './rules.ts'
 
 const somewhere = 'packages/core/src/relay/read/reader.ts'
 
@@ -35,6 +35,18 @@ describe('the SQL rule', () => {
     expect(sqlFaults('packages/core/src/postgres/migrations/0001-tables.ts', "'CREATE TABLE t ()'")).toEqual([])
     expect(sqlFaults('packages/relay-memory/src/publisher.ts', "run('SELECT 1')")).toHaveLength(1)
   })
+})
+
+test.each([
+  ['if (row.topic !== unreadableTopic) return', 1],
+  ["const topic = 'inorder.unreadable'", 1],
+  ["`where topic <> '${unreadableTopic}'`", 1],
+  ['`last_error is distinct from ${quoteLiteral(erasedError)}`', 1],
+  ["'select failed_at is not null'", 1],
+  ['return { topic: unreadableTopic }', 0],
+  ['// Their topic is inorder.unreadable.', 0],
+])('the rule for marks finds in %s this many comparisons: %i', (content, count) => {
+  expect(markFaults(somewhere, content)).toHaveLength(count)
 })
 
 describe('the name rule', () => {

@@ -52,10 +52,20 @@ const exceptions: readonly Exception[] = [
   },
   {
     release: '04af1c61',
-    names: ['is refused by a relay, and an outbox or a missing schema by a consumer'],
+    names: [
+      'says that there may be more blocked keys behind 10,000 unreadable messages',
+      'is refused by a relay, and an outbox or a missing schema by a consumer',
+    ],
     kind: 'corrected wrong result',
     reason:
-      'Many unreadable messages hid a held event. `migrate` now also applies `inbox-0003`, whose index finds that event.',
+      'Unreadable messages hid held events. Readers now find them, and `migrate` also lists the optional step `inbox-0003`.',
+  },
+  {
+    release: '04af1c61',
+    names: ['shows what blocks keys and who holds vacuum back, even when counting times out'],
+    kind: 'corrected wrong result',
+    reason:
+      'The metrics had their own statement, which disagreed with the counts. This test recognises that statement by its text.',
   },
 ]
 
