@@ -81,7 +81,7 @@ export function stateOfRow<Status>(row: { readonly status: Status; readonly skip
 }
 
 /** Rows that one index finds. PostgreSQL uses a partial index only for a statement that repeats its condition. */
-interface RowSet {
+interface IndexedRows {
   readonly index: string
   /** The columns of the index. */
   readonly order: readonly string[]
@@ -94,7 +94,7 @@ export type SetName = OutboxSet | InboxSet
 
 const hasEnded = "status in ('failed', 'held')"
 
-export const rowSets: Readonly<Record<SetName, RowSet>> = {
+export const rowSets: Readonly<Record<SetName, IndexedRows>> = {
   all: { index: 'events_pkey', order: ['id'], where: 'true' },
   // Lanes are hashes, so the first rows of this set are a random sample of the keys.
   unpublished: { index: 'lane', order: ['lane', 'id'], where: "status in ('pending', 'held')" },
