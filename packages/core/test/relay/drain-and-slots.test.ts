@@ -97,3 +97,31 @@ it('drain reads slots that the relay gains during an empty poll', async () => {
 function isAll(signal: RelaySignal): boolean {
   return signal.kind === 'slots' && signal.owned === 256
 }
+
+it('a drain waits for a retry that became due while the relay was sweeping', async () => {
+  let failFirstAttempt: (() => void) | undefined
+  let polls = 0
+  await using fixture: OutboxFixture = await outboxFixture(
+    async (_, tries) => {
+      if (tries > 1) return undefined
+      polls = 0
+      await new Promise<void>((resolve) => (failFirstAttempt = resolve))
+      return { kind: 'rejected', cause: new Error('not yet') }
+    },
+    {
+      alter: (client) =>
+        aroundStatements(client, async (statement, run) => {
+          const answer = await run()
+          if (purposeOf(statement) === 'find') polls += 1
+          // A round that has found the event would not end the drain anyway.
+          if (purposeOf(statement) === 'sweep' && polls > 1 && failFirstAttempt !== undefined) {
+            failFirstAttempt()
+            await fixture.signal(({ kind }) => kind === 'settled')
+          }
+          return answer
+        }),
+    },
+  )
+  await fixture.enqueue({ payload: 'a' })
+  expect(await fixture.relay({ backoffMinMs: 0 }).drain()).toMatchObject({ failedAttempts: 1, published: 1 })
+})

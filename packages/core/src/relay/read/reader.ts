@@ -140,7 +140,8 @@ export class Reader {
     const wantsRoom = this.#wantsRoom()
     const canSurvey = !this.#knowsAllSlots() && this.#survey?.isWaiting !== true
     const hasMore = this.#hasWorked || canSurvey || reading > 0 || this.canContinue
-    const mayBeDue = dueAt <= now || this.#look !== undefined || this.#survey !== undefined
+    // A retry that was stored after this round's poll is known only from its key.
+    const mayBeDue = Math.min(dueAt, places.nextAt) <= now || this.#look !== undefined || this.#survey !== undefined
     return {
       hasMore,
       nextAt: Math.min(dueAt, places.nextAt, wantsRoom ? pollAt : Infinity),
