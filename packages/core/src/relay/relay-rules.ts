@@ -3,6 +3,7 @@ import type { RelayState } from '../contract/relay-state.ts'
 import { stackOf } from '../kit/stack.ts'
 import { noop } from '../kit/waits.ts'
 import type { Heartbeat } from './lease/slots.sql.ts'
+import type { InFlightRules } from './schedule/in-flight.ts'
 import type { Acknowledgement } from './settle/settle.sql.ts'
 import type { Settlement } from './settle/settler.ts'
 
@@ -23,15 +24,9 @@ export interface RelayRules {
     /** Decides whether the other relays must learn of this relay's start before their next heartbeat. */
     readonly mustAnnounceStart: (answer: Heartbeat) => boolean
   }
-  readonly schedule: {
+  readonly schedule: InFlightRules & {
     /** If true, a key sends its next batch only after the outcome of its previous batch is stored. */
     readonly waitsUntilStored: boolean
-    /** If true, each batch is a single publish call, and the limits on what is in flight count calls instead of events. */
-    readonly countsCalls: boolean
-    /** Returns a limit that takes the place of `maxInFlight` while it is lower. */
-    readonly cap: () => number
-    /** Returns a limit that even a destination with nothing in flight must not exceed. */
-    readonly ceiling: () => number
   }
   readonly publish: {
     /** If true, calls can queue behind each other on their way, so the timeout of one call may be the fault of another. */

@@ -1,10 +1,19 @@
 import { slotCount } from '../../postgres/schema/lane.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
-import type { RelayRules } from '../relay-rules.ts'
 import type { Key } from './key.ts'
 import type { RateLimits } from './rate-limits.ts'
 
-export interface InFlightLimits extends Partial<Pick<RelayRules['schedule'], 'countsCalls' | 'cap' | 'ceiling'>> {
+/** The rules of a relay that concern what is in flight. */
+export interface InFlightRules {
+  /** If true, each batch is a single publish call, and the limits on what is in flight count calls instead of events. */
+  readonly countsCalls: boolean
+  /** Returns a limit that takes the place of `maxInFlight` while it is lower. */
+  readonly cap: () => number
+  /** Returns a limit that even a destination with nothing in flight must not exceed. */
+  readonly ceiling: () => number
+}
+
+export interface InFlightLimits extends Partial<InFlightRules> {
   readonly maxInFlight: number
   readonly maxInFlightBytes: number
   readonly maxInFlightPerDestination: number
