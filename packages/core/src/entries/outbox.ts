@@ -59,7 +59,7 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
    * returns an array of queries, they run in the transaction. Pass nothing for `unused`.
    */
   transaction<T>(work: TransactionWork<Given, T>, ...unused: ((tx: Given) => Promise<T>)[]): Promise<T>
-  // eslint-disable-next-line @typescript-eslint/unified-signatures -- `Parameters` and mocks read the last overload, so it stays exact.
+  // `Parameters` and mocks read the last overload, so it stays exact.
   transaction<T>(db: Db, work: (tx: Given) => Promise<T>): Promise<T>
   /** The pool or ORM of the client, on which `transaction` runs by default. */
   readonly db?: unknown

@@ -5,7 +5,8 @@ const mostFrames = 30
 const mostCharacters = 500
 
 /** The folder of these sources, as stacks name it. A bundle has none, and `import.meta` does not exist in CommonJS. */
-const ownFolder = /([^\s(]+[\\/])\w+[\\/]stack\.[jt]s:/.exec(new Error().stack ?? '')?.[1] ?? '@inorder'
+const ownFolder =
+  /([^\s(]+[\\/](?:src|dist)[\\/])[\w\\/-]+[\\/]stack\.[jt]s:/.exec(new Error().stack ?? '')?.[1] ?? '@inorder'
 
 /**
  * Where an error and its causes were thrown, the innermost first, as lines that begin with `    at `. Empty if none has a stack.
