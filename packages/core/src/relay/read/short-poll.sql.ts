@@ -29,7 +29,7 @@ export function isOrdinary({ changes, arrivals }: Polled): boolean {
 
 /**
  * The poll of an ordinary day: all slots were read equally far, nothing is paused and no event is late. It returns the new
- * events, and only notices everything else. `readShortPoll` then asks for the full poll of `poll.ts`, which explains the scans.
+ * events, and only notices everything else. `readShortPoll` then asks for the full poll of `poll.sql.ts`, which explains the scans.
  *
  * Parameters: $1 topics or null, $2 slots as bits, $3 the first unread id, $4 the last id to pass, $5 the snapshot of the last
  * poll, $6 the sequence of the ids, $7 `dueWithinMs`. Indexes: the primary key, `arrival` and `waiting`. Locks: none.

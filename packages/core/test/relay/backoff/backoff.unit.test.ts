@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { backoffMs } from '../../../src/relay/settle/backoff.ts'
+import { backoffMs } from '../../../src/relay/backoff/backoff.ts'
 
 const usual = { baseMs: 1000, capMs: 60_000 }
 

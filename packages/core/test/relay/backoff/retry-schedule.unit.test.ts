@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { backoffMs } from '../../../src/relay/settle/backoff.ts'
-import { retrySchedule } from '../../../src/relay/settle/retry-schedule.ts'
+import { backoffMs } from '../../../src/relay/backoff/backoff.ts'
+import { retrySchedule } from '../../../src/relay/backoff/retry-schedule.ts'
 
 describe('the retry schedule', () => {
   it('equals that of the relay: one wait between two attempts, with its jitter range', () => {
