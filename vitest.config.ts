@@ -26,7 +26,7 @@ const withoutRedis = available('redis', { own: true }) ? [] : ['packages/relay-r
 
 /** Projects with the same turn run together. Tests mostly wait for leases and retries, so two cores can serve several. */
 const turns = {
-  quick: { maxWorkers: 6, sequence: { groupOrder: 1 } },
+  quick: { maxWorkers: 4, sequence: { groupOrder: 1 } },
   busy: { maxWorkers: 4, sequence: { groupOrder: 2 } },
   alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
 }
@@ -95,8 +95,6 @@ export default defineConfig({
     // A worker keeps its process for all its files. Loading everything again for each one costs as much as a third of the
     // unit tests.
     isolate: false,
-    // The cores are already shared by several workers, so more threads for collecting garbage only cost time.
-    execArgv: ['--single-threaded-gc', '--max-semi-space-size=64'],
     // A test that passes on the second try is a broken test.
     retry: 0,
     // Ends a test that hangs. Tests that only work hard took 60 s while other processes kept both cores busy.

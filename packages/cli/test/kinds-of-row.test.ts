@@ -229,6 +229,10 @@ describe('all readers of an inbox agree', () => {
     await fixture.pool.query(`set local search_path = inbox_billing; drop index held_events, failed_events, unreadable, damage;
       delete from migrations where name = 'inbox-0003'`)
     await expectAgreement(present, flood)
+    // The estimate of all held rows includes the flood, so it must not scale the three blocked keys.
+    await insert(kinds['a held event'].row, 2000)
+    await fixture.pool.query('analyze inbox_billing.events')
+    expect((await readBacklog(inbox))?.blockedLanes).toBe(3)
     expect(await cli('migrate status')).toMatch(/inbox-0003 +optional.*up to date/s)
     expect(await cli('migrate up --dry-run')).toContain('Would run inbox-0003.')
     expect(await cli('migrate up --yes')).toContain('Ran inbox-0003.')

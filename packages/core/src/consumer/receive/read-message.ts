@@ -59,7 +59,8 @@ export class MessageReader {
 
   /** Tells whether the message comes from a source that the option `alwaysDecode` lists. */
   isAlwaysDecoded(raw: unknown): boolean {
-    return this.#settings.alwaysDecode?.includes(this.sourceOf(raw) ?? '') === true
+    const { alwaysDecode = [] } = this.#settings
+    return alwaysDecode.length > 0 && alwaysDecode.includes(this.sourceOf(raw) ?? '')
   }
 
   /** Returns the topic, stream or queue of a message, if its receiver can tell. */

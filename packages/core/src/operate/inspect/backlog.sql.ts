@@ -55,6 +55,7 @@ export function samplingRelayStatement(names: Names): Statement {
  * probe of `lane` for each paused key. Reads `relays`, `holds` and the sessions of the server. Locks: none.
  *
  * - These indexes have no failed or scheduled events, so any number of those costs nothing.
+ * - Without the optional index `held_events`, the scan has to pass the unreadable messages, and has no estimate beyond its limit.
  * - A role sees the transactions of other roles only with `pg_read_all_stats`.
  */
 export function vitalsStatement(names: Names, source: RowSource = {}): Statement {
@@ -80,7 +81,7 @@ transactions as materialized (
 select jsonb_build_object(
   'estimates', jsonb_build_object('unpublished', ${estimate('unpublished')}, 'waiting', ${estimate('waiting')}, 'ended', ${estimate('ended')}),
   'heldRows', (select jsonb_build_object('rows', count(*), 'estimate', ${estimate('held')}) from held_rows),
-  'held', (select jsonb_build_object('rows', count(*), 'lanes', count(distinct lane), 'estimate', coalesce(${estimate(held)}, ${estimate('held')})) from held_events),
+  'held', (select jsonb_build_object('rows', count(*), 'lanes', count(distinct lane), 'estimate', coalesce(${estimate(held)}, 0)) from held_events),
   'retried', (select jsonb_build_object('rows', count(*), 'lanes', count(distinct lane), 'estimate', ${estimate('retrying')}) from retrying_events),
   'heldLanes', (select count(*) from paused_lanes),
   'oldestStopSeconds', (select ${secondsSince('min(at)')} from blocked_since having min(at) is not null),

@@ -34,7 +34,7 @@ interface SettlementPart extends Queued {
 }
 
 /** One statement stores any outcomes, and a quicker one stores only acknowledgements. */
-type Statements = Record<'any' | 'acknowledged', ReturnType<typeof settleStatement>>
+type SettleStatements = Record<'any' | 'acknowledged', ReturnType<typeof settleStatement>>
 
 export interface SettlerOptions extends Pick<FailurePolicy, 'exhausted'> {
   readonly session: SqlSession
@@ -73,7 +73,7 @@ const refusedPauseMs = 2000
 export class Settler {
   readonly #options: SettlerOptions
   readonly #queue: SettleQueue<SettlementPart>
-  readonly #statements = new Map<Acknowledgement, Statements>()
+  readonly #statements = new Map<Acknowledgement, SettleStatements>()
   readonly #pace = createPace()
   readonly #idleWaiters = new Set<() => void>()
   #isActive = false
@@ -173,7 +173,7 @@ export class Settler {
   }
 
   /** The retention can change while the relay runs, and with it what an acknowledgement does. */
-  #currentStatements(): Statements {
+  #currentStatements(): SettleStatements {
     const { names } = this.#options
     const acknowledgement = this.#options.acknowledgement()
     const statements = this.#statements.get(acknowledgement) ?? {
