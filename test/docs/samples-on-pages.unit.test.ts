@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { conformanceCases } from '@inorder/conformance'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { describe, expect, test } from 'vitest'
+import { ownFiles } from '../../tools/text-checks.mjs'
 import { caseMeanings } from '../../tools/brokers-page/case-meanings.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -14,9 +15,8 @@ function read(...path: string[]): string {
 }
 
 /** Pages that TypeDoc writes at each build. Their sources are already checked. */
-const pages = readdirSync(docs, { recursive: true, encoding: 'utf8' })
-  .map((path) => path.replaceAll('\\', '/'))
-  .filter((path) => path.endsWith('.md') && !/node_modules|^reference\/api\/|^\.vitepress\//.test(path))
+const pages = ownFiles(docs)
+  .filter((path) => path.endsWith('.md') && !/^reference\/api\/|^\.vitepress\//.test(path))
   .concat(readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`))
   // readme-snippets.release.test.ts compiles this one with each library.
   .filter((path) => path !== 'how-to/use-your-database-library.md')

@@ -3,7 +3,7 @@ import type { ReceivedMessage } from '../../contract/receiver.ts'
 import { rawSize } from '../../kit/adapter/raw-message.ts'
 import { isUuid } from '../../kit/uuid.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
-import { brokerMessageOf, type DecodedEvent, foreignReader, type ReadForeign } from './decode/foreign-event.ts'
+import { brokerMessageOf, type IncomingEvent, foreignReader, type ReadForeign } from './decode/foreign-event.ts'
 import { asDamage, asUnreadable, heldIdOf, type HeldMessage, mostReasonCharacters } from './held-row.ts'
 import { heapProblem, mostPublishedBytes, payloadProblem } from './message-size.ts'
 import type { ReceivedEvent } from './store-and-drop-duplicates.sql.ts'
@@ -90,7 +90,7 @@ export class MessageReader {
     }
   }
 
-  #eventOfRelay(message: ReceivedMessage): DecodedEvent | 'foreign' {
+  #eventOfRelay(message: ReceivedMessage): IncomingEvent | 'foreign' {
     try {
       return this.isAlwaysDecoded(message.raw) ? 'foreign' : message.decode()
     } catch {
@@ -100,7 +100,7 @@ export class MessageReader {
 }
 
 /** @throws Error with the reason, if the inbox cannot store the event as it is. */
-function rowOf(event: DecodedEvent, heldAs?: string): ReceivedEvent {
+function rowOf(event: IncomingEvent, heldAs?: string): ReceivedEvent {
   const problem = eventProblem(event)
   if (problem !== undefined) throw new Error(problem)
   const { eventId, topic, key, type, payload, contentType } = event
@@ -109,7 +109,7 @@ function rowOf(event: DecodedEvent, heldAs?: string): ReceivedEvent {
 }
 
 /** Finds what the database would garble, or would refuse without naming the field. */
-function eventProblem(event: DecodedEvent): string | undefined {
+function eventProblem(event: IncomingEvent): string | undefined {
   const { eventId, topic, key, type, payload, contentType, headers, createdAt } = event
   if (!isUuid(eventId)) return `Its event id is not a UUID: ${eventId}`.slice(0, mostReasonCharacters)
   if (Number.isNaN(createdAt.getTime())) return 'Its creation time is not a date'

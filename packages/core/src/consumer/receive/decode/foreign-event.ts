@@ -19,9 +19,9 @@ import { decodeCloudEvent } from './cloud-events.ts'
 import { decodeDebezium, hasOptionalType } from './debezium.ts'
 import { type DecodedMessage, type Decoder, type ForeignMessage, headerIn } from './decoder.ts'
 
-export type DecodedEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
+export type IncomingEvent = Omit<DeliveredEvent, 'id' | 'attempt' | 'requeues'>
 
-interface ForeignEvent extends DecodedEvent {
+interface ForeignEvent extends IncomingEvent {
   /** `decode` has returned the reserved topic `ignored`, with which users skip a message on purpose. */
   readonly isIgnored: boolean
 }
