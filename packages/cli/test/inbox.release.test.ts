@@ -99,6 +99,7 @@ describe('the command line without a schema', () => {
 describe('migrate', () => {
   const steps = [...consumerSql.matchAll(/^-- ([\w-]+)$/gm)].map(([, step = '']) => step)
   const inboxSteps = steps.filter((step) => step.startsWith('inbox-'))
+  const optionalSteps = steps.slice(steps.indexOf('inbox-0003'))
   const outboxIn = ({ pool }: ConsumerFixture, schema: string) => createOutbox({ client: fromPg(pool), schema })
   const json = async (line: string, own: ConsumerFixture): Promise<object> => {
     const ended = await run(`${line} --json`, own)
@@ -136,7 +137,11 @@ describe('migrate', () => {
     it.each(beginnings)('makes an inbox that its consumer accepts from %s', async (_, begin, missing) => {
       await using own = await consumerFixture()
       await begin(own)
-      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ code: 1, kind: 'inbox', missing })
+      // An inbox that lacks only optional steps works, so a deployment that checks the exit code must not stop.
+      const status = missing.every((step) => optionalSteps.includes(step))
+        ? { code: 0, missing: [], optional: missing }
+        : { code: 1, missing }
+      expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ kind: 'inbox', ...status })
       expect(await json('migrate up --dry-run --schema inbox_new', own)).toMatchObject({ code: 0, missing })
       await migrate(own)
       expect(await json('migrate status --schema inbox_new', own)).toMatchObject({ code: 0, state: 'current' })
