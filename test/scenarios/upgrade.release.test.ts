@@ -168,7 +168,7 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
     expect(await newOwner.migrate()).toEqual({
-      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003'],
+      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003', 'inbox-0004'],
     })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))

@@ -1,9 +1,10 @@
 import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { ReceivedMessage } from '../../contract/receiver.ts'
-import type { SqlSession } from '../../contract/sql-client.ts'
 import { rawSize } from '../../kit/adapter/raw-message.ts'
+import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
+import { hasRecordStatement } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
@@ -12,19 +13,21 @@ import { purgeInboxStatement, readPurgedInbox } from '../processed-events.sql.ts
 import { judgeDuplicate } from './false-duplicates.ts'
 import { asDamage, asUnreadable } from './held-row.ts'
 import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
+import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
 import {
   otherPayloadsStatement,
   readOtherPayloads,
   readStored,
+  type ReceivedEvent,
   type StoredEvents,
   storeEventsStatement,
 } from './store-and-drop-duplicates.sql.ts'
 import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
 export interface InboxWriterOptions {
-  readonly session: SqlSession
+  readonly session: Session
   readonly names: Names
   readonly settings: ConsumerSettings
   readonly handlers: HandlerSet
@@ -52,7 +55,7 @@ export class InboxWriter {
   readonly #options: InboxWriterOptions
   readonly #reader: MessageReader
   readonly #unreadable: UnreadableMessages
-  readonly #storeStatement: ReturnType<typeof storeEventsStatement>
+  #hasRecord = false
   #backlog = { events: 0, countedAt: -Infinity }
   #forgetAt: number
 
@@ -61,11 +64,6 @@ export class InboxWriter {
     this.#options = options
     this.#reader = new MessageReader(settings, handlers)
     this.#unreadable = new UnreadableMessages(session, names, notices.inform, this.#reader)
-    this.#storeStatement = storeEventsStatement(
-      names,
-      settings.onExhausted === 'block' ? 'held' : 'failed',
-      settings.decode === 'debezium' ? 'may be missing' : 'fixed',
-    )
     this.#forgetAt = settings.retainPublishedMs === Infinity ? Infinity : 0
   }
 
@@ -153,11 +151,11 @@ export class InboxWriter {
 
   /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
   async #insert(entries: readonly Entry[]): Promise<number> {
-    const { session, onStored } = this.#options
+    const { onStored } = this.#options
     const rows = entries.map(rowOf)
     for (let conflicts = 0; ; conflicts++) {
       try {
-        const stored = readStored((await session.run(this.#storeStatement(rows))).rows)
+        const stored = await this.#store(rows)
         this.#backlog.events += stored.added
         onStored(stored)
         return stored.added
@@ -165,6 +163,20 @@ export class InboxWriter {
         if (sqlState(error) !== '23505' || conflicts >= mostConflicts) throw error
       }
     }
+  }
+
+  /** An ordinary batch takes one statement. Only a batch with a late event needs a transaction. */
+  async #store(rows: readonly ReceivedEvent[]): Promise<StoredEvents> {
+    const { session, names, settings } = this.#options
+    this.#hasRecord ||= (await session.run(hasRecordStatement(names))).rows.length > 0
+    const statement = storeEventsStatement(names, {
+      forgotten: settings.onExhausted === 'block' ? 'held' : 'failed',
+      foreignTypes: settings.decode === 'debezium' ? 'may be missing' : 'fixed',
+      hasRecord: this.#hasRecord,
+    })(rows)
+    if (this.#hasRecord && rows.some(({ cameBy }) => cameBy !== undefined))
+      return session.transaction((tx) => storeLateEvents(tx, names, statement, evidenceOfMessages))
+    return readStored((await session.run(statement)).rows)
   }
 
   /** The insert recognises duplicates without looking at payloads. Those are compared here, only after it has dropped some. */

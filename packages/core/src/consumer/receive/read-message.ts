@@ -1,3 +1,4 @@
+import type { DeliveredEvent } from '../../contract/destination-reader.ts'
 import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { ReceivedMessage } from '../../contract/receiver.ts'
 import { rawSize } from '../../kit/adapter/raw-message.ts'
@@ -84,19 +85,27 @@ export class MessageReader {
       const tooLarge = bytes > mostPublishedBytes ? heapProblem('The message', bytes) : undefined
       if (tooLarge !== undefined) return hold(raw, tooLarge, heapAdvice)
       const event = isDamage || this.#readForeign === undefined ? message.decode() : this.#eventOfRelay(message)
-      return event === 'foreign' ? this.readWithDecode(message) : { kind: 'event', raw, row: rowOf(event) }
+      if (event === 'foreign') return this.readWithDecode(message)
+      return { kind: 'event', raw, row: { ...rowOf(event), ...originOf(event) } }
     } catch (cause) {
       return hold(raw, cause)
     }
   }
 
-  #eventOfRelay(message: ReceivedMessage): IncomingEvent | 'foreign' {
+  #eventOfRelay(message: ReceivedMessage): DeliveredEvent | 'foreign' {
     try {
       return this.isAlwaysDecoded(message.raw) ? 'foreign' : message.decode()
     } catch {
       return 'foreign'
     }
   }
+}
+
+/** A relay publishes each key in order, so only an event that an operator has requeued or replayed can come late. */
+function originOf({ id, requeues }: DeliveredEvent): Pick<ReceivedEvent, 'outboxId' | 'cameBy'> {
+  // A custom receiver may give any text as the id, and that must not make its event unreadable.
+  if (!/^\d{1,18}$/.test(id)) return {}
+  return { outboxId: id, cameBy: requeues > 0 ? 'replay' : undefined }
 }
 
 /** @throws Error with the reason, if the inbox cannot store the event as it is. */

@@ -4,6 +4,7 @@ import { asBuffer } from '../../kit/adapter/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
+import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
 import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 
@@ -23,10 +24,14 @@ export interface ReceivedEvent {
   readonly offeredAt?: string | undefined
   /** For a message of another producer: the id under which the inbox holds it while it is unreadable. */
   readonly heldAs?: string | undefined
+  /** The event's row id in its outbox. A message of another producer has none. */
+  readonly outboxId?: string | undefined
+  /** Set if the event may belong before events that the inbox already has. */
+  readonly cameBy?: CameBy | undefined
 }
 
 /** After this long the server ends the transaction of a frozen receiver, where the session needs one. */
-const idleMs = 10_000
+export const idleMs = 10_000
 
 /** What a batch added to the inbox. */
 export interface StoredEvents {
@@ -35,12 +40,22 @@ export interface StoredEvents {
   readonly renamed: readonly { readonly topic: string; readonly eventId: string; readonly secondId: string }[]
   /** Events that are held or failed, because they may be duplicates of purged ones. */
   readonly forgotten: readonly SignalEvent[]
+  /** The row ids of the new events that have `cameBy`. */
+  readonly lateIds: readonly string[]
+}
+
+export interface StoreRules {
+  /** The status of an event that may be the duplicate of a purged event. Default: `held`. */
+  readonly forgotten?: 'held' | 'failed'
+  readonly foreignTypes?: 'fixed' | 'may be missing'
+  /** Whether the inbox has the migration `inbox-0004`, and so the columns `outbox_id` and `came_by`. Default: true. */
+  readonly hasRecord?: boolean
 }
 
 /**
  * Inserts the events that the inbox does not know. The ids of a key's rows have the order of the list.
  *
- * Parameters: $1 to $9 and $12 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
+ * Parameters: $1 to $9 and $12 to $14 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
  * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
@@ -58,16 +73,16 @@ export interface StoredEvents {
  */
 export function storeEventsStatement(
   names: Names,
-  forgotten: 'held' | 'failed' = 'held',
-  foreignTypes: 'fixed' | 'may be missing' = 'fixed',
+  { forgotten = 'held', foreignTypes = 'fixed', hasRecord = true }: StoreRules = {},
 ): (events: readonly ReceivedEvent[]) => Statement {
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
   const orLacksType =
     foreignTypes === 'fixed' ? '' : ' or given.held_as is not null and (e.type is null or given.type is null)'
+  const origin = hasRecord ? ', outbox_id, came_by' : ''
   const textWith = (payloads: string): string => `with given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
-    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[]) with ordinality
-      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, position)) listed
+    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[], $13::bigint[], $14::text[]) with ordinality
+      listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, outbox_id, came_by, position)) listed
   where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
     or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
   order by second_id, position),
@@ -83,15 +98,16 @@ compared as materialized (
 fresh as materialized (
   select *, is_same is false or row_number() over (partition by event_id order by position) > 1 is_renamed from compared where is_same is not true),
 stored as (
-  insert into ${events} (event_id, topic, key, type, payload, content_type, headers, created_at, status, attempts, failed_at, last_error)
+  insert into ${events} (event_id, topic, key, type, payload, content_type, headers, created_at, status, attempts, failed_at, last_error${origin})
   select case when is_renamed then second_id else event_id end, topic, key, type, payload, content_type,
     case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
     case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
-    case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end
+    case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end${origin}
   from fresh order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
-  returning id, event_id, topic, key, attempts)
+  returning id, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)
 select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
+    'lateIds', coalesce(jsonb_agg(id::text) filter (where is_late), '[]'),
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
       'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
   set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
@@ -108,7 +124,7 @@ from stored`
         ...listsOf(given, ['contentType', 'headers', 'createdAt', 'offeredAt']),
         names.schema,
         forgotten,
-        ...listsOf(given, ['heldAs']),
+        ...listsOf(given, ['heldAs', 'outboxId', 'cameBy']),
       ],
     }
   }

@@ -1,0 +1,177 @@
+import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
+import { recordStep, storeLockSql } from '../schema/inbox-record.sql.ts'
+import type { Migration } from './migration.ts'
+
+/**
+ * Gives an inbox a record of its own history, which `inbox-record.sql.ts` describes, and lets a late event take its place.
+ *
+ * The step reads no events, so it is quick in an inbox of any size. Its lock may wait for 10 seconds, because handlers hold the
+ * table all the time. No writer of the application queues behind that lock.
+ */
+export const inboxRecord: Migration = {
+  name: recordStep,
+  isOptional: true,
+  statements: (names) => [
+    `do ${quoteBody(`declare
+  usual text := current_setting('lock_timeout');
+begin
+  perform set_config('lock_timeout', '10s', true);
+  lock table ${names.table('events')} in access exclusive mode;
+  perform set_config('lock_timeout', usual, true);
+end`)}`,
+    ...recordTables(names),
+    ...recordGrants(names),
+    ...recordTriggers(names),
+    ...lateEvents(names),
+  ],
+}
+
+function recordTables(names: Names): string[] {
+  const schema = names.quotedSchema
+  return [
+    `create table if not exists ${schema}.record (
+  only_row boolean primary key default true check (only_row),
+  since timestamptz not null default clock_timestamp(),
+  has_earlier_past boolean not null,
+  last_earlier_id bigint not null
+)`,
+    `insert into ${schema}.record (has_earlier_past, last_earlier_id)
+select exists (select from ${names.table('slots')}) or max(id) is not null, coalesce(max(id), 0) from ${names.table('events')}
+on conflict do nothing`,
+    `create table if not exists ${schema}.sources (
+  broker text collate "C" not null,
+  name text collate "C" not null,
+  began text not null,
+  began_at timestamptz,
+  read_from timestamptz not null default now(),
+  primary key (broker, name)
+)`,
+    `create table if not exists ${schema}.positions (
+  broker text collate "C" not null,
+  source text collate "C" not null,
+  part text collate "C" not null,
+  consumer_group text collate "C" not null,
+  position numeric not null,
+  primary key (broker, source, part)
+) with (fillfactor = 50)`,
+    `create table if not exists ${schema}.deployments (
+  id uuid primary key default gen_random_uuid(),
+  handlers jsonb not null,
+  sources jsonb not null,
+  since timestamptz not null default clock_timestamp(),
+  until timestamptz
+)`,
+    `create table if not exists ${schema}.received_kinds (
+  topic text collate "C" not null,
+  type text collate "C" not null,
+  first_at timestamptz not null default now(),
+  primary key (topic, type)
+)`,
+  ]
+}
+
+/** No existing role needs a new grant: whoever may use the schema may read the record, and whoever stores events may write it. */
+function recordGrants(names: Names): string[] {
+  const tables = (...list: readonly string[]): string => list.map((name) => `${names.quotedSchema}.${name}`).join(', ')
+  return [
+    `grant select on ${tables('record', 'sources', 'positions', 'deployments', 'received_kinds')} to public`,
+    `do ${quoteBody(`declare
+  grantee text;
+begin
+  for grantee in
+    select distinct case acl.grantee when 0 then 'public' else acl.grantee::regrole::text end
+    from pg_class c join pg_attribute a on a.attrelid = c.oid,
+      aclexplode(coalesce(c.relacl, acldefault('r', c.relowner)) || a.attacl) acl
+    where c.oid = ${quoteLiteral(names.table('events'))}::regclass and acl.privilege_type = 'INSERT'
+  loop
+    execute format('grant insert, update on %s to %s', ${quoteLiteral(tables('sources', 'positions'))}, grantee);
+  end loop;
+end`)}`,
+  ]
+}
+
+/**
+ * Triggers write these two tables, so that the record stays complete while replicas of earlier releases run.
+ *
+ * A deployment ends only while another one is alive. So a consumer that is scaled to zero keeps its last handlers. A heartbeat
+ * must never wait for a lock, which is why two replicas that start together may each add a row for the same deployment.
+ */
+function recordTriggers(names: Names): string[] {
+  const schema = names.quotedSchema
+  return [
+    ...trigger(
+      names,
+      'record_deployment',
+      `after update of state or delete on ${names.table('relays')} for each statement`,
+      `with live as (
+    select distinct state -> 'handlers' handlers, coalesce(state -> 'sources', 'null') sources from ${names.table('relays')}
+    where expires_at > clock_timestamp() and state -> 'handlers' is not null),
+  ended as (
+    update ${schema}.deployments set until = clock_timestamp() where id in (
+      select id from ${schema}.deployments
+      where until is null and exists (table live) and (handlers, sources) not in (table live) for update skip locked))
+  insert into ${schema}.deployments (handlers, sources)
+  table live except select handlers, sources from ${schema}.deployments where until is null;`,
+    ),
+    ...trigger(
+      names,
+      'record_kinds',
+      `after insert on ${names.table('events')} referencing new table as stored for each statement`,
+      `insert into ${schema}.received_kinds (topic, type)
+  select distinct topic, coalesce(type, '') from stored order by 1, 2 on conflict do nothing;`,
+    ),
+  ]
+}
+
+/**
+ * Every release handles the events of a key in the order of their row ids. So an event goes behind a late one by getting a new id.
+ *
+ * - `move_to_end` is a loop, because a single UPDATE gives out its ids in no certain order. It has only the rights of its caller.
+ * - `follow_moved` takes the failures along, and tells the replicas that their copies of the rows are outdated.
+ * - `wait_for_moves` keeps a new event from getting an id in the middle of a move, whichever release stores it.
+ */
+function lateEvents(names: Names): string[] {
+  const events = names.table('events')
+  return [
+    `alter table ${events} add column if not exists outbox_id bigint, add column if not exists came_by text`,
+    `create or replace function ${names.quotedSchema}.move_to_end(ids bigint[]) returns void
+language plpgsql set search_path = pg_catalog, pg_temp set enable_seqscan = off as ${quoteBody(`
+declare
+  moved bigint;
+begin
+  foreach moved in array ids loop
+    update ${events} set id = default, xid = pg_current_xact_id()
+    where id = moved and (status <> 'published' or failed_at is not null);
+  end loop;
+end
+`)}`,
+    `grant execute on function ${names.quotedSchema}.move_to_end to public`,
+    ...trigger(
+      names,
+      'follow_moved',
+      `after update of id on ${events} for each row`,
+      `update ${names.table('failures')} set event = new.id where event = old.id;
+  update ${names.table('settings')} set holds_version = holds_version + 1 where only_row and xmin <> pg_current_xact_id()::xid;`,
+    ),
+    ...trigger(
+      names,
+      'wait_for_moves',
+      `before insert on ${events} for each statement`,
+      `perform pg_advisory_xact_lock_shared(${storeLockSql(names)});`,
+    ),
+  ]
+}
+
+/** Creates a trigger with a function of the same name. The function has the rights of its owner, so that no role needs a grant. */
+function trigger(names: Names, name: string, when: string, body: string): string[] {
+  return [
+    `create or replace function ${names.quotedSchema}.${name}() returns trigger
+language plpgsql security definer set search_path = pg_catalog, pg_temp as ${quoteBody(`
+begin
+  ${body}
+  return null;
+end
+`)}`,
+    `create or replace trigger ${name} ${when} execute function ${names.quotedSchema}.${name}()`,
+  ]
+}
