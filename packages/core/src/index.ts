@@ -202,6 +202,8 @@ export type {
   ReceivedMessage,
   Receiver,
   ReceiverContext,
+  ReceiverSource,
+  SourceStart,
   WaitingMessages,
 } from './contract/receiver.ts'
 export { readWireHeaders, type WireEvent } from './contract/wire.ts'

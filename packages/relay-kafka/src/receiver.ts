@@ -16,7 +16,7 @@ import type { Access } from './failure.ts'
 import { readTopic } from './findings.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
 import { runMember } from './receive/membership.ts'
-import { messageOf, type Start } from './receive/partitions.ts'
+import { messageOf, sourceOf, type Start } from './receive/partitions.ts'
 import { receivingProblem, refusalOf, risks } from './receive/problems.ts'
 import type { SessionClient } from './session.ts'
 
@@ -97,6 +97,7 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
   return {
     name,
     hasHistory: true,
+    sources: topics.map(sourceOf),
     messageOf,
     async check(context) {
       const { name: group, signal, notice } = context

@@ -180,6 +180,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
   return {
     name: settings.name,
     ignoresGroup: true,
+    sources: [{ broker: 'rabbitmq', name: options.queue }],
     messageOf,
     check: (context) => connected(context.signal, (reading) => check(reading, context)),
     receive: (context) =>

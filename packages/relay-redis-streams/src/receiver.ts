@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
-import { firstAbort, noop, reasonOf, sleep } from '@inorder/core/adapter'
+import { firstAbort, noop, orAbort, reasonOf, sleep } from '@inorder/core/adapter'
+import { type ShardStart, shardStartOf, sourceOf, sourceStartOf } from './beginning.ts'
 import { nameOf } from './connection.ts'
 import { follow, messageOf } from './follow.ts'
 import { GroupClaims } from './group-claims.ts'
@@ -191,6 +192,19 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       }).catch(noop)
   }
 
+  async function beginSources(context: ReceiverContext): Promise<void> {
+    const { begin, startAt, signal } = context
+    if (begin === undefined) return
+    const starts = new Map<string, ShardStart>()
+    await onEachNode(streams, signal, async (link, own) => {
+      for (const stream of own) starts.set(stream, await shardStartOf(link, context, stream))
+    })
+    for (const base of settings.bases) {
+      const own = shardsOf(base, shards).flatMap((stream) => starts.get(stream) ?? [])
+      if (own.length > 0) await orAbort(begin(sourceOf(base), sourceStartOf(own, startAt)), signal)
+    }
+  }
+
   async function receive(context: ReceiverContext, end: (reason: unknown) => void): Promise<void> {
     const { name, signal } = context
     const placeOf = await locate(signal)
@@ -202,6 +216,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       if (errors.length > 0) throw errors[0]
       return count(name, limit)
     })
+    await beginSources(context)
     const following = lists.map(async (list) => {
       try {
         await withLink(placeOf(list[0] ?? ''), signal, (link) => follow(link, list, context))
@@ -223,6 +238,7 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   return {
     name: settings.name,
     hasHistory: true,
+    sources: settings.bases.map(sourceOf),
     messageOf,
     check: (context) => scoped(context.signal, (signal) => prepare({ ...context, signal })),
     receive: (context) =>

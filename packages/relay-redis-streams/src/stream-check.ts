@@ -116,7 +116,7 @@ export async function createGroup(link: Link, { name: group, startAt }: Group, s
 }
 
 /** Never past the end of the stream, because the clock of Redis may be behind. */
-async function idBefore(link: Link, stream: string, time: Date): Promise<string> {
+export async function idBefore(link: Link, stream: string, time: Date): Promise<string> {
   if (time.getTime() === 0 || Number(await link.call('EXISTS', [stream])) === 0) return '0'
   const end = await endOf(link, stream)
   if (Number.parseInt(end, 10) < time.getTime()) return end
@@ -145,6 +145,6 @@ export async function waitingIn(link: Link, group: string, stream: string): Prom
 }
 
 /** In a reply to XINFO GROUPS. */
-function groupIn(reply: unknown, group: string): Map<unknown, unknown> | undefined {
+export function groupIn(reply: unknown, group: string): Map<unknown, unknown> | undefined {
   return (reply as unknown[][]).map((flat) => fieldsOf(flat.map(String))).find((each) => each.get('name') === group)
 }

@@ -57,6 +57,8 @@ export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOp
   return {
     name: settings.name,
     ignoresGroup: true,
+    // A URL and an ARN both end with the name of the queue.
+    sources: [{ broker: 'sqs', name: queue.replace(/^.*[/:]/, '') }],
     messageOf,
     async check({ name, owner = name, signal, notice }) {
       const unsafe = (why: string): OutboxError => new OutboxError('QUEUE_UNSAFE', `The queue ${queue} ${why}`)

@@ -72,7 +72,8 @@ export type TraceHandler = (call: HandlerCall, run: () => Promise<void>) => unkn
 export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends EventSchemas = never> {
   /**
    * The name of the consumer, which all its replicas share. It also names the inbox: the consumer `billing` uses the schema
-   * `inbox_billing`. It can have up to 57 lower-case letters, digits, underscores or hyphens.
+   * `inbox_billing`. It can have up to 57 lower-case letters, digits, underscores or hyphens. Choose it for good: under a new
+   * name the consumer has an empty inbox and a new group, so on Kafka and Redis it handles all old messages again.
    */
   readonly name: string
   /** The PostgreSQL client, such as `fromPg(pool)`. */

@@ -25,6 +25,7 @@ import { type AllReceivers, receiveFromAll, receiverStateOf } from './receive/al
 import { firstStartStatement, readNumber } from './receive/inbox-state.sql.ts'
 import { InboxWriter } from './receive/inbox-writer.ts'
 import type { ReceiverHealth } from './receive/receiving.ts'
+import { RecordKeeper, sourcesOf } from './receive/record/record-keeper.ts'
 import type { StoredEvents } from './receive/store-and-drop-duplicates.sql.ts'
 import { consumerChannel, type ConsumerSignal, type ReceiverSignal } from './signals.ts'
 
@@ -107,6 +108,7 @@ export class Replica {
       notices: this.#notices,
       sender: this.#sender,
       share: () => this.#run?.reservation ?? { connections: settings.concurrency, spare: 0 },
+      sources: sourcesOf(settings.receivers),
       receiverState: () => receiverStateOf(settings.receivers, this.#receiverHealth()),
       onRunning: () => void (this.#stopToleratingBreaks ??= settings.client.tolerateBreaks?.()),
     })
@@ -172,11 +174,13 @@ export class Replica {
     const firstStart = async (): Promise<Date> =>
       new Date(readNumber((await session.run(firstStartStatement(names, name))).rows))
     const onStored = (stored: StoredEvents): void => this.#reportStored(stored)
+    const record = new RecordKeeper({ session, names, consumer: name, receivers: settings.receivers, notices })
     const receivers = receiveFromAll(settings.receivers, {
       group,
       owner: group === name ? undefined : name,
       startAt: startAt === 'now' ? firstStart : startAt && (() => Promise.resolve(startAt)),
-      writer: new InboxWriter({ session, names, settings, handlers, notices, onStored }),
+      writer: new InboxWriter({ session, names, settings, handlers, notices, record, onStored }),
+      record,
       areHandlersBusy: () => this.#inbox.isBusy,
       emit: (signal) => this.#reportReceiver(signal),
       notice: notices.warn,

@@ -11,6 +11,8 @@ export interface Receiver {
   readonly hasHistory?: boolean
   /** Set this if the broker has no consumer groups. The consumer then warns a user who sets its option `group`. */
   readonly ignoresGroup?: boolean
+  /** The topics, streams or queues that it reads. The inbox records them, so that `inorder verify` knows what to compare. */
+  readonly sources?: readonly ReceiverSource[]
   /**
    * Turns `raw` of a message into what the consumer's `decode` gets. Undefined if it is of another broker. It may have been stored
    * as JSON, so read its bytes with `rawBytes` and `rawText`.
@@ -57,7 +59,29 @@ export interface ReceiverContext {
   readonly damage?: (what: string, fix: string, id?: string) => Promise<void>
   /** Call it at the start of `receive`. The consumer then calls `count` from time to time, until the connection ends. */
   readonly countWith?: (count: CountWaiting) => void
+  /**
+   * Tells the inbox where the group stands in a source. A receiver with `hasHistory` awaits this in `receive`, before it moves the
+   * group. The inbox keeps only the first report. Resolves with true if the inbox is certain that it has never read the source.
+   */
+  readonly begin?: (source: ReceiverSource, start: SourceStart) => Promise<boolean>
 }
+
+/** A topic, stream or queue. */
+export interface ReceiverSource {
+  /** The kind of broker: `kafka`, `redis`, `rabbitmq`, `sqs`, or a name of your choice for another broker. */
+  readonly broker: string
+  /** The name at the broker. All shards of a stream or queue are one source. */
+  readonly name: string
+}
+
+/** Where a group stands in a source when a receiver connects. */
+export type SourceStart =
+  /** The group has read nothing, and begins with the oldest message. */
+  | { readonly at: 'oldest'; readonly hasMessages: boolean }
+  /** The group has read nothing, and begins at the time of `startAt`. */
+  | { readonly at: 'time'; readonly time: Date }
+  /** The group has read messages before. `time` is when the broker got the newest of them, if that is known. */
+  | { readonly at: 'position'; readonly time?: Date | undefined }
 
 /**
  * Asks the broker what waits for the consumer. Resolves with undefined if the broker does not say, as without a right. Rejects

@@ -1,5 +1,6 @@
 import type { HandlerSet } from './handler-set.ts'
 import type { Finding } from './publisher.ts'
+import type { ReceiverSource } from './receiver.ts'
 
 /** What a relay reports about itself with each heartbeat, for operators and the doctor. Durations are in ms. */
 export interface RelayState {
@@ -42,6 +43,8 @@ export interface RelayState {
   readonly receiver?: ReceiverState
   /** Only for the relay of a consumer. Absent from older replicas. */
   readonly handlers?: HandlerSet
+  /** What a replica of a consumer reads, sorted. It is absent from older replicas, and if a receiver does not name its sources. */
+  readonly sources?: readonly ReceiverSource[]
   /** Events that this replica of a consumer has handled since it was created. Absent from older replicas. */
   readonly handled?: number
 }

@@ -1,6 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { BrokerMessage, ReceivedMessage, ReceiverContext, WaitingMessages } from '@inorder/core'
+import type {
+  BrokerMessage,
+  ReceivedMessage,
+  ReceiverContext,
+  ReceiverSource,
+  SourceStart,
+  WaitingMessages,
+} from '@inorder/core'
 import { firstAbort, rawBytes, rawHeaders, rawText, sleep } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
@@ -60,17 +67,30 @@ export async function readPartitions(reading: Reading, generation: Generation): 
   }
 }
 
+export function sourceOf(topic: string): ReceiverSource {
+  return { broker: 'kafka', name: topic }
+}
+
+/** The timestamp of a record is its producer's choice, so it does not tell until when another program has read. */
+function sourceStartOf(committed: readonly Place[], ranges: readonly Range[], startAt: Date | undefined): SourceStart {
+  if (committed.some(({ from }) => from > 0n)) return { at: 'position' }
+  if (startAt !== undefined && committed.every(({ from }) => from < 0n)) return { at: 'time', time: startAt }
+  return { at: 'oldest', hasMessages: ranges.some(({ from, end }) => from < end) }
+}
+
 /**
+ * Tells the inbox where the group stands, before any commit changes that.
+ *
  * Gives a group without any offset in the topic those of `startAt`. It commits them for the partitions of other members too, so that
  * a later member can tell a new group from an old one that has never read some partition.
  */
 async function beginGroup(reading: Reading, generation: Generation, topic: string): Promise<void> {
   const starts = reading.starts.filter((each) => each.topic === topic)
-  if (starts.length === 0) return
-  const partitions = starts.map(({ partition }) => partition)
-  const committed = await inTime(generation.committed(topic, partitions), generation.ended)
-  if (committed.some(({ from }) => from >= 0n)) return
   const ranges = await generation.movedKeys.ranges(topic, generation.ended)
+  const partitions = ranges.map(({ partition }) => partition)
+  const committed = await inTime(generation.committed(topic, partitions), generation.ended)
+  await reading.begin?.(sourceOf(topic), sourceStartOf(committed, ranges, reading.startAt))
+  if (starts.length === 0 || committed.some(({ from }) => from >= 0n)) return
   const cut = starts.filter(
     ({ isRecord, partition, from }) =>
       isRecord && from > 0n && from === ranges.find((each) => each.partition === partition)?.from,

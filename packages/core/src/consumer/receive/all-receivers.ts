@@ -16,7 +16,7 @@ export function receiveFromAll(
   receivers: readonly Receiver[],
   options: Omit<ReceivingOptions, 'receiver'>,
 ): AllReceivers {
-  const { writer, stopped } = options
+  const { writer, record, stopped } = options
   const all = receivers.map((receiver) => new Receiving({ ...options, receiver, emit }))
 
   function health(): ReceiverHealth {
@@ -34,9 +34,9 @@ export function receiveFromAll(
     else options.emit({ ...signal, status: health().status })
   }
 
-  /** Retries unreadable messages while no new batch arrives. After a failure they stay held, which operators already see. */
+  /** Records the sources and retries unreadable messages while no batch arrives. The next batch repeats what fails here, and reports it. */
   async function keepReadingAgain(): Promise<void> {
-    do await orAbort(writer.readAgain(), stopped).catch(noop)
+    do await orAbort(Promise.all([record.access(), writer.readAgain()]), stopped).catch(noop)
     while (await sleep(readAgainEveryMs, stopped))
   }
 

@@ -4,7 +4,6 @@ import { rawSize } from '../../kit/adapter/raw-message.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
-import { hasRecordStatement } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
@@ -16,6 +15,8 @@ import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
+import type { RecordKeeper } from './record/record-keeper.ts'
+import type { RecordAccess } from './record/sources.sql.ts'
 import {
   otherPayloadsStatement,
   readOtherPayloads,
@@ -32,6 +33,7 @@ export interface InboxWriterOptions {
   readonly settings: ConsumerSettings
   readonly handlers: HandlerSet
   readonly notices: Notices
+  readonly record: RecordKeeper
   /** Called after each statement that stores rows has committed. */
   readonly onStored: (stored: StoredEvents) => void
 }
@@ -55,7 +57,6 @@ export class InboxWriter {
   readonly #options: InboxWriterOptions
   readonly #reader: MessageReader
   readonly #unreadable: UnreadableMessages
-  #hasRecord = false
   #backlog = { events: 0, countedAt: -Infinity }
   #forgetAt: number
 
@@ -151,11 +152,11 @@ export class InboxWriter {
 
   /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
   async #insert(entries: readonly Entry[]): Promise<number> {
-    const { onStored } = this.#options
+    const { record, onStored } = this.#options
     const rows = entries.map(rowOf)
     for (let conflicts = 0; ; conflicts++) {
       try {
-        const stored = await this.#store(rows)
+        const stored = await record.using((access) => this.#store(rows, access))
         this.#backlog.events += stored.added
         onStored(stored)
         return stored.added
@@ -166,15 +167,15 @@ export class InboxWriter {
   }
 
   /** An ordinary batch takes one statement. Only a batch with a late event needs a transaction. */
-  async #store(rows: readonly ReceivedEvent[]): Promise<StoredEvents> {
+  async #store(rows: readonly ReceivedEvent[], access: RecordAccess): Promise<StoredEvents> {
     const { session, names, settings } = this.#options
-    this.#hasRecord ||= (await session.run(hasRecordStatement(names))).rows.length > 0
+    const hasRecord = access !== 'missing'
     const statement = storeEventsStatement(names, {
       forgotten: settings.onExhausted === 'block' ? 'held' : 'failed',
       foreignTypes: settings.decode === 'debezium' ? 'may be missing' : 'fixed',
-      hasRecord: this.#hasRecord,
+      hasRecord,
     })(rows)
-    if (this.#hasRecord && rows.some(({ cameBy }) => cameBy !== undefined))
+    if (hasRecord && rows.some(({ cameBy }) => cameBy !== undefined))
       return session.transaction((tx) => storeLateEvents(tx, names, statement, evidenceOfMessages))
     return readStored((await session.run(statement)).rows)
   }

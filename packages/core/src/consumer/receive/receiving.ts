@@ -9,6 +9,7 @@ import { reconnectPauseMs } from '../../kit/reconnect.ts'
 import type { BrokerBacklog, ReceiverStatus } from '../../contract/relay-state.ts'
 import { BacklogCounts } from './backlog-counts.ts'
 import type { InboxWriter } from './inbox-writer.ts'
+import type { RecordKeeper } from './record/record-keeper.ts'
 import type { ReceiverSignal } from '../signals.ts'
 
 export interface ReceiverHealth {
@@ -29,6 +30,7 @@ export interface ReceivingOptions {
   readonly receiver: Receiver
   readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
+  readonly record: RecordKeeper
   /** A full inbox stops receiving only while this is true. Otherwise, more messages may be work for an idle handler. */
   readonly areHandlersBusy: () => boolean
   readonly emit: (signal: ReceiverSignal) => void
@@ -149,6 +151,7 @@ export class Receiving {
         ...this.#contextOf(signal),
         store: (messages) => this.#store(messages, connection),
         countWith: (count) => void (connection.count = count),
+        begin: (source, start) => this.#persist(() => this.#options.record.begin(source, start), signal),
       })
     })
   }
@@ -181,6 +184,22 @@ export class Receiving {
         signal.throwIfAborted()
         this.#become('not-storing', cause)
         await sleep(retryPauseMs(faults++), signal)
+      }
+    }
+  }
+
+  /** Writes to the inbox's record, and tries until the connection ends. */
+  async #persist<T>(write: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    for (let faults = 0; ; faults++) {
+      signal.throwIfAborted()
+      try {
+        const result = await orAbort(write(), signal)
+        if (faults > 0) this.#become('receiving')
+        return result
+      } catch (cause) {
+        signal.throwIfAborted()
+        this.#become('not-storing', cause)
+        await sleep(retryPauseMs(faults), signal)
       }
     }
   }

@@ -1,0 +1,115 @@
+import type { Receiver, ReceiverSource, SourceStart } from '../../../contract/receiver.ts'
+import type { SqlSession } from '../../../contract/sql-client.ts'
+import { sqlState } from '../../../postgres/connection/sql-state.ts'
+import type { Names } from '../../../postgres/schema/names.ts'
+import type { Notices } from '../../observer.ts'
+import {
+  readRecordAccess,
+  readRecordedSource,
+  type RecordAccess,
+  recordAccessStatement,
+  recordSourceStatement,
+} from './sources.sql.ts'
+
+export interface RecordKeeperOptions {
+  readonly session: SqlSession
+  readonly names: Names
+  readonly consumer: string
+  readonly receivers: readonly Receiver[]
+  readonly notices: Notices
+}
+
+interface ReportedStart {
+  readonly source: ReceiverSource
+  readonly start: SourceStart
+}
+
+/** A running replica notices a migration or a grant after this time. */
+const askAgainMs = 10_000
+
+const keyOf = ({ broker, name }: ReceiverSource): string => `${broker} ${name}`
+
+/** Returns what the receivers read, in the same order on every replica. Returns undefined if one of them does not say. */
+export function sourcesOf(receivers: readonly Receiver[]): ReceiverSource[] | undefined {
+  if (receivers.some(({ sources }) => sources === undefined)) return undefined
+  const byKey = new Map(receivers.flatMap(({ sources = [] }) => sources).map((source) => [keyOf(source), source]))
+  return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, { broker, name }]) => ({ broker, name }))
+}
+
+/** Knows whether this replica can write the inbox's record, and records the sources as soon as it can. */
+export class RecordKeeper {
+  readonly #options: RecordKeeperOptions
+  /** The first report about each source. It is kept for a record that appears later, or that a restore takes away. */
+  readonly #starts = new Map<string, ReportedStart>()
+  #access: RecordAccess | undefined
+  #askAt = 0
+  #asking: Promise<RecordAccess> | undefined
+
+  constructor(options: RecordKeeperOptions) {
+    this.#options = options
+    // A queue does not tell who has read it before, so its receiver has nothing to report.
+    const queues = options.receivers.flatMap(({ hasHistory, sources = [] }) => (hasHistory === true ? [] : sources))
+    for (const source of queues) this.#starts.set(keyOf(source), { source, start: { at: 'position' } })
+  }
+
+  /** When this resolves with `writable`, the sources are recorded. From then on it costs no statement. */
+  async access(): Promise<RecordAccess> {
+    if (this.#access !== undefined && performance.now() < this.#askAt) return this.#access
+    return (this.#asking ??= this.#ask().finally(() => (this.#asking = undefined)))
+  }
+
+  /** Runs statements that depend on the access. If a restore or a revoke has changed the access, they run again. */
+  async using<T>(work: (access: RecordAccess) => Promise<T>): Promise<T> {
+    const before = await this.access()
+    try {
+      return await work(before)
+    } catch (error) {
+      // Class 42 has the errors for a missing table, column or permission.
+      if (sqlState(error)?.startsWith('42') !== true) throw error
+      this.#askAt = 0
+      const access = await this.access()
+      if (access === before) throw error
+      return work(access)
+    }
+  }
+
+  /** Implements `begin` of a receiver's context. */
+  begin(source: ReceiverSource, start: SourceStart): Promise<boolean> {
+    return this.using(async (access) => {
+      const first = this.#starts.get(keyOf(source)) ?? { source, start }
+      this.#starts.set(keyOf(source), first)
+      return access === 'writable' && this.#record(first)
+    })
+  }
+
+  async #ask(): Promise<RecordAccess> {
+    const { session, names, consumer, receivers, notices } = this.#options
+    const { access, grant } = readRecordAccess((await session.run(recordAccessStatement(names))).rows)
+    if (access === 'writable') for (const each of this.#starts.values()) await this.#record(each)
+    else if (receivers.some(({ sources }) => sources !== undefined)) {
+      const cure =
+        access === 'missing'
+          ? `Its inbox lacks a migration. Run \`inorder migrate up --schema ${names.schema}\`.`
+          : `Its role lacks a permission. Run this as the owner of the inbox: ${grant}`
+      notices.inform(
+        `The consumer ${consumer} cannot record where it began and how far it has read. So it does not notice a restore of its database, and \`inorder verify\` can decide less.`,
+        cure,
+      )
+    }
+    this.#askAt = access === 'writable' ? Infinity : performance.now() + askAgainMs
+    return (this.#access = access)
+  }
+
+  async #record({ source, start }: ReportedStart): Promise<boolean> {
+    const { session, names, consumer, notices } = this.#options
+    const { added, isUnread } = readRecordedSource(
+      (await session.run(recordSourceStatement(names, source, start))).rows,
+    )
+    if (added === 'oldest' && start.at === 'oldest' && start.hasMessages)
+      notices.inform(
+        `The consumer ${consumer} reads ${source.name} for the first time, and begins with the oldest message that the broker has.`,
+        'If it has handled these messages under another name, stop it now, because their effects will repeat. The options group and startAt let a new consumer leave out the history.',
+      )
+    return isUnread
+  }
+}

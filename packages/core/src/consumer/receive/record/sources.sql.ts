@@ -1,0 +1,58 @@
+import type { ReceiverSource, SourceStart } from '../../../contract/receiver.ts'
+import type { Row, Statement } from '../../../contract/sql-client.ts'
+import type { Beginning } from '../../../postgres/schema/inbox-record.sql.ts'
+import type { Names } from '../../../postgres/schema/names.ts'
+
+/** Whether the inbox has its record, and whether this role may write the tables `sources` and `positions`. */
+export type RecordAccess = 'missing' | 'read-only' | 'writable'
+
+/** Parameters: $1 the schema. It reads only the catalog, so it works in an inbox of any release. Locks: none. */
+export function recordAccessStatement(names: Names): Statement {
+  const text = `select case when count(*) < 2 then 'missing'
+    when bool_and(has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'insert') and has_table_privilege(c.oid, 'update'))
+    then 'writable' else 'read-only' end,
+  format('grant select, insert, update on %1$I.sources, %1$I.positions to %2$I', $1::text, current_user)
+from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = $1::text and c.relname in ('sources', 'positions')`
+  return { text, values: [names.schema] }
+}
+
+/** `grant` is the statement that makes the record writable. */
+export function readRecordAccess(rows: readonly Row[]): { access: RecordAccess; grant: string } {
+  return { access: rows[0]?.[0] as RecordAccess, grant: rows[0]?.[1] as string }
+}
+
+/**
+ * Records where the consumer began to read a source, unless that is recorded already.
+ *
+ * Parameters: $1 the broker, $2 the source, $3 and $4 the kind and the time of the start. Locks: the new row.
+ *
+ * - If replicas have run without recording their sources, they may have read this one. Its beginning is then unknown, unless the
+ *   source is evidently new: the inbox has no trace of it, and either its group has read nothing or a later deployment lacked it.
+ * - A predecessor's time gets a minute more, because an outbox marks an event as published after the broker has got it.
+ */
+export function recordSourceStatement(names: Names, { broker, name }: ReceiverSource, start: SourceStart): Statement {
+  const schema = names.quotedSchema
+  const text = `with known as (select began from ${schema}.sources where broker = $1::text and name = $2::text),
+unnamed as (select since from ${schema}.deployments where sources = 'null'),
+decided as (
+  select case
+    when not (exists (select from ${schema}.record where has_earlier_past) or exists (table unnamed)
+      or not exists (select from ${schema}.sources) and exists (select from ${names.table('events')} where came_by is null)) then $3::text
+    when $2 in (select topic from ${schema}.received_kinds) or $2 in (select topic from ${schema}.purged_topics) then 'unknown'
+    when $3 <> 'position' or exists (select from ${schema}.deployments where since > all (table unnamed)
+      and not sources @> jsonb_build_array(jsonb_build_object('broker', $1, 'name', $2))) then $3
+    else 'unknown' end began
+  where not exists (table known)),
+added as (
+  insert into ${schema}.sources (broker, name, began, began_at)
+  select $1, $2, began, case began when 'time' then $4::timestamptz when 'position' then least(now(), $4 + interval '1 minute') end
+  from decided on conflict do nothing returning began)
+select (table added), (coalesce((table known), (table decided)) <> 'unknown'
+  and not exists (select from ${schema}.positions where broker = $1 and source = $2))::int`
+  return { text, values: [broker, name, start.at, start.at === 'oldest' ? null : (start.time?.toISOString() ?? null)] }
+}
+
+/** `added` is null if the source was recorded before. */
+export function readRecordedSource(rows: readonly Row[]): { added: Beginning | null; isUnread: boolean } {
+  return { added: rows[0]?.[0] as Beginning | null, isUnread: rows[0]?.[1] === '1' }
+}
