@@ -28,6 +28,8 @@ const kinds: Readonly<Record<Kind, readonly [name: string, about?: string]>> = {
   erased: ['erased', 'they never arrived, and their content is erased. A replay would send them empty.'],
   unwanted: ['unwanted', 'they never arrived, and no replica has a handler for them.'],
   purged: ['purged', 'the inbox has purged events of that age, so they cannot be checked.'],
+  beforeStart: ['from before its start'],
+  unknown: ['unknown'],
   requeued: [
     'requeued late',
     'each took effect after a later event of its key, and an operator had requeued or replayed one of the two.',
@@ -58,7 +60,7 @@ export function showDeliveries(context: Context, consumer: string, report: Deliv
     output.rows(findings, columns, '')
     output.line('')
   }
-  const present = (Object.keys(kinds) as Kind[]).filter((kind) => counts[kind] > 0)
+  const present = (Object.keys(kinds) as Kind[]).filter((kind) => (counts[kind] ?? 0) > 0)
   for (const kind of present) {
     const [name, about] = kinds[kind]
     if (about !== undefined) output.line(`${counts[kind]} ${name}: ${about}`)

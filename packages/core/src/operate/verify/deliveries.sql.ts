@@ -4,6 +4,7 @@ import type { Names } from '../../postgres/schema/names.ts'
 import { isErasedSql, isSkippedSql } from '../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
+import { type InboxRecord, microsSql } from '../inspect/record.sql.ts'
 
 /** Rows that one statement returns, and rows that it reads. */
 export const sentRows = 1000
@@ -11,8 +12,6 @@ export const rangeRows = 100_000
 
 /** A key has one of this many marks: the last bits of its hash. */
 export const markCount: number = 2 ** 26
-
-const microsSql = (time: string): string => `(date_part('epoch', ${time}) * 1000000)::bigint`
 
 /** Reads the highest id below $1, or of all. Index: primary key, one entry. Locks: none. */
 export function highestIdStatement(names: Names, before: string | null): Statement {
@@ -50,7 +49,8 @@ export interface SentFilter {
 
 const keyHashSql = 'hashtextextended(e.topic || chr(31) || e.key, 0)'
 const sentAtSql = "case when e.status = 'scheduled' then e.available_at else coalesce(e.published_at, e.ready_at) end"
-const sentColumns = `e.id, e.event_id, e.topic, e.key, e.type,
+/** The columns of event `e` that `readSent` expects. */
+export const sentColumns: string = `e.id, e.event_id, e.topic, e.key, e.type,
   case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${keyHashSql} & ${2 ** 52 - 1} end,
   e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(sentAtSql)}, e.xmin`
 
@@ -101,50 +101,64 @@ export function readSent(rows: readonly Row[]): SentRow[] {
 }
 
 /** What an inbox knows of an event. Without a row, only `state` has a meaning. */
-export interface ReceivedRow extends Pick<SentRow, 'id' | 'isRequeued' | 'at' | 'version'> {
+export interface ReceivedRow extends Pick<SentRow, 'id' | 'isRequeued' | 'isErased' | 'readyAt' | 'at' | 'version'> {
+  /** Whether a repair copied the event into the inbox. */
+  readonly isRepaired: boolean
   readonly state: EventFacts['status'] | 'skipped' | 'discarded' | 'absent'
 }
 
 /**
  * Looks events up in an inbox, also under their second ids. The answer has one row for each, in their order.
  *
- * Parameters: $1 the events as JSON, $2 the schema. Indexes: those on the event ids. Locks: none.
+ * Parameters: $1 the events as JSON, $2 the schema, $3 when the oldest event was written, in seconds. Indexes: those on the event ids. Locks: none.
+ *
+ * `processed_events` forgets a discard after the retention, but the audit does not. It is scanned once, and only if an event is absent.
  */
-export function receivedStatement(names: Names, sent: readonly SentRow[]): Statement {
-  const rows = `select id, status, requeues, published_at, failed_at, xmin from ${names.table('events')} e`
+export function receivedStatement(names: Names, sent: readonly SentRow[], { since }: InboxRecord): Statement {
+  const rows = `select id, status, requeues, published_at, failed_at, ready_at, last_error, xmin,
+    ${since === null ? 'false' : "came_by = 'repair'"} is_repaired from ${names.table('events')} e`
+  const oldest = sent.reduce((time, { createdAt }) => Math.min(time, createdAt), Infinity)
   const secondId = `(select ${secondIdSql} from (select given.*) listed)`
   return {
-    text: `select case when ${isSkippedSql} then 'skipped' when e.id is not null then e.status
+    text: `with discards as materialized (select jsonb_array_elements_text(detail -> 'eventIds')::uuid from ${names.table('audit')}
+  where verb = 'discard' and at > to_timestamp($3::float8) - interval '1 day')
+select case when ${isSkippedSql} then 'skipped' when e.id is not null then e.status
     when exists (select from ${names.table('processed_events')} p where p.consumer = $2::text
-      and p.event_id = any(array[given.event_id, ${secondId}]) offset 0) then 'discarded' else 'absent' end,
-  e.id, e.requeues > 0, ${microsSql('e.published_at')}, e.xmin
+      and p.event_id = any(array[given.event_id, ${secondId}]) offset 0)
+      or given.event_id in (table discards) or exists (table discards) and ${secondId} in (table discards) then 'discarded' else 'absent' end,
+  e.id, e.requeues > 0, ${microsSql('e.published_at')}, e.xmin, ${microsSql('e.ready_at')}, ${isErasedSql}, e.is_repaired
 from (select (one ->> 0)::uuid event_id, one ->> 1 topic, one ->> 2 key, one ->> 3 type, position
   from jsonb_array_elements($1::text::jsonb) with ordinality listed(one, position)) given
 left join lateral (
   ${rows} where e.event_id = given.event_id and (e.topic, e.key) is not distinct from (given.topic, given.key) and e.type = given.type is not false
   union all ${rows} where e.event_id = ${secondId} limit 1) e on true
 order by given.position`,
-    values: [JSON.stringify(sent.map(({ eventId, topic, key, type }) => [eventId, topic, key, type])), names.schema],
+    values: [
+      JSON.stringify(sent.map(({ eventId, topic, key, type }) => [eventId, topic, key, type])),
+      names.schema,
+      oldest / 1e6,
+    ],
   }
 }
 
-export function readReceived([state, id, requeued, at, version]: Row = []): ReceivedRow {
+export function readReceived([state, id, requeued, at, version, ready, erased, repaired]: Row = []): ReceivedRow {
   return {
     state: state as ReceivedRow['state'],
     id: id as string,
     isRequeued: requeued === 't',
+    isErased: erased === 't',
+    isRepaired: repaired === 't',
+    readyAt: Number(ready),
     at: Number(at),
     version: version as string,
   }
 }
 
-/** Lists the topics and types of an inbox from the id $1 downwards, and whether a handler got one. Index: primary key, at most 100,000 entries. Locks: none. */
-export function receivedKindsStatement(names: Names, top: string): Statement {
-  return {
-    text: `select topic, type, bool_or(not ${isSkippedSql}) from ${names.table('events')} e
-where id <= $1::bigint and id > $1::bigint - ${rangeRows} group by topic, type`,
-    values: [top],
-  }
+/** Reads the first start that `startAt: 'now'` has stored, or no row. No parameters. Index: primary key. Locks: none. */
+export function storedStartStatement(names: Names): Statement {
+  const text = `select to_jsonb(${microsSql('processed_at')}) from ${names.table('processed_events')}
+where consumer like 'first start of %' order by consumer limit 1`
+  return { text, values: [] }
 }
 
 /** The newest events that an inbox has purged: when they were written, and handled. Microseconds since 1970. */

@@ -1,4 +1,5 @@
-import { readReceived, readSent, receivedStatement, type SentRow, sentByIdStatement } from './deliveries.sql.ts'
+import { openComparison } from './comparison.ts'
+import { readSent, type SentRow, sentByIdStatement } from './deliveries.sql.ts'
 import { type Delivery, disorderOf, KeyOrder } from './key-order.ts'
 import { originsStatement, proofStartStatement, readOrigins, readProofStart } from './list-published.sql.ts'
 import { verdictOf } from './order-proof.ts'
@@ -44,10 +45,9 @@ export async function judgeOvertakings(
 export async function findDisorders(outbox: End, inbox: End, ids: readonly string[]): Promise<FoundDisorder[]> {
   if (ids.length < 2) return []
   const events = readSent(await askEnd(outbox, sentByIdStatement(outbox.names, ids)))
-  const rows = await askEnd(inbox, receivedStatement(inbox.names, events))
+  const { judge } = await openComparison(outbox, inbox, {})
   const order = new KeyOrder()
-  const overtakings = events
-    .map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
+  const overtakings = (await judge(events))
     .filter(({ received }) => received.state === 'published')
     .map((late) => ({ late, earlier: order.add(late) }))
     .filter(({ earlier }) => earlier.length > 0)

@@ -1,33 +1,39 @@
-import type { EventKind } from '../../contract/handler-set.ts'
 import type { Purge, SentRow } from './deliveries.sql.ts'
+import { expectationOf, type InboxHistory } from './expectation.ts'
 import type { Delivery } from './key-order.ts'
 import type { DeliveryOutcome } from './report.ts'
 
-export interface OutcomeRules {
+interface OutcomeRules {
   /** Later events are in flight. Microseconds since 1970, by the clock of the outbox. */
   readonly dueAt: number
   readonly purges: readonly Purge[]
-  readonly isWanted: (kind: EventKind) => boolean
+  readonly history: InboxHistory
 }
 
 /** Covers the difference between two clocks, and a relay that crashed before it recorded a publish. In microseconds. */
 const purgeMargin = 3600e6
 
-/** The outcome of an event. A missing one may also be waiting, which its own rows do not show. Pure. */
+/**
+ * Decides the outcome of an event from its two rows and the history of the inbox, whether or not a replica runs. Pure.
+ *
+ * A repair can be told to copy `beforeStart` and `unknown` events, so every reason never to copy an event comes before those two.
+ */
 export function outcomeOf(
   { sent, received: { state } }: Delivery,
-  { dueAt, purges, isWanted }: OutcomeRules,
+  { dueAt, purges, history }: OutcomeRules,
 ): DeliveryOutcome {
   if (state === 'published') return 'handled'
   if (state === 'skipped' || state === 'discarded') return state
   if (state === 'held' || state === 'failed') return 'unhandled'
   if (state !== 'absent') return sent.at > dueAt ? 'inFlight' : 'unhandled'
-  if (!isWanted(sent)) return 'unwanted'
+  const expectation = expectationOf(history, sent)
+  if (expectation === 'unwanted') return expectation
+  const isHistory = sent.isPublished && expectation === 'beforeStart'
   // An operator waits for it, and it may be lost for the same reason again.
-  if (sent.at > dueAt) return sent.isRequeued ? 'waiting' : 'inFlight'
+  if (sent.at > dueAt && !isHistory) return sent.isRequeued ? 'waiting' : 'inFlight'
   if (!sent.isPublished) return 'unpublished'
   if (purges.some((purge) => mayBePurged(sent, purge))) return 'purged'
-  return sent.isErased ? 'erased' : 'missing'
+  return sent.isErased ? 'erased' : expectation
 }
 
 /** A message has its time in whole milliseconds. A replayed event may also have been published long before. */

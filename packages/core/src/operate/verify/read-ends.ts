@@ -1,8 +1,7 @@
 import { answerMs } from '../../postgres/connection/connection.ts'
-import { canHandle, type EventKind, handlerNames, type HandlerSet, isTypoOf } from '../../contract/handler-set.ts'
 import type { Row, SqlConnection, SqlConnector, Statement } from '../../contract/sql-client.ts'
 import { noop, within } from '../../kit/waits.ts'
-import { highestIdStatement, type Purge, purgesStatement, rangeRows, receivedKindsStatement } from './deliveries.sql.ts'
+import { highestIdStatement, type Purge, purgesStatement, rangeRows } from './deliveries.sql.ts'
 import { readFacts } from '../inspect/event-facts.sql.ts'
 import { type ReadingOptions, withReading } from '../reading.ts'
 import type { ReadingParts } from '../session.ts'
@@ -39,11 +38,15 @@ export async function askEnd(end: End, statement: Statement): Promise<readonly R
 
 /**
  * Walks through the events from the newest to the oldest. `read` gets the highest id of a range, and the part of the table that
- * is done. It returns the id at which it stopped, unless it has read the whole range.
+ * is done. It returns the id at which it stopped, unless it has read the whole range. Ids above `highest` are left out.
  */
-export async function walk(end: End, read: (top: string, share: number) => Promise<string | undefined>): Promise<void> {
+export async function walk(
+  end: End,
+  read: (top: string, share: number) => Promise<string | undefined>,
+  highest: string | null = null,
+): Promise<void> {
   let newest: number | undefined
-  for (let before: string | null = null; ; ) {
+  for (let before: string | null = highest && String(BigInt(highest) + 1n); ; ) {
     const [top, oldest]: Row = (await askEnd(end, highestIdStatement(end.names, before)))[0] ?? []
     if (typeof top !== 'string') return
     newest ??= Number(top)
@@ -54,39 +57,4 @@ export async function walk(end: End, read: (top: string, share: number) => Promi
 
 export async function readPurges(inbox: End): Promise<Purge[]> {
   return readFacts<Purge>(await askEnd(inbox, purgesStatement(inbox.names)))
-}
-
-export interface Interest {
-  /** The consumer has received its topic. If all events of a topic were lost, only its handlers show that it reads them. */
-  readonly isRead: (kind: EventKind) => boolean
-  /** It has a handler, had one before a rollback, or seems to have a mistyped one. Also true while no replica runs. */
-  readonly isWanted: (kind: EventKind) => boolean
-}
-
-/** `handlers` are those of the live replicas. */
-export async function readInterest(
-  inbox: End,
-  handlers: readonly HandlerSet[],
-  onProgress: (share: number) => void,
-): Promise<Interest> {
-  const topics = new Set((await readPurges(inbox)).map(({ topic }) => topic))
-  const unused = new Set(handlers.flatMap(handlerNames))
-  const hadHandler = new Set<string>()
-  const nameOf = ({ type, topic }: EventKind): string => type ?? topic
-  const hasHandler = (kind: EventKind): boolean => handlers.length === 0 || handlers.some((set) => canHandle(set, kind))
-  await walk(inbox, async (top, share) => {
-    onProgress(share)
-    for (const [topic, type, wasHandled] of await askEnd(inbox, receivedKindsStatement(inbox.names, top))) {
-      const kind = { topic, type } as EventKind
-      topics.add(kind.topic)
-      unused.delete(nameOf(kind))
-      if (wasHandled === 't' && !hasHandler(kind)) hadHandler.add(nameOf(kind))
-    }
-    return undefined
-  })
-  return {
-    isRead: (kind) => topics.has(kind.topic) || unused.has(kind.topic) || unused.has(nameOf(kind)),
-    isWanted: (kind) =>
-      hasHandler(kind) || hadHandler.has(nameOf(kind)) || [...unused].some((name) => isTypoOf(name, nameOf(kind))),
-  }
 }

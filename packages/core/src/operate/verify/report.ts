@@ -15,6 +15,8 @@ import type { VerdictProblem } from '../health/problem.ts'
  * - `erased`: it is missing, and the outbox no longer has its content.
  * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none, and seems to have no mistyped one.
  * - `purged`: the inbox has purged events of its age, so it cannot be checked.
+ * - `beforeStart`: the inbox does not have it, and it is from before the consumer began to read such events.
+ * - `unknown`: the inbox does not have it, and has no record of whether the consumer read such events at that time.
  */
 export type DeliveryOutcome =
   | 'handled'
@@ -28,6 +30,8 @@ export type DeliveryOutcome =
   | 'erased'
   | 'unwanted'
   | 'purged'
+  | 'beforeStart'
+  | 'unknown'
 
 /**
  * Why a handled event took effect after a later event of its key.
@@ -58,7 +62,10 @@ export interface DeliveryReport {
   /** The events of `topics`. */
   readonly events: number
   /** Each event has one outcome. A handled one may also have a disorder. */
-  readonly counts: Readonly<Record<DeliveryFinding['kind'], number>>
+  readonly counts: Readonly<Record<Exclude<DeliveryFinding['kind'], 'beforeStart' | 'unknown'>, number>> & {
+    readonly beforeStart?: number
+    readonly unknown?: number
+  }
   /** When the oldest of them was published, in ms since 1970. Null without events. */
   readonly fromMs: number | null
   /** Topics that were compared. */

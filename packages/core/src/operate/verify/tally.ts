@@ -3,7 +3,7 @@ import type { SentRow } from './deliveries.sql.ts'
 import type { DeliveryFinding, DeliveryOutcome, DeliveryReport } from './report.ts'
 
 const mostReplayed = 100_000
-const unlisted: readonly DeliveryFinding['kind'][] = ['handled', 'inFlight', 'unwanted', 'purged']
+const unlisted: readonly DeliveryFinding['kind'][] = ['handled', 'inFlight', 'unwanted', 'purged', 'beforeStart']
 
 /** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
 export class DeliveryTally {
@@ -19,6 +19,8 @@ export class DeliveryTally {
     erased: 0,
     unwanted: 0,
     purged: 0,
+    beforeStart: 0,
+    unknown: 0,
     outOfOrder: 0,
     requeued: 0,
     undecided: 0,

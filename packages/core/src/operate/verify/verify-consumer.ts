@@ -1,19 +1,17 @@
 import { OutboxError } from '../../contract/errors.ts'
-import type { EventKind } from '../../contract/handler-set.ts'
 import { fillDefaults, numberOption, optionProblems, refuseProblems, type TableOf } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
-import { handlersOf } from '../health/facts.ts'
 import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
-import { readReceived, readSent, receivedStatement, sentRows, sentStatement } from './deliveries.sql.ts'
+import { readSent, sentRows, sentStatement } from './deliveries.sql.ts'
 import { clockStatement, readClock } from '../reading.sql.ts'
 import { overview } from '../health/overview.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import type { ReadingParts } from '../session.ts'
 import { judgeOvertakings } from './find-disorders.ts'
 import { startProof, verifyTable } from './verify.ts'
-import { type Delivery, KeyOrder, OrderSieve } from './key-order.ts'
-import { outcomeOf, type OutcomeRules } from './outcome.ts'
-import { askEnd, type End, onOneConnection, readInterest, readPurges, walk } from './read-ends.ts'
+import { KeyOrder, OrderSieve } from './key-order.ts'
+import { type Comparison, type JudgedDelivery, openComparison } from './comparison.ts'
+import { askEnd, type End, onOneConnection, walk } from './read-ends.ts'
 import type { DeliveryReport } from './report.ts'
 import { DeliveryTally } from './tally.ts'
 
@@ -54,12 +52,11 @@ export const verifyConsumerTable: TableOf<VerifyConsumerOptions> = {
 /** Other partitions overtake one that is behind. But a few messages at the broker must not explain an old loss. */
 const handledPerWaiting = 100
 
-interface Comparison extends Omit<OutcomeRules, 'purges'> {
+interface Verification extends Comparison {
   readonly outbox: End
   readonly inbox: End
   readonly from: Date | undefined
   readonly serialized: boolean
-  readonly isRead: (kind: EventKind) => boolean
   readonly progress: NonNullable<VerifyConsumerOptions['onProgress']>
   readonly tally: DeliveryTally
   readonly otherTopics: Set<string>
@@ -108,7 +105,7 @@ async function compareEnds(
     refuseProblems('verifyConsumer', [
       { path: 'publishedFrom', message: `must not be in the future, but is ${from.toISOString()}` },
     ])
-  const { isInbox, verdict, relays, atBroker = null } = await overview(inbox, { ...reading, published: false })
+  const { isInbox, verdict, atBroker = null } = await overview(inbox, { ...reading, published: false })
   if (!isInbox)
     throw new OutboxError(
       'OPTIONS_INVALID',
@@ -118,10 +115,14 @@ async function compareEnds(
   const dueAt =
     1000 * Math.max(now.getTime() - graceMs, verdict.problems.find(({ cause }) => cause === 'damage')?.sinceMs ?? 0)
   const progress = listener('onProgress', onProgress)
-  const interest = await readInterest(inbox, handlersOf(relays), (share) => progress({ phase: 'topics', share }))
-  const isRead = (kind: EventKind): boolean => topics?.includes(kind.topic) ?? interest.isRead(kind)
+  const opened = await openComparison(
+    outbox,
+    inbox,
+    { topics },
+    { dueAt, onProgress: (share) => progress({ phase: 'topics', share }) },
+  )
   const [tally, otherTopics] = [new DeliveryTally(maxProblems), new Set<string>()]
-  const comparison = { outbox, inbox, from, serialized, dueAt, ...interest, isRead, progress, tally, otherTopics }
+  const comparison = { outbox, inbox, from, serialized, ...opened, progress, tally, otherTopics }
 
   const isStopped = verdict.problems.some(leavesAtBroker)
   const sieve = await findOutcomes(comparison, isStopped ? Infinity : handledPerWaiting * (atBroker ?? 0))
@@ -151,36 +152,34 @@ function hasFault({
   return missing + waiting + unpublished + unhandled + outOfOrder > 0 || problems.some(lacksEffect)
 }
 
-function hasProof({ events, counts: { purged, unwanted }, emptyTopics }: Omit<DeliveryReport, 'ok'>): boolean {
-  return events > purged + unwanted && emptyTopics.length === 0
+function hasProof({
+  events,
+  counts: { purged, unwanted, beforeStart = 0, unknown = 0 },
+  emptyTopics,
+}: Omit<DeliveryReport, 'ok'>): boolean {
+  return events > purged + unwanted + beforeStart + unknown && emptyTopics.length === 0
 }
 
 /** Gives each page of events to `take`, with what the inbox knows of them. */
 async function compare(
-  { outbox, inbox, from, dueAt, isWanted, isRead, progress, otherTopics }: Comparison,
+  { outbox, from, isCompared, judge, progress, otherTopics }: Verification,
   marks: readonly number[] | undefined,
-  take: (page: readonly Delivery[], rules: OutcomeRules) => Promise<void> | void,
+  take: (page: readonly JudgedDelivery[]) => Promise<void> | void,
 ): Promise<void> {
   await walk(outbox, async (top, share) => {
     progress({ phase: marks === undefined ? 'events' : 'order', share })
     const all = readSent(await askEnd(outbox, sentStatement(outbox.names, top, { from, ...(marks && { marks }) })))
-    for (const sent of all) if (!isRead(sent)) otherTopics.add(sent.topic)
-    const wanted = all.filter(isRead)
-    const rows = wanted.length === 0 ? [] : await askEnd(inbox, receivedStatement(inbox.names, wanted))
-    const page = wanted.map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
-    // Afterwards, because the inbox may be purging right now.
-    const purges = page.some(({ received }) => received.state === 'absent') ? await readPurges(inbox) : []
-    await take(page, { dueAt, isWanted, purges })
+    for (const sent of all) if (!isCompared(sent)) otherTopics.add(sent.topic)
+    await take(await judge(all.filter(isCompared)))
     return all[sentRows - 1]?.id
   })
 }
 
 /** A missing event counts as waiting while fewer than `reach` newer ones are handled, and none of its key. */
-async function findOutcomes(comparison: Comparison, reach: number): Promise<OrderSieve> {
+async function findOutcomes(comparison: Verification, reach: number): Promise<OrderSieve> {
   const [sieve, { tally }] = [new OrderSieve(), comparison]
-  await compare(comparison, undefined, (page, rules) => {
-    for (const delivery of page) {
-      const [outcome, { sent, received }] = [outcomeOf(delivery, rules), delivery]
+  await compare(comparison, undefined, (page) => {
+    for (const { outcome, sent, received } of page) {
       const waits = outcome === 'missing' && tally.counts.handled < reach && sieve.earliestLater(sent) === Infinity
       tally.add(waits ? 'waiting' : outcome, sent)
       if (outcome === 'handled') sieve.add(sent, received.at)
@@ -191,12 +190,12 @@ async function findOutcomes(comparison: Comparison, reach: number): Promise<Orde
 }
 
 /** Notes the disorders of some keys. Returns how many of their missing events are overtaken. */
-async function checkOrder(comparison: Comparison, marks: readonly number[]): Promise<number> {
+async function checkOrder(comparison: Verification, marks: readonly number[]): Promise<number> {
   const [order, { outbox, tally }] = [new KeyOrder(), comparison]
   let overtaken = 0
-  await compare(comparison, marks, async (page, rules) => {
+  await compare(comparison, marks, async (page) => {
     const inversions = page.flatMap((late) => {
-      const outcome = outcomeOf(late, rules)
+      const { outcome } = late
       if (outcome === 'missing' && order.hasLater(late.sent)) overtaken += 1
       const earlier = outcome === 'handled' ? order.add(late) : []
       return earlier.length === 0 ? [] : { late, earlier }

@@ -65,6 +65,7 @@ on conflict do nothing`,
   topic text collate "C" not null,
   type text collate "C" not null,
   first_at timestamptz not null default now(),
+  first_created_at timestamptz,
   primary key (topic, type)
 )`,
   ]
@@ -102,7 +103,7 @@ function recordTriggers(names: Names): string[] {
     ...trigger(
       names,
       'record_deployment',
-      `after update of state or delete on ${names.table('relays')} for each statement`,
+      `after insert or update of state or delete on ${names.table('relays')} for each statement`,
       `with live as (
     select distinct state -> 'handlers' handlers, coalesce(state -> 'sources', 'null') sources from ${names.table('relays')}
     where expires_at > clock_timestamp() and state -> 'handlers' is not null),
@@ -117,8 +118,8 @@ function recordTriggers(names: Names): string[] {
       names,
       'record_kinds',
       `after insert on ${names.table('events')} referencing new table as stored for each statement`,
-      `insert into ${schema}.received_kinds (topic, type)
-  select distinct topic, coalesce(type, '') from stored order by 1, 2 on conflict do nothing;`,
+      `insert into ${schema}.received_kinds (topic, type, first_created_at)
+  select topic, coalesce(type, ''), min(created_at) filter (where came_by is null) from stored group by 1, 2 order by 1, 2 on conflict do nothing;`,
     ),
   ]
 }

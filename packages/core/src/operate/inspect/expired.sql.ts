@@ -1,0 +1,25 @@
+import type { Statement } from '../../contract/sql-client.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { millisSql } from './event-facts.sql.ts'
+
+/** Reads until when an inbox has purged handled events, in ms, or no row. Parameters: $1 topic or null. Reads `purged_topics`. Locks: none. */
+export function expiredInInboxStatement(names: Names, topic: string | null): Statement {
+  const text = `select to_jsonb(${millisSql('max(coalesce(newest_published_at, newest_created_at))')}) from ${names.quotedSchema}.purged_topics
+where (topic = $1::text) is not false having count(*) > 0`
+  return { text, values: [topic] }
+}
+
+/**
+ * Reads until when an outbox may have purged published events, in ms, or no row.
+ *
+ * No parameters. Indexes: `published`, its first entry; primary key, at most 10,000 entries. Locks: none.
+ *
+ * An outbox keeps no record of its purges. The sign of a purge is that row ids are absent below the oldest published event.
+ */
+export function expiredInOutboxStatement(names: Names): Statement {
+  const events = names.table('events')
+  const text = `select to_jsonb(${millisSql('coalesce(oldest.published_at, now())')}) from (select) always left join (
+  select id, published_at from ${events} where status = 'published' order by published_at limit 1) oldest on true
+where oldest.id is null or oldest.id > (select count(*) from (select from ${events} e where e.id <= oldest.id order by e.id limit 10000) kept)`
+  return { text, values: [] }
+}

@@ -1,0 +1,97 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import { expiredSentence } from '../inspect/expired.ts'
+import { queryFacts, readFacts } from '../inspect/event-facts.sql.ts'
+import { listRelaysStatement, type RelayFacts } from '../inspect/list-relays.sql.ts'
+import { type Arrivals, arrivalsStatement } from '../inspect/record.sql.ts'
+import { readRecord } from '../inspect/record.ts'
+import { withReading } from '../reading.ts'
+import { rangeRows, readReceived, receivedStatement, type SentRow, storedStartStatement } from './deliveries.sql.ts'
+import { type InboxHistory, isRead } from './expectation.ts'
+import type { Delivery } from './key-order.ts'
+import { outcomeOf } from './outcome.ts'
+import { askEnd, type End, readPurges, walk } from './read-ends.ts'
+import type { DeliveryOutcome } from './report.ts'
+
+/** The part of an outbox that a consumer should receive. Without `topics`, the record of the inbox decides. */
+export interface ComparisonFilter {
+  readonly topics?: readonly string[] | undefined
+  readonly types?: readonly string[] | undefined
+}
+
+interface ComparisonOptions {
+  /** Events that were published after this time are in flight, in microseconds since 1970. Default: no event is. */
+  readonly dueAt?: number
+  /** Called while the events from before the record are read. */
+  readonly onProgress?: (share: number) => void
+}
+
+export interface JudgedDelivery extends Delivery {
+  readonly outcome: DeliveryOutcome
+}
+
+/** Compares events of an outbox with one inbox. `verify`, `why` and `repair` all use it, so that they agree. */
+export interface Comparison {
+  readonly history: InboxHistory
+  readonly isCompared: (kind: EventKind) => boolean
+  /** Returns the outcome of every given event, in the same order. */
+  readonly judge: (page: readonly SentRow[]) => Promise<JudgedDelivery[]>
+  /** Returns sentences about what a comparison of the events since `from` cannot see. */
+  readonly unseen: (from?: Date) => Promise<string[]>
+}
+
+export async function openComparison(
+  outbox: End,
+  inbox: End,
+  { topics, types }: ComparisonFilter,
+  { dueAt = Infinity, onProgress }: ComparisonOptions = {},
+): Promise<Comparison> {
+  const history = await readHistory(inbox, onProgress)
+  return {
+    history,
+    isCompared: (kind) =>
+      (topics?.includes(kind.topic) ?? isRead(history, kind)) && (types?.some((type) => type === kind.type) ?? true),
+    async judge(events) {
+      if (events.length === 0) return []
+      const rows = await askEnd(inbox, receivedStatement(inbox.names, events, history))
+      const page = events.map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
+      // The purges are read after the events, because the inbox may be purging right now.
+      const purges = page.some(({ received }) => received.state === 'absent') ? await readPurges(inbox) : []
+      return page.map((delivery) => ({ ...delivery, outcome: outcomeOf(delivery, { history, purges, dueAt }) }))
+    },
+    async unseen(from) {
+      const expired = await withReading(outbox, outbox, (session) =>
+        expiredSentence(session, outbox.names, { isInbox: false, from }),
+      )
+      return [
+        ...(expired === undefined ? [] : [`${expired} Deleted events cannot be compared or repaired.`]),
+        ...(history.deployments.length === 0
+          ? ['The inbox has no record of its handlers, so every type of event counts as wanted.']
+          : []),
+      ]
+    },
+  }
+}
+
+async function readHistory(inbox: End, onProgress: ComparisonOptions['onProgress']): Promise<InboxHistory> {
+  const { names } = inbox
+  const record = await withReading(inbox, inbox, async (session) => ({
+    ...(await readRecord(session, names, await queryFacts<RelayFacts>(session, listRelaysStatement(names)))),
+    firstStart: (await queryFacts<number>(session, storedStartStatement(names)))[0],
+  }))
+  const lists = [record.arrivals]
+  const readArrivals = async (top?: string): Promise<undefined> => {
+    lists.push(readFacts<Arrivals>(await askEnd(inbox, arrivalsStatement(names, rangeRows, top))))
+  }
+  // After a change of the sources, only the newest events show which topics still arrive.
+  if (new Set(record.deployments.map(({ sources }) => JSON.stringify(sources))).size > 1) await readArrivals()
+  if (record.hasEarlierPast) {
+    const read = (top: string, share: number): Promise<undefined> => {
+      onProgress?.(share)
+      return readArrivals(top)
+    }
+    await walk(inbox, read, record.lastEarlierId)
+    for (const { topic, createdAt, handledAt } of await readPurges(inbox))
+      if (topic !== null) lists.push([{ topic, type: null, firstAt: handledAt, firstCreatedAt: createdAt }])
+  }
+  return { ...record, arrivals: lists.flat() }
+}
