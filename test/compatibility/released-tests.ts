@@ -59,8 +59,8 @@ const vitest = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project=
 spawnSync(process.execPath, [...vitest, '--reporter=json', `--outputFile=${report}`, ...process.argv.slice(2)], {
   cwd: folder,
   stdio: 'inherit',
-  // Old tests do not expect today's log.
-  env: { ...process.env, NODE_NO_WARNINGS: '1' },
+  // Old tests do not expect today's log. Some read still older releases from git, and the copy has no history of its own.
+  env: { ...process.env, NODE_NO_WARNINGS: '1', GIT_DIR: join(root, '.git') },
 })
 
 const { testResults, numPassedTests } = JSON.parse(await readFile(report, 'utf8')) as JsonTestResults
