@@ -12,6 +12,7 @@ import { peers } from './peers.ts'
 import { pipeline } from './pipeline.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
+import { repair } from './repair.ts'
 import { verify } from './verify.ts'
 import { webhooks } from './webhooks.ts'
 
@@ -22,6 +23,7 @@ const benchmarks: readonly Benchmark[] = [
   pipeline,
   operate,
   verify,
+  repair,
   dashboard,
   peers,
   everyday,

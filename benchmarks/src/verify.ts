@@ -1,16 +1,10 @@
-import { execFile } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
 import type { DeliveryReport, KeyPath } from '@inorder/core/watch'
 import type pg from 'pg'
 import type { Benchmark } from './benchmark.ts'
+import { buildCommand, inorder } from './built-command.ts'
 import { rounded } from './figure.ts'
 import { largeOutboxRows } from './large-outbox.ts'
 import { openClient, startBenchmarkServer } from './server.ts'
-
-/** The built command: the compiler of the sources would double its memory. */
-const cli = fileURLToPath(new URL('../../packages/cli/dist/main.js', import.meta.url))
-const reportMemory = "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))"
 
 /** In each period, one event is lost and one is out of order. */
 const period = 10_000
@@ -19,7 +13,7 @@ export const verify: Benchmark = {
   name: 'verify',
   about: 'time and memory of verify and why with a consumer, on up to ten million events at each end',
   async run({ rows: most = largeOutboxRows, say }) {
-    await promisify(execFile)('npm', ['run', 'build'])
+    await buildCommand()
     await using server = await startBenchmarkServer()
     const url = await server.emptyOutbox()
     await using client = await openClient(url)
@@ -84,26 +78,4 @@ async function fillBoth(client: pg.Client, from: number, to: number): Promise<vo
   await insert('inbox_billing', `n % ${period} not in (0, 2) order by n + n / 2 % 2 * 2000, n`)
   await insert('inbox_billing', `n % ${period} = 2`)
   await client.query('vacuum (analyze) outbox.events, inbox_billing.events')
-}
-
-async function inorder(
-  url: string,
-  ...args: string[]
-): Promise<{ answer: unknown; seconds: number; megabytes: number }> {
-  const began = performance.now()
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ['--import', reportMemory, cli, ...args, '--url', url, '--json'],
-    { maxBuffer: 2 ** 26 },
-  ).catch((error: unknown) => {
-    // Exit code 1 reports a finding.
-    if ((error as { code?: number }).code !== 1) throw error
-    return error as { stdout: string }
-  })
-  const [answer = '', kibibytes] = stdout.trim().split('\n').slice(-2)
-  return {
-    answer: JSON.parse(answer),
-    seconds: (performance.now() - began) / 1000,
-    megabytes: (Number(kibibytes) * 1024) / 1e6,
-  }
 }

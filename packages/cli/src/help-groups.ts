@@ -3,7 +3,7 @@ import { type Command, Help, type HelpConfiguration } from 'commander'
 export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   'Commands:': ['status', 'why', 'requeue', 'doctor', 'dashboard'],
   'Look closer:': ['events', 'event', 'blocked', 'failed', 'verify', 'tail', 'top', 'relays', 'audit'],
-  'Change events:': ['discard', 'replay', 'reschedule', 'pause', 'resume', 'erase', 'purge'],
+  'Change events:': ['discard', 'repair', 'replay', 'reschedule', 'pause', 'resume', 'erase', 'purge'],
   'Set up and run:': ['init', 'migrate', 'relay', 'health', 'ordering'],
 }
 

@@ -22,6 +22,7 @@ import { addPurgeCommand } from './commands/purge.ts'
 import { addStatusCommands } from './commands/status.ts'
 import { addTailCommand } from './commands/tail.ts'
 import { addTopCommand } from './commands/top.ts'
+import { addRepairCommand } from './commands/repair.ts'
 import { addVerifyCommand } from './commands/verify.ts'
 import { addWhyCommand } from './commands/why.ts'
 import { loadDotenv } from './dotenv.ts'
@@ -88,6 +89,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
   addTailCommand(program, runner)
   addTopCommand(program, runner)
   addVerifyCommand(program, runner)
+  addRepairCommand(program, runner)
   const local = createLocalRunner(io, words, ended)
   addInitCommand(program, local)
   addBackoffCommand(program, local)

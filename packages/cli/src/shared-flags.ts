@@ -26,7 +26,7 @@ const unaudited: SharedFlags = { obeys: [...showing, ...database, ...consent], t
 export const sharedFlags: Readonly<Record<string, SharedFlags>> = {
   ...each(reads, 'status', 'relays', 'doctor', 'health', 'why', 'events', 'event', 'audit', 'blocked', 'tail', 'top'),
   ...each(reads, 'failed groups', 'failed list', 'failed show', 'migrate status', 'migrate sql', 'ordering show'),
-  ...each(changes, 'requeue', 'discard', 'erase', 'replay', 'reschedule', 'pause', 'resume', 'purge'),
+  ...each(changes, 'requeue', 'discard', 'erase', 'repair', 'replay', 'reschedule', 'pause', 'resume', 'purge'),
   ...each(changes, 'failed requeue', 'failed discard', 'failed recover', 'ordering set'),
   ...each(unaudited, 'migrate up', 'verify'),
   'relay run': {

@@ -8,7 +8,6 @@ import {
   schemaOption,
   textOption,
 } from '../kit/option-table.ts'
-import type { SqlConnector } from '../contract/sql-client.ts'
 import { type FoundSchema, type Vocabulary, vocabularyOf } from '../postgres/schema/vocabulary.ts'
 import { type Backlog, type BacklogState, readBacklogOnce } from '../operate/inspect/backlog.ts'
 import type { CountsOptions } from '../operate/inspect/counts.ts'
@@ -43,8 +42,7 @@ import {
 } from '../operate/inspect/recent.ts'
 import { scan, type ScanOptions } from '../operate/inspect/scan.ts'
 import { listSchemas, readVocabulary } from '../operate/schemas.ts'
-import type { ReadingParts } from '../operate/session.ts'
-import { namesOf } from '../postgres/schema/names.ts'
+import { partsOf, type WatchedOutbox, watchedTable } from '../operate/watched-outbox.ts'
 import type { History } from '../operate/inspect/count-history.sql.ts'
 import type { EventFacts } from '../operate/inspect/event-facts.sql.ts'
 import { unreadableTopic } from '../postgres/schema/rows.sql.ts'
@@ -64,13 +62,7 @@ export { type LogEntry, logEntryOf } from '../relay/log-entry.ts'
 export type { HistoryStep } from '../operate/inspect/count-history.sql.ts'
 export type { ListedState } from '../operate/inspect/list-events.sql.ts'
 
-/** The outbox that is watched. */
-export interface WatchedOutbox {
-  /** The PostgreSQL client: `fromPg(pool)`. */
-  readonly client: SqlConnector
-  /** Schema that holds the tables. Default `outbox`. */
-  readonly schema?: string
-}
+export type { WatchedOutbox }
 
 /** Options of one reading of the backlog. */
 export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
@@ -79,11 +71,6 @@ export interface BacklogOptions extends ReadingOptions, WatchedOutbox {
    * Default: none.
    */
   readonly relays?: readonly string[]
-}
-
-const watchedTable: OptionTable = {
-  client: required(connectorOption()),
-  schema: schemaOption(),
 }
 
 const backlogTable: OptionTable = {
@@ -215,8 +202,4 @@ export async function findSchemas(options: FindSchemasOptions): Promise<FoundSch
   })
   const { client, schemas, ...reading } = options
   return withReading(partsOf({ client }), reading, (session) => listSchemas(session, schemas))
-}
-
-function partsOf({ client, schema = 'outbox' }: WatchedOutbox): ReadingParts {
-  return { client, names: namesOf(schema) }
 }

@@ -1,5 +1,6 @@
 import type { Evidence } from '../health/problem.ts'
 import { inboxSkips } from '../../postgres/migrations/inbox-0002-skips.ts'
+import { inboxRecord } from '../../postgres/migrations/inbox-0004-record.ts'
 import { inboxKinds } from '../../postgres/migrations/inbox-0003-kinds.ts'
 import { inbox } from '../../postgres/migrations/inbox.ts'
 import { madeBy, type MadeBy } from '../../postgres/migrations/made-by.ts'
@@ -24,7 +25,7 @@ import type { Names, TableName } from '../../postgres/schema/names.ts'
 import { rowSets } from '../../postgres/schema/rows.sql.ts'
 import { advice, type Found, sql } from './finding.ts'
 
-const ofInboxes = 'processed_events.second_id'
+const ofInboxes = ['processed_events.second_id', 'events.outbox_id', 'events.came_by']
 
 const asPrinted = advice('Restore it as `inorder migrate sql` prints it.')
 
@@ -45,6 +46,10 @@ const inboxTriggers = [
   ['remember_discarded', inbox, 'a duplicate of a discarded event would take effect'],
   ['remember_deleted', inboxSkips, 'the history of a lost group would take effect again'],
   ['mark_skipped', inboxSkips, 'the skips of older replicas would look like handled events'],
+  ['record_deployment', inboxRecord, 'status and verify do not learn of new handlers'],
+  ['record_kinds', inboxRecord, 'verify and repair may leave out a topic'],
+  ['follow_moved', inboxRecord, 'replicas may overlook that a late event has taken its place'],
+  ['wait_for_moves', inboxRecord, 'a new event could overtake the events that move behind a late event'],
 ] as const
 
 const inboxIndexes = [
@@ -58,10 +63,14 @@ const inboxIndexes = [
 
 /** What only an inbox has. The statements of its steps can run again, which also enables a trigger. */
 export function judgeInboxDrift(names: Names, objects: readonly SchemaObject[]): Found[] {
+  const hasRecord = of(objects, 'table').some(({ name }) => name === 'record')
   const triggers = inboxTriggers.flatMap(([trigger, step, harm]) => {
+    if (step === inboxRecord && !hasRecord) return []
     const made = step.statements(names).filter((text) => text.includes(trigger))
     const own = objects.filter(({ name }) => name === trigger)
-    const fires = of(own, 'trigger').some(({ table, valid }) => table === 'events' && valid)
+    const fires = of(own, 'trigger').some(
+      ({ table, valid }) => valid && made.some((text) => text.includes(` on ${names.quotedSchema}.${table ?? ''} `)),
+    )
     if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
     return error(`The trigger ${trigger} is missing, disabled or changed, so ${harm}.`, { trigger }, sql(...made))
   })
@@ -128,7 +137,7 @@ function judgeColumns(objects: readonly SchemaObject[]): Found[] {
       return [error(what, { column, found: there.definition, wanted: type })]
     })
   const extra = [...columns].filter(
-    ([name, { table }]) => Object.hasOwn(madeColumns, table ?? '') && !made.has(name) && name !== ofInboxes,
+    ([name, { table }]) => Object.hasOwn(madeColumns, table ?? '') && !made.has(name) && !ofInboxes.includes(name),
   )
   return [
     ...missing,

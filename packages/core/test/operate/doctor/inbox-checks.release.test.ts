@@ -75,13 +75,15 @@ describe('the doctor of an inbox', () => {
     `create or replace function inbox_billing.remember_discarded() returns trigger language plpgsql as 'begin return null; end'`,
     'alter table inbox_billing.events disable trigger remember_deleted',
     'drop function inbox_billing.mark_skipped cascade',
+    'alter table inbox_billing.relays disable trigger record_deployment',
+    'drop function inbox_billing.wait_for_moves cascade',
     'drop index inbox_billing.skipped_kinds',
   ])('finds and fixes: %s', async (statement) => {
     await using fixture = await inbox()
     await fixture.started()
     await fixture.pool.query(statement)
     const found = await problems(fixture)
-    const [name] = /remember_\w+|mark_skipped|skipped_kinds/.exec(statement) ?? []
+    const [name] = /remember_\w+|mark_skipped|skipped_kinds|record_\w+|wait_for_moves/.exec(statement) ?? []
     expect(found.map(({ id, evidence }) => [id, evidence['trigger'] ?? evidence['index']])).toEqual([
       ['schema-drift', name],
     ])

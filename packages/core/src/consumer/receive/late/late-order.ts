@@ -11,38 +11,37 @@ export interface WaitingRow {
   readonly createdAtMs: number
 }
 
-/** A row that may belong before other rows of its key. */
-export interface LateRow extends WaitingRow {
-  readonly outboxId: string
-}
-
 /** Tells whether there is evidence that the producer wrote `late` before `other`, which has the same key. */
-export type Precedes = (late: LateRow, other: WaitingRow) => boolean
+export type Precedes = (late: WaitingRow, other: WaitingRow) => boolean
 
 /**
  * The evidence in the messages themselves. A lower row id alone proves nothing, because ids repeat between shards and after a
  * restore of the outbox. So the times of creation must agree with the ids.
  */
 export const precedesByMessage: Precedes = (late, other) =>
-  other.outboxId !== null && compareIds(late.outboxId, other.outboxId) < 0 && late.createdAtMs <= other.createdAtMs
+  late.outboxId !== null &&
+  other.outboxId !== null &&
+  compareIds(late.outboxId, other.outboxId) < 0 &&
+  late.createdAtMs <= other.createdAtMs
 
 /**
  * Decides which rows must move to the end of the inbox, so that each late row stands before the first row that it precedes. All
  * other rows keep their order. It does no I/O, and takes the rows in pages, because one key can have millions.
  */
 export class LateOrder {
-  /** The late rows that have no place yet, by lane and in the order of the outbox. */
-  readonly #unplaced = new Map<string, LateRow[]>()
+  /** The late rows that have no place yet, by lane and in the order of the producer. */
+  readonly #unplaced = new Map<string, WaitingRow[]>()
   readonly #placed = new Set<string>()
   /** Once a row of a lane has moved, all rows behind it must follow. */
   #movingLane: string | undefined
 
-  constructor(late: readonly LateRow[]) {
-    for (const row of late.toSorted((a, b) => compareIds(a.outboxId, b.outboxId))) {
+  constructor(late: readonly WaitingRow[], precedes: Precedes) {
+    for (const row of late.toSorted((a, b) => compareIds(a.id, b.id))) {
       const ofLane = this.#unplaced.get(row.lane)
       if (ofLane === undefined) this.#unplaced.set(row.lane, [row])
       else ofLane.push(row)
     }
+    for (const ofLane of this.#unplaced.values()) ofLane.sort((a, b) => Number(precedes(b, a)) - Number(precedes(a, b)))
   }
 
   /** Takes the next rows in the order of lane and id, including the late rows. Returns the ids to move, in their new order. */
@@ -54,7 +53,7 @@ export class LateOrder {
       const own = unplaced.findIndex(({ id }) => id === row.id)
       if (own >= 0) unplaced.splice(own, 1)
       // A late row takes all earlier late rows along, or it would overtake them.
-      const ahead = unplaced.splice(0, unplaced.findLastIndex((late) => precedes(late, row)) + 1)
+      const ahead = unplaced.splice(0, own >= 0 ? own : unplaced.findLastIndex((late) => precedes(late, row)) + 1)
       for (const { id } of ahead) {
         this.#placed.add(id)
         this.#movingLane = row.lane

@@ -2,7 +2,7 @@ import type { SqlSession, Statement } from '../../../contract/sql-client.ts'
 import type { CameBy } from '../../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
 import { readStored, type StoredEvents } from '../store-and-drop-duplicates.sql.ts'
-import { LateOrder, type LateRow, type Precedes, precedesByMessage, type WaitingRow } from './late-order.ts'
+import { LateOrder, type Precedes, precedesByMessage, type WaitingRow } from './late-order.ts'
 import {
   fetchWaitingStatement,
   lateRowsStatement,
@@ -47,11 +47,11 @@ export async function placeRows(
   if (ids.length === 0) return
   const read = async (statement: Statement): Promise<WaitingRow[]> => readWaitingRows((await tx.run(statement)).rows)
   const late = await read(lateRowsStatement(names, ids))
-  const order = new LateOrder(late.filter((row): row is LateRow => row.outboxId !== null))
+  const order = new LateOrder(late, await evidence.about(late))
   await tx.run(openWaitingStatement(names, ids, evidence.cameBy))
   for (let hasMore = true; hasMore; ) {
     const page = await read(fetchWaitingStatement)
-    const moves = order.movesOf(page, await evidence.about(page))
+    const moves = order.movesOf(page, await evidence.about([...late, ...page]))
     if (moves.length > 0) await tx.run(moveToEndStatement(names, moves))
     hasMore = page.length === pageRows
   }

@@ -1,0 +1,176 @@
+import type { NotCopied, RepairedKind, RepairOptions, RepairReport } from '@inorder/core/consumer'
+import type { WatchedOutbox } from '@inorder/core/watch'
+import { named, plural } from '@inorder/core/wording'
+import { type Command, Option } from 'commander'
+import { agree, events } from '../change.ts'
+import type { Context, Own, Runner } from '../command.ts'
+import { userName } from '../connection.ts'
+import { consumerOf, namedConsumers, noSuchInbox, withInboxes } from '../consumers.ts'
+import { saysSchemaMissing } from '../explain-error.ts'
+import { CliError, exitCodes } from '../io.ts'
+import { messageOf } from '../message-of.ts'
+import { type Column, short } from '../output.ts'
+import { createProgress } from '../progress.ts'
+import { parseTime } from '../times.ts'
+
+interface RepairFlags extends Pick<RepairOptions, 'missingSince' | 'publishedFrom' | 'reason'> {
+  readonly consumer?: readonly string[]
+  readonly topic?: readonly string[]
+  readonly type?: readonly string[]
+}
+
+export function addRepairCommand(program: Command, runner: Runner): void {
+  runner(
+    program
+      .command('repair')
+      .description('copy the events that one consumer is missing from the outbox into its inbox, in order')
+      .option(
+        '--consumer <name=url>',
+        "the consumer to repair. Write `billing=postgres://…`, or only `billing` if its address is configured or it uses the outbox's database",
+        (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
+      )
+      .option('--topic <topic...>', 'copy only events of these topics; default: the topics that the consumer reads')
+      .option(
+        '--type <type...>',
+        'copy only events of these types; default: all types for which the consumer has a handler',
+      )
+      .option('--missing-since <time>', 'look only at events published since this time (ISO 8601)', parseTime)
+      .addOption(
+        new Option(
+          '--published-from <time>',
+          'give the consumer the history since this time (ISO 8601), including events from before it began',
+        )
+          .argParser(parseTime)
+          .conflicts('missingSince'),
+      )
+      .option('--reason <text>', 'why you repair the consumer, for the audit log'),
+    async (context, _, own) => {
+      const flags = own as Own & RepairFlags
+      if (flags.consumer?.length !== 1)
+        throw new CliError('A repair changes exactly one consumer. Name it, as in --consumer billing.', exitCodes.usage)
+      return withInboxes(context, await namedConsumers(context, flags.consumer), ([inbox]) =>
+        previewAndRepair(context, inbox as Required<WatchedOutbox>, flags),
+      )
+    },
+  )
+}
+
+async function previewAndRepair(context: Context, inbox: Required<WatchedOutbox>, flags: RepairFlags): Promise<number> {
+  const { output, options } = context
+  const consumer = consumerOf(inbox.schema)
+  const preview = await run(context, inbox, flags, { dryRun: true })
+  if (!preview.finished) throw new CliError('Interrupted. Nothing was changed.', exitCodes.interrupted)
+  if (!output.json && preview.kinds.length > 0) {
+    output.rows(preview.kinds, columns, '')
+    output.line('')
+  }
+  for (const line of previewLines(consumer, preview, flags)) output.line(line)
+  const hasWork = preview.copied + preview.requeued > 0
+  if (options.dryRun || !hasWork) {
+    output.object({ consumer, ...preview, dryRun: options.dryRun })
+    if (preview.compared === 0)
+      throw new CliError(
+        `The outbox has no event for ${consumer} that matches, so nothing was compared. Check the filters. If the consumer has never started, name its topics with --topic.`,
+        exitCodes.finding,
+      )
+    output.line(hasWork ? `repair would ${work(consumer, preview)}.` : `repair: nothing to copy to ${consumer}.`)
+    return exitCodeOf(preview)
+  }
+  await agree(context, `${work(consumer, preview)}?`)
+  const report = await run(context, inbox, flags, { dryRun: false })
+  output.object({ consumer, ...report })
+  output.line(
+    `repair: ${events(report.copied)} copied to ${consumer}, and ${plural(report.requeued, 'held event')} requeued. Audit: ${report.action}`,
+  )
+  if (report.finished) return exitCodeOf(report)
+  // The command is not printed, because the address of the consumer may have a password.
+  output.note('Interrupted after the current batch. Run the same command again to copy the rest.')
+  return exitCodes.interrupted
+}
+
+/** A script must notice that it has to repair again. */
+const exitCodeOf = ({ notCopied }: RepairReport): number =>
+  notCopied.behindUnpublished > 0 ? exitCodes.finding : exitCodes.fine
+
+async function run(
+  { client, schema, reading, options, output, io }: Context,
+  inbox: Required<WatchedOutbox>,
+  { topic: topics, type: types, missingSince, publishedFrom, reason }: RepairFlags,
+  { dryRun }: { readonly dryRun: boolean },
+): Promise<RepairReport> {
+  const { repairConsumer } = await import('@inorder/core/consumer')
+  const progress = createProgress(io, output.json)
+  try {
+    return await repairConsumer({ client, schema }, inbox, {
+      ...reading,
+      ...(topics && { topics }),
+      ...(types && { types }),
+      ...(missingSince && { missingSince }),
+      ...(publishedFrom && { publishedFrom }),
+      ...(reason !== undefined && { reason }),
+      actor: options.actor ?? userName(),
+      dryRun,
+      signal: io.signal,
+      onProgress: (step) =>
+        progress.show(`repair: ${step.copied} ${dryRun ? 'to copy' : 'copied'}`, { dryRun, ...step }, step.share),
+    })
+  } catch (error) {
+    if (!messageOf(error).includes(`"${inbox.schema}"`)) throw error
+    // The usual explanation of an error would speak of the outbox's schema and database.
+    const consumer = consumerOf(inbox.schema)
+    const what = saysSchemaMissing(error)
+      ? noSuchInbox(inbox.schema)
+      : `${messageOf(error)} Do that in the database of ${consumer}.`
+    throw new CliError(`${consumer} was not repaired: ${what}`, exitCodes.finding)
+  } finally {
+    progress.end()
+  }
+}
+
+const work = (consumer: string, { copied, requeued }: RepairReport): string =>
+  `copy ${events(copied)} to ${consumer}${requeued === 0 ? '' : ` and requeue ${plural(requeued, 'held event')}`}`
+
+const columns: readonly Column<RepairedKind>[] = [
+  { title: 'topic', of: ({ topic }) => topic },
+  { title: 'type', of: ({ type }) => short(type, 60) },
+  { title: 'to copy', of: ({ missing }) => missing, right: true },
+  { title: 'in the inbox', of: ({ inInbox }) => inInbox, right: true },
+]
+
+const givesHistory = 'If no program has applied such events to its tables, --published-from copies them.'
+const reasons: Readonly<Record<NotCopied, string>> = {
+  beforeStart: `from before the consumer began. ${givesHistory}`,
+  unknown: `from a time of which the inbox has no record. ${givesHistory}`,
+  purged: 'that may have taken effect, because the inbox has purged events of that age.',
+  discarded: 'that an operator discarded.',
+  erased: 'whose content is erased.',
+  unwanted:
+    'for which the inbox knows no handler. A restored inbox knows only the handlers from the time of its backup.',
+  behindUnpublished: 'behind an earlier event that the relay has yet to publish. Repair again when it has.',
+}
+
+/** Says what the repair does to the order, and what it leaves out. */
+function previewLines(consumer: string, report: RepairReport, flags: RepairFlags): string[] {
+  const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen } = report
+  const from = flags.publishedFrom ?? flags.missingSince
+  return [
+    copied > 0 && overtaken === 0 && `Order: ${consumer} has handled no later event of these keys so far.`,
+    overtaken > 0 &&
+      `Order: ${events(overtaken)} will take effect after a later event of the same key, which ${consumer} has handled already.`,
+    afterGap > 0 &&
+      `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If that event may still wait at the broker, let ${consumer} receive it first.`,
+    history > 0 &&
+      `History: this includes ${events(history)} from before ${consumer} is known to have begun. If another program has applied them to the same tables, they take effect twice.`,
+    history === 0 &&
+      kinds.some(({ inInbox }) => inInbox === 0) &&
+      `The inbox has no event of some of these types. If the broker keeps them from ${consumer} on purpose, name only the others with --topic and --type.`,
+    requeued > 0 &&
+      `${plural(requeued, 'held event')} failed without an earlier event of the same key, and will be tried again after that event.`,
+    ...Object.entries(notCopied).map(
+      ([reason, count]) => count > 0 && `Not copied: ${events(count)} ${reasons[reason as NotCopied]}`,
+    ),
+    otherTopics.length > 0 && `Not compared: ${named('topic', otherTopics)}.`,
+    from !== undefined && `Not compared: events published before ${from.toISOString()}.`,
+    ...unseen,
+  ].filter((line) => line !== false)
+}

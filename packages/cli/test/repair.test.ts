@@ -1,0 +1,239 @@
+import { randomUUID } from 'node:crypto'
+import { fromPg } from '@inorder/core'
+import { repairConsumer, type RepairReport } from '@inorder/core/consumer'
+import { expect, it } from 'vitest'
+import { effect, message } from '../../core/test/support/consumer-fixture.ts'
+import { bothEnds, type Ends, published } from './both-ends.ts'
+import { type Ended, objects } from './terminal.ts'
+
+interface Case {
+  readonly send: string
+  /** What to set in the outbox, as the rest of an UPDATE. */
+  readonly change?: string
+  readonly deliver: string
+  readonly last?: (ends: Ends) => Promise<unknown>
+  readonly flags?: readonly string[]
+  readonly code?: 1
+  readonly report: Partial<Record<keyof RepairReport, unknown>>
+  /** The effects after the repair, key by key. The handler of `p1` fails before the repair, and works afterwards. */
+  readonly effects: string
+}
+
+const repair = ({ shop, billing }: Ends, ...flags: readonly string[]): Promise<Ended> =>
+  shop.cli('repair', '--consumer', `billing=${billing.url}`, ...flags)
+const inInbox = (text: string) => (ends: Ends) =>
+  ends.billing.pool.query(`set local search_path = inbox_billing; ${text}`)
+const discard = ({ replica }: Ends) => replica.operator({ actor: 'test' }).discard({ ids: ['2'] })
+const yesterday = "now() - interval '1 day'"
+const history = {
+  send: 'a1 b1 a2',
+  change: `created_at = ${yesterday}, ready_at = ${yesterday}, published_at = ${yesterday} where id = 1`,
+  deliver: 'b1',
+}
+const unpublished = { send: 'b1 a1 a2', deliver: 'b1' }
+
+const cases: Readonly<Record<string, Case>> = {
+  'copies nothing to a consumer that has everything': {
+    send: 'a1 a2',
+    deliver: 'a1 a2',
+    report: { copied: 0 },
+    effects: 'a1 a2',
+  },
+  'says which copies come after a later event of their key': {
+    send: 'b1 a1 a2 a3',
+    deliver: 'b1 a2',
+    report: { copied: 2, overtaken: 1, kinds: [{ topic: 'orders', type: 'placed', missing: 2, inInbox: 2 }] },
+    effects: 'a2 a1 a3 b1',
+  },
+  'puts copies before and between waiting events, and requeues the held event': {
+    send: 'a1 p0 p1 p2 p3 p4',
+    deliver: 'a1 p1 p3',
+    report: { copied: 3, overtaken: 0, requeued: 1 },
+    effects: 'a1 p0 p1 p2 p3 p4',
+  },
+  'goes by the row ids if the later transaction began first and waited for a lock': {
+    send: 'a1 p0 p1',
+    change: 'created_at = now(), ready_at = now() where id = 2',
+    deliver: 'a1 p1',
+    report: { requeued: 1 },
+    effects: 'a1 p0 p1',
+  },
+  'moves an event that waits behind a later, held event': {
+    send: 'p0 p1 p2',
+    deliver: 'p1 p2 p0',
+    report: { copied: 0, requeued: 1 },
+    effects: 'p0 p1 p2',
+  },
+  'moves nothing if the lower row id was published later': {
+    send: 'p0 p1',
+    change: 'published_at = now() where id = 1',
+    deliver: 'p1 p0',
+    report: { requeued: 0 },
+    effects: '',
+  },
+  'moves nothing past the event of another producer': {
+    send: 'a1 p0',
+    deliver: 'a1',
+    last: ({ replica }) => replica.store([message('p1', { id: '99', type: 'placed' })]).then(() => replica.drain()),
+    report: { copied: 1, requeued: 0 },
+    effects: 'a1',
+  },
+  'leaves an event held that had all its predecessors': {
+    send: 'p0 p1 p2',
+    deliver: 'p0 p1',
+    report: { copied: 1, requeued: 0 },
+    effects: 'p0',
+  },
+  'copies a delayed event after the events that were written before it was due': {
+    send: 'b1 a1 a3 a2',
+    change: 'ready_at = now(), published_at = now() where id = 3',
+    deliver: 'b1',
+    report: { copied: 3 },
+    effects: 'a1 a2 a3 b1',
+  },
+  'does not overtake an event that the relay has yet to publish': {
+    ...unpublished,
+    change: `status = 'pending', published_at = null where id = 2`,
+    code: 1,
+    report: { notCopied: { behindUnpublished: 1 } },
+    effects: 'b1',
+  },
+  'continues after an event that the relay has given up on': {
+    ...unpublished,
+    change: `status = 'failed', published_at = null, failed_at = now() where id = 2`,
+    report: { copied: 1 },
+    effects: 'a2 b1',
+  },
+  'does not bring back a purged event': {
+    send: 'a1 a2',
+    deliver: 'a1',
+    last: inInbox('delete from events'),
+    report: { notCopied: { purged: 1 } },
+    effects: 'a1 a2',
+  },
+  'does not bring back a discarded event': {
+    send: 'a1 p1',
+    deliver: 'a1 p1',
+    last: discard,
+    report: { notCopied: { discarded: 1 } },
+    effects: 'a1',
+  },
+  'does not bring back an event that was discarded longer ago than the retention': {
+    send: 'a1 p1',
+    deliver: 'a1 p1',
+    last: (ends) => discard(ends).then(() => inInbox('delete from processed_events')(ends)),
+    flags: ['--published-from', '2020-01-01'],
+    report: { notCopied: { discarded: 1 } },
+    effects: 'a1',
+  },
+  'does not copy an erased event': {
+    send: 'a1 b1',
+    deliver: 'a1',
+    last: ({ shop }) => shop.cli('erase', '2', '--yes'),
+    report: { notCopied: { erased: 1 } },
+    effects: 'a1',
+  },
+  'leaves out the history, and says that a copy lacks its predecessor': {
+    ...history,
+    flags: ['--missing-since', '2020-01-01'],
+    report: { copied: 1, history: 0, afterGap: 1 },
+    effects: 'a2 b1',
+  },
+  'copies the history with --published-from': {
+    ...history,
+    flags: ['--published-from', '2020-01-01'],
+    report: { copied: 2, history: 1, afterGap: 0 },
+    effects: 'a1 a2 b1',
+  },
+  'fails if its filter matches nothing': {
+    send: 'a1 a2',
+    deliver: 'a1',
+    flags: ['--type', 'plaecd'],
+    code: 1,
+    report: { compared: 0 },
+    effects: 'a1',
+  },
+}
+
+it.each(Object.entries(cases))(
+  'repair %s',
+  async (_, { send, change, deliver, last, flags = [], code = 0, report, effects }) => {
+    const ends = await bothEnds()
+    await ends.send(send)
+    if (change !== undefined) await ends.shop.pool.query(`update outbox.events set ${change}`)
+    await ends.deliver(deliver)
+    await last?.(ends)
+    await ends.replica.stop()
+    const fixed = await ends.billing.started({ handlers: { placed: effect } })
+
+    // The second report would differ if the dry run had changed anything.
+    for (const consent of ['--dry-run', '--yes']) {
+      const ended = await repair(ends, ...flags, consent, '--json')
+      expect({ code: ended.code, ...objects(ended)[0] }).toMatchObject({ code, ...report })
+    }
+    await fixed.drain()
+    const byKey = (await ends.billing.effects()).sort((a, b) => a.charCodeAt(0) - b.charCodeAt(0))
+    expect(byKey.join(' ')).toBe(effects)
+  },
+)
+
+it('an interrupted repair keeps the key held, and the next repair finishes it in order', async () => {
+  const ends = await bothEnds()
+  const { shop, billing } = ends
+  await ends.send('a1 p0 p1')
+  await shop.insert(1000, { ...published, topic: `'invoices'`, type: `'sent'` })
+  await ends.send('p2 p3')
+  await ends.deliver('a1 p1 p3')
+  await ends.replica.stop()
+  const fixed = await billing.started({ handlers: { placed: effect } })
+  const halt = new AbortController()
+  const options = { actor: 'test', signal: halt.signal, onProgress: () => halt.abort() }
+  const first = await repairConsumer(
+    { client: fromPg(shop.pool) },
+    { client: fromPg(billing.pool), schema: fixed.schema },
+    options,
+  )
+  await fixed.drain()
+  expect([first.finished, await billing.effects()]).toEqual([false, ['a1', 'p0']])
+
+  expect((await repair(ends, '--yes', '--reason', 'a lost queue')).stdout).toContain(
+    '1 event copied to billing, and 1 held event requeued',
+  )
+  await fixed.drain()
+  expect(await billing.effects()).toEqual(['a1', 'p0', 'p1', 'p2', 'p3'])
+  const audit = await billing.pool.query(
+    `select affected, filter from inbox_billing.audit where verb = 'repair' order by id`,
+  )
+  expect(audit.rows).toEqual([
+    { affected: '1', filter: {} },
+    { affected: '1', filter: { reason: 'a lost queue' } },
+  ])
+})
+
+it('repair refuses before it writes, and the grant that it prints is enough', async () => {
+  const ends = await bothEnds()
+  const { shop, billing } = ends
+  await ends.send('a1 p0 p1')
+  await ends.deliver('a1 p1')
+  const role = `repairer_${randomUUID().slice(0, 8)}`
+  await billing.pool.query(`create role ${role}`)
+  const asRole = ['--consumer', `billing=${billing.url}?options=${encodeURIComponent(`-c role=${role}`)}`, '--yes']
+  const refusal = async (...flags: string[]): Promise<string> => {
+    const { code, stderr } = await shop.cli('repair', ...flags)
+    return `${code} ${stderr}`
+  }
+  expect(await refusal('--yes')).toMatch(/^2 .*exactly one consumer/)
+  expect(await refusal('--consumer', `billing=${billing.url}`)).toMatch(/^2 .*pass --yes/)
+  expect(await refusal('--consumer', `biling=${billing.url}`, '--yes')).toMatch(/^1 .*has no inbox "inbox_biling"/)
+  await inInbox(`delete from migrations where name = 'inbox-0004'`)(ends)
+  expect(await refusal('--consumer', `billing=${billing.url}`, '--yes')).toMatch(
+    /^1 .*inbox-0004.*--schema inbox_billing/,
+  )
+  await ends.replica.migrate()
+  const [grant = ''] = /grant .*;/.exec(await refusal(...asRole)) ?? []
+  expect(Object.keys(await billing.rows())).toEqual(['a1', 'p1'])
+
+  await billing.pool.query(grant)
+  expect(await shop.cli('repair', ...asRole)).toMatchObject({ code: 0, stderr: '' })
+  expect(Object.keys(await billing.rows())).toEqual(['a1', 'p0', 'p1'])
+})

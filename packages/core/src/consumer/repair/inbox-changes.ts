@@ -1,0 +1,97 @@
+import type { SqlSession } from '../../contract/sql-client.ts'
+import { isUuid } from '../../kit/uuid.ts'
+import { noop } from '../../kit/waits.ts'
+import { type AuditEntry, recordStatement } from '../../operate/actions/audit.sql.ts'
+import { requeue } from '../../operate/actions/event-actions.ts'
+import { type OperatorParts, withSession } from '../../operate/session.ts'
+import { readSent, sentByIdStatement, type SentRow } from '../../operate/verify/deliveries.sql.ts'
+import type { Comparison } from '../../operate/verify/comparison.ts'
+import { askEnd, type End } from '../../operate/verify/read-ends.ts'
+import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
+import { lockStoresStatement } from '../receive/late/place-late-events.sql.ts'
+import { type LateEvidence, placeRows, storeLateEvents } from '../receive/late/place-late-events.ts'
+import { storeEventsStatement } from '../receive/store-and-drop-duplicates.sql.ts'
+import { precedesInOutbox } from './producer-order.ts'
+import { contentsStatement, readContents, sentByEventIdStatement } from './read-outbox.sql.ts'
+
+/** Makes the changes of a repair in the inbox. Each method takes row ids of the outbox, and leaves every key in order. */
+export class InboxChanges {
+  readonly #outbox: End
+  readonly #inbox: OperatorParts
+  readonly #comparison: Comparison
+  readonly #entry: AuditEntry
+
+  constructor(outbox: End, inbox: Omit<OperatorParts, 'wake' | 'actor'>, comparison: Comparison, entry: AuditEntry) {
+    this.#outbox = outbox
+    this.#inbox = { ...inbox, actor: entry.actor, wake: noop }
+    this.#comparison = comparison
+    this.#entry = entry
+  }
+
+  /** Resolves with the number of events that the inbox did not have yet. */
+  async copy(ids: readonly string[]): Promise<number> {
+    const { names } = this.#inbox
+    const events = readContents(await askEnd(this.#outbox, contentsStatement(this.#outbox.names, ids)))
+    const store = storeEventsStatement(names)(events.map(({ copy }) => copy))
+    const evidence = this.#evidence(events.map(({ sent }) => sent))
+    return this.#change(async (tx) => (await storeLateEvents(tx, names, store, evidence)).added)
+  }
+
+  /** Moves events that the inbox has already before the later events of their keys. */
+  async move(ids: readonly string[]): Promise<void> {
+    const { names } = this.#inbox
+    const rows = await this.#inboxIdsOf(ids, 'pending')
+    await this.#change(async (tx) => {
+      await tx.run(lockStoresStatement(names))
+      await placeRows(tx, names, rows, this.#evidence([]))
+      return rows.length
+    })
+  }
+
+  /** Resolves with the number of events that were still held, and are pending now. */
+  async requeue(ids: readonly string[]): Promise<number> {
+    const rows = await this.#inboxIdsOf(ids, 'held')
+    if (rows.length === 0) return 0
+    const reason = `The repair ${this.#entry.action} gave these events the earlier events of their keys.`
+    const { changed } = await requeue(this.#inbox, { ids: rows }, { reason })
+    await withSession(this.#inbox, (session) => session.run(notifyStatement(this.#inbox.names.channel)))
+    return changed
+  }
+
+  /** Commits a change together with its entry in the audit, and wakes the replicas. */
+  #change(work: (tx: SqlSession) => Promise<number>): Promise<number> {
+    const { names } = this.#inbox
+    return withSession(this.#inbox, (session) =>
+      session.transaction(async (tx) => {
+        const affected = await work(tx)
+        await tx.run(recordStatement(names, this.#entry, affected))
+        await tx.run(notifyStatement(names.channel))
+        return affected
+      }),
+    )
+  }
+
+  /** The ids are read anew each time, because a move changes them. */
+  async #inboxIdsOf(ids: readonly string[], state: 'pending' | 'held'): Promise<string[]> {
+    const sent = readSent(await askEnd(this.#outbox, sentByIdStatement(this.#outbox.names, ids)))
+    return (await this.#comparison.judge(sent)).flatMap(({ received }) => (received.state === state ? received.id : []))
+  }
+
+  /** Looks the rows up in the outbox. A row that is not there came from another producer, so nothing precedes it. */
+  #evidence(known: readonly SentRow[]): LateEvidence {
+    const outbox = this.#outbox
+    return {
+      cameBy: 'repair',
+      async about(rows) {
+        const events = new Map(known.map((sent) => [sent.eventId, sent]))
+        const others = rows.map(({ eventId }) => eventId).filter((id) => !events.has(id) && isUuid(id))
+        const found = others.length === 0 ? [] : await askEnd(outbox, sentByEventIdStatement(outbox.names, others))
+        for (const sent of readSent(found)) events.set(sent.eventId, sent)
+        return (late, row) => {
+          const [one, other] = [events.get(late.eventId), events.get(row.eventId)]
+          return one !== undefined && other !== undefined && precedesInOutbox(one, other)
+        }
+      },
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import type { Row, Statement } from '../../contract/sql-client.ts'
+import { readSent, sentColumns, type SentRow, sentRows } from '../../operate/verify/deliveries.sql.ts'
+import type { Names } from '../../postgres/schema/names.ts'
+import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
+import type { ReceivedEvent } from '../receive/store-and-drop-duplicates.sql.ts'
+
+/** An event of the outbox without its content. */
+export interface ListedEvent extends SentRow {
+  /** The relay has given up on the event, and has continued with its key. */
+  readonly isFailed: boolean
+  readonly bytes: number
+}
+
+/** Reads the lowest id, the highest id, and the time in microseconds. No parameters. Index: both ends of the primary key. Locks: none. */
+export function extentStatement(names: Names): Statement {
+  const text = `select coalesce(min(id), 1), coalesce(max(id), 0), floor(extract(epoch from now()) * 1000000) from ${names.table('events')}`
+  return { text, values: [] }
+}
+
+/** Lists the next events after the id $1, up to the id $2. Index: primary key. Locks: none. */
+export function nextEventsStatement(names: Names, after: string, last: string): Statement {
+  const text = `select e.status = 'failed', coalesce(octet_length(e.payload), 0) + octet_length(e.headers::text), ${sentColumns}
+from ${names.table('events')} e where e.id > $1::bigint and e.id + 0 <= $2::bigint order by e.id limit ${String(sentRows)}`
+  return { text, values: [after, last] }
+}
+
+export function readListedEvents(rows: readonly Row[]): ListedEvent[] {
+  return readSent(rows.map((row) => row.slice(2))).map((sent, index) =>
+    Object.assign(sent, { isFailed: rows[index]?.[0] === 't', bytes: Number(rows[index]?.[1]) }),
+  )
+}
+
+/** Lists the events with the event ids $1, for `readSent`. Index: that of the event ids. Locks: none. */
+export function sentByEventIdStatement(names: Names, eventIds: readonly string[]): Statement {
+  const text = `select ${sentColumns} from ${names.table('events')} e where e.event_id = any(array(select unnest($1::uuid[])))`
+  return { text, values: [eventIds] }
+}
+
+/** Reads the events $1 with their content, in the order of the list, unless they have just been erased. Index: primary key. Locks: none. */
+export function contentsStatement(names: Names, ids: readonly string[]): Statement {
+  const text = `select e.payload, e.content_type, e.headers, ${sentColumns}
+from unnest($1::bigint[]) with ordinality given(id, position)
+cross join lateral (select xmin, * from ${names.table('events')} where id = given.id offset 0) e
+where (${isErasedSql}) is not true order by given.position`
+  return { text, values: [ids] }
+}
+
+/** Returns each event together with the row that the inbox would have stored for its message. */
+export function readContents(rows: readonly Row[]): { sent: SentRow; copy: ReceivedEvent }[] {
+  const inIsoForm = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
+  return readSent(rows.map((row) => row.slice(3))).map((sent, index) => {
+    const [payload, contentType, headers] = rows[index] as [Uint8Array | null, string, string]
+    const { id: outboxId, eventId, topic, key, type } = sent
+    // With `offeredAt`, the inbox holds an event that it has received, handled and purged since we found it missing.
+    const [createdAt, offeredAt] = [inIsoForm(sent.createdAt), inIsoForm(sent.at)]
+    return {
+      sent,
+      copy: {
+        eventId,
+        topic,
+        key,
+        type,
+        payload,
+        contentType,
+        headers,
+        createdAt,
+        offeredAt,
+        outboxId,
+        cameBy: 'repair',
+      },
+    }
+  })
+}

@@ -1,0 +1,100 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import type { TableOf } from '../../kit/option-table.ts'
+import { verbTable } from '../../operate/actions/action-options.ts'
+import { operatorTable } from '../../operate/operator.ts'
+import { verifyTable } from '../../operate/verify/verify.ts'
+
+/** Options of one repair of a consumer. */
+export interface RepairOptions {
+  /** The person or program that performs the repair. The audit log of the inbox records this name, which can have up to 255 bytes. */
+  readonly actor: string
+  /**
+   * Copies only events of these topics. Set it for a consumer that has never started, because its inbox does not know its topics
+   * yet. Default: the topics that the consumer reads.
+   */
+  readonly topics?: readonly string[]
+  /**
+   * Copies only events of these types. Set it if a routing key or a filter at the broker gives the consumer only some types of a
+   * topic. Default: all types for which the consumer has a handler.
+   */
+  readonly types?: readonly string[]
+  /** Looks only at the events that were published since this time. Default: all events in the outbox. */
+  readonly missingSince?: Date
+  /**
+   * Gives the consumer the history since this time, including events from before it began. If another program has already applied
+   * those events to the same tables, they take effect a second time. Default: no event from before the consumer began.
+   */
+  readonly publishedFrom?: Date
+  /** If true, the call only reports what it would do, and writes nothing. Default: `false`. */
+  readonly dryRun?: boolean
+  /** Why you repair the consumer, in up to 1,024 bytes. The audit log records it. Default: none. */
+  readonly reason?: string
+  /**
+   * How long one SQL statement may take, in milliseconds, up to 1 hour. A statement can wait for a running handler, so raise this
+   * if your handlers may run for longer. Default: 30 seconds.
+   */
+  readonly statementTimeoutMs?: number
+  /** Called after every 1,000 events of the outbox. `share` is the part of the outbox that has been read, from 0 to 1. */
+  readonly onProgress?: (progress: { readonly share: number; readonly copied: number }) => void
+  /** Aborting this signal stops the repair after its current transaction. Call it again to copy the remaining events. */
+  readonly signal?: AbortSignal
+}
+
+export const repairTable: TableOf<RepairOptions, 'reason'> = {
+  ...operatorTable,
+  topics: verifyTable.topics,
+  types: verifyTable.topics,
+  missingSince: verifyTable.publishedFrom,
+  publishedFrom: verifyTable.publishedFrom,
+  dryRun: verbTable.dryRun,
+  reason: verbTable.reason,
+  onProgress: verbTable.onProgress,
+  signal: verbTable.signal,
+}
+
+/**
+ * Why a repair does not copy an event that the inbox lacks.
+ *
+ * - `beforeStart`: it is from before the consumer began. `publishedFrom` copies it.
+ * - `unknown`: the inbox has no record of that time, so the event may have taken effect. `publishedFrom` copies it.
+ * - `purged`: the inbox has purged events of its age, so it may have taken effect.
+ * - `discarded`: an operator deleted it from the inbox.
+ * - `erased`: the outbox no longer has its content.
+ * - `unwanted`: the consumer has no handler for it.
+ * - `behindUnpublished`: the relay has yet to publish an earlier event of its key.
+ */
+export type NotCopied = 'beforeStart' | 'unknown' | 'purged' | 'discarded' | 'erased' | 'unwanted' | 'behindUnpublished'
+
+/** The events of one topic and type that a repair has found missing. */
+export interface RepairedKind extends EventKind {
+  readonly missing: number
+  /** How many events of this kind the inbox has already. If it has none, the broker may keep them from the consumer on purpose. */
+  readonly inInbox: number
+}
+
+/** What a repair did, or in a dry run what it would do. */
+export interface RepairReport {
+  /** The UUID of its entry in the audit log of the inbox. */
+  readonly action: string
+  readonly dryRun: boolean
+  /** False if `signal` aborted first. */
+  readonly finished: boolean
+  /** The events of the outbox that were looked up in the inbox. */
+  readonly compared: number
+  /** The events that were copied. An event that the broker delivered in the meantime does not count. */
+  readonly copied: number
+  readonly kinds: readonly RepairedKind[]
+  /** Copies that take effect out of order, because a later event of their key has taken effect already. */
+  readonly overtaken: number
+  /** Copies from before the consumer began, or from a time of which its inbox has no record. */
+  readonly history: number
+  /** Copies whose key has an earlier event that was left out as `beforeStart`, `unknown` or `erased`. */
+  readonly afterGap: number
+  /** Held events that were requeued, because they had failed while an earlier event of their key was missing. */
+  readonly requeued: number
+  readonly notCopied: Readonly<Record<NotCopied, number>>
+  /** The topics of the outbox of which no event was compared. */
+  readonly otherTopics: readonly string[]
+  /** Sentences about what the repair could not see, such as events that have expired in the outbox. */
+  readonly unseen: readonly string[]
+}

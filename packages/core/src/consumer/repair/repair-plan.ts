@@ -1,0 +1,122 @@
+import type { EventKind } from '../../contract/handler-set.ts'
+import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
+import type { HeldEvents } from './held-events.ts'
+import { KeyCounts } from './key-counts.ts'
+import { isDelayed } from './producer-order.ts'
+import type { ListedEvent } from './read-outbox.sql.ts'
+import type { NotCopied, RepairReport } from './repair-options.ts'
+
+/** An event to copy. */
+export interface PlannedCopy {
+  readonly id: string
+  readonly bytes: number
+  readonly readyAt: number
+}
+
+export interface PlanRules {
+  /** When the repair began, in microseconds by the clock of the outbox. Events that were published later are left to the broker. */
+  readonly beganAt: number
+  readonly copiesHistory: boolean
+  readonly held: HeldEvents
+}
+
+interface JudgedEvent extends JudgedDelivery {
+  readonly sent: ListedEvent
+}
+
+/** Decides which events a repair copies, and in which order. It gets the events of the outbox by rising id, and does no I/O. */
+export class RepairPlan {
+  readonly #rules: PlanRules
+  readonly #counts = { compared: 0, overtaken: 0, history: 0, afterGap: 0 }
+  readonly #notCopied = {
+    beforeStart: 0,
+    unknown: 0,
+    purged: 0,
+    discarded: 0,
+    erased: 0,
+    unwanted: 0,
+    behindUnpublished: 0,
+  }
+  readonly #kinds = new Map<string, EventKind & { missing: number; inInbox: number }>()
+  /** The copies of each key that no handled event has overtaken so far. */
+  readonly #inOrder = new KeyCounts()
+  readonly #gaps = new KeyCounts()
+  readonly #unpublished = new KeyCounts()
+  /** Delayed events that were not due yet when the last event of the pages so far was written. */
+  #delayed: PlannedCopy[] = []
+
+  constructor(rules: PlanRules) {
+    this.#rules = rules
+  }
+
+  /** Returns the next events to copy. A delayed event comes where it would have been if it had been written when it was due. */
+  next(page: readonly JudgedEvent[]): PlannedCopy[] {
+    const missing = page.filter((each) => this.#isToCopy(each)).map(({ sent }) => sent)
+    for (const { id, bytes, readyAt } of missing.filter(isDelayed)) this.#delayed.push({ id, bytes, readyAt })
+    const due = this.#takeDue(Math.max(...page.map(({ sent }) => sent.createdAt))).reverse()
+    const copies: PlannedCopy[] = []
+    for (const sent of missing.filter((each) => !isDelayed(each))) {
+      while ((due.at(-1)?.readyAt ?? Infinity) <= sent.createdAt) copies.push(due.pop() as PlannedCopy)
+      copies.push(sent)
+    }
+    return copies.concat(due.reverse())
+  }
+
+  /** Returns the events to copy after the last page. */
+  rest(): PlannedCopy[] {
+    return this.#takeDue(Infinity)
+  }
+
+  totals(): Pick<RepairReport, 'compared' | 'overtaken' | 'history' | 'afterGap' | 'notCopied' | 'kinds'> {
+    const kinds = [...this.#kinds.values()].filter(({ missing }) => missing > 0)
+    return { ...this.#counts, notCopied: this.#notCopied, kinds }
+  }
+
+  #takeDue(time: number): PlannedCopy[] {
+    const due = this.#delayed.filter(({ readyAt }) => readyAt <= time)
+    if (due.length > 0) this.#delayed = this.#delayed.filter(({ readyAt }) => readyAt > time)
+    return due.sort((a, b) => a.readyAt - b.readyAt)
+  }
+
+  #isToCopy(event: JudgedEvent): boolean {
+    const { sent, received, outcome } = event
+    const { hash } = sent
+    this.#counts.compared += 1
+    if (received.state !== 'absent' && received.state !== 'discarded') {
+      this.#kindOf(sent).inInbox += 1
+      if (outcome === 'handled' && hash !== null) this.#counts.overtaken += this.#inOrder.take(hash)
+      this.#rules.held.add(event)
+      return false
+    }
+    if (!sent.isPublished || sent.at > this.#rules.beganAt) {
+      // This event will come through the broker, and copies of the later events of its key would overtake it.
+      if (hash !== null && !sent.isFailed) this.#unpublished.add(hash)
+      return false
+    }
+    const reason = this.#reasonToLeave(event)
+    if (reason !== undefined) {
+      this.#notCopied[reason] += 1
+      if (hash !== null && ['beforeStart', 'unknown', 'erased'].includes(reason)) this.#gaps.add(hash)
+      return false
+    }
+    this.#kindOf(sent).missing += 1
+    if (outcome !== 'missing') this.#counts.history += 1
+    if (hash !== null) this.#inOrder.add(hash)
+    if (hash !== null && this.#gaps.of(hash) > 0) this.#counts.afterGap += 1
+    this.#rules.held.add(event)
+    return true
+  }
+
+  #reasonToLeave({ sent: { hash }, outcome }: JudgedEvent): NotCopied | undefined {
+    const isHistory = outcome === 'beforeStart' || outcome === 'unknown'
+    if (outcome !== 'missing' && !(isHistory && this.#rules.copiesHistory)) return outcome as NotCopied
+    return hash !== null && this.#unpublished.of(hash) > 0 ? 'behindUnpublished' : undefined
+  }
+
+  #kindOf({ topic, type }: EventKind): { missing: number; inInbox: number } {
+    const name = JSON.stringify([topic, type])
+    const kind = this.#kinds.get(name) ?? { topic, type, missing: 0, inInbox: 0 }
+    this.#kinds.set(name, kind)
+    return kind
+  }
+}

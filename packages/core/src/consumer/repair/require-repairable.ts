@@ -1,0 +1,51 @@
+import { OutboxError } from '../../contract/errors.ts'
+import { withReading } from '../../operate/reading.ts'
+import { askEnd, type End } from '../../operate/verify/read-ends.ts'
+import { startProof } from '../../operate/verify/verify.ts'
+import { migrationAdvice } from '../../postgres/connection/schema-fault.ts'
+import { recordStep } from '../../postgres/schema/inbox-record.sql.ts'
+import { readSchemaState, schemaStateStatement } from '../../postgres/schema/schemas.sql.ts'
+import { type Access, grantSql, obstaclesStatement, readObstacles } from '../../relay/start/schema-access.sql.ts'
+
+/** A repair stores events like a consumer, and requeues them like an operator. */
+const accesses: readonly Access[] = [
+  ...(['migrations', 'relays', 'slots', 'group_topics', 'processed_events'] as const).map(
+    (table): Access => ({ table, privileges: ['SELECT'] }),
+  ),
+  { table: 'events', privileges: ['SELECT', 'INSERT', 'UPDATE'] },
+  { table: 'settings', privileges: ['SELECT', 'UPDATE'] },
+  { table: 'audit', privileges: ['SELECT', 'INSERT'] },
+]
+
+/**
+ * Refuses a repair that would fail halfway. A dry run needs only the permissions to read.
+ *
+ * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED
+ */
+export async function requireRepairable(
+  outbox: End,
+  inbox: End,
+  { dryRun }: { readonly dryRun: boolean },
+): Promise<void> {
+  const { names } = inbox
+  await withReading(outbox, outbox, (session) => startProof(session, outbox.names))
+  const obstacles = readObstacles(names, await askEnd(inbox, obstaclesStatement(names, accesses)))
+  const lacking = obstacles.filter(({ denied }) => denied.length > 0)
+  const blocking = lacking.find(({ denied }) => !dryRun || denied.includes('SELECT'))
+  if (blocking !== undefined)
+    throw new OutboxError(
+      'SCHEMA_DENIED',
+      `The role ${blocking.role} lacks permissions that a repair needs, so nothing was changed. As the owner of the inbox, run: ${grantSql(names, lacking)}`,
+    )
+  const state = readSchemaState(await askEnd(inbox, schemaStateStatement(names, [recordStep])))
+  if (state?.isInbox !== true)
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      `The schema "${names.schema}" is not the inbox of a consumer. Give its schema, as in inbox_billing.`,
+    )
+  if (state.missing.length > 0)
+    throw new OutboxError(
+      'SCHEMA_BEHIND',
+      `A repair needs the migration ${recordStep}, which the inbox "${names.schema}" lacks. Older replicas can keep running during that migration. ${migrationAdvice(names.schema, true)}`,
+    )
+}
