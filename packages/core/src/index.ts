@@ -199,6 +199,9 @@ export type { Arrival, DeliveredEvent, DestinationReader } from './contract/dest
 export type {
   BrokerMessage,
   CountWaiting,
+  GroupMembers,
+  InboxPositions,
+  PositionSpan,
   ReceivedMessage,
   Receiver,
   ReceiverContext,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kafkaReceiver, type KafkaReceiverOptions } from '../src/index.ts'
-import { assignmentsFor, readAssignment, subscriptionBytes } from '../src/receive/assignment.ts'
+import { assignmentsFor, readAssignment, readReplicaIds, subscriptionBytes } from '../src/receive/assignment.ts'
 import { startOf } from '../src/receive/partitions.ts'
 import { refusalOf } from '../src/receive/problems.ts'
 
@@ -27,6 +27,14 @@ describe('the leader of a group', () => {
         expect(given.sort()).toEqual([...new Set(known)].sort())
       }),
     )
+  })
+
+  it('tells each member the announced ids of the replicas that share a topic with it', () => {
+    const members = [['orders', 'a'], ['orders', 'b'], ['orders'], ['mails', 'c']].map(([topic = '', id], index) => ({
+      memberId: String(index),
+      bytes: subscriptionBytes(new Map([[topic, 2]]), id),
+    }))
+    expect(assignmentsFor(members).map(({ bytes }) => readReplicaIds(bytes).join())).toEqual(['a,b', 'a,b', 'a,b', 'c'])
   })
 })
 

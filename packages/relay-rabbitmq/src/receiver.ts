@@ -2,7 +2,7 @@ import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promi
 import { isDeepStrictEqual } from 'node:util'
 import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
 import type { Message } from 'amqplib'
-import { noop, orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
+import { lossAdvice, noop, orAbort, reasonOf, withDeadline } from '@inorder/core/adapter'
 import { addressOf, discard } from './connection.ts'
 import { bindQueue, declareQueue, hasQueue, type Request } from './declare.ts'
 import { type QueueArguments, withDefaults } from './queue-rules.ts'
@@ -90,7 +90,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
     const { exchange } = binding
     const existed = await bindQueue(requestsOf(reading), queue, binding)
     if (!existed && exchanges.has(exchange)) {
-      const fix = 'Replay the events of that time from the outbox, and check that its type should be topic.'
+      const fix = `Check that its type should be topic. ${lossAdvice}.`
       reportDamage(reports, `The exchange ${exchange} was deleted, so the receiver created and bound it again.`, fix)
     } else if (!existed) {
       const fix = 'That is normal before its first publisher. Otherwise correct the option bindings.'
@@ -112,7 +112,7 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
       })
       known.set(queue, found)
       if (before === undefined) reportDifferences(queue, queueArguments, found, reports.notice)
-      const fix = 'Replay its unread events from the outbox.'
+      const fix = `${lossAdvice}.`
       if (isLost) reportDamage(reports, `The queue ${queue} was deleted, so the receiver created it again.`, fix)
       for (const binding of bindings) await bind(reading, queue, binding, reports)
     }
@@ -130,25 +130,28 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
           await bind(reading, queue, binding, reports).catch((error: unknown) => {
             if (reading.signal.aborted || reading.ended.aborted) throw error
             const what = `The receiver cannot bind the queue ${options.queue} to the exchange ${binding.exchange}`
-            const fix = 'If the exchange was deleted, create it, and replay the events of that time from the outbox.'
+            const fix = `If the exchange was deleted, create it. ${lossAdvice}.`
             reports.notice?.(`${what}: ${reasonOf(error)}.`, fix)
           })
     }
   }
 
   /** AMQP counts only the messages that no consumer has taken. */
-  async function count(reading: Reading): Promise<WaitingMessages[]> {
+  async function count(reading: Reading, { members }: ReceiverContext): Promise<WaitingMessages[]> {
     const counts: WaitingMessages[] = []
     await requestsOf(reading)(async (channel) => {
-      for (const { name } of queues)
-        counts.push({ where: `the queue ${name}`, messages: (await channel.checkQueue(name)).messageCount })
+      for (const { name } of queues) {
+        const { messageCount, consumerCount } = await channel.checkQueue(name)
+        counts.push({ where: `the queue ${name}`, messages: messageCount })
+        members?.count(name, consumerCount)
+      }
     })
     return counts
   }
 
   async function receive(reading: Reading, context: ReceiverContext): Promise<void> {
     const { store, countWith } = context
-    countWith?.(() => count(reading))
+    countWith?.(() => count(reading, context))
     const { channel } = reading
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()
@@ -197,7 +200,7 @@ function reportDamage({ notice, damage }: Reports, what: string, fix: string): v
 }
 
 function cancellation(queue: string): Error {
-  const fix = 'If it was deleted, the receiver creates it again: replay its unread events from the outbox'
+  const fix = `If it was deleted, the receiver creates it again. ${lossAdvice}`
   return new Error(`RabbitMQ cancelled the consumer of ${queue}. ${fix}`)
 }
 

@@ -2,6 +2,8 @@ import type { ReceiverContext, ReceiverSource, SourceStart } from '@inorder/core
 import { idAt, positionOf, timeOf } from './entry-id.ts'
 import type { Link } from './link.ts'
 import { groupIn, idBefore } from './stream-check.ts'
+import { streamFunctions } from './take.ts'
+import { fieldsOf } from './trimmed.ts'
 
 /** Where a group stands in one shard. */
 export interface ShardStart {
@@ -37,4 +39,24 @@ export function sourceStartOf(shards: readonly ShardStart[], startAt: Date | und
   const newest = shards.reduce((most, { delivered }) => (delivered > most ? delivered : most), 0n)
   if (newest > 0n) return { at: 'position', time: timeOf(idAt(newest)) }
   return { at: 'oldest', hasMessages: shards.some(({ hasEntries }) => hasEntries) }
+}
+
+/** Runs XGROUP SETID with ARGV for the stream KEYS[1], unless another replica has begun to read in the meantime. */
+const moveUnreadScript = `${streamFunctions}
+for _, flat in ipairs(redis.call('XINFO', 'GROUPS', KEYS[1])) do
+  if flat[2] == ARGV[1] and named(flat)['last-delivered-id'] == '0-0' then redis.call('XGROUP', 'SETID', KEYS[1], unpack(ARGV)) end
+end
+`
+
+/** Moves a group that has read nothing past the removed entries, so that they are no damage. Resolves with whether there are any. */
+export async function passRemoved(link: Link, group: string, stream: string): Promise<boolean> {
+  const reply = (await link.call('XINFO', ['STREAM', stream])) as unknown[]
+  const about = fieldsOf(reply.map((each) => (Buffer.isBuffer(each) ? String(each) : each)))
+  const first = about.get('first-entry') as [Buffer] | null
+  const id = first ? idAt(positionOf(String(first[0])) - 1n) : String(about.get('last-generated-id'))
+  // Redis 6 has no count, so only an emptied stream shows that entries were removed.
+  const removed = Number(about.get('entries-added')) - Number(about.get('length'))
+  if (first ? !(removed > 0) : id === '0-0') return false
+  await link.call('EVAL', [moveUnreadScript, 1, stream, group, id, ...(removed > 0 ? ['ENTRIESREAD', removed] : [])])
+  return true
 }

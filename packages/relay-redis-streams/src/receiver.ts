@@ -1,12 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { OutboxError, type Receiver, type ReceiverContext, type WaitingMessages } from '@inorder/core'
-import { firstAbort, noop, orAbort, reasonOf, sleep } from '@inorder/core/adapter'
-import { type ShardStart, shardStartOf, sourceOf, sourceStartOf } from './beginning.ts'
+import { firstAbort, lossAdvice, noop, orAbort, reasonOf, sleep } from '@inorder/core/adapter'
+import { passRemoved, type ShardStart, shardStartOf, sourceOf, sourceStartOf } from './beginning.ts'
 import { nameOf } from './connection.ts'
-import { follow, messageOf } from './follow.ts'
+import { follow } from './follow.ts'
 import { GroupClaims } from './group-claims.ts'
 import { createLocator, type Link, openLink, type Place, replyOf } from './link.ts'
+import { messageOf } from './received-message.ts'
 import { receiverSettingsOf, type RedisStreamsReceiverOptions } from './receiver-options.ts'
 import { shardsOf } from './record.ts'
 import {
@@ -27,7 +28,7 @@ const outliveMs = 3000
 /** The publisher may create its streams after the start, so the check repeats, with pauses that double up to this. */
 const longestCheckPauseMs = 30_000
 const trimEveryMs = 5000
-const afterLoss = 'The receiver creates both again. If the stream was deleted, replay its unread events from the outbox'
+const afterLoss = `The receiver creates both again, but a deleted stream has lost its unread entries. ${lossAdvice}`
 
 /**
  * The Redis side of `createConsumer`. It reads streams in a consumer group, which by default has the consumer's name and
@@ -42,6 +43,9 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
   const settings = receiverSettingsOf(options)
   const { streams, shards } = settings
   const others = otherShardsOf(settings)
+  const shardNames = new Map(
+    settings.bases.flatMap((base) => shardsOf(base, shards).map((stream, index) => [stream, { base, index }] as const)),
+  )
   const locate = createLocator(settings)
   // A cluster refuses a command with streams of several slots.
   let together = settings.where.cluster === undefined ? streamsOfConnection : 1
@@ -201,8 +205,26 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
     })
     for (const base of settings.bases) {
       const own = shardsOf(base, shards).flatMap((stream) => starts.get(stream) ?? [])
-      if (own.length > 0) await orAbort(begin(sourceOf(base), sourceStartOf(own, startAt)), signal)
+      const isNew = own.length > 0 && (await orAbort(begin(sourceOf(base), sourceStartOf(own, startAt)), signal))
+      const unread = own.filter(({ delivered }) => delivered === 0n).map(({ stream }) => stream)
+      if (isNew && unread.length > 0) await beginAfterRemoved(context, base, unread)
     }
+  }
+
+  /** Entries that were removed before a consumer first read a stream are not a loss of the broker. */
+  async function beginAfterRemoved(context: ReceiverContext, base: string, unread: readonly string[]): Promise<void> {
+    const { name, owner = name, signal, notice } = context
+    const logged = new AbortController()
+    await onEachNode(unread, signal, async (link, own) => {
+      for (const stream of own)
+        if (await passRemoved(link, name, stream))
+          notice?.(
+            `Redis had removed the oldest entries of the stream ${base} before the consumer ${owner} began to read it.`,
+            'If the consumer needs those events, copy them from the outbox with `inorder repair` and its option --published-from.',
+            logged.signal,
+          )
+    })
+    logged.abort()
   }
 
   async function receive(context: ReceiverContext, end: (reason: unknown) => void): Promise<void> {
@@ -217,9 +239,10 @@ export function redisStreamsReceiver(options: RedisStreamsReceiverOptions): Rece
       return count(name, limit)
     })
     await beginSources(context)
+    const layout = { shards: shardNames, connections: lists.length, trimsRead: options.trimRead === true }
     const following = lists.map(async (list) => {
       try {
-        await withLink(placeOf(list[0] ?? ''), signal, (link) => follow(link, list, context))
+        await withLink(placeOf(list[0] ?? ''), signal, (link) => follow(link, list, context, layout))
       } catch (error) {
         // One address can hide a cluster, as with ElastiCache Serverless.
         if (replyOf(error).startsWith('CROSSSLOT')) together = 1

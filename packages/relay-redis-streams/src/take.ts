@@ -8,10 +8,13 @@ export interface Request {
   readonly stored: readonly string[]
   /** The `mark` of the last answer for this stream. The same answer is not given twice: the script continues instead. */
   readonly mark: string
+  /** The id of the last entry that this replica has stored, or an empty text. */
+  readonly lastStored: string
 }
 
 /**
- * - `entries`: the oldest entries that the group has not acknowledged. Fields are null if the entry was removed.
+ * - `entries`: the oldest entries that the group has not acknowledged. Fields are null if the entry was removed. They follow
+ *   `id`, which is empty if another replica took them first, because Redis does not keep where a group stood before.
  * - `taken`: another replica has the entries from `id`. If it still has them next time, this replica gets them too.
  * - `gap`: entries after `id` were removed unread. The group stays there until the replica has stored that fact.
  * - `idle`: the group has acknowledged everything up to the end, `id`.
@@ -43,7 +46,7 @@ end
 
 /**
  * Acknowledges stored entries and takes the next batch. KEYS are the streams. ARGV[1] is the group. Then follow, for
- * each stream, the mark and the stored ids, joined by spaces.
+ * each stream, the mark, the stored ids joined by spaces, and the last stored id.
  *
  * New entries are read only while the group has no pending one, under any consumer name. So every batch begins at the
  * oldest entry that is not stored, whichever replica gets it. It is a script so that no trim falls between the look for
@@ -64,14 +67,15 @@ local function add(entries, id, fields)
   for _, field in ipairs(fields or {}) do bytes = bytes - #field end
 end
 
-local function takePending(stream)
+local function takePending(stream, lastStored)
   local entries = {}
   for _, pending in ipairs(redis.call('XPENDING', stream, group, '-', '+', room)) do
     if isFull() then break end
     local entry = redis.call('XRANGE', stream, pending[1], pending[1])[1]
     add(entries, pending[1], entry and entry[2] or false)
   end
-  return {'entries', '', entries}
+  local following = lastStored ~= '' and redis.call('XRANGE', stream, '(' .. lastStored, '+', 'COUNT', 1)[1]
+  return {'entries', following and following[1] == entries[1][1] and lastStored or '', entries}
 end
 
 local function takeNew(stream, last)
@@ -84,10 +88,10 @@ local function takeNew(stream, last)
       if not isFull() then add(entries, entry[1], entry[2]) end
     end
   until #page < count or isFull()
-  return #entries > 0 and {'entries', '', entries} or {'idle', last}
+  return #entries > 0 and {'entries', last, entries} or {'idle', last}
 end
 
-local function take(stream, mark, stored)
+local function take(stream, mark, stored, lastStored)
   local acknowledged = 0
   for id in string.gmatch(stored, '%S+') do acknowledged = acknowledged + redis.call('XACK', stream, group, id) end
   local oldest = redis.call('XPENDING', stream, group, '-', '+', 1)[1]
@@ -95,7 +99,7 @@ local function take(stream, mark, stored)
     -- Of replicas with the same batch, the first to acknowledge it continues.
     local isOwn = acknowledged > 0 or mark == 'taken ' .. oldest[1] or mark == 'later ' .. oldest[1]
     if not isOwn then return {'taken', oldest[1]} end
-    return isFull() and {'later', oldest[1]} or takePending(stream)
+    return isFull() and {'later', oldest[1]} or takePending(stream, lastStored)
   end
   if isFull() then return {'later', ''} end
 
@@ -126,7 +130,7 @@ local function take(stream, mark, stored)
 end
 
 local answers = {}
-for i, stream in ipairs(KEYS) do answers[i] = take(stream, ARGV[2 * i], ARGV[2 * i + 1]) end
+for i, stream in ipairs(KEYS) do answers[i] = take(stream, ARGV[3 * i - 1], ARGV[3 * i], ARGV[3 * i + 1]) end
 return answers
 `
 
@@ -137,7 +141,12 @@ type Reply = [state: Buffer, id: Buffer, entries?: [Buffer, Buffer[] | null][], 
 /** One answer for each request. Earlier requests fill the batch first. */
 export async function take(link: Link, group: string, requests: readonly Request[]): Promise<Answer[]> {
   const streams = requests.map(({ stream }) => stream)
-  const args = [streams.length, ...streams, group, ...requests.flatMap(({ mark, stored }) => [mark, stored.join(' ')])]
+  const args = [
+    streams.length,
+    ...streams,
+    group,
+    ...requests.flatMap(({ mark, stored, lastStored }) => [mark, stored.join(' '), lastStored]),
+  ]
   const replies = await link.call('EVALSHA', [scriptHash, ...args]).catch((error: unknown) => {
     if (!replyOf(error).startsWith('NOSCRIPT')) throw error
     return link.call('EVAL', [takeScript, ...args])

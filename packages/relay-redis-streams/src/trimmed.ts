@@ -1,4 +1,5 @@
 import type { Finding } from '@inorder/core'
+import { lossAdvice } from '@inorder/core/adapter'
 import type { Redis } from 'ioredis'
 
 /**
@@ -16,7 +17,7 @@ export async function trimmedUnread(redis: Redis, stream: string): Promise<Findi
       findings.push({
         severity: 'warning',
         what: `The group ${String(group.get('name'))} of ${stream} lacks ${removed - read} entries that were trimmed before it read them`,
-        fix: 'Replay them from the outbox and let trim keep more, or destroy the group if it is unused',
+        fix: `${lossAdvice}. Then let trim keep more. If the group is unused, destroy it instead`,
       })
     }
   } catch {

@@ -24,6 +24,7 @@ import { createNotices, type Notices, observerOf } from './observer.ts'
 import { type AllReceivers, receiveFromAll, receiverStateOf } from './receive/all-receivers.ts'
 import { firstStartStatement, readNumber } from './receive/inbox-state.sql.ts'
 import { InboxWriter } from './receive/inbox-writer.ts'
+import { MemberWatch } from './receive/members/member-watch.ts'
 import type { ReceiverHealth } from './receive/receiving.ts'
 import { RecordKeeper, sourcesOf } from './receive/record/record-keeper.ts'
 import type { StoredEvents } from './receive/store-and-drop-duplicates.sql.ts'
@@ -52,6 +53,8 @@ export interface ConsumerHealth extends RelayHealth {
 /** The parts of a replica that exist only from a start to its stop. */
 interface Run {
   readonly receivers: AllReceivers
+  readonly record: RecordKeeper
+  readonly members: MemberWatch
   /** The receivers store their messages through this session. */
   readonly session: Session
   /** It tells the other replicas about new events. */
@@ -77,7 +80,7 @@ export class Replica {
   readonly #settings: ConsumerSettings
   readonly #names: Names
   readonly #handlers: HandlerSet
-  /** This name in a wake-up lets the relay ignore the wake-ups of its own replica. */
+  /** This name in a wake-up lets the relay ignore the wake-ups of its own replica. It also names the replica at the broker. */
   readonly #sender = randomUUID().slice(0, 13)
   readonly #emit: (signal: ConsumerSignal) => void
   readonly #notices: Notices
@@ -95,6 +98,7 @@ export class Replica {
   constructor(settings: ConsumerSettings, names: Names) {
     const log = new Log(settings)
     const handlers = handlerChoicesOf(settings.handlers, settings)
+    const sources = sourcesOf(settings.receivers)
     this.#settings = settings
     this.#names = names
     this.#handlers = handlers.set
@@ -108,8 +112,12 @@ export class Replica {
       notices: this.#notices,
       sender: this.#sender,
       share: () => this.#run?.reservation ?? { connections: settings.concurrency, spare: 0 },
-      sources: sourcesOf(settings.receivers),
-      receiverState: () => receiverStateOf(settings.receivers, this.#receiverHealth()),
+      readingState: () => ({
+        ...(sources && { sources }),
+        memberId: this.#sender,
+        keepsPositions: this.#run?.record.keepsPositions ?? true,
+      }),
+      receiverState: () => receiverStateOf(settings.receivers, this.#receiverHealth(), this.#run?.members.sharedGroup),
       onRunning: () => void (this.#stopToleratingBreaks ??= settings.client.tolerateBreaks?.()),
     })
   }
@@ -175,21 +183,23 @@ export class Replica {
       new Date(readNumber((await session.run(firstStartStatement(names, name))).rows))
     const onStored = (stored: StoredEvents): void => this.#reportStored(stored)
     const record = new RecordKeeper({ session, names, consumer: name, receivers: settings.receivers, notices })
+    const members = new MemberWatch({ session, names, group, ownId: this.#sender, notices })
     const receivers = receiveFromAll(settings.receivers, {
       group,
       owner: group === name ? undefined : name,
       startAt: startAt === 'now' ? firstStart : startAt && (() => Promise.resolve(startAt)),
       writer: new InboxWriter({ session, names, settings, handlers, notices, record, onStored }),
       record,
+      members,
       areHandlersBusy: () => this.#inbox.isBusy,
       emit: (signal) => this.#reportReceiver(signal),
       notice: notices.warn,
       // Heartbeats repeat every warning, so as a warning the damage would still show after an operator has discarded its report.
-      onDamage: (what, fix) => this.#emit({ kind: 'notice', what, fix }),
+      onIncident: (what, fix) => this.#emit({ kind: 'notice', what, fix }),
       stopped: halt.signal,
     })
     const reservation = reserveHandlers(client, { concurrency, isDefault: isConcurrencyDefault })
-    return { receivers, session, waker, reservation, halt }
+    return { receivers, record, members, session, waker, reservation, halt }
   }
 
   async #startNow(run: Run): Promise<void> {
@@ -199,6 +209,7 @@ export class Replica {
     await this.#inbox.relay.start()
     run.disconnected = run.receivers.run()
     this.#warnOfSmallPool(run.reservation)
+    await orAbort(run.receivers.begun(), run.halt.signal).catch(noop)
   }
 
   async #stopNow(graceMs: number): Promise<void> {

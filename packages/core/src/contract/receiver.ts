@@ -64,6 +64,55 @@ export interface ReceiverContext {
    * group. The inbox keeps only the first report. Resolves with true if the inbox is certain that it has never read the source.
    */
   readonly begin?: (source: ReceiverSource, start: SourceStart) => Promise<boolean>
+  /** Lets a receiver with `hasHistory` read again what the inbox lacks, as after a restore. It is present in `receive`. */
+  readonly positions?: InboxPositions
+  /** Lets the consumer notice that another database reads its group or queue. It is present in `receive`. */
+  readonly members?: GroupMembers
+}
+
+/** A stretch of one partition or stream. Positions are numbers that rise in the order of the messages, and may have holes. */
+export interface PositionSpan {
+  readonly source: ReceiverSource
+  /** Names the partition or stream. The name must differ on another broker, where the same numbers mean other messages. */
+  readonly part: string
+  /** The position before the first message. */
+  readonly from: bigint
+  /** The position after the last message. */
+  readonly to: bigint
+  /** Set this if the earlier position means nothing, as in a topic that was created again. The position then becomes `to`. */
+  readonly isReset?: boolean
+}
+
+/** How far the inbox has stored each partition or stream. Its promises reject only after the context's `signal` has aborted. */
+export interface InboxPositions {
+  /**
+   * Passes the messages to `store` of the context, and moves the positions to the end of their spans in the same commit.
+   *
+   * It resolves with the gaps between the inbox's positions and the spans. If there is a gap, the messages are not stored. Do not
+   * acknowledge them then, but store the messages of the gap first.
+   */
+  storeWith(
+    store: ReceiverContext['store'],
+    messages: readonly ReceivedMessage[],
+    spans: readonly PositionSpan[],
+  ): Promise<readonly PositionSpan[]>
+  /**
+   * Does the same for spans without messages. Call it with empty spans at the group's positions when you connect, which records
+   * the first positions, and every few seconds while no message comes.
+   */
+  advance(spans: readonly PositionSpan[]): Promise<readonly PositionSpan[]>
+  /** Tells the operator that the receiver reads a gap. You can call it for every batch. */
+  reportGap(source: ReceiverSource): void
+}
+
+/** Compares those who read at the broker with the replicas that the inbox knows. */
+export interface GroupMembers {
+  /** The id that this replica announces to its group. */
+  readonly ownId: string
+  /** Call it every few seconds with the announced ids, and with the time since each member last showed that it is alive. */
+  see(members: readonly { readonly id: string; readonly idleMs: number }[]): void
+  /** If the broker only counts the consumers of a queue, call this with each count instead. */
+  count(queue: string, consumers: number): void
 }
 
 /** A topic, stream or queue. */

@@ -45,6 +45,10 @@ export interface RelayState {
   readonly handlers?: HandlerSet
   /** What a replica of a consumer reads, sorted. It is absent from older replicas, and if a receiver does not name its sources. */
   readonly sources?: readonly ReceiverSource[]
+  /** The id that a replica of a consumer announces to its group at the broker. It is absent from older replicas. */
+  readonly memberId?: string
+  /** Whether a replica of a consumer records how far it has stored messages. It is absent from older replicas, which do not. */
+  readonly keepsPositions?: boolean
   /** Events that this replica of a consumer has handled since it was created. Absent from older replicas. */
   readonly handled?: number
 }
@@ -72,6 +76,8 @@ export interface ReceiverState {
   readonly isNothingReadable?: boolean
   /** Absent while it is unknown. */
   readonly backlog?: BrokerBacklog
+  /** The name of the consumer group, while replicas of another database also read in that group. */
+  readonly sharedGroup?: string
 }
 
 /** What waited at the broker when a replica last asked. */

@@ -23,6 +23,7 @@ export {
   type TableOf,
   textOption,
 } from '../kit/option-table.ts'
+export { lossAdvice } from '../kit/adapter/loss-advice.ts'
 export { publishInOrder } from '../kit/adapter/publish-in-order.ts'
 export { publishMany } from '../kit/adapter/publish-many.ts'
 export { keepConnected, type KeepConnectedOptions, type KeptConnection, reconnectPauseMs } from '../kit/reconnect.ts'

@@ -67,7 +67,7 @@ function brokerCard(outbox: Station, consumers: readonly Station[]): Html {
     current(station)?.verdict.problems.filter(({ cause }) => causes.includes(cause)) ?? []
   const [worst] = worstFirst([
     ...reported(outbox, ['unavailable']),
-    ...consumers.flatMap((each) => reported(each, ['not-receiving', 'stalled', 'damage'])),
+    ...consumers.flatMap((each) => reported(each, ['not-receiving', 'shared-group', 'stalled', 'damage'])),
   ])
   const waiting = consumers.map((each) => ({
     name: each.name,

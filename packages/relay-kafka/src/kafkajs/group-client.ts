@@ -13,12 +13,18 @@ interface GroupBroker extends Broker {
   leaveGroup(request: object): Promise<unknown>
 }
 
+/** The types of kafkajs also leave out the metadata that a cluster keeps. */
+interface KnowingCluster extends Cluster {
+  readonly brokerPool: { readonly metadata: { readonly clusterId?: string | null } | null }
+}
+
 const groupType = 0
 
 /** kafkajs has a separate connection to each broker for fetches, so they delay no heartbeat. */
 export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number): GroupClient {
   const { knowing, ranges, close } = openCluster(config, requestTimeoutMs)
   let known: Cluster | undefined
+  let clusterId = ''
 
   async function brokerOf(nodeId: number | undefined): Promise<GroupBroker> {
     if (known === undefined) throw new Error('The brokers are not known before the leaders of a topic')
@@ -28,9 +34,11 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
   return {
     ranges,
     close,
+    clusterId: () => clusterId,
     async leaders(topic) {
       known = await knowing(topic)
       await known.refreshMetadata()
+      clusterId = (known as KnowingCluster).brokerPool.metadata?.clusterId ?? clusterId
       const partitions = [...known.findTopicPartitionMetadata(topic)]
       return partitions.sort((a, b) => a.partitionId - b.partitionId).map(({ leader }) => leader)
     },

@@ -28,6 +28,7 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
   // A broker answers the requests of a connection in sequence, so a waiting fetch would delay heartbeats and commits.
   const fetching = openCluster(config, requestTimeoutMs)
   let brokers: ReadonlyMap<number, Broker> = new Map()
+  let clusterId: string | null = null
 
   async function findCoordinator(groupId: string): Promise<Coordinator> {
     const any = await group.connect(shuffled([...brokers.values()])[0])
@@ -39,9 +40,11 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
 
   return {
     ranges: group.ranges,
+    clusterId: () => clusterId ?? '',
     async leaders(topic) {
       const metadata = await group.admin.metadata({ topics: [topic], forceUpdate: true }).catch(rethrow)
       brokers = metadata.brokers
+      clusterId = metadata.id
       return (metadata.topics.get(topic)?.partitions ?? []).map(({ leader }) => leader)
     },
     fetch: (leader, places) =>

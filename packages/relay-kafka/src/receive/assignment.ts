@@ -29,36 +29,51 @@ function assign(members: ReadonlyMap<string, Subscription>): Map<string, Assignm
   return assigned
 }
 
-/** What the leader of a group answers to the subscriptions of its members. */
+/** What the leader of a group answers to the subscriptions of its members. Each learns which replicas share a topic with it. */
 export function assignmentsFor(members: readonly MemberBytes[]): MemberBytes[] {
-  const subscriptions = new Map(members.map(({ memberId, bytes }) => [memberId, readSubscription(bytes)]))
-  return [...assign(subscriptions)].map(([memberId, own]) => ({ memberId, bytes: assignmentBytes(own) }))
+  const all = members.map(({ memberId, bytes }) => ({ memberId, ...readSubscription(bytes) }))
+  const subscriptions = new Map(all.map(({ memberId, subscription }) => [memberId, subscription]))
+  return [...assign(subscriptions)].map(([memberId, own]) => {
+    const topics = [...(subscriptions.get(memberId)?.keys() ?? [])]
+    const sharing = all.filter(({ subscription }) => topics.some((topic) => subscription.has(topic)))
+    const replicaIds = sharing.map(({ replicaId }) => replicaId)
+    return { memberId, bytes: assignmentBytes(own, replicaIds) }
+  })
 }
 
 // Both messages have version 0 of Kafka's consumer protocol, which the broker and its tools read: a version, a list and
-// bytes for the library's own use.
+// bytes for the library's own use. The ids of replicas come last in those bytes, where members of earlier releases do not look.
 
 /** The own bytes are the numbers of partitions. When one changes, the next join starts a rebalance. */
-export function subscriptionBytes(subscription: Subscription): Buffer {
-  const counts = [...subscription.values()].map(int32)
-  return Buffer.concat([int16(0), list([...subscription.keys()].map(text)), int32(4 * counts.length), ...counts])
+export function subscriptionBytes(subscription: Subscription, replicaId = ''): Buffer {
+  const own = Buffer.concat([...[...subscription.values()].map(int32), Buffer.from(replicaId)])
+  return Buffer.concat([int16(0), list([...subscription.keys()].map(text)), int32(own.length), own])
 }
 
-function readSubscription(bytes: Buffer): Subscription {
+function readSubscription(bytes: Buffer): { subscription: Subscription; replicaId: string } {
   const read = readerOf(bytes)
   const topics = read.list(read.text)
   read.int32()
-  return new Map(topics.map((topic) => [topic, read.int32()]))
+  return { subscription: new Map(topics.map((topic) => [topic, read.int32()])), replicaId: read.rest() }
 }
 
-function assignmentBytes(assignment: Assignment): Buffer {
+function assignmentBytes(assignment: Assignment, replicaIds: readonly string[]): Buffer {
   const topics = [...assignment].map(([topic, partitions]) => Buffer.concat([text(topic), list(partitions.map(int32))]))
-  return Buffer.concat([int16(0), list(topics), int32(0)])
+  const own = Buffer.from(replicaIds.join(' '))
+  return Buffer.concat([int16(0), list(topics), int32(own.length), own])
 }
 
 export function readAssignment(bytes: Buffer): Assignment {
   const read = readerOf(bytes)
   return new Map(read.list(() => [read.text(), read.list(read.int32)] as const))
+}
+
+/** Reads the ids that come with an assignment. Members of earlier releases announce none, and as leaders they pass none on. */
+export function readReplicaIds(bytes: Buffer): string[] {
+  const read = readerOf(bytes)
+  read.list(() => [read.text(), read.list(read.int32)])
+  read.int32()
+  return read.rest().split(' ').filter(Boolean)
 }
 
 function int16(value: number): Buffer {
@@ -80,12 +95,18 @@ function list(items: readonly Buffer[]): Buffer {
 }
 
 /** Reads the fields behind the version. */
-function readerOf(bytes: Buffer): { int32: () => number; text: () => string; list: <T>(item: () => T) => T[] } {
+function readerOf(bytes: Buffer): {
+  int32: () => number
+  text: () => string
+  rest: () => string
+  list: <T>(item: () => T) => T[]
+} {
   let at = 2
   const take = (length: number): Buffer => bytes.subarray(at, (at += length))
   return {
     int32: () => take(4).readInt32BE(),
     text: () => take(take(2).readInt16BE()).toString(),
+    rest: () => bytes.subarray(at).toString(),
     list: (item) => Array.from({ length: take(4).readInt32BE() }, item),
   }
 }

@@ -10,6 +10,8 @@ import type { Fetched, Place, Range } from '../reader.ts'
 export interface GroupClient {
   /** The current leader of each partition, by its number. */
   leaders(topic: string): Promise<readonly number[]>
+  /** The id of the cluster, or an empty text if it has none. Call it after `leaders`. */
+  clusterId(): string
   /** With `since`, `from` is the first record that is not older, or -1. It is read after `end`. */
   ranges(topic: string, since?: Date): Promise<readonly Range[]>
   /** The results have the order of `places`. Undefined when one of the partitions has no such offset. */

@@ -3,10 +3,18 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { WaitingMessages } from '@inorder/core'
 import { firstAbort, noop } from '@inorder/core/adapter'
 import { answerOf } from '../failure.ts'
-import { type Assignment, assignmentsFor, protocolName, readAssignment, subscriptionBytes } from './assignment.ts'
+import {
+  type Assignment,
+  assignmentsFor,
+  protocolName,
+  readAssignment,
+  readReplicaIds,
+  subscriptionBytes,
+} from './assignment.ts'
 import { answerMs, type Coordinator, inTime, type Member } from './group-client.ts'
 import { MovedKeys } from './moved-keys.ts'
 import { type Reading, readPartitions, waitingIn } from './partitions.ts'
+import { recordBeginning } from './positions.ts'
 import { asksToRejoin, groupAnswers } from './problems.ts'
 
 export interface MemberSettings {
@@ -19,6 +27,7 @@ interface Joined {
   readonly member: Member
   readonly subscription: Buffer
   readonly assignment: Assignment
+  readonly replicaIds: readonly string[]
 }
 
 /** A member learns of a rebalance from a heartbeat, and the whole group waits for it. */
@@ -49,11 +58,12 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
   let known: { readonly coordinator: Coordinator; readonly memberId: string } | undefined
   /** The readings of all generations, in sequence: a waiting `store` also limits the memory of later ones. */
   let read = Promise.resolve()
+  let hasBegun = false
 
   async function subscribe(): Promise<Buffer> {
     const counts = new Map<string, number>()
     for (const topic of topics) counts.set(topic, (await inTime(client.leaders(topic), signal)).length)
-    return subscriptionBytes(counts)
+    return subscriptionBytes(counts, reading.members?.ownId)
   }
 
   async function join(tries = 1): Promise<Joined> {
@@ -61,13 +71,21 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
     try {
       const subscription = await subscribe()
       const coordinator = await inTime(client.coordinator(name), signal)
+      if (!hasBegun) await recordBeginning(reading, coordinator, topics, signal)
+      hasBegun = true
       // Kafka admits no member with another protocol.
       const protocol = { name: owner === undefined ? protocolName : `${protocolName}-${owner}`, metadata: subscription }
       const request = { memberId: known?.memberId ?? '', timeoutMs: sessionTimeoutMs, protocol }
       const { members, ...member } = await inTime(coordinator.join(request), signal, joinMs)
       known = { coordinator, memberId: member.memberId }
       const assigned = await inTime(coordinator.sync(member, assignmentsFor(members)), signal, joinMs)
-      return { coordinator, member, subscription, assignment: readAssignment(assigned) }
+      return {
+        coordinator,
+        member,
+        subscription,
+        assignment: readAssignment(assigned),
+        replicaIds: readReplicaIds(assigned),
+      }
     } catch (error) {
       if (!asksToRejoin(error) || tries === joinTries) throw error
       if (answerOf(error) === groupAnswers.unknownMember) known = undefined
@@ -77,8 +95,9 @@ export async function runMember(reading: Reading, settings: MemberSettings, stop
   }
 
   /** Sends heartbeats until the group rebalances, or a topic has more partitions. */
-  async function stay({ coordinator, member, subscription }: Joined, ended: AbortSignal): Promise<void> {
+  async function stay({ coordinator, member, subscription, replicaIds }: Joined, ended: AbortSignal): Promise<void> {
     for (let countedAt = performance.now(); ; ) {
+      reading.members?.see(replicaIds.map((id) => ({ id, idleMs: 0 })))
       await delay(heartbeatMs, undefined, { signal: ended })
       await inTime(coordinator.heartbeat(member), ended)
       if (performance.now() - countedAt < sessionTimeoutMs) continue

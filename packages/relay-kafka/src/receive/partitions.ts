@@ -1,20 +1,14 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import type {
-  BrokerMessage,
-  ReceivedMessage,
-  ReceiverContext,
-  ReceiverSource,
-  SourceStart,
-  WaitingMessages,
-} from '@inorder/core'
-import { firstAbort, rawBytes, rawHeaders, rawText, sleep } from '@inorder/core/adapter'
+import type { BrokerMessage, ReceivedMessage, ReceiverContext, WaitingMessages } from '@inorder/core'
+import { firstAbort, lossAdvice, rawBytes, rawHeaders, rawText, sleep } from '@inorder/core/adapter'
 import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
 import type { Assignment } from './assignment.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
 import type { MovedKeys } from './moved-keys.ts'
+import { positionsBehind, resetPositions, spanOf } from './positions.ts'
 
 /** The partitions of a member, from one rebalance to the next. */
 export interface Generation {
@@ -43,14 +37,16 @@ const leaderTries = 5
 const leaderPauseMs = 200
 /** An attempt that has lasted this long has worked, so its failure is a new fault. */
 const workedMs = 5000
+/** How often the positions of partitions without new records are compared with the inbox. */
+const checkIdleEveryMs = 4000
 /** Other producers can put any number into a timestamp, such as microseconds. */
 const latestTimeMs = Date.UTC(9999, 0)
 
 /**
  * Stores the records of a generation's partitions until it ends.
  *
- * It starts at the group's offsets and stores one batch of a partition at a time. Every earlier record is therefore
- * stored, even if another replica reads the same partition too.
+ * It starts at the group's offsets, or at the inbox's positions if those are lower, and stores one batch of a partition at a time.
+ * Every earlier record is therefore stored, even if another replica reads the same partition too.
  */
 export async function readPartitions(reading: Reading, generation: Generation): Promise<void> {
   const { ended } = generation
@@ -67,30 +63,17 @@ export async function readPartitions(reading: Reading, generation: Generation): 
   }
 }
 
-export function sourceOf(topic: string): ReceiverSource {
-  return { broker: 'kafka', name: topic }
-}
-
-/** The timestamp of a record is its producer's choice, so it does not tell until when another program has read. */
-function sourceStartOf(committed: readonly Place[], ranges: readonly Range[], startAt: Date | undefined): SourceStart {
-  if (committed.some(({ from }) => from > 0n)) return { at: 'position' }
-  if (startAt !== undefined && committed.every(({ from }) => from < 0n)) return { at: 'time', time: startAt }
-  return { at: 'oldest', hasMessages: ranges.some(({ from, end }) => from < end) }
-}
-
 /**
- * Tells the inbox where the group stands, before any commit changes that.
- *
  * Gives a group without any offset in the topic those of `startAt`. It commits them for the partitions of other members too, so that
  * a later member can tell a new group from an old one that has never read some partition.
  */
 async function beginGroup(reading: Reading, generation: Generation, topic: string): Promise<void> {
   const starts = reading.starts.filter((each) => each.topic === topic)
-  const ranges = await generation.movedKeys.ranges(topic, generation.ended)
-  const partitions = ranges.map(({ partition }) => partition)
+  if (starts.length === 0) return
+  const partitions = starts.map(({ partition }) => partition)
   const committed = await inTime(generation.committed(topic, partitions), generation.ended)
-  await reading.begin?.(sourceOf(topic), sourceStartOf(committed, ranges, reading.startAt))
-  if (starts.length === 0 || committed.some(({ from }) => from >= 0n)) return
+  if (committed.some(({ from }) => from >= 0n)) return
+  const ranges = await generation.movedKeys.ranges(topic, generation.ended)
   const cut = starts.filter(
     ({ isRecord, partition, from }) =>
       isRecord && from > 0n && from === ranges.find((each) => each.partition === partition)?.from,
@@ -100,6 +83,7 @@ async function beginGroup(reading: Reading, generation: Generation, topic: strin
       `The consumer ${reading.name} starts at the oldest record in ${cut.length} of the partitions of the topic ${topic}. Those that Kafka has deleted may have been after startAt.`,
       'If you need them, ask their producer to send them again.',
     )
+  await resetPositions(reading, starts)
   await generation.commit(starts)
 }
 
@@ -112,6 +96,7 @@ async function placesByLeader(reading: Reading, generation: Generation): Promise
     // The offsets first: a range that was read before them could end before an offset.
     const committed = await inTime(generation.committed(topic, partitions), generation.ended)
     const ranges = await generation.movedKeys.ranges(topic, generation.ended)
+    const behind = await positionsBehind(reading, committed, ranges)
     const moved: Place[] = []
     for (const partition of partitions) {
       const range = ranges.find((each) => each.partition === partition)
@@ -119,17 +104,18 @@ async function placesByLeader(reading: Reading, generation: Generation): Promise
       const leader = leaders[partition]
       if (range === undefined || offset === undefined || leader === undefined)
         throw new Error(`Partition ${partition} of the topic ${topic} is not known`)
-      const { from, loss } = startOf(offset, range)
+      const { from, loss } = startOf(behind.get(partition) ?? offset, range)
       if (loss !== undefined) {
         const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
-        const fix = 'It continues with the oldest record. Replay the events from the outbox.'
+        const fix = `It continues with the oldest record. ${lossAdvice}.`
         // Before the commit, which removes the evidence.
         if (damage === undefined) notice?.(what, fix)
         else await damage(what, fix, what)
       }
-      if (from !== offset) moved.push({ topic, partition, from })
+      if (from !== offset || behind.has(partition)) moved.push({ topic, partition, from })
       byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
     }
+    await resetPositions(reading, moved)
     // With an offset, the group notices records that are deleted before its first batch.
     if (moved.length > 0) await generation.commit(moved)
   }
@@ -182,14 +168,16 @@ async function readLeaders(reading: Reading, generation: Generation, byLeader: M
   if (failures.length > 0) throw failures[0]
 }
 
-/** Returns when a partition no longer has the next offset. */
+/** Returns when a partition no longer has the next offset, or when the inbox lacks earlier records. */
 async function readLeader(
-  { client, store }: Reading,
+  reading: Reading,
   generation: Generation,
   leader: number,
   start: readonly Place[],
 ): Promise<void> {
+  const { client, store, positions } = reading
   const { ended } = generation
+  let checkAt = performance.now() + checkIdleEveryMs
   for (let places = start; !ended.aborted; ) {
     const fetched = await inTime(client.fetch(leader, places), ended)
     if (fetched === undefined) return
@@ -198,7 +186,14 @@ async function readLeader(
     )
     for (const [index, place] of places.entries())
       await generation.movedKeys.check(place, fetched[index]?.records ?? [], ended)
-    if (messages.length > 0) await store(messages)
+    const isCheckDue = performance.now() >= checkAt
+    if (isCheckDue) checkAt = performance.now() + checkIdleEveryMs
+    const spans = places
+      .map((place, index) => spanOf(reading, place, fetched[index]?.next))
+      .filter(({ from, to }) => from < to || isCheckDue)
+    if (positions === undefined) {
+      if (messages.length > 0) await store(messages)
+    } else if (spans.length > 0 && (await positions.storeWith(store, messages, spans)).length > 0) return
     const before = places
     places = before.map((place, index) => ({ ...place, from: fetched[index]?.next ?? place.from }))
     const moved = places.filter(({ from }, index) => from !== before[index]?.from)

@@ -1,8 +1,7 @@
 import type { OutboxEvent } from '../../contract/event.ts'
 import { type EventKind, handlerIn, handlerNames, kindText } from '../../contract/handler-set.ts'
 import type { Publisher, PublisherCapabilities, RunResult } from '../../contract/publisher.ts'
-import type { ReceiverSource } from '../../contract/receiver.ts'
-import type { ReceiverState } from '../../contract/relay-state.ts'
+import type { ReceiverState, RelayState } from '../../contract/relay-state.ts'
 import { publishMany } from '../../kit/adapter/publish-many.ts'
 import { stackOf } from '../../kit/stack.ts'
 import { createRelay, type Relay, type RelayParts, type RelayRules } from '../../relay/index.ts'
@@ -20,7 +19,8 @@ export interface InboxRelayOptions
     Pick<Required<RelayParts>, 'sender' | 'log' | 'onRunning'> {
   /** Returns the state of the receivers, which the relay's heartbeats show to operators. */
   readonly receiverState: () => ReceiverState
-  readonly sources: readonly ReceiverSource[] | undefined
+  /** Returns what the inbox's record and the other replicas need to know about the receivers. */
+  readonly readingState: () => Pick<RelayState, 'sources' | 'memberId' | 'keepsPositions'>
 }
 
 const capabilities: PublisherCapabilities = {
@@ -119,11 +119,13 @@ export class InboxRelay {
   }
 
   #rules(): RelayRules {
-    const { settings, handlers, sources, receiverState } = this.#options
+    const { settings, handlers, readingState, receiverState } = this.#options
     return {
       schemaKind: 'inbox',
       lease: {
-        essentialState: { handlers: handlers.set, ...(sources && { sources }) },
+        get essentialState() {
+          return { handlers: handlers.set, ...readingState() }
+        },
         extraState: () => ({ receiver: receiverState(), handled: this.counts.handled }),
         onHeartbeat: ({ replicas }) => this.#others.see(replicas, performance.now(), this.relaySettings.leaseMs),
         // Until replicas with other handlers learn of ours, they try to give our events to their `otherwise`.

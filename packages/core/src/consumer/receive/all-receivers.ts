@@ -6,7 +6,7 @@ import { type ReceiverHealth, Receiving, type ReceivingOptions } from './receivi
 import type { ReceiverSignal } from '../signals.ts'
 import { NothingReadableError } from './unreadable-messages.ts'
 
-export type AllReceivers = Pick<Receiving, 'check' | 'run' | 'health'>
+export type AllReceivers = Pick<Receiving, 'check' | 'run' | 'begun' | 'health'>
 
 const worstFirst: readonly ReceiverStatus[] = ['refused', 'not-storing', 'connecting', 'full', 'receiving']
 const readAgainEveryMs = 10_000
@@ -43,12 +43,17 @@ export function receiveFromAll(
   return {
     check: () => Promise.all(all.map((each) => each.check())).then(noop),
     run: () => Promise.all([keepReadingAgain(), ...all.map((each) => each.run())]).then(noop),
+    begun: () => Promise.all(all.map((each) => each.begun())).then(noop),
     health,
   }
 }
 
 /** Returns the health of the receivers in the form that a heartbeat stores for operators. */
-export function receiverStateOf(receivers: readonly Receiver[], health: ReceiverHealth): ReceiverState {
+export function receiverStateOf(
+  receivers: readonly Receiver[],
+  health: ReceiverHealth,
+  sharedGroup?: string,
+): ReceiverState {
   const { status, forMs, cause, backlog } = health
   return {
     name: [...new Set(receivers.map((each) => each.name ?? 'receiver'))].join(', '),
@@ -56,6 +61,7 @@ export function receiverStateOf(receivers: readonly Receiver[], health: Receiver
     forMs: Math.round(forMs),
     cause: cause === undefined ? null : errorText(cause, 500),
     ...(status === 'not-storing' && { isNothingReadable: cause instanceof NothingReadableError }),
+    ...(sharedGroup !== undefined && { sharedGroup }),
     ...(backlog && { backlog }),
   }
 }

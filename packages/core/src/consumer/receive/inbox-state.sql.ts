@@ -29,3 +29,8 @@ export function firstStartStatement(names: Names, name: string): Statement {
 on conflict (consumer, event_id) do update set processed_at = p.processed_at returning ceil(extract(epoch from processed_at) * 1000)`
   return { text, values: [name] }
 }
+
+/** Lists the id that each live replica announces at the broker, or null for an older replica. No parameters. Locks: none. */
+export function memberIdsStatement(names: Names): Statement {
+  return { text: `select state ->> 'memberId' from ${names.table('relays')} where expires_at > now()`, values: [] }
+}

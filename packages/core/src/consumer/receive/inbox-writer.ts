@@ -1,5 +1,5 @@
 import type { HandlerSet } from '../../contract/handler-set.ts'
-import type { ReceivedMessage } from '../../contract/receiver.ts'
+import type { PositionSpan, ReceivedMessage } from '../../contract/receiver.ts'
 import { rawSize } from '../../kit/adapter/raw-message.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
@@ -15,9 +15,11 @@ import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
+import { advanceStatement, gapsOf, type GroupSpans, readGapRows } from './record/positions.sql.ts'
 import type { RecordKeeper } from './record/record-keeper.ts'
 import type { RecordAccess } from './record/sources.sql.ts'
 import {
+  idleMs,
   otherPayloadsStatement,
   readOtherPayloads,
   readStored,
@@ -41,6 +43,18 @@ export interface InboxWriterOptions {
 interface Entry {
   /** An event becomes unreadable here if the database refuses it, or if it turns out to have the id of another event. */
   message: ReadMessage
+}
+
+type Spans = readonly PositionSpan[]
+
+/** The inbox lacks earlier messages than those of a batch, so it has not stored the batch. */
+export class GapError extends Error {
+  readonly gaps: Spans
+
+  constructor(gaps: Spans) {
+    super('The inbox lacks earlier messages')
+    this.gaps = gaps
+  }
 }
 
 /** The most rows that one statement stores. */
@@ -68,19 +82,34 @@ export class InboxWriter {
     this.#forgetAt = settings.retainPublishedMs === Infinity ? Infinity : 0
   }
 
-  /** If this rejects, some of the messages may be stored. Call it again with all of them, because duplicates are dropped. */
-  async write(messages: readonly ReceivedMessage[]): Promise<{ added: number; unreadable: number }> {
+  /**
+   * If this rejects, some of the messages may be stored. Call it again with all of them, because duplicates are dropped.
+   *
+   * @throws GapError
+   */
+  async write(messages: readonly ReceivedMessage[], spans: Spans = []): Promise<{ added: number; unreadable: number }> {
     await this.#beforeWriting()
     const entries = messages.map((message) => ({ message: this.#reader.read(message) }))
     const problems = entries.map(problemOf)
     // If no message at all can be read, the consumer may have the wrong queue, and must not empty it.
     const problem = problems.includes(undefined) ? undefined : problems[0]
     let added = 0
-    for (const batch of inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
+    const batches = inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)
+    for (const [batch, own] of withSpans(batches, spans)) {
       if (problem !== undefined) await this.#unreadable.requireRoom(problem)
-      added += await this.#insertOrHalve(batch)
+      added += await this.#insertOrHalve(batch, own)
     }
     return { added, unreadable: entries.filter(({ message }) => !isEvent(message.row)).length }
+  }
+
+  /** Moves the positions over spans without messages, and resolves with the gaps before them. */
+  advance(spans: Spans): Promise<Spans> {
+    const { session, names, record } = this.#options
+    return record.using(async (access) => {
+      const positions = this.#positionsOf(spans, access)
+      if (positions === undefined) return []
+      return gapsOf(spans, readGapRows((await session.run(advanceStatement(names, positions, idleMs))).rows))
+    })
   }
 
   /** Stores a receiver's report of lost or reordered events. Reports with the same `id` become one row. */
@@ -110,6 +139,11 @@ export class InboxWriter {
     return this.#backlog.events >= settings.maxBacklog
   }
 
+  #positionsOf(spans: Spans, access: RecordAccess): GroupSpans | undefined {
+    const { name, group = name } = this.#options.settings
+    return access === 'writable' && spans.length > 0 ? { group, spans } : undefined
+  }
+
   async #beforeWriting(): Promise<void> {
     if (performance.now() >= this.#forgetAt) await this.#forgetDiscarded()
     // A held message that has become readable must get its row before any later message of its key does.
@@ -126,37 +160,39 @@ export class InboxWriter {
   }
 
   /** This method and those below it resolve with the number of new rows. */
-  async #insertEach(batches: readonly (readonly Entry[])[]): Promise<number> {
+  async #insertEach(batches: readonly (readonly Entry[])[], spans: Spans = []): Promise<number> {
     let added = 0
-    for (const batch of batches) added += await this.#insertOrHalve(batch)
+    for (const [batch, own] of withSpans(batches, spans)) added += await this.#insertOrHalve(batch, own)
     return added
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused row is alone. */
-  async #insertOrHalve(entries: readonly Entry[]): Promise<number> {
+  async #insertOrHalve(entries: readonly Entry[], spans: Spans = []): Promise<number> {
     const [first] = entries
     try {
-      const added = await this.#insert(entries)
+      const added = await this.#insert(entries, spans)
       return added < entries.length ? added + (await this.#holdFalseDuplicates(entries)) : added
     } catch (error) {
       if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
       if (entries.length === 1) {
         const { kind, raw } = first.message
         first.message = kind === 'damage' ? asDamage(raw, error) : asUnreadable(raw, error)
-        return this.#insert(entries)
+        return this.#insert(entries, spans)
       }
       const middle = Math.ceil(entries.length / 2)
-      return this.#insertEach([entries.slice(0, middle), entries.slice(middle)])
+      return this.#insertEach([entries.slice(0, middle), entries.slice(middle)], spans)
     }
   }
 
   /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
-  async #insert(entries: readonly Entry[]): Promise<number> {
+  async #insert(entries: readonly Entry[], spans: Spans): Promise<number> {
     const { record, onStored } = this.#options
     const rows = entries.map(rowOf)
     for (let conflicts = 0; ; conflicts++) {
       try {
-        const stored = await record.using((access) => this.#store(rows, access))
+        const stored = await record.using((access) => this.#store(rows, spans, access))
+        const gaps = gapsOf(spans, stored.gaps ?? [])
+        if (gaps.length > 0) throw new GapError(gaps)
         this.#backlog.events += stored.added
         onStored(stored)
         return stored.added
@@ -167,13 +203,14 @@ export class InboxWriter {
   }
 
   /** An ordinary batch takes one statement. Only a batch with a late event needs a transaction. */
-  async #store(rows: readonly ReceivedEvent[], access: RecordAccess): Promise<StoredEvents> {
+  async #store(rows: readonly ReceivedEvent[], spans: Spans, access: RecordAccess): Promise<StoredEvents> {
     const { session, names, settings } = this.#options
     const hasRecord = access !== 'missing'
     const statement = storeEventsStatement(names, {
       forgotten: settings.onExhausted === 'block' ? 'held' : 'failed',
       foreignTypes: settings.decode === 'debezium' ? 'may be missing' : 'fixed',
       hasRecord,
+      positions: this.#positionsOf(spans, access),
     })(rows)
     if (hasRecord && rows.some(({ cameBy }) => cameBy !== undefined))
       return session.transaction((tx) => storeLateEvents(tx, names, statement, evidenceOfMessages))
@@ -196,6 +233,12 @@ export class InboxWriter {
     }
     return this.#insertEach(inBatches(toHold, mostRows, sizeOf))
   }
+}
+
+/** If messages need several statements, each statement looks for a gap, but only the last one moves the positions. */
+function withSpans<Batch>(batches: readonly Batch[], spans: Spans): [Batch, Spans][] {
+  const unmoved = spans.map((span) => ({ ...span, to: span.from }))
+  return batches.map((batch, index) => [batch, index === batches.length - 1 ? spans : unmoved])
 }
 
 const rowOf = ({ message }: Entry): ReadMessage['row'] => message.row

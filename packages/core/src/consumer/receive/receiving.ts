@@ -2,13 +2,21 @@ import { randomUUID } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import { isDeepStrictEqual } from 'node:util'
 import { retryPauseMs } from '../../postgres/connection/pace.ts'
-import { firstAbort, orAbort, sleep, withDeadline, within } from '../../kit/waits.ts'
+import { firstAbort, noop, orAbort, sleep, withDeadline, within } from '../../kit/waits.ts'
 import { OutboxError } from '../../contract/errors.ts'
-import type { CountWaiting, ReceivedMessage, Receiver, ReceiverContext } from '../../contract/receiver.ts'
+import type {
+  CountWaiting,
+  GroupMembers,
+  ReceivedMessage,
+  Receiver,
+  ReceiverContext,
+  ReceiverSource,
+} from '../../contract/receiver.ts'
 import { reconnectPauseMs } from '../../kit/reconnect.ts'
 import type { BrokerBacklog, ReceiverStatus } from '../../contract/relay-state.ts'
 import { BacklogCounts } from './backlog-counts.ts'
-import type { InboxWriter } from './inbox-writer.ts'
+import { GapError, type InboxWriter } from './inbox-writer.ts'
+import { type PositionedBatches, positionsOf } from './record/batch-positions.ts'
 import type { RecordKeeper } from './record/record-keeper.ts'
 import type { ReceiverSignal } from '../signals.ts'
 
@@ -31,11 +39,13 @@ export interface ReceivingOptions {
   readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
   readonly record: RecordKeeper
+  readonly members: GroupMembers
   /** A full inbox stops receiving only while this is true. Otherwise, more messages may be work for an idle handler. */
   readonly areHandlersBusy: () => boolean
   readonly emit: (signal: ReceiverSignal) => void
   readonly notice: (what: string, fix: string, outdated?: AbortSignal) => void
-  readonly onDamage: (what: string, fix: string) => void
+  /** Logs something that has happened. Unlike a notice, heartbeats do not repeat it. */
+  readonly onIncident: (what: string, fix: string) => void
   readonly stopped: AbortSignal
 }
 
@@ -50,6 +60,8 @@ const longestUnprovenMs = 60_000
 /** A refused queue is checked rarely, because an operator has to change it first. */
 const refusedPauseMs = 5000
 const fullPauseMs = 20
+const firstPositionsMs = 2000
+const reportGapEveryMs = 60_000
 
 /** One call of the receiver's `receive`. */
 interface BrokerConnection {
@@ -57,6 +69,7 @@ interface BrokerConnection {
   count?: CountWaiting
   received: number
   hasNewEvents: boolean
+  readonly counts: BacklogCounts
 }
 
 const isRefusal = (error: unknown): boolean => error instanceof OutboxError && error.code === 'QUEUE_UNSAFE'
@@ -81,6 +94,11 @@ export class Receiving {
   #backlog: BrokerBacklog | undefined
   /** The first connection uses the check of the consumer's start, which may still be running. */
   #firstCheck: Promise<void> | undefined
+  readonly #batches: PositionedBatches = new WeakMap()
+  /** By source: when a gap was last reported. */
+  readonly #gapReports = new Map<string, number>()
+  #onBegun: () => void = noop
+  readonly #begun = new Promise<void>((resolve) => (this.#onBegun = resolve))
 
   constructor(options: ReceivingOptions) {
     this.#options = options
@@ -110,9 +128,19 @@ export class Receiving {
         this.#become(isRefusal(cause) ? 'refused' : 'connecting', cause)
       }
       this.#firstCheck = undefined
+      this.#onBegun()
       await sleep(this.#state.status === 'refused' ? refusedPauseMs : reconnectPauseMs(this.#reconnects), stopped)
       this.#reconnects += 1
     }
+  }
+
+  /**
+   * Waits briefly for the first positions, so that they are recorded even if the consumer stops right after its start. It does not
+   * wait for a connection that has failed.
+   */
+  async begun(): Promise<void> {
+    const { hasHistory, sources } = this.#options.receiver
+    if (hasHistory === true && sources !== undefined) await within(this.#begun, firstPositionsMs)
   }
 
   health(): ReceiverHealth {
@@ -144,14 +172,20 @@ export class Receiving {
   }
 
   #receive(): Promise<void> {
+    const { writer, record, members } = this.#options
     return this.#withSignal(async (signal) => {
-      const connection: BrokerConnection = { signal, received: 0, hasNewEvents: false }
+      const connection: BrokerConnection = { signal, received: 0, hasNewEvents: false, counts: new BacklogCounts() }
       void this.#watchBacklog(connection)
       await this.#options.receiver.receive({
         ...this.#contextOf(signal),
         store: (messages) => this.#store(messages, connection),
         countWith: (count) => void (connection.count = count),
-        begin: (source, start) => this.#persist(() => this.#options.record.begin(source, start), signal),
+        begin: (source, start) => this.#persist(() => record.begin(source, start), signal),
+        positions: positionsOf(this.#batches, {
+          advance: (spans) => this.#persist(() => writer.advance(spans), signal).finally(this.#onBegun),
+          reportGap: (source) => this.#reportGap(source, connection),
+        }),
+        members,
       })
     })
   }
@@ -165,6 +199,7 @@ export class Receiving {
   async #store(messages: readonly ReceivedMessage[], connection: BrokerConnection): Promise<void> {
     const { writer, areHandlersBusy, emit } = this.#options
     const { signal, count } = connection
+    const batch = this.#batches.get(messages) ?? { spans: [] }
     for (let faults = 0; ; ) {
       signal.throwIfAborted()
       try {
@@ -173,7 +208,8 @@ export class Receiving {
           await sleep(fullPauseMs, signal)
           continue
         }
-        const { added, unreadable } = await orAbort(writer.write(messages), signal)
+        const { added, unreadable } = await orAbort(writer.write(messages, batch.spans), signal)
+        batch.gaps = []
         connection.received += messages.length
         connection.hasNewEvents ||= added > 0
         // A stored batch does not end a fault if a count can: what failed may be the acknowledgement, which comes next.
@@ -182,10 +218,27 @@ export class Receiving {
         return
       } catch (cause) {
         signal.throwIfAborted()
+        if (cause instanceof GapError) {
+          batch.gaps = cause.gaps
+          if (!this.#isUnproven()) this.#become('receiving')
+          return
+        }
         this.#become('not-storing', cause)
         await sleep(retryPauseMs(faults++), signal)
       }
     }
+  }
+
+  #reportGap({ name }: ReceiverSource, { counts }: BrokerConnection): void {
+    const { group, owner = group, onIncident } = this.#options
+    // The group may stand still while its gap is read, and that is not a stall.
+    counts.forget()
+    if (performance.now() < (this.#gapReports.get(name) ?? -Infinity) + reportGapEveryMs) return
+    this.#gapReports.set(name, performance.now())
+    onIncident(
+      `The group ${group} is ahead of the inbox in ${name}, so the consumer ${owner} goes back and reads the gap first.`,
+      'That is expected after a restore or a failover of its database. Otherwise, check whether another database or program uses the group.',
+    )
   }
 
   /** Writes to the inbox's record, and tries until the connection ends. */
@@ -206,8 +259,8 @@ export class Receiving {
 
   /** Logs the report, and tries to store it until the consumer stops, because the next connection may not see the damage. */
   readonly #storeDamage = async (what: string, fix: string, id: string = randomUUID()): Promise<void> => {
-    const { writer, onDamage, stopped } = this.#options
-    onDamage(what, fix)
+    const { writer, onIncident, stopped } = this.#options
+    onIncident(what, fix)
     for (let faults = 0; ; faults++) {
       try {
         await orAbort(writer.writeDamage(`${what} ${fix}`, id), stopped)
@@ -223,8 +276,8 @@ export class Receiving {
    * have come. Without a count, the only evidence is that the connection has lasted.
    */
   async #watchBacklog(connection: BrokerConnection): Promise<void> {
-    const { signal } = connection
-    const [began, counts] = [performance.now(), new BacklogCounts()]
+    const { signal, counts } = connection
+    const began = performance.now()
     if (this.#reconnects === 0 && (await sleep(0, signal)) && this.#isUnproven()) this.#become('receiving')
     for (let ms = countSoonMs; await sleep(ms, signal); ms = this.#isUnproven() ? countSoonMs : countEveryMs) {
       const answer = await withDeadline({ ms: countEveryMs, signal }, async (limit) => {

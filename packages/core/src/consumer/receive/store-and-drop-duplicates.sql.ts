@@ -7,6 +7,14 @@ import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/r
 import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
 import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
+import {
+  findGapsSql,
+  type GapRow,
+  gapRowsSql,
+  type GroupSpans,
+  movePositionsSql,
+  spansValue,
+} from './record/positions.sql.ts'
 
 /** An event as the inbox stores it. */
 export interface ReceivedEvent {
@@ -42,6 +50,8 @@ export interface StoredEvents {
   readonly forgotten: readonly SignalEvent[]
   /** The row ids of the new events that have `cameBy`. */
   readonly lateIds: readonly string[]
+  /** If the statement had `positions` and found a gap before one of their spans, it has stored nothing. */
+  readonly gaps?: readonly GapRow[]
 }
 
 export interface StoreRules {
@@ -50,13 +60,16 @@ export interface StoreRules {
   readonly foreignTypes?: 'fixed' | 'may be missing'
   /** Whether the inbox has the migration `inbox-0004`, and so the columns `outbox_id` and `came_by`. Default: true. */
   readonly hasRecord?: boolean
+  /** The spans of the events at the broker. Default: the positions of the inbox are neither checked nor moved. */
+  readonly positions?: GroupSpans | undefined
 }
 
 /**
  * Inserts the events that the inbox does not know. The ids of a key's rows have the order of the list.
  *
- * Parameters: $1 to $9 and $12 to $14 one list for each property, $10 the schema, $11 the status of a forgotten event. Indexes: those on the event
- * ids. Locks: the new rows. It waits for a competing insert of the same event id, and then fails with 23505: run it again.
+ * Parameters: $1 to $9 and $12 to $14 one list for each property, $10 the schema, $11 the status of a forgotten event, $15 the spans.
+ * Indexes: those on the event ids. Locks: the new rows, and then the positions. Counting the new rows enforces that order.
+ * It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
  * - With Debezium, the handlers decide whether a message's type is read. So its duplicate may lack the type, or be the first to have it.
@@ -73,13 +86,21 @@ export interface StoreRules {
  */
 export function storeEventsStatement(
   names: Names,
-  { forgotten = 'held', foreignTypes = 'fixed', hasRecord = true }: StoreRules = {},
+  { forgotten = 'held', foreignTypes = 'fixed', hasRecord = true, positions }: StoreRules = {},
 ): (events: readonly ReceivedEvent[]) => Statement {
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
   const orLacksType =
     foreignTypes === 'fixed' ? '' : ' or given.held_as is not null and (e.type is null or given.type is null)'
   const origin = hasRecord ? ', outbox_id, came_by' : ''
-  const textWith = (payloads: string): string => `with given as materialized (
+  const [findGaps, hasNoGap, movePositions, gaps] = positions
+    ? [
+        `${findGapsSql(names, '$15')},\n`,
+        ' where not exists (table gaps)',
+        `,\n${movePositionsSql(names, 'not exists (table gaps) and (select count(*) from stored) >= 0')}`,
+        `'gaps', ${gapRowsSql}, `,
+      ]
+    : ['', '', '', '']
+  const textWith = (payloads: string): string => `with ${findGaps}given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
     from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[], $13::bigint[], $14::text[]) with ordinality
       listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, outbox_id, came_by, position)) listed
@@ -103,9 +124,9 @@ stored as (
     case when is_renamed then headers::jsonb || jsonb_build_object('${wireNames.eventId}', event_id) else headers::jsonb end, created_at,
     case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end${origin}
-  from fresh order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
-  returning id, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)
-select jsonb_build_object('added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
+  from fresh${hasNoGap} order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
+  returning id, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)${movePositions}
+select jsonb_build_object(${gaps}'added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
     'lateIds', coalesce(jsonb_agg(id::text) filter (where is_late), '[]'),
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
@@ -125,6 +146,7 @@ from stored`
         names.schema,
         forgotten,
         ...listsOf(given, ['heldAs', 'outboxId', 'cameBy']),
+        ...(positions ? [spansValue(positions)] : []),
       ],
     }
   }

@@ -8,6 +8,7 @@ import { noRelay } from './causes/no-relay.ts'
 import { notReceiving } from './causes/not-receiving.ts'
 import { paused } from './causes/paused.ts'
 import { retrying } from './causes/retrying.ts'
+import { sharedGroup } from './causes/shared-group.ts'
 import { doubtfulSkips } from './causes/skipped.ts'
 import { slow } from './causes/slow.ts'
 import { stalled } from './causes/stalled.ts'
@@ -19,6 +20,7 @@ import type { Cause, Judged } from './problem.ts'
 /** Causes come before their effects. */
 const causes: readonly Cause[] = [
   notReceiving,
+  sharedGroup,
   stalled,
   damaged,
   full,

@@ -5,8 +5,8 @@ import type { WhyState } from './why-answer.ts'
 
 /**
  * The state that `why` gives the events of a problem. Those of `slow` are `ready` or `scheduled`, but for too long. Only an
- * inbox has the last five: its receivers have a fault, they do not get what waits at the broker, the broker has lost or reordered
- * events, it has `maxBacklog` events, or it keeps messages that are not events.
+ * inbox has the last six: its receivers have a fault, another database reads in their group, they do not get what waits at the
+ * broker, the broker has lost or reordered events, it has `maxBacklog` events, or it keeps messages that are not events.
  */
 export type VerdictCause =
   | Extract<
@@ -15,6 +15,7 @@ export type VerdictCause =
     >
   | 'slow'
   | 'not-receiving'
+  | 'shared-group'
   | 'stalled'
   | 'damage'
   | 'full'

@@ -22,6 +22,7 @@ end`)}`,
     ...recordTables(names),
     ...recordGrants(names),
     ...recordTriggers(names),
+    ...doubtPositions(names),
     ...lateEvents(names),
   ],
 }
@@ -52,7 +53,8 @@ on conflict do nothing`,
   part text collate "C" not null,
   consumer_group text collate "C" not null,
   position numeric not null,
-  primary key (broker, source, part)
+  is_certain boolean not null,
+  primary key (broker, source, part, consumer_group)
 ) with (fillfactor = 50)`,
     `create table if not exists ${schema}.deployments (
   id uuid primary key default gen_random_uuid(),
@@ -122,6 +124,18 @@ function recordTriggers(names: Names): string[] {
   select topic, coalesce(type, ''), min(created_at) filter (where came_by is null) from stored group by 1, 2 order by 1, 2 on conflict do nothing;`,
     ),
   ]
+}
+
+/** A replica of an earlier release stores messages without moving the positions, so its heartbeats mark them as uncertain. */
+function doubtPositions(names: Names): string[] {
+  const positions = `${names.quotedSchema}.positions`
+  return trigger(
+    names,
+    'doubt_positions',
+    `after update of state on ${names.table('relays')} for each row when (new.state -> 'keepsPositions' is distinct from 'true')`,
+    `update ${positions} set is_certain = false
+  where ctid = any(array(select ctid from ${positions} where is_certain for update skip locked));`,
+  )
 }
 
 /**

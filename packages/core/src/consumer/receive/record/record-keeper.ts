@@ -22,6 +22,7 @@ export interface RecordKeeperOptions {
 interface ReportedStart {
   readonly source: ReceiverSource
   readonly start: SourceStart
+  readonly isQueue?: true
 }
 
 /** A running replica notices a migration or a grant after this time. */
@@ -49,7 +50,13 @@ export class RecordKeeper {
     this.#options = options
     // A queue does not tell who has read it before, so its receiver has nothing to report.
     const queues = options.receivers.flatMap(({ hasHistory, sources = [] }) => (hasHistory === true ? [] : sources))
-    for (const source of queues) this.#starts.set(keyOf(source), { source, start: { at: 'position' } })
+    for (const source of queues) this.#starts.set(keyOf(source), { source, start: { at: 'position' }, isQueue: true })
+  }
+
+  /** It is true until the opposite is known, because a single heartbeat with false makes all positions uncertain. */
+  get keepsPositions(): boolean {
+    const hasOlderAdapter = this.#options.receivers.some(({ hasHistory, sources }) => hasHistory === true && !sources)
+    return (this.#access ?? 'writable') === 'writable' && !hasOlderAdapter
   }
 
   /** When this resolves with `writable`, the sources are recorded. From then on it costs no statement. */
@@ -100,7 +107,7 @@ export class RecordKeeper {
     return (this.#access = access)
   }
 
-  async #record({ source, start }: ReportedStart): Promise<boolean> {
+  async #record({ source, start, isQueue }: ReportedStart): Promise<boolean> {
     const { session, names, consumer, notices } = this.#options
     const { added, isUnread } = readRecordedSource(
       (await session.run(recordSourceStatement(names, source, start))).rows,
@@ -109,6 +116,11 @@ export class RecordKeeper {
       notices.inform(
         `The consumer ${consumer} reads ${source.name} for the first time, and begins with the oldest message that the broker has.`,
         'If it has handled these messages under another name, stop it now, because their effects will repeat. The options group and startAt let a new consumer leave out the history.',
+      )
+    if (added === 'position' && isQueue !== true)
+      notices.inform(
+        `The consumer ${consumer} continues an existing group in ${source.name}, so its inbox does not get what that group has already read.`,
+        'That is right if another program has handled those messages. If not, as after a restore from before the first start, copy them with `inorder repair` and its option --published-from.',
       )
     return isUnread
   }

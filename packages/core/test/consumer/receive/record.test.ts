@@ -1,0 +1,111 @@
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import pg from 'pg'
+import { expect, test, vi } from 'vitest'
+import { fromPg, type ReceivedMessage, type ReceiverContext, type SourceStart } from '../../../src/index.ts'
+import { type ConsumerFixture, consumerFixture, message, type Options } from '../../support/consumer-fixture.ts'
+
+const source = { broker: 'test', name: 'orders' }
+const oldest: SourceStart = { at: 'oldest', hasMessages: false }
+
+/** Starts a replica whose group stands at position 0. Without `start`, its source is a queue. */
+async function connect(fixture: ConsumerFixture, start?: SourceStart, options?: Options) {
+  let context: ReceiverContext | undefined
+  async function receive(given: ReceiverContext): Promise<void> {
+    if (start) await given.begin?.(source, start)
+    await given.positions?.advance([{ source, part: '0', from: 0n, to: 0n }])
+    context = given
+    await once(given.signal, 'abort')
+  }
+  await fixture.started({ receiver: { sources: [source], hasHistory: start !== undefined, receive }, ...options })
+  const { store, positions } = await vi.waitUntil(() => context, 30_000)
+  const read = async (from: bigint, to: bigint, messages: readonly ReceivedMessage[], through = store) =>
+    positions?.storeWith(through, messages, [{ source, part: '0', from, to }])
+  return { store, read }
+}
+
+async function valueOf({ pool }: ConsumerFixture, text: string): Promise<unknown> {
+  return (await pool.query<unknown[]>({ text, rowMode: 'array' })).rows[0]?.[0]
+}
+
+const positionIn = (fixture: ConsumerFixture) => valueOf(fixture, 'select position::int from inbox_billing.positions')
+const fixes = ({ signals }: ConsumerFixture) => signals.flatMap((each) => (each.kind === 'notice' ? each.fix : []))
+
+const upgraded = 'update inbox_billing.record set has_earlier_past = true;'
+const deployed = (sources: string) =>
+  `insert into inbox_billing.deployments (handlers, sources) values ('{}', '${sources}');`
+
+test.each<[string, string, string, SourceStart?]>([
+  ['a queue of a new inbox', 'position', ''],
+  ['a queue of an upgraded inbox', 'unknown', upgraded],
+  ['a group that an older replica has read', 'unknown', deployed('null'), { at: 'position' }],
+  ['a queue that is added after an upgrade', 'position', upgraded + deployed('null') + deployed('[]')],
+  ['a new topic of an upgraded inbox', 'oldest', upgraded, oldest],
+  [
+    'a known topic with a new group',
+    'unknown',
+    `${upgraded} insert into inbox_billing.received_kinds values ('orders', '')`,
+    oldest,
+  ],
+])('the beginning of %s is recorded as %s', async (_, began, past, start) => {
+  await using fixture = await consumerFixture()
+  await fixture.pool.query(past)
+  await connect(fixture, start)
+  expect(await valueOf(fixture, 'select began from inbox_billing.sources')).toBe(began)
+})
+
+test('a batch moves its position in its own commit, never lowers it, and is not stored behind a gap', async () => {
+  await using fixture = await consumerFixture()
+  const { read, store } = await connect(fixture, oldest)
+  const first = [message('a1')]
+  await read(0n, 2n, first)
+  const together = 'select p.xmin = e.xid::xid from inbox_billing.positions p, inbox_billing.events e'
+  expect(await valueOf(fixture, together)).toBe(true)
+  await read(0n, 1n, first)
+  expect(await read(5n, 6n, [message('a3')])).toMatchObject([{ from: 2n, to: 5n }])
+  expect([Object.keys(await fixture.rows()), await positionIn(fixture)]).toEqual([['a1'], 2])
+  // This is a user's wrapper, which passes on another list.
+  await read(2n, 5n, [message('a2')], (messages) => store([...messages]))
+  expect(await positionIn(fixture)).toBe(5)
+})
+
+test('a batch of several statements moves its position only with the last one', async () => {
+  await using fixture = await consumerFixture()
+  const { read } = await connect(fixture, oldest)
+  await fixture.pool.query("alter table inbox_billing.events add column seen numeric, add check (key <> 'refused')")
+  await fixture.pool.query(`create function seen() returns numeric language sql as 'select position from inbox_billing.positions';
+    alter table inbox_billing.events alter seen set default public.seen()`)
+  const batch = [
+    ...Array<ReceivedMessage>(1000).fill(message('a1')),
+    ...['a2', 'refused1', 'a3'].map((each) => message(each)),
+  ]
+  expect(await read(1n, 9n, batch)).toHaveLength(1)
+  expect(await fixture.rows()).toEqual({})
+  await read(0n, 9n, batch)
+  expect(await valueOf(fixture, 'select array_agg(seen::int) from inbox_billing.events')).toEqual([0, 0, 0, 0])
+  expect(await positionIn(fixture)).toBe(9)
+})
+
+test('a running replica continues when a restore takes its record away, and names the migration', async () => {
+  await using fixture = await consumerFixture()
+  const { read } = await connect(fixture, oldest)
+  await fixture.pool.query(`drop function inbox_billing.doubt_positions cascade; drop table inbox_billing.positions;
+    alter table inbox_billing.events drop column outbox_id cascade`)
+  await read(0n, 1n, [message('a1')])
+  expect(await fixture.rows()).toHaveProperty('a1')
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder migrate up --schema inbox_billing'))
+})
+
+test('a role that may not write the record still receives, and the printed grant works without a restart', async () => {
+  await using fixture = await consumerFixture()
+  const role = `billing_${randomUUID().slice(0, 8)}`
+  await fixture.pool.query(`create role ${role}; grant usage on schema inbox_billing to ${role};
+    grant all on all tables in schema inbox_billing to ${role}; revoke update on inbox_billing.positions from ${role}`)
+  const pool = new pg.Pool({ connectionString: fixture.url, options: `-c role=${role}`, idleTimeoutMillis: 100 })
+  const { read } = await connect(fixture, oldest, { client: fromPg(pool.on('error', () => undefined)) })
+  await read(0n, 1n, [message('a1')])
+  expect(await fixture.rows()).toHaveProperty('a1')
+  await fixture.pool.query(/grant .*/.exec(fixes(fixture).join('\n'))?.[0] ?? '')
+  await expect.poll(() => read(1n, 1n, []).then(() => positionIn(fixture)), { timeout: 25_000 }).toBe(1)
+  expect(await valueOf(fixture, 'select count(*)::int from inbox_billing.sources')).toBe(1)
+})

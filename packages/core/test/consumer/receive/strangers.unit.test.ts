@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { Strangers } from '../../../src/consumer/receive/members/strangers.ts'
+
+test.each([
+  ['a member that stays alive and unknown to the inbox is a stranger', [], 4000, 4000, true],
+  ['a stranger that has fallen silent no longer counts', [], 4000, 17_000, false],
+  ['a predecessor that has shown no life since it was first seen is no stranger', [], 0, 8000, false],
+  ['a killed replica that the broker still lists is no stranger', ['a'], 8000, 8000, false],
+])('%s', (_, firstReplicas, aliveAt, now, isStranger) => {
+  const strangers = new Strangers()
+  strangers.see('a', 0)
+  strangers.compare(firstReplicas, 0)
+  strangers.compare([], 1)
+  strangers.see('a', aliveAt)
+  strangers.compare([], now)
+  expect(strangers.has('stranger', now)).toBe(isStranger)
+})
+
+test('a queue is crowded only after it has had too many consumers for two minutes without a break', () => {
+  const strangers = new Strangers()
+  const answers = [1, 1, 1, 0, 1].map((excess, index) => strangers.isCrowded('billing', excess, index * 70_000))
+  expect(answers).toEqual([false, false, true, false, false])
+})

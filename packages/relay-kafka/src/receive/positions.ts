@@ -1,0 +1,68 @@
+import type { PositionSpan, ReceiverContext, ReceiverSource, SourceStart } from '@inorder/core'
+import type { Place, Range } from '../reader.ts'
+import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
+
+// The position of a partition is the offset of the next record, as in a commit. So the holes that transactions and compaction
+// leave belong to the span of a batch, and never look like a gap.
+
+interface Positioned extends Pick<ReceiverContext, 'begin' | 'positions' | 'startAt'> {
+  readonly client: GroupClient
+  readonly starts: readonly Place[]
+}
+
+export function sourceOf(topic: string): ReceiverSource {
+  return { broker: 'kafka', name: topic }
+}
+
+/** The timestamp of a record is its producer's choice, so it does not tell until when another program has read. */
+function sourceStartOf(committed: readonly Place[], ranges: readonly Range[], startAt: Date | undefined): SourceStart {
+  if (committed.some(({ from }) => from > 0n)) return { at: 'position' }
+  if (startAt !== undefined && committed.every(({ from }) => from < 0n)) return { at: 'time', time: startAt }
+  return { at: 'oldest', hasMessages: ranges.some(({ from, end }) => from < end) }
+}
+
+export function spanOf({ client }: Positioned, { topic, partition, from }: Place, to: bigint = from): PositionSpan {
+  return { source: sourceOf(topic), part: `${client.clusterId()}/${partition}`, from, to }
+}
+
+/** Tells the inbox where the group stands before this member can move it, and gives each partition a first position. */
+export async function recordBeginning(
+  reading: Positioned,
+  coordinator: Coordinator,
+  topics: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const { client, begin, positions, startAt, starts } = reading
+  if (begin === undefined) return
+  const spans: PositionSpan[] = []
+  for (const topic of topics) {
+    const ranges = await inTime(client.ranges(topic), signal)
+    const partitions = ranges.map(({ partition }) => partition)
+    const committed = await inTime(coordinator.committed(topic, partitions), signal)
+    await begin(sourceOf(topic), sourceStartOf(committed, ranges, startAt))
+    const offsets = committed.filter(({ from }) => from >= 0n)
+    const known = offsets.length > 0 ? offsets : starts.filter((start) => start.topic === topic)
+    for (const oldest of ranges)
+      spans.push(spanOf(reading, known.find(({ partition }) => partition === oldest.partition) ?? { ...oldest, topic }))
+  }
+  await positions?.advance(spans)
+}
+
+/** By partition: the position of the inbox, where that is behind the group's offset. An offset past the end is of another topic. */
+export async function positionsBehind(
+  reading: Positioned,
+  committed: readonly Place[],
+  ranges: readonly Range[],
+): Promise<Map<number, bigint>> {
+  const ends = new Map(ranges.map(({ partition, end }) => [partition, end]))
+  const valid = committed.filter(({ partition, from }) => from >= 0n && from <= (ends.get(partition) ?? -1n))
+  const partitions = new Map(valid.map((place) => [spanOf(reading, place).part, place.partition]))
+  const gaps = (await reading.positions?.advance(valid.map((place) => spanOf(reading, place)))) ?? []
+  for (const { source } of gaps) reading.positions?.reportGap(source)
+  return new Map(gaps.map(({ part, from }) => [partitions.get(part) as number, from]))
+}
+
+/** Sets the positions to places at which the group begins anew. Call it before their commit, which would look like a gap. */
+export async function resetPositions(reading: Positioned, places: readonly Place[]): Promise<void> {
+  await reading.positions?.advance(places.map((place) => ({ ...spanOf(reading, place), isReset: true })))
+}

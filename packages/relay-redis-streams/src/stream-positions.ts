@@ -1,0 +1,134 @@
+import type { InboxPositions, PositionSpan, ReceivedMessage, ReceiverContext } from '@inorder/core'
+import { orAbort } from '@inorder/core/adapter'
+import { sourceOf } from './beginning.ts'
+import { idAt, positionOf } from './entry-id.ts'
+import type { Link } from './link.ts'
+import { readGapPage } from './read-gap.ts'
+import { loss, receivedOf } from './received-message.ts'
+import type { Answer } from './take.ts'
+import { type VisitedGroup, visitGroup } from './visit-group.ts'
+
+/** What one connection needs to know about the whole receiver. */
+export interface StreamLayout {
+  /** By stream: its name before sharding, and its number among the shards. */
+  readonly shards: ReadonlyMap<string, { readonly base: string; readonly index: number }>
+  readonly connections: number
+  readonly trimsRead: boolean
+}
+
+interface StreamPositionsOptions {
+  readonly link: Link
+  readonly streams: readonly string[]
+  readonly context: ReceiverContext
+  readonly layout: StreamLayout
+  readonly inbox: InboxPositions
+}
+
+interface StreamSpan extends PositionSpan {
+  readonly stream: string
+  /** The entry before the span is not known, so `from` is the highest id that it can have. An empty gap then means nothing. */
+  readonly isEstimate?: boolean
+}
+
+const visitEveryMs = 4000
+/** In a cluster each shard has a connection. Together they ask the inbox about idle streams at most this often. */
+const leastCheckDistanceMs = 250
+
+/**
+ * Stores the batches of one connection with their positions, and first reads whatever the inbox lacks before them.
+ *
+ * It reads a gap past the group, which it never moves back. So a copy of a database cannot make production read old entries again.
+ */
+export class StreamPositions {
+  readonly #options: StreamPositionsOptions
+  readonly #groupIds = new Map<string, string | undefined>()
+  #visitAt = 0
+  #checkAt = 0
+
+  constructor(options: StreamPositionsOptions) {
+    this.#options = options
+  }
+
+  /**
+   * Gives each stream without a position that of its group. This includes the pending entries, because another program may have
+   * acknowledged entries between them, which must not look like a gap.
+   */
+  async begin(): Promise<void> {
+    const { inbox, context } = this.#options
+    const spans = (await this.#visit()).map(({ stream, delivered }) => this.#spanOf(stream, delivered))
+    await orAbort(inbox.advance(spans), context.signal)
+  }
+
+  store(messages: readonly ReceivedMessage[], answers: readonly (Answer & { stream: string })[]): Promise<void> {
+    const spans = answers.flatMap(({ stream, id, entries }) => {
+      const [first, last] = [entries[0], entries.at(-1)]
+      if (first === undefined || last === undefined) return []
+      const isEstimate = id === ''
+      return {
+        ...this.#spanOf(stream, last.id),
+        from: isEstimate ? positionOf(first.id) - 1n : positionOf(id),
+        isEstimate,
+      }
+    })
+    return this.#storeAfterGaps(messages, spans)
+  }
+
+  /** Every few seconds, this announces the replica, and looks for gaps before the `end` of each idle stream. */
+  async watch(streams: Iterable<{ readonly stream: string; readonly end: string | undefined }>): Promise<void> {
+    const { layout, context } = this.#options
+    if (performance.now() >= this.#visitAt) await this.#visit()
+    if (performance.now() < this.#checkAt) return
+    const spans = [...streams].flatMap(({ stream, end }) => (end === undefined ? [] : this.#spanOf(stream, end)))
+    if (spans.length === 0) return
+    await orAbort(this.#storeAfterGaps([], spans), context.signal)
+    this.#checkAt = performance.now() + Math.max(visitEveryMs, layout.connections * leastCheckDistanceMs)
+  }
+
+  async #visit(): Promise<VisitedGroup[]> {
+    const { link, streams, context, layout } = this.#options
+    const visits = streams.map((stream) => ({
+      stream,
+      groupId: this.#groupIds.get(stream),
+      replicaId: layout.shards.get(stream)?.index === 0 ? context.members?.ownId : undefined,
+    }))
+    const groups = await visitGroup(link, context.name, visits)
+    for (const { stream, groupId } of groups) this.#groupIds.set(stream, groupId ?? this.#groupIds.get(stream))
+    const replicas = groups.flatMap((group) => group.replicas)
+    if (replicas.length > 0) context.members?.see(replicas)
+    this.#visitAt = performance.now() + visitEveryMs
+    return groups
+  }
+
+  #spanOf(stream: string, id: string): StreamSpan {
+    const source = sourceOf(this.#options.layout.shards.get(stream)?.base ?? stream)
+    const part = `${this.#groupIds.get(stream) ?? ''}/${stream}`
+    return { stream, source, part, from: positionOf(id), to: positionOf(id) }
+  }
+
+  async #storeAfterGaps(messages: readonly ReceivedMessage[], spans: readonly StreamSpan[]): Promise<void> {
+    const { inbox, context } = this.#options
+    for (;;) {
+      const gaps = await inbox.storeWith(context.store, messages, spans)
+      if (gaps.length === 0) return
+      for (const gap of gaps)
+        await this.#fill({ ...(spans.find(({ part }) => part === gap.part) as StreamSpan), ...gap })
+    }
+  }
+
+  /** It returns early if the inbox goes back once more, because the caller then finds the larger gap. */
+  async #fill(gap: StreamSpan): Promise<void> {
+    const { link, inbox, context, layout } = this.#options
+    const { stream, source, isEstimate = false } = gap
+    for (let { from } = gap; from < gap.to; ) {
+      const { entries, to, mayLackEntries } = await readGapPage(link, stream, { ...gap, from }, layout)
+      const messages = entries.map(([id, fields]) => receivedOf(stream, String(id), fields))
+      if (entries.length > 0) inbox.reportGap(source)
+      if (mayLackEntries && (entries.length > 0 || !isEstimate)) {
+        const what = `The group ${context.name} has read entries after ${idAt(from)} of the stream ${stream} that the inbox lacks, as after a restore, and some of them may have been removed since`
+        messages.unshift(loss({ stream, removedAfter: idAt(from) }, what))
+      }
+      if ((await inbox.storeWith(context.store, messages, [{ ...gap, from, to }])).length > 0) return
+      from = to
+    }
+  }
+}

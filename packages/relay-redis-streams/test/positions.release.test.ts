@@ -1,0 +1,120 @@
+import { startRedis } from '@inorder/harness'
+import { afterAll } from 'vitest'
+import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
+import { redisStreamsReceiver } from '../src/index.ts'
+import { groupIn } from '../src/stream-check.ts'
+import { observe } from './fixture.ts'
+
+const documented = 'evalsha eval info xinfo xgroup xreadgroup xread xpending xack xrange pttl exists xtrim'.split(' ')
+
+async function startBroker() {
+  const server = await startRedis()
+  const observer = observe(server.url)
+  await observer.redis.acl('SETUSER', 'billing', 'on', '>secret', '~*orders*', ...documented.map((name) => `+${name}`))
+  afterAll(async () => {
+    await observer[Symbol.asyncDispose]()
+    await server.stop()
+  })
+  return { redis: observer.redis, url: server.url.replace('//', '//billing:secret@') }
+}
+
+const brokers = [await startBroker(), await startBroker()] as const
+const { redis } = brokers[0]
+
+function open(name: string, broker: 0 | 1) {
+  const { redis: client, url } = brokers[broker]
+  const stream = `{${name}:1}`
+  return Promise.resolve({
+    stream,
+    receiver: (options?: { trimRead: boolean }) => redisStreamsReceiver({ url, stream: name, shards: 2, ...options }),
+    send: (...labels: string[]) => Promise.all(labels.map((label) => client.xadd(stream, '*', 'payload', label))),
+    async isAcknowledged(group: string) {
+      const own = groupIn(await client.xinfo('GROUPS', stream), group)
+      const unread = await client.xrange(stream, `(${String(own?.get('last-delivered-id'))}`, '+')
+      return own?.get('pending') === '0' && unread.length === 0
+    },
+    moveToEnd: (group: string) =>
+      client.xgroup('CREATE', stream, group, '$').catch(() => client.xgroup('SETID', stream, group, '$')),
+    deleteMessages: () => client.xtrim(stream, 'MAXLEN', 0),
+    createAgain: () => client.del(stream),
+    takeAs: (member: string) => client.xreadgroup('GROUP', name, member, 'STREAMS', stream, '>'),
+  })
+}
+
+testPositions(open)
+
+positionTest(
+  open,
+  'entries that were trimmed before a consumer first read a stream are no damage',
+  async ({ source, inbox, expect }) => {
+    await source.send('a1', 'a2')
+    await redis.xtrim(source.stream, 'MAXLEN', 1)
+    await inbox.runTo('a2')
+    expect(await inbox.held()).toEqual([])
+  },
+)
+
+positionTest(
+  open,
+  'entries that another program has acknowledged between pending ones are no gap',
+  async ({ name, source, inbox }) => {
+    const [, second, , fourth] = await source.send('a1', 'a2', 'a3', 'a4')
+    await redis.xgroup('CREATE', source.stream, name, '0')
+    await source.takeAs('earlier-loop')
+    await redis.xack(source.stream, name, String(second), String(fourth))
+    await source.send('a5')
+    await inbox.runTo('a1 a3 a5')
+  },
+)
+
+positionTest(
+  open,
+  'the batch of a crashed replica is no gap, even if all entries before it are trimmed',
+  async ({ source, inbox, expect }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await source.deleteMessages()
+    await source.send('a2')
+    await source.takeAs('inorder')
+    await inbox.runTo('a1 a2')
+    expect([inbox.said('ahead of the inbox'), await inbox.held()]).toEqual([false, []])
+  },
+)
+
+positionTest(
+  open,
+  'a gap of several batches is read before a pending batch',
+  async ({ name, source, inbox, expect }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await source.send('a2', ...Array<string>(1100).fill('a1'), 'a3')
+    await source.moveToEnd(name)
+    await source.send('a4')
+    await source.takeAs('inorder')
+    await inbox.runTo('a1 a2 a3 a4')
+    expect(await inbox.held()).toEqual([])
+  },
+)
+
+positionTest(
+  open,
+  'a gap that trimRead has removed while a batch was pending is damage',
+  async ({ name, source, inbox, expect }) => {
+    const add = (n: number) => redis.xadd(source.stream, `${10 ** 6 - 10 ** (6 - n)}-0`, 'payload', `a${n}`)
+    await add(1)
+    await inbox.runTo('a1')
+    await Promise.all([add(2), add(3), source.moveToEnd(`${name}-trimming`)])
+    await source.moveToEnd(name)
+    await add(4)
+    await source.takeAs('inorder')
+    await redis.xgroup('CREATE', `{${name}:0}`, `${name}-trimming`, '0')
+    const done = new AbortController()
+    const context = { name: `${name}-trimming`, store: () => Promise.resolve(), signal: done.signal }
+    const trimming = source.receiver({ trimRead: true }).receive(context)
+    await expect.poll(() => redis.xlen(source.stream)).toBeLessThan(4)
+    done.abort()
+    await trimming
+    await inbox.runTo('a1 a3 a4')
+    expect(await inbox.held()).toEqual([expect.stringContaining('may have been removed')])
+  },
+)
