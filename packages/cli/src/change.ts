@@ -48,6 +48,7 @@ export async function change(
     throw new CliError(`${later} Nothing was changed, because of --keep-order.`, exitCodes.finding)
   const warning = [
     ...warningsOf(preview, terms),
+    preview.expired,
     consequence?.(preview, terms),
     unreadableWarning(preview, terms),
   ].filter((text) => text !== undefined)

@@ -5,6 +5,6 @@ export function commandLine(args: readonly string[]): string {
   return ['inorder', ...args.map((word) => quoted(redact(word)))].join(' ')
 }
 
-function quoted(word: string): string {
+export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
 }

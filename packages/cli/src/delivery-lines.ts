@@ -1,8 +1,8 @@
 import type { DeliveryFinding, DeliveryReport } from '@inorder/core/watch'
 import { named, plural } from '@inorder/core/wording'
-import { commandLine } from './command-line.ts'
 import type { Context } from './command.ts'
 import { type Column, short, time } from './output.ts'
+import { historyLines, repairLines, type VerifiedConsumer, type VerifyRun } from './repair-advice.ts'
 
 type Kind = DeliveryFinding['kind']
 
@@ -11,7 +11,7 @@ const askWhy = '`inorder why KEY` with the same --consumer says what to do.'
 /** The name of each kind, and what a person must know about it. */
 const kinds: Readonly<Record<Kind, readonly [name: string, about?: string]>> = {
   handled: ['handled'],
-  missing: ['missing'],
+  missing: ['missing', 'published, but not in the inbox.'],
   outOfOrder: [
     'out of order',
     'each took effect after a later event of its key. Check those keys in the tables of the consumer. Then leave the events out with --published-from.',
@@ -26,13 +26,22 @@ const kinds: Readonly<Record<Kind, readonly [name: string, about?: string]>> = {
   skipped: ['skipped', 'they had no handler, or were erased first, and had no effect.'],
   discarded: ['discarded', 'an operator deleted them from the inbox.'],
   erased: ['erased', 'they never arrived, and their content is erased. A replay would send them empty.'],
-  unwanted: ['unwanted', 'they never arrived, and no replica has a handler for them.'],
+  unwanted: [
+    'unwanted',
+    'they never arrived, and the consumer has no handler for them or no longer reads their topic.',
+  ],
   purged: ['purged', 'the inbox has purged events of that age, so they cannot be checked.'],
-  beforeStart: ['from before its start'],
-  unknown: ['unknown'],
+  beforeStart: [
+    'from before its start',
+    'they are older than the point at which the consumer began to read such events, so they are not missing.',
+  ],
+  unknown: [
+    'unknown',
+    'they are not in the inbox, which has no record of whether the consumer read such events at that time.',
+  ],
   requeued: [
     'requeued late',
-    'each took effect after a later event of its key, and an operator had requeued or replayed one of the two.',
+    'each took effect after a later event of its key, and an operator had requeued, replayed or repaired one of the two.',
   ],
   undecided: [
     'undecided',
@@ -49,64 +58,83 @@ const columns: readonly Column<DeliveryFinding>[] = [
   { title: 'event id', of: ({ eventId }) => eventId },
 ]
 
-/** More ids would not fit into a line that people copy. */
-const mostIds = 200
-
-/** Shows a report for people: the events, what each kind means, how to replay, and the result as the last line. */
-export function showDeliveries(context: Context, consumer: string, report: DeliveryReport): void {
-  const { output } = context
-  const { ok, events, counts, findings, topics, otherTopics, emptyTopics, silentTopics, fromMs, problems } = report
-  if (findings.length > 0) {
-    output.rows(findings, columns, '')
+/** Shows a report for people: the events, the steps to take in their order, what was not seen, and the result as the last line. */
+export function showDeliveries(context: Context, consumer: VerifiedConsumer, run: VerifyRun): void {
+  const [{ output }, { name, report }] = [context, consumer]
+  if (report.findings.length > 0) {
+    output.rows(report.findings, columns, '')
     output.line('')
   }
-  const present = (Object.keys(kinds) as Kind[]).filter((kind) => (counts[kind] ?? 0) > 0)
-  for (const kind of present) {
-    const [name, about] = kinds[kind]
-    if (about !== undefined) output.line(`${counts[kind]} ${name}: ${about}`)
-  }
-  for (const { sentence, error, action } of problems)
-    output.line(
-      `In the inbox: ${sentence}${error === null ? '' : ` (${short(error, 500)})`} ${action}${action.includes('--schema') ? ` That needs the database of ${consumer} as --url.` : ''}`,
-    )
-  if (silentTopics.length > 0)
-    output.line(
-      `${consumer} has handled none of these events of ${named('topic', silentTopics)}. Check that its receiver reads them, or a replay will not arrive either.`,
-    )
-  if (otherTopics.length > 0)
-    output.line(`Not compared: ${named('topic', otherTopics)}. --topic names all that ${consumer} should read.`)
-  if (emptyTopics.length > 0)
-    output.line(`The outbox has no event of ${named('topic', emptyTopics)} to compare. Check the spelling.`)
-  if (counts.missing > 0) for (const line of replayLines(context, consumer, report)) output.line(line)
-  const result =
-    events === 0
-      ? 'the outbox keeps no event for it, so nothing was compared'
-      : `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${present.map((kind) => `${counts[kind]} ${kinds[kind][0]}`).join(', ')}`
-  const passed = counts.inFlight > 0 ? 'nothing wrong so far: ' : 'verified: '
-  output.line(`${consumer}: ${ok ? (events === 0 ? '' : passed) : 'NOT verified: '}${result}`)
+  const lines = [
+    ...countsOf(report).flatMap(({ kind, text }) => (kinds[kind][1] === undefined ? [] : `${text}: ${kinds[kind][1]}`)),
+    ...repairLines(context, consumer, run),
+    ...historyLines(consumer),
+    ...problemLines(consumer),
+    ...unseenLines(consumer),
+    `${name}: ${verdictOf(report)}${summaryOf(report)}`,
+  ]
+  for (const line of lines) output.line(line)
 }
 
-function replayLines(
-  { schema, options }: Context,
-  consumer: string,
-  { counts: { missing }, replayIds, overtaken, atBroker }: DeliveryReport,
-): string[] {
-  const flags = schema === 'outbox' ? [] : ['--schema', schema]
-  const which = replayIds.length < missing ? `the oldest ${replayIds.length}` : 'exactly these'
-  // Row ids would name other events in another database.
-  const given = (['url', 'dotenv'] as const).filter((flag) => options[flag] !== undefined)
-  const where = given.length === 0 ? '' : `, and give replay the same --${given.join(' and --')}`
+function countsOf({ counts }: DeliveryReport): { readonly kind: Kind; readonly text: string }[] {
+  return (Object.keys(kinds) as Kind[]).flatMap((kind) => {
+    const count = counts[kind] ?? 0
+    return count === 0 ? [] : { kind, text: `${count} ${kinds[kind][0]}` }
+  })
+}
+
+/** Skipped events come first, because held events may be waiting for them. */
+function problemLines({ name, report }: VerifiedConsumer): string[] {
+  const { problems, doubtfulSkips = 0 } = report
+  const skips = problems.filter(({ cause }) => cause === 'skipped')
+  const lines = [...skips, ...problems.filter((each) => !skips.includes(each))].map((problem) => {
+    const [{ sentence, error }, action] = [problem, actionOf(problem, report)]
+    return `In the inbox: ${sentence}${error === null ? '' : ` (${short(error, 500)})`} ${action}${action.includes('--schema') ? ` That needs the database of ${name} as --url.` : ''}`
+  })
+  if (doubtfulSkips === 0 || skips.length > 0) return lines
+  return [`${name} skipped ${plural(doubtfulSkips, 'event')} for which it has or had a handler. ${askWhy}`, ...lines]
+}
+
+/** The inbox gives its advice without knowing what it lacks. */
+function actionOf(
+  { cause, action }: DeliveryReport['problems'][number],
+  { needsRepair, beforeHeld }: DeliveryReport,
+): string {
+  if (cause === 'no-relay' && needsRepair === true) return 'Start the consumer after the repair.'
+  if (cause !== 'held' || beforeHeld === undefined) return action
+  if (beforeHeld.absent + beforeHeld.behindHeld > 0)
+    return 'Keep the held events. The repair requeues those that lack an earlier event.'
+  if (beforeHeld.skipped > 0) return 'Keep the held events, and requeue them after the replay of the skipped events.'
+  return beforeHeld.history > 0
+    ? 'Keep the held events. If they do not need the history, fix the cause and requeue them.'
+    : action
+}
+
+function unseenLines({ name, report }: VerifiedConsumer): string[] {
+  const { silentTopics, otherTopics, emptyTopics, unlisted = 0, unseen = [] } = report
   return [
-    `${missing} missing: published, but not in the inbox.${atBroker === 0 ? '' : ' A replay does no harm to those that may still wait at the broker.'}`,
-    ...(replayIds.length > mostIds
-      ? [
-          `To publish ${which} again, add this to the same command${where}:`,
-          `  --missing-ids | xargs -r -n 5000 npx @inorder/cli ${commandLine(['replay', ...flags, '--yes']).replace('inorder ', '')}`,
-        ]
-      : [`To publish ${which} again, run this${where}:`, `  ${commandLine(['replay', ...replayIds, ...flags])}`]),
-    overtaken === 0
-      ? `That keeps the order: ${consumer} has handled no later event of their keys so far.`
-      : `Order: ${overtaken} of them will take effect after later events of their keys, which ${consumer} has handled already.`,
-    'Other consumers get them too, and drop those that they remember.',
-  ]
+    silentTopics.length > 0 &&
+      `${name} has handled none of these events of ${named('topic', silentTopics)}. Check that its receiver reads them, or new events will be missing too.`,
+    unlisted > 0 &&
+      `${unlisted} only in the inbox: they come from another producer, or the outbox has lost them in a restore. After a restore, check their effects in the tables of ${name}.`,
+    otherTopics.length > 0 &&
+      `Not compared: ${named('topic', otherTopics)}. --topic names all that ${name} should read.`,
+    emptyTopics.length > 0 &&
+      `The outbox has no event of ${named('topic', emptyTopics)} to compare. Check the spelling.`,
+    ...unseen,
+  ].filter((line) => line !== false)
+}
+
+function verdictOf({ ok, events, counts, isComplete }: DeliveryReport): string {
+  if (!ok) return 'NOT verified: '
+  if (events === 0) return ''
+  if (counts.inFlight > 0) return 'nothing wrong so far: '
+  return isComplete === true ? 'verified: ' : 'nothing wrong found, but not everything could be verified: '
+}
+
+function summaryOf(report: DeliveryReport): string {
+  const { events, topics, fromMs, unlisted = 0 } = report
+  if (events === 0) return 'the outbox keeps no event for it, so nothing was compared'
+  const counts = countsOf(report).map(({ text }) => text)
+  return `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${counts.join(', ')}${unlisted > 0 ? `; ${unlisted} more only in the inbox` : ''}`
 }

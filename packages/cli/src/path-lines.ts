@@ -77,8 +77,14 @@ function passed({ places, events }: KeyPath, subject: string): string {
   const inboxes = places.filter(({ isInbox }) => isInbox).map(nameOf)
   const erased = events.filter(({ isErased }) => isErased).length
   const content = erased === 0 ? '' : ` An operator erased the content of ${erased}, perhaps before that.`
+  const notMeant = places.flatMap((place) =>
+    place.notMeant === undefined
+      ? []
+      : `${plural(place.notMeant, 'event')} that ${nameOf(place)} does not want or that came before its start`,
+  )
+  const except = notMeant.length === 0 ? '' : `, except for ${notMeant.join(', and ')}`
   return inboxes.length > 0
-    ? `${subject} were handled by ${inboxes.join(' and ')}.${content}`
+    ? `${subject} were handled by ${inboxes.join(' and ')}${except}.${content}`
     : `${subject} were published.${content} To follow them into a consumer, add --consumer NAME=URL.`
 }
 

@@ -29,13 +29,13 @@ export function nameOf({ id, type, key }: Pick<EventFacts, 'id' | 'type' | 'key'
 
 /** What a dry run or `why` says about an action. */
 export type Effect = { readonly matched: number } & {
-  readonly [Part in 'laterPublished' | 'released' | 'duplicateRisk']?: VerbReport[Part] | undefined
+  readonly [Part in 'laterPublished' | 'released' | 'duplicateRisk' | 'expired']?: VerbReport[Part] | undefined
 }
 
 /** What an action is going to do, before it does it. */
 export function consequence(
   verb: string,
-  { matched, laterPublished: later, released, duplicateRisk }: Effect,
+  { matched, laterPublished: later, released, duplicateRisk, expired }: Effect,
   { publish, published, consumers }: Vocabulary,
   events: string = many(exactly(matched), 'event'),
 ): string {
@@ -52,5 +52,5 @@ export function consequence(
       : matched === 1
         ? `Later events of its key are already ${published}: ${consumers} will see this one late.`
         : `${many(exactly(later.keys, later.atLeast), 'key')} already ${later.keys === 1 ? 'has' : 'have'} later events ${published}: their ${consumers} will see these late.`
-  return `${capital(publish)} ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}`
+  return `${capital(publish)} ${events}${verb === 'replay' ? ' again' : ''}. ${order}${duplicateRisk === undefined ? '' : ` ${duplicateRisk.sentence}`}${expired === undefined ? '' : ` ${expired}`}`
 }

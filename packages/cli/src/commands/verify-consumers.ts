@@ -1,20 +1,12 @@
 import type { OutboxError } from '@inorder/core'
-import type { VerifyConsumerOptions, WatchedOutbox } from '@inorder/core/watch'
+import type { DeliveryReport, VerifyConsumerOptions, WatchedOutbox } from '@inorder/core/watch'
 import type { Context } from '../command.ts'
 import { consumerOf, type NamedConsumer, noSuchInbox, withInboxes } from '../consumers.ts'
 import { showDeliveries } from '../delivery-lines.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { createProgress } from '../progress.ts'
-
-export interface VerifyFlags {
-  readonly consumer?: readonly string[]
-  readonly topic?: readonly string[]
-  readonly publishedFrom?: Date
-  readonly limit: number
-  readonly grace?: number
-  readonly missingIds?: boolean
-}
+import type { VerifiedConsumer, VerifyFlags } from '../repair-advice.ts'
 
 /** One consumer at a time. One that cannot be read leaves the answers of the others. */
 export async function verifyConsumers(
@@ -26,32 +18,49 @@ export async function verifyConsumers(
     throw new CliError('Leave out --missing-ids or --json. The JSON has the ids as replayIds.', exitCodes.usage)
   return withInboxes(context, consumers, async (inboxes) => {
     let worst: number = exitCodes.fine
-    const missing = flags.missingIds === true ? new Set<bigint>() : undefined
-    for (const inbox of inboxes) {
-      if (inbox !== inboxes[0] && missing === undefined) context.output.line('')
-      worst = Math.max(worst, await verifyOne(context, inbox, flags, missing))
+    const verified: VerifiedConsumer[] = []
+    for (const [index, inbox] of inboxes.entries()) {
+      const keep = (report: DeliveryReport): void =>
+        void verified.push({ ...(consumers[index] as NamedConsumer), report })
+      worst = Math.max(worst, await verifyOne(context, inbox, flags, keep))
       if (worst === exitCodes.interrupted) break
     }
-    for (const id of BigInt64Array.from(missing ?? []).sort()) context.output.line(String(id))
+    // The reports are shown at the end, because the advice for one consumer names the others that a replay would harm.
+    if (flags.missingIds === true) showMissingIds(context, verified)
+    else if (!context.output.json)
+      for (const each of verified) {
+        if (each !== verified[0]) context.output.line('')
+        showDeliveries(context, each, { flags, all: verified })
+      }
     return worst
   })
 }
 
-/** With `missing`, it adds the ids there and prints no report. */
+function showMissingIds({ output }: Context, verified: readonly VerifiedConsumer[]): void {
+  for (const { name, report } of verified)
+    if (report.replayIds.length < report.counts.missing)
+      output.note(
+        `${name} lacks ${report.counts.missing} events, and these ids are only the oldest. Verify again after the replay.`,
+      )
+  const ids = new Set(verified.flatMap(({ report }) => report.replayIds))
+  for (const id of BigInt64Array.from(ids, BigInt).sort()) output.line(String(id))
+}
+
 async function verifyOne(
   context: Context,
   inbox: Required<WatchedOutbox>,
   flags: VerifyFlags,
-  missing?: Set<bigint>,
+  onReport: (report: DeliveryReport) => void,
 ): Promise<number> {
   const { client, schema, reading, output, io } = context
-  const { topic: topics, publishedFrom, limit, grace: graceMs } = flags
+  const { topic: topics, type: types, publishedFrom, limit, grace: graceMs } = flags
   const { verifyConsumer } = await import('@inorder/core/watch')
   const consumer = consumerOf(inbox.schema)
   const progress = createProgress(io, output.json)
   const options: VerifyConsumerOptions = {
     ...reading,
     ...(topics && { topics }),
+    ...(types && { types }),
     ...(publishedFrom && { publishedFrom }),
     ...(graceMs !== undefined && { graceMs }),
     maxProblems: limit,
@@ -62,12 +71,7 @@ async function verifyOne(
   try {
     const report = await verifyConsumer({ client, schema }, inbox, options).finally(() => progress.end())
     output.object({ consumer, ...report })
-    if (missing !== undefined) for (const id of report.replayIds) missing.add(BigInt(id))
-    else if (!output.json) showDeliveries(context, consumer, report)
-    if (missing !== undefined && report.replayIds.length < report.counts.missing)
-      output.note(
-        `${consumer} lacks ${report.counts.missing} events, and these ids are only the oldest. Verify again after the replay.`,
-      )
+    onReport(report)
     return report.ok ? exitCodes.fine : exitCodes.finding
   } catch (error) {
     if (io.signal.aborted) {

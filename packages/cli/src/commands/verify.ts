@@ -9,8 +9,9 @@ import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { type Column, short } from '../output.ts'
 import { createProgress } from '../progress.ts'
+import type { VerifyFlags } from '../repair-advice.ts'
 import { parseCount, parseGrace, parseTime } from '../times.ts'
-import { verifyConsumers, type VerifyFlags } from './verify-consumers.ts'
+import { verifyConsumers } from './verify-consumers.ts'
 
 export function addVerifyCommand(program: Command, runner: Runner): void {
   runner(
@@ -23,6 +24,10 @@ export function addVerifyCommand(program: Command, runner: Runner): void {
       .option(
         '--topic <topic...>',
         'topics to compare; default: the topics that the consumer receives, or all topics when comparing with the broker',
+      )
+      .option(
+        '--type <type...>',
+        'types of event to compare, if the broker gives the consumer only some; default: all types',
       )
       .option('--published-from <time>', 'expect only events published since this time (ISO 8601)', parseTime)
       .option(
@@ -58,13 +63,13 @@ async function verify(context: Context, _: readonly string[], own: Own): Promise
   const flags = own as Own & VerifyFlags
   const { topic, publishedFrom, limit, consumer = [], grace, missingIds } = flags
   await refuseInbox(context, 'It publishes nothing: verify the outbox of the producer.')
-  const needsConsumer = consumer.length > 0 || grace !== undefined || missingIds === true
+  const needsConsumer = consumer.length > 0 || grace !== undefined || missingIds === true || flags.type !== undefined
   // Consumers of the settings do not replace a configured reader.
   const consumers =
     needsConsumer || (await context.config()).reader === undefined ? await namedConsumers(context, consumer) : []
   if (consumers.length > 0) return verifyConsumers(context, consumers, flags)
   if (needsConsumer)
-    throw new CliError('--grace and --missing-ids need a consumer. Add --consumer NAME=URL.', exitCodes.usage)
+    throw new CliError('--type, --grace and --missing-ids need a consumer. Add --consumer NAME=URL.', exitCodes.usage)
   const reader = await readerOf(context)
   if (reader.empties && context.options.dryRun)
     throw new CliError(

@@ -66,7 +66,7 @@ function passed({ key, places, events }: KeyPath): ShownProblem {
   const erased = events.filter(({ isErased }) => isErased).length
   return {
     severity: 'well',
-    sentence: `${places.flatMap(limitsOf).length === 0 ? 'All' : 'These'} events of ${key} were handled by ${places.map(placeName).slice(1).join(' and ')}.`,
+    sentence: `${places.flatMap(limitsOf).length === 0 ? 'All' : 'These'} ${places.some(({ notMeant }) => notMeant !== undefined) ? 'wanted ' : ''}events of ${key} were handled by ${places.map(placeName).slice(1).join(' and ')}.`,
     action: erased === 0 ? '' : `An operator erased the content of ${erased}, perhaps before that.`,
   }
 }

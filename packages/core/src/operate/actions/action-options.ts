@@ -82,6 +82,8 @@ export interface VerbReport {
   readonly laterPublished?: LaterPublished
   /** Present when the action publishes events again that are older than an hour, and for every replay in an inbox. */
   readonly duplicateRisk?: DuplicateRisk
+  /** For a replay by a filter: a sentence for people, if older events of the requested period have expired or may have. */
+  readonly expired?: string
   /** Events that a discard unblocks. */
   readonly released?: Released
   /**

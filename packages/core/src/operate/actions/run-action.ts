@@ -14,6 +14,7 @@ import { readTaken, type Taken, type TakeParameters } from './take-events.sql.ts
 import { collectIds } from './collect.ts'
 import { countReleased, resendingOf } from './consequence.ts'
 import type { ReadFilter } from '../filter.ts'
+import { expiredSentence } from '../inspect/expired.ts'
 import { leaveOutOvertaken } from './leave-out-overtaken.ts'
 import { readVocabulary } from '../schemas.ts'
 import { type OperatorParts, withSession } from '../session.ts'
@@ -101,6 +102,7 @@ export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOp
     const leftOut = found.length - ids.length
     const consequence = signal.aborted ? {} : await consequenceOf(session, parts, verb, { ids, isInbox })
     const absent = await absentOf(session, parts, verb, found.length)
+    const expired = await expiredOf(session, parts, verb, { isInbox })
     const report = (done: Pick<VerbReport, 'finished' | 'changed' | 'skipped' | 'unmatched'>): VerbReport => ({
       action,
       dryRun,
@@ -109,6 +111,7 @@ export async function runVerb(parts: OperatorParts, given: Verb, options: VerbOp
       ...done,
       ...consequence,
       ...absent,
+      ...expired,
     })
     const named = verb.filter.given === undefined ? ids.length : verb.filter.given.values.length - leftOut
     if (dryRun || signal.aborted) {
@@ -146,6 +149,18 @@ async function absentOf(
   if (given === undefined || given.values.length === found) return {}
   const notFound = readAbsentEvents((await session.run(absentEventsStatement(names, given.column, given.values))).rows)
   return notFound.length === 0 ? {} : { notFound }
+}
+
+async function expiredOf(
+  session: SqlSession,
+  { names }: OperatorParts,
+  { name, filter: { given, criteria } }: Verb,
+  { isInbox }: { readonly isInbox: boolean },
+): Promise<Pick<VerbReport, 'expired'>> {
+  if (name !== 'replay' || given !== undefined) return {}
+  const from = new Date(criteria.publishedFrom ?? criteria.createdAfter ?? 0)
+  const sentence = await expiredSentence(session, names, { isInbox, from, topic: criteria.topic ?? undefined })
+  return sentence === undefined ? {} : { expired: `${sentence} This replay has only the events that are left.` }
 }
 
 async function consequenceOf(

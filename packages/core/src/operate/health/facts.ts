@@ -1,10 +1,11 @@
-import type { EventKind, HandlerSet } from '../../contract/handler-set.ts'
+import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import type { CountedEvents, CountedRow, CountedState } from '../inspect/count-events.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../inspect/list-relays.sql.ts'
 import type { BlockedKeys } from '../inspect/stopped-lanes.sql.ts'
-import type { Milestones, SightedTopic, SkippedKind, TableLock } from '../inspect/verdict-facts.sql.ts'
+import type { InboxRecord } from '../inspect/record.sql.ts'
+import type { AbandonedKind, Milestones, SightedTopic, SkippedKind, TableLock } from '../inspect/verdict-facts.sql.ts'
 
 /** The facts about an outbox, from one snapshot. */
 export interface VerdictFacts extends Milestones {
@@ -25,8 +26,9 @@ export interface VerdictFacts extends Milestones {
   readonly damage?: EventFacts | undefined
   /** Only in an inbox. */
   readonly skipped?: readonly SkippedKind[] | undefined
-  /** The kinds of the newest events, if the name of a handler may be mistyped. */
-  readonly newest?: readonly EventKind[] | undefined
+  /** The next two facts are read only if the inbox has skipped events. */
+  readonly record?: InboxRecord
+  readonly abandoned?: readonly AbandonedKind[]
   readonly lock?: TableLock | undefined
 }
 

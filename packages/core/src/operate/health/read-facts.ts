@@ -1,4 +1,3 @@
-import type { EventKind } from '../../contract/handler-set.ts'
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
@@ -10,7 +9,9 @@ import { type BlockedKeys, readBlockedKeys, stoppedLanesStatement } from '../ins
 import {
   type Milestones,
   milestonesStatement,
-  newestKindsStatement,
+  type AbandonedKind,
+  abandonedSkipsStatement,
+  searchedRows,
   type SightedTopic,
   sightTopicsStatement,
   type SkippedKind,
@@ -18,6 +19,8 @@ import {
   type TableLock,
   tableLockStatement,
 } from '../inspect/verdict-facts.sql.ts'
+import { type Arrivals, arrivalsStatement } from '../inspect/record.sql.ts'
+import { deploymentsFor, readRecord } from '../inspect/record.ts'
 import { mayComeFromLock } from './causes/lock.ts'
 import { mayBeMistyped } from './causes/skipped.ts'
 import { keptRows, rowsIn, type VerdictFacts } from './facts.ts'
@@ -53,9 +56,7 @@ export async function readHealthFacts(
     relays,
     skipped,
     lastLeaseMs: registered.flatMap(({ live, leaseUntilMs }) => (live ? [] : leaseUntilMs)).sort((a, b) => b - a)[0],
-    newest: mayBeMistyped(relays, skipped ?? [])
-      ? await queryFacts<EventKind>(session, newestKindsStatement(names))
-      : undefined,
+    ...(await readSkipFacts(session, names, relays, skipped ?? [])),
     sighted: counted.more.inLine
       ? await queryFacts<SightedTopic>(session, sightTopicsStatement(names, sightedPerCounted * limits.events))
       : [],
@@ -67,6 +68,32 @@ export async function readHealthFacts(
   // Reading all locks delays a busy server, so they are read only for a problem that one could explain.
   if (!judge(facts).some(mayComeFromLock)) return facts
   return { ...facts, lock: (await queryFacts<TableLock>(session, tableLockStatement(names)))[0] }
+}
+
+/** Each kind of event that has lost its handler costs a statement, so only this many kinds are searched. */
+const mostAbandonedKinds = 20
+
+async function readSkipFacts(
+  session: SqlSession,
+  names: Names,
+  relays: readonly RelayFacts[],
+  skipped: readonly SkippedKind[],
+): Promise<Pick<VerdictFacts, 'record' | 'abandoned'>> {
+  if (skipped.length === 0) return {}
+  const record = await readRecord(session, names)
+  const ended = skipped
+    .map((kind) => ({ kind, periods: deploymentsFor(record, kind) }))
+    .filter(({ periods }) => periods.length > 0 && periods.every(({ until }) => until !== null))
+  const abandoned: AbandonedKind[] = []
+  for (const { kind, periods } of ended.slice(0, mostAbandonedKinds))
+    abandoned.push(...(await queryFacts<AbandonedKind>(session, abandonedSkipsStatement(names, kind, periods))))
+  if (!record.hasEarlierPast || !mayBeMistyped(record, relays, skipped)) return { record, abandoned }
+  // A handler may only seem unused because its events came before the record began.
+  const earlier = await queryFacts<Arrivals>(
+    session,
+    arrivalsStatement(names, searchedRows, record.lastEarlierId ?? undefined),
+  )
+  return { record: { ...record, arrivals: [...record.arrivals, ...earlier] }, abandoned }
 }
 
 async function lastExample(

@@ -1,7 +1,7 @@
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { queryFacts } from './event-facts.sql.ts'
-import { expiredInInboxStatement, expiredInOutboxStatement } from './expired.sql.ts'
+import { expiredInInboxStatement, expiredInOutboxStatement, recordsPurgesStatement } from './expired.sql.ts'
 
 interface AskedHistory {
   readonly isInbox: boolean
@@ -15,6 +15,7 @@ export async function expiredSentence(
   names: Names,
   { isInbox, from, topic }: AskedHistory,
 ): Promise<string | undefined> {
+  if (isInbox && (await queryFacts<boolean>(session, recordsPurgesStatement(names)))[0] !== true) return undefined
   const statement = isInbox ? expiredInInboxStatement(names, topic ?? null) : expiredInOutboxStatement(names)
   const [untilMs] = await queryFacts<number>(session, statement)
   if (untilMs === undefined || untilMs < (from?.getTime() ?? -Infinity)) return undefined

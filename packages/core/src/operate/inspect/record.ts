@@ -2,18 +2,15 @@ import { canHandle, type EventKind, handlerIn, handlerNames, isTypoOf } from '..
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { queryFacts } from './event-facts.sql.ts'
-import type { RelayFacts } from './list-relays.sql.ts'
+import { listRelaysStatement, type RelayFacts } from './list-relays.sql.ts'
 import { type Deployment, type InboxRecord, inboxRecordStatement, recordExistsStatement } from './record.sql.ts'
 
 /** Reads the record of an inbox. Where the record is absent or still empty, the live replicas stand in for its deployments. */
-export async function readRecord(
-  session: SqlSession,
-  names: Names,
-  replicas: readonly RelayFacts[],
-): Promise<InboxRecord> {
+export async function readRecord(session: SqlSession, names: Names): Promise<InboxRecord> {
   const [exists] = await queryFacts<boolean>(session, recordExistsStatement(names))
   const [record] = exists === true ? await queryFacts<InboxRecord>(session, inboxRecordStatement(names)) : []
   if (record !== undefined && record.deployments.length > 0) return record
+  const replicas = await queryFacts<RelayFacts>(session, listRelaysStatement(names))
   const deployments = replicas.flatMap(({ live, startedAtMs, state: { handlers } }) =>
     live && handlers !== undefined ? { handlers, sources: null, since: 1000 * startedAtMs, until: null } : [],
   )

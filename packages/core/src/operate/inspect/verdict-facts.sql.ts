@@ -4,6 +4,7 @@ import type { Names } from '../../postgres/schema/names.ts'
 import { endedSetsOf, rowSets, type RowSource, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { holdsSql } from './blocked-keys.sql.ts'
 import { millisSql } from './event-facts.sql.ts'
+import { type Deployment, microsSql } from './record.sql.ts'
 
 /** Times of an outbox, in ms since 1970 by the clock of its database. */
 export interface Milestones {
@@ -93,7 +94,7 @@ export interface SkippedKind extends EventKind {
 
 /** Producers choose the types, so they may be countless. */
 const mostKinds = 1000
-const searchedRows = 10_000
+export const searchedRows = 10_000
 
 /**
  * Counts the skipped events of an inbox by topic and type, without erased ones.
@@ -120,9 +121,45 @@ from share, kinds cross join lateral (select count(*) counted from (
   return { text, values: [limit, `${names.quotedSchema}.${index}`] }
 }
 
-/** Lists the kinds of the newest events. No parameters. Index: primary key, its last 10,000 entries. Locks: none. */
-export function newestKindsStatement(names: Names): Statement {
-  const text = `select jsonb_build_object('topic', topic, 'type', type) from (
-  ${scanSql(names, 'all', { columns: 'topic, type', direction: 'desc', most: searchedRows })}) newest group by topic, type`
-  return { text, values: [] }
+/** Skipped events that arrived while a deployment had their handler. */
+export interface AbandonedKind extends SkippedKind {
+  /** When the first of them arrived at the earliest, and the last at the latest, in microseconds since 1970. */
+  readonly arrived: readonly [number, number]
+}
+
+/**
+ * Counts the skipped events of one kind that arrived during some periods, and answers with no row if there are none.
+ *
+ * Parameters: $1 topic, $2 type or '', $3 and $4 the starts and ends of the periods in seconds. Indexes: `skipped_kinds` and
+ * `published`, at most 10,000 entries each. Locks: none.
+ *
+ * A kind can have millions of harmless skips, and no index has the time of arrival. So it also reads what was skipped right after
+ * the last period, which is when the remaining replicas give up the waiting events.
+ */
+export function abandonedSkipsStatement(
+  names: Names,
+  { topic, type }: EventKind,
+  periods: readonly Deployment[],
+): Statement {
+  const { order, where } = rowSets.withoutHandler
+  const ofKind = `(${order.join(', ')}) = ($1::text, $2::text)`
+  const columns =
+    'id, topic, type, status, failed_at, last_error, ready_at, case when requeues > 0 then created_at else ready_at end earliest'
+  const afterwards = 'published_at >= (select to_timestamp(max(until)) from unnest($4::float8[]) until)'
+  const text = `with of_kind as materialized (${scanSql(names, 'withoutHandler', { as: 'e', columns, and: ofKind, most: searchedRows })}),
+cut as (select count(*) = ${searchedRows} is_cut from of_kind)
+select jsonb_build_object('topic', $1::text, 'type', nullif($2::text, ''), 'example', min(id)::text, 'count', count(*), 'more', (table cut),
+  'arrived', array[${microsSql('min(earliest)')}, ${microsSql('max(ready_at)')}])
+from (table of_kind union (${scanSql(names, 'published', { columns, and: `(table cut) and ${afterwards}`, most: searchedRows })})) e
+where ${where} and ${ofKind} and exists (select from unnest($3::float8[], $4::float8[]) periods(since, until)
+  where to_timestamp(since) <= ready_at and earliest < to_timestamp(until)) having count(*) > 0`
+  return {
+    text,
+    values: [
+      topic,
+      type ?? '',
+      periods.map(({ since }) => since / 1e6),
+      periods.map(({ until }) => until && until / 1e6),
+    ],
+  }
 }

@@ -1,14 +1,13 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { expiredSentence } from '../inspect/expired.ts'
 import { queryFacts, readFacts } from '../inspect/event-facts.sql.ts'
-import { listRelaysStatement, type RelayFacts } from '../inspect/list-relays.sql.ts'
 import { type Arrivals, arrivalsStatement } from '../inspect/record.sql.ts'
-import { readRecord } from '../inspect/record.ts'
+import { readRecord, type SkipDoubt } from '../inspect/record.ts'
 import { withReading } from '../reading.ts'
 import { rangeRows, readReceived, receivedStatement, type SentRow, storedStartStatement } from './deliveries.sql.ts'
 import { type InboxHistory, isRead } from './expectation.ts'
 import type { Delivery } from './key-order.ts'
-import { outcomeOf } from './outcome.ts'
+import { outcomeOf, skipDoubtOf } from './outcome.ts'
 import { askEnd, type End, readPurges, walk } from './read-ends.ts'
 import type { DeliveryOutcome } from './report.ts'
 
@@ -27,6 +26,8 @@ interface ComparisonOptions {
 
 export interface JudgedDelivery extends Delivery {
   readonly outcome: DeliveryOutcome
+  /** This is set for a skipped event that needs the decision of an operator. */
+  readonly skipDoubt?: SkipDoubt | undefined
 }
 
 /** Compares events of an outbox with one inbox. `verify`, `why` and `repair` all use it, so that they agree. */
@@ -56,7 +57,11 @@ export async function openComparison(
       const page = events.map((sent, index) => ({ sent, received: readReceived(rows[index]) }))
       // The purges are read after the events, because the inbox may be purging right now.
       const purges = page.some(({ received }) => received.state === 'absent') ? await readPurges(inbox) : []
-      return page.map((delivery) => ({ ...delivery, outcome: outcomeOf(delivery, { history, purges, dueAt }) }))
+      return page.map((delivery) => ({
+        ...delivery,
+        outcome: outcomeOf(delivery, { history, purges, dueAt }),
+        skipDoubt: skipDoubtOf(delivery, history),
+      }))
     },
     async unseen(from) {
       const expired = await withReading(outbox, outbox, (session) =>
@@ -75,7 +80,7 @@ export async function openComparison(
 async function readHistory(inbox: End, onProgress: ComparisonOptions['onProgress']): Promise<InboxHistory> {
   const { names } = inbox
   const record = await withReading(inbox, inbox, async (session) => ({
-    ...(await readRecord(session, names, await queryFacts<RelayFacts>(session, listRelaysStatement(names)))),
+    ...(await readRecord(session, names)),
     firstStart: (await queryFacts<number>(session, storedStartStatement(names)))[0],
   }))
   const lists = [record.arrivals]

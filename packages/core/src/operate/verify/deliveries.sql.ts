@@ -37,7 +37,7 @@ export interface SentRow extends EventKind {
   readonly readyAt: number
   /** When it was published, or else when it became ready. */
   readonly at: number
-  /** The transaction that wrote the row last. Among its rows, the times have no order. */
+  /** The transaction that wrote the row last. */
   readonly version: string
 }
 

@@ -1,4 +1,4 @@
-import { canHandle, type EventKind } from '../../contract/handler-set.ts'
+import { canHandle, type EventKind, handlerIn } from '../../contract/handler-set.ts'
 import { lateMs } from '../health/problem.ts'
 import type { Arrivals, InboxRecord, KnownSource } from '../inspect/record.sql.ts'
 import { currentDeployments, mistypedHandler, ranDuring, type TimeRange, unusedHandlers } from '../inspect/record.ts'
@@ -21,10 +21,20 @@ export function isRead(record: InboxRecord, { topic, type }: EventKind): boolean
 }
 
 /** Whether the consumer reads a source whose topics cannot be told from its name. */
-export function mayReadAnyTopic(record: InboxRecord): boolean {
+function mayReadAnyTopic(record: InboxRecord): boolean {
   return currentDeployments(record).some(
     ({ sources }) => sources?.some(({ name }) => !hasReceived(record, name)) ?? true,
   )
+}
+
+/** Whether a comparison is incomplete without this kind, because the consumer has a handler for it and receives it, or may receive it. */
+export function isBlindSpot(record: InboxRecord, kind: EventKind, leftOutBy: 'filter' | 'record'): boolean {
+  const sets = currentDeployments(record).map(({ handlers }) => handlers)
+  if (leftOutBy === 'record') return mayReadAnyTopic(record) && sets.some((set) => handlerIn(set, kind) !== undefined)
+  const isReceived =
+    record.sources.some(({ name }) => name === kind.topic) ||
+    record.arrivals.some(({ topic, type }) => topic === kind.topic && (type ?? kind.type) === kind.type)
+  return isReceived && sets.some((set) => canHandle(set, kind))
 }
 
 /** Decides what it means that the inbox does not have an event. */

@@ -1,5 +1,5 @@
-import { openComparison } from './comparison.ts'
-import { readSent, type SentRow, sentByIdStatement } from './deliveries.sql.ts'
+import type { JudgedDelivery } from './comparison.ts'
+import type { SentRow } from './deliveries.sql.ts'
 import { type Delivery, disorderOf, KeyOrder } from './key-order.ts'
 import { originsStatement, proofStartStatement, readOrigins, readProofStart } from './list-published.sql.ts'
 import { verdictOf } from './order-proof.ts'
@@ -41,13 +41,10 @@ export async function judgeOvertakings(
   })
 }
 
-/** Checks the order in which an inbox handled the events with these ids of the outbox. The answer has the newest event first. */
-export async function findDisorders(outbox: End, inbox: End, ids: readonly string[]): Promise<FoundDisorder[]> {
-  if (ids.length < 2) return []
-  const events = readSent(await askEnd(outbox, sentByIdStatement(outbox.names, ids)))
-  const { judge } = await openComparison(outbox, inbox, {})
+/** Checks the order in which an inbox handled some events. The list and the answer both have the newest event first. */
+export async function findDisorders(outbox: End, deliveries: readonly JudgedDelivery[]): Promise<FoundDisorder[]> {
   const order = new KeyOrder()
-  const overtakings = (await judge(events))
+  const overtakings = deliveries
     .filter(({ received }) => received.state === 'published')
     .map((late) => ({ late, earlier: order.add(late) }))
     .filter(({ earlier }) => earlier.length > 0)

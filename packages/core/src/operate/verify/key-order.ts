@@ -13,6 +13,7 @@ export interface Delivery {
 const cellCount = 2 ** 21
 /** Keys that are checked together. */
 const mostMarks = 10_000
+const blockBytes = 1024
 
 /**
  * Finds the keys that may be out of order, in 24 MB however many there are.
@@ -23,6 +24,8 @@ const mostMarks = 10_000
 export class OrderSieve {
   readonly #cells = new Float64Array(cellCount).fill(Infinity)
   readonly #marks = new Uint8Array(markCount / 8)
+  /** The blocks of `#marks` that have a mark. Most comparisons have none, and then nothing has to be searched. */
+  readonly #markedBlocks = new Set<number>()
 
   /** No later event of the key was handled before this time. */
   earliestLater({ hash }: SentRow): number {
@@ -33,19 +36,22 @@ export class OrderSieve {
   add(sent: SentRow, handledAt: number): void {
     if (sent.hash === null) return
     const [later, mark] = [this.earliestLater(sent), sent.hash % markCount]
-    if (later < Infinity && later <= handledAt)
+    if (later < Infinity && later <= handledAt) {
       this.#marks[mark >> 3] = (this.#marks[mark >> 3] ?? 0) | (1 << (mark & 7))
+      this.#markedBlocks.add(Math.floor(mark / 8 / blockBytes))
+    }
     for (const cell of cellsOf(sent.hash)) this.#cells[cell] = Math.min(this.#cells[cell] ?? 0, handledAt)
   }
 
   /** The marks of the suspected keys, in groups that fit into memory. */
   *suspects(): Generator<number[]> {
     const group: number[] = []
-    for (let byte = 0; byte < this.#marks.length; byte++) {
-      for (let bits = this.#marks[byte] ?? 0, mark = 8 * byte; bits > 0; bits >>= 1, mark++)
-        if (bits & 1) group.push(mark)
-      if (group.length >= mostMarks) yield group.splice(0)
-    }
+    for (const block of this.#markedBlocks)
+      for (let byte = block * blockBytes; byte < (block + 1) * blockBytes; byte++) {
+        for (let bits = this.#marks[byte] ?? 0, mark = 8 * byte; bits > 0; bits >>= 1, mark++)
+          if (bits & 1) group.push(mark)
+        if (group.length >= mostMarks) yield group.splice(0)
+      }
     if (group.length > 0) yield group
   }
 }
@@ -56,7 +62,7 @@ const cellsOf = (hash: number): number[] => [hash % cellCount, Math.floor(hash /
 export class KeyOrder {
   /**
    * By hash: the later event that was handled first, and the one before it that was published separately. The first alone may
-   * prove nothing, if a relay published it together with the event that it overtook.
+   * prove nothing, if an older relay published it together with the event that it overtook.
    */
   readonly #earliest = new Map<number, readonly Delivery[]>()
 
@@ -91,10 +97,27 @@ export function disorderOf(
   byCommits: ReturnType<typeof verdictOf>,
 ): DeliveryDisorder | undefined {
   const replayed = [late, early].filter(({ sent }) => sent.isRequeued)
-  if (late.received.isRequeued || replayed.some(({ sent, received }) => sent.readyAt <= received.at)) return 'requeued'
+  if (
+    late.received.isRequeued ||
+    late.received.isRepaired ||
+    replayed.some(({ sent, received }) => sent.readyAt <= received.at)
+  )
+    return 'requeued'
   // A replay after the effect explains nothing. It has overwritten the commit and the time, so only the ids are left.
   if (replayed.length > 0) return 'outOfOrder'
   if (byCommits !== 'undecided') return byCommits === 'out of order' ? 'outOfOrder' : undefined
-  if (late.sent.version === early.sent.version || !late.sent.isPublished || !early.sent.isPublished) return 'undecided'
-  return late.sent.at < early.sent.at ? 'outOfOrder' : undefined
+  if (!hasSentOrder(late.sent, early.sent)) return 'undecided'
+  return late.sent.at <= early.sent.at ? 'outOfOrder' : undefined
+}
+
+/**
+ * Whether the times of two events show the order in which they were sent.
+ *
+ * A relay gives the events that it stores together the same time, and adds a microsecond where a key left the order of its ids.
+ * Relays of earlier releases read the clock for each row, in any order. Updating a row takes about 10 microseconds, so their
+ * times are further apart.
+ */
+function hasSentOrder(one: SentRow, other: SentRow): boolean {
+  if (!one.isPublished || !other.isPublished) return false
+  return one.version !== other.version || Math.abs(one.at - other.at) <= 2
 }

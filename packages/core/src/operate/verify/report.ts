@@ -13,7 +13,7 @@ import type { VerdictProblem } from '../health/problem.ts'
  * - `skipped`: the consumer had no handler for it, or it was erased in the inbox.
  * - `discarded`: an operator deleted it from the inbox.
  * - `erased`: it is missing, and the outbox no longer has its content.
- * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none, and seems to have no mistyped one.
+ * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none at that time, and seems to have no mistyped one.
  * - `purged`: the inbox has purged events of its age, so it cannot be checked.
  * - `beforeStart`: the inbox does not have it, and it is from before the consumer began to read such events.
  * - `unknown`: the inbox does not have it, and has no record of whether the consumer read such events at that time.
@@ -37,7 +37,7 @@ export type DeliveryOutcome =
  * Why a handled event took effect after a later event of its key.
  *
  * - `outOfOrder`: it should have come first.
- * - `requeued`: an operator requeued or replayed one of the two before its effect.
+ * - `requeued`: an operator requeued or replayed one of the two before its effect, or a repair copied the earlier one.
  * - `undecided`: their transactions may have overlapped, and then any order is right.
  */
 export type DeliveryDisorder = 'outOfOrder' | 'requeued' | 'undecided'
@@ -76,7 +76,7 @@ export interface DeliveryReport {
   readonly emptyTopics: readonly string[]
   /** Topics with missing events and no handled one. The receiver may not read them. */
   readonly silentTopics: readonly string[]
-  /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted` and `purged`. The oldest first. */
+  /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted`, `purged` and `beforeStart`. The oldest first. */
   readonly findings: readonly DeliveryFinding[]
   /** For `operator.replay`: the row ids of the missing events in their order, at most the oldest 100,000. */
   readonly replayIds: readonly string[]
@@ -86,4 +86,24 @@ export interface DeliveryReport {
   readonly problems: readonly VerdictProblem[]
   /** About how many messages waited at the broker. Null if no replica knew. */
   readonly atBroker: number | null
+  /**
+   * Whether everything that the consumer reads was compared and decided, as far back as `fromMs`. Only a report that is both `ok`
+   * and complete counts as verified. `verifyConsumer` always sets this field and the following fields.
+   */
+  readonly isComplete?: boolean
+  /** Sentences for people about what the comparison could not see. */
+  readonly unseen?: readonly string[]
+  /** Events since `fromMs` that only the inbox has. They come from another producer, or the outbox lost them in a restore. */
+  readonly unlisted?: number
+  /** Skipped events that have a handler now, had one when they arrived, or seem to have a mistyped one. */
+  readonly doubtfulSkips?: number
+  /**
+   * Events that belong before a held event of their key, and have had no effect. They are absent, wait behind the held event,
+   * were skipped, or are history from before the consumer's known start.
+   */
+  readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'history', number>>
+  /** Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer starts. */
+  readonly needsRepair?: boolean
+  /** Whether the inbox has the migration `inbox-0004`, which a repair needs. */
+  readonly hasRecord?: boolean
 }

@@ -30,6 +30,7 @@ export class DeliveryTally {
   /** A ring: older events overwrite newer ones. */
   readonly #missing = new BigInt64Array(mostReplayed)
   readonly #topics = new Map<string, Set<DeliveryOutcome>>()
+  readonly #keptFrom = new Map<string, number>()
   #events = 0
   #from = Infinity
 
@@ -41,8 +42,14 @@ export class DeliveryTally {
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
     this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<DeliveryOutcome>()).add(outcome))
+    if (sent.isPublished) this.#keptFrom.set(sent.topic, Math.min(this.#keptFrom.get(sent.topic) ?? Infinity, sent.at))
     if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
     this.note(outcome, sent)
+  }
+
+  /** Returns when the oldest compared event of a topic was published. A topic without any gets the time of the oldest event of all. */
+  comparedFrom(topic: string): number {
+    return this.#keptFrom.get(topic) ?? this.#from
   }
 
   /** For an event that has been added. */

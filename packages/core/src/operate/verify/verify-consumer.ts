@@ -1,5 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
+import type { EventKind } from '../../contract/handler-set.ts'
 import { fillDefaults, numberOption, optionProblems, refuseProblems, type TableOf } from '../../kit/option-table.ts'
+import { named } from '../../kit/wording.ts'
 import { listener } from '../../kit/user-functions.ts'
 import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
 import { readSent, sentRows, sentStatement } from './deliveries.sql.ts'
@@ -13,18 +15,26 @@ import { KeyOrder, OrderSieve } from './key-order.ts'
 import { type Comparison, type JudgedDelivery, openComparison } from './comparison.ts'
 import { askEnd, type End, onOneConnection, walk } from './read-ends.ts'
 import type { DeliveryReport } from './report.ts'
+import { isBlindSpot } from './expectation.ts'
+import { HeldKeys, isAwaited } from './held-keys.ts'
+import { countUnlisted } from './unlisted.ts'
 import { DeliveryTally } from './tally.ts'
 
 /** Options of one comparison of an outbox with an inbox. */
 export interface VerifyConsumerOptions extends ReadingOptions {
   /**
-   * The topics whose events the consumer should have received. If you leave this out, Inorder guesses the topics from the events
-   * in the inbox and from the names of the handlers. Set it to be sure that a topic is checked. Default: detected from the inbox.
+   * The topics whose events the consumer should have received. If you leave this out, Inorder compares the topics that the
+   * receiver names, that the inbox has received, or that an unused handler points to. Default: detected from the inbox.
    */
   readonly topics?: readonly string[]
   /**
-   * Expects only the events that were published since this time. Set it if you added the consumer after publishing had
-   * begun. Default: all events in the outbox.
+   * The types of event that the consumer should have received. Set it if a routing key or a filter at the broker gives the
+   * consumer only some types of a topic. Default: all types.
+   */
+  readonly types?: readonly string[]
+  /**
+   * Expects only the events that were published since this time. Set it to shorten the comparison, or to leave out
+   * findings that you have dealt with. Default: all events in the outbox.
    */
   readonly publishedFrom?: Date
   /**
@@ -38,7 +48,10 @@ export interface VerifyConsumerOptions extends ReadingOptions {
    * Called during the comparison so that you can show a progress bar. The comparison has several phases, and the progress starts
    * again with each phase.
    */
-  readonly onProgress?: (progress: { readonly phase: 'topics' | 'events' | 'order'; readonly share: number }) => void
+  readonly onProgress?: (progress: {
+    readonly phase: 'topics' | 'events' | 'order' | 'inbox'
+    readonly share: number
+  }) => void
   /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
@@ -46,6 +59,7 @@ export interface VerifyConsumerOptions extends ReadingOptions {
 export const verifyConsumerTable: TableOf<VerifyConsumerOptions> = {
   ...verifyTable,
   ...readingTable,
+  types: verifyTable.topics,
   graceMs: { ...numberOption({ min: 0, max: Number.MAX_SAFE_INTEGER }), default: 60_000 },
 }
 
@@ -59,7 +73,7 @@ interface Verification extends Comparison {
   readonly serialized: boolean
   readonly progress: NonNullable<VerifyConsumerOptions['onProgress']>
   readonly tally: DeliveryTally
-  readonly otherTopics: Set<string>
+  readonly onLeftOut: (kind: EventKind) => void
 }
 
 export async function verifyConsumer(
@@ -88,6 +102,7 @@ async function compareEnds(
 ): Promise<DeliveryReport> {
   const {
     topics,
+    types,
     publishedFrom: from,
     graceMs,
     maxProblems,
@@ -118,28 +133,74 @@ async function compareEnds(
   const opened = await openComparison(
     outbox,
     inbox,
-    { topics },
+    { topics, types },
     { dueAt, onProgress: (share) => progress({ phase: 'topics', share }) },
   )
-  const [tally, otherTopics] = [new DeliveryTally(maxProblems), new Set<string>()]
-  const comparison = { outbox, inbox, from, serialized, ...opened, progress, tally, otherTopics }
-
-  const isStopped = verdict.problems.some(leavesAtBroker)
-  const sieve = await findOutcomes(comparison, isStopped ? Infinity : handledPerWaiting * (atBroker ?? 0))
-  let overtaken = 0
-  for (const marks of sieve.suspects()) overtaken += await checkOrder(comparison, marks)
-
-  const totals = tally.totals()
+  const [tally, leftOut, blindSpots] = [new DeliveryTally(maxProblems), new Set<string>(), new Set<string>()]
+  function onLeftOut(kind: EventKind): void {
+    leftOut.add(kind.topic)
+    const isFiltered = topics !== undefined || types?.every((type) => type !== kind.type) === true
+    if (isBlindSpot(opened.history, kind, isFiltered ? 'filter' : 'record')) blindSpots.add(kind.topic)
+  }
+  const found = await findAll(
+    { outbox, inbox, from, serialized, ...opened, progress, tally, onLeftOut },
+    verdict.problems,
+    atBroker,
+  )
+  const gaps = gapsOf([...blindSpots].sort(), verdict.problems)
   const report = {
-    ...totals,
-    otherTopics: [...otherTopics].sort(),
-    emptyTopics: topics?.filter((topic) => !totals.topics.includes(topic)) ?? [],
-    overtaken,
+    ...found,
+    otherTopics: [...leftOut].filter((topic) => !found.topics.includes(topic)).sort(),
+    emptyTopics: topics?.filter((topic) => !found.topics.includes(topic)) ?? [],
     problems: verdict.problems.filter((each) => leavesAtBroker(each) || lacksEffect(each)),
     atBroker,
+    isComplete: gaps.length === 0 && isDecided(found),
+    unseen: [...gaps, ...(await opened.unseen(from))],
+    hasRecord: opened.history.since !== null,
   }
   // A period may have no events.
   return { ok: !hasFault(report) && (from !== undefined || hasProof(report)), ...report }
+}
+
+type Found = Omit<DeliveryReport, 'ok' | 'otherTopics' | 'emptyTopics' | 'problems' | 'atBroker'>
+
+async function findAll(
+  comparison: Verification,
+  problems: readonly VerdictProblem[],
+  atBroker: number | null,
+): Promise<Found> {
+  const { tally, isCompared, progress } = comparison
+  const reach = problems.some(leavesAtBroker) ? Infinity : handledPerWaiting * (atBroker ?? 0)
+  const { sieve, awaited, ...found } = await findOutcomes(comparison, reach)
+  let overtaken = 0
+  for (const marks of sieve.suspects()) overtaken += await checkOrder(comparison, marks)
+  const unlisted = await countUnlisted(
+    comparison,
+    (kind) => (isCompared(kind) ? tally.comparedFrom(kind.topic) : Infinity),
+    (share) => progress({ phase: 'inbox', share }),
+  )
+  // Nobody can tell whether the broker still has the events of a stopped consumer, and after its start the order may be lost.
+  const atRisk = problems.some(({ cause }) => cause === 'no-relay') ? awaited : 0
+  const needsRepair = tally.counts.missing + atRisk + found.beforeHeld.absent + found.beforeHeld.behindHeld > 0
+  return { ...tally.totals(), ...found, overtaken, unlisted, needsRepair }
+}
+
+/** Says what the consumer reads, or may read, that was not compared. */
+function gapsOf(blindSpots: readonly string[], problems: readonly VerdictProblem[]): string[] {
+  return [
+    blindSpots.length > 0 &&
+      `The consumer has handlers for events of ${named('topic', blindSpots)} that were not compared.`,
+    problems.some(({ cause }) => cause === 'unreadable') &&
+      'The inbox keeps unreadable messages, which cannot be compared.',
+  ].filter((sentence) => sentence !== false)
+}
+
+function isDecided({
+  events,
+  unlisted = 0,
+  counts: { inFlight, waiting, purged, undecided, unknown = 0 },
+}: Found): boolean {
+  return events > 0 && inFlight + waiting + purged + undecided + unknown + unlisted === 0
 }
 
 /** These count also when the outbox has purged their events. */
@@ -148,8 +209,9 @@ const lacksEffect = ({ cause }: VerdictProblem): boolean => ['damage', 'held', '
 function hasFault({
   counts: { missing, waiting, unpublished, unhandled, outOfOrder },
   problems,
+  doubtfulSkips = 0,
 }: Omit<DeliveryReport, 'ok'>): boolean {
-  return missing + waiting + unpublished + unhandled + outOfOrder > 0 || problems.some(lacksEffect)
+  return missing + waiting + unpublished + unhandled + outOfOrder + doubtfulSkips > 0 || problems.some(lacksEffect)
 }
 
 function hasProof({
@@ -162,31 +224,47 @@ function hasProof({
 
 /** Gives each page of events to `take`, with what the inbox knows of them. */
 async function compare(
-  { outbox, from, isCompared, judge, progress, otherTopics }: Verification,
+  { outbox, from, isCompared, judge, progress, onLeftOut }: Verification,
   marks: readonly number[] | undefined,
   take: (page: readonly JudgedDelivery[]) => Promise<void> | void,
 ): Promise<void> {
   await walk(outbox, async (top, share) => {
     progress({ phase: marks === undefined ? 'events' : 'order', share })
     const all = readSent(await askEnd(outbox, sentStatement(outbox.names, top, { from, ...(marks && { marks }) })))
-    for (const sent of all) if (!isCompared(sent)) otherTopics.add(sent.topic)
+    for (const sent of all) if (!isCompared(sent)) onLeftOut(sent)
     await take(await judge(all.filter(isCompared)))
     return all[sentRows - 1]?.id
   })
 }
 
-/** A missing event counts as waiting while fewer than `reach` newer ones are handled, and none of its key. */
-async function findOutcomes(comparison: Verification, reach: number): Promise<OrderSieve> {
-  const [sieve, { tally }] = [new OrderSieve(), comparison]
+interface Outcomes extends Required<Pick<DeliveryReport, 'beforeHeld' | 'doubtfulSkips'>> {
+  readonly sieve: OrderSieve
+  /** How many published events the inbox should still get. */
+  readonly awaited: number
+}
+
+/** A missing event counts as waiting while fewer than `reach` newer events are handled, and none of its key is handled or held. */
+async function findOutcomes(comparison: Verification, reach: number): Promise<Outcomes> {
+  const [sieve, heldKeys, { tally }] = [new OrderSieve(), new HeldKeys(), comparison]
+  const found = {
+    sieve,
+    awaited: 0,
+    doubtfulSkips: 0,
+    beforeHeld: { absent: 0, behindHeld: 0, skipped: 0, history: 0 },
+  }
   await compare(comparison, undefined, (page) => {
-    for (const { outcome, sent, received } of page) {
-      const waits = outcome === 'missing' && tally.counts.handled < reach && sieve.earliestLater(sent) === Infinity
-      tally.add(waits ? 'waiting' : outcome, sent)
+    for (const delivery of page) {
+      const [{ outcome, sent, received, skipDoubt }, lack] = [delivery, heldKeys.add(delivery)]
+      const mayWait = lack === undefined && tally.counts.handled < reach && sieve.earliestLater(sent) === Infinity
+      tally.add(outcome === 'missing' && mayWait ? 'waiting' : outcome, sent)
       if (outcome === 'handled') sieve.add(sent, received.at)
       if (outcome === 'missing') sieve.add(sent, Infinity)
+      if (lack !== undefined) found.beforeHeld[lack] += 1
+      if (skipDoubt !== undefined) found.doubtfulSkips += 1
+      if (isAwaited(delivery)) found.awaited += 1
     }
   })
-  return sieve
+  return found
 }
 
 /** Notes the disorders of some keys. Returns how many of their missing events are overtaken. */

@@ -1,11 +1,10 @@
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import { span } from '../../kit/wording.ts'
-import { leavesAtBroker } from '../health/problem.ts'
+import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
 import type { WhyState } from '../health/why-answer.ts'
-import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import type { Overview } from '../health/overview.ts'
 import type { FoundDisorder } from '../verify/find-disorders.ts'
-import type { PathEvent } from './line-up.ts'
+import type { JudgedEvent } from './judge-path.ts'
 
 /** An event that has not passed a place, and why. */
 export interface PathStop {
@@ -16,79 +15,134 @@ export interface PathStop {
   readonly action: string
 }
 
-/** Whether an event has left the outbox, and the inbox at `place` does not have it. Without its row there, another inbox is the proof. */
-export function hasNotArrived({ rows }: PathEvent, place: number): boolean {
-  const [sent] = rows
-  return place > 0 && rows[place] === 'absent' && (typeof sent !== 'object' || sent.status === 'published')
-}
+const hasStatus =
+  (...statuses: readonly string[]) =>
+  ({ row }: JudgedEvent): boolean =>
+    typeof row === 'object' && statuses.includes(row.status)
 
-/**
- * The event to explain at a place: the oldest of those that most need a person. Undefined if all have passed, or have not left
- * the outbox. `topics` are those that an inbox is known to read. Pure.
- */
-export function firstStopped(
-  events: readonly PathEvent[],
-  place: number,
-  topics: readonly string[],
-): PathEvent | undefined {
-  const has = (test: (row: EventFacts) => boolean) => (event: PathEvent) => {
-    const row = event.rows[place]
-    return typeof row === 'object' && test(row)
-  }
-  const byUrgency: readonly ((event: PathEvent) => boolean)[] = [
-    has(({ status }) => status === 'held' || status === 'pending'),
-    has(({ status }) => status === 'failed'),
-    (event) => hasNotArrived(event, place) && topics.includes(event.topic),
-    has(({ skipped }) => skipped === true),
-    (event) => hasNotArrived(event, place),
-    has(({ status }) => status === 'scheduled'),
-  ]
+function firstOf(
+  events: readonly JudgedEvent[],
+  byUrgency: readonly ((event: JudgedEvent) => boolean)[],
+): JudgedEvent | undefined {
   return byUrgency.map((test) => events.find(test)).find((event) => event !== undefined)
 }
 
-/** Explains a published event that an inbox does not have. Only a fault of the consumer can be known from there. Pure. */
+/** Returns the oldest of the events that most need a person. An event for which a held event waits comes before the held event. Pure. */
+export function firstFault(events: readonly JudgedEvent[]): JudgedEvent | undefined {
+  const firstStuck = events.findIndex(hasStatus('held', 'pending', 'failed'))
+  const isGap = ({ outcome, skipDoubt }: JudgedEvent): boolean => outcome === 'missing' || skipDoubt !== undefined
+  return (
+    events.slice(0, Math.max(firstStuck, 0)).find(isGap) ??
+    firstOf(events, [({ lack }) => lack === 'behindHeld', hasStatus('held', 'pending'), hasStatus('failed'), isGap])
+  )
+}
+
+/** Whether the consumer rightly did nothing with an event. */
+export function isNotMeant({ outcome, skipDoubt, isErased }: JudgedEvent): boolean {
+  return (
+    outcome === 'unwanted' ||
+    outcome === 'beforeStart' ||
+    (outcome === 'skipped' && skipDoubt === undefined && !isErased)
+  )
+}
+
+/** For a key without a fault, returns an event that still needs an explanation. If nothing took effect, every event needs one. Pure. */
+export function firstRemark(events: readonly JudgedEvent[]): JudgedEvent | undefined {
+  const meant = events.some(({ outcome }) => outcome === 'handled')
+    ? events.filter((each) => !isNotMeant(each))
+    : events
+  return firstOf(meant, [
+    ({ row }) => typeof row === 'object' && row.skipped === true,
+    ({ row, outcome }) => row === 'absent' && outcome !== undefined,
+    hasStatus('scheduled'),
+  ])
+}
+
+const history =
+  'If the consumer needs such events, `repair` copies them with --published-from. They take effect twice if another program has applied them to the same tables.'
+
+/** The reason and the advice for absent events that a plain repair does not copy. */
+const absences: Partial<Record<NonNullable<JudgedEvent['outcome']>, readonly [string, string]>> = {
+  purged: [
+    'It has purged events of that age, so this one may have been handled.',
+    'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
+  ],
+  discarded: ['An operator discarded it there.', 'The audit of the inbox says who did that, and when.'],
+  erased: ['An operator has erased its content.', 'It cannot be repaired.'],
+  beforeStart: ['It is from before the consumer began to read such events.', history],
+  unknown: ['The inbox has no record of whether the consumer read such events at that time.', history],
+}
+
+const repairStep = 'run `inorder verify --consumer NAME=URL` on the outbox, and then the repair that it prints'
+
+/** Explains a published event that an inbox does not have. Pure. */
 export function notReceived(
-  event: PathEvent,
-  { atMs, verdict, counts, atBroker = null, purgedUntilMs }: Overview & { readonly purgedUntilMs: number },
+  event: JudgedEvent,
+  { atMs, verdict, counts, atBroker = null }: Overview,
   terms: Vocabulary,
 ): PathStop {
   const {
     eventId,
+    outcome = 'missing',
+    lack,
     rows: [sent],
   } = event
-  const stop = { eventId, state: 'not-received' } as const
   const sentAtMs = typeof sent === 'object' ? sent.publishedAtMs : null
   const fact = `${sentAtMs === null ? 'Another consumer has received it' : `It was published ${span(atMs - sentAtMs)} ago`}, and this inbox does not have it.`
-  if (event.createdAtMs <= purgedUntilMs)
-    return {
-      ...stop,
-      sentence: `${fact} It has purged events of that age, so this one may have been handled.`,
-      action: 'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
-    }
+  const stop = (reason: string, action: string): PathStop => ({
+    eventId,
+    state: 'not-received',
+    sentence: `${fact} ${reason}`,
+    action,
+  })
+  const known = absences[outcome]
+  if (known !== undefined) return stop(...known)
+  const canRepair = outcome === 'missing' && sentAtMs !== null
+  if (canRepair && lack !== undefined)
+    return stop(
+      'A later event of its key is held, perhaps for that reason.',
+      `Keep the held event. To apply both in order, ${repairStep}.`,
+    )
   const fault = verdict.problems.find(leavesAtBroker)
   if (fault !== undefined)
-    return {
-      ...stop,
-      sentence: `${fact} ${fault.sentence}${fault.report === undefined ? '' : ` ${fault.report}.`}${fault.error === null ? '' : ` Last error: ${fault.error}`}`,
-      action: fault.action,
-    }
-  const damage = verdict.problems.find(({ cause }) => cause === 'damage')?.error ?? null
-  if (damage === null && !counts.topics.some(({ topic }) => topic === event.topic))
-    return {
-      ...stop,
-      sentence: `${fact} The consumer has no recent event of the topic ${event.topic}.`,
-      action: `If it needs that topic, check that a replica runs and that its receiver reads it: \`${terms.command('inorder status')}\`.`,
-    }
-  return {
-    ...stop,
-    sentence: `${fact} It waits at the broker, or the broker has lost it.${atBroker === null ? '' : ` Messages there at the last count: ${atBroker}.`}${damage === null ? '' : ` The receiver has reported damage: ${damage}`}`,
-    action: `${atBroker === null ? 'Check how far the consumer is behind at the broker' : 'Ask again in a moment'}.${sentAtMs === null || event.isErased ? '' : ` If the event was lost, publish it again: run \`inorder replay ${eventId}\` on the outbox.`}`,
-  }
+    return stop(
+      faultText(fault),
+      canRepair ? `If the event may be lost, as after a restore, first ${repairStep}. ${fault.action}` : fault.action,
+    )
+  if (outcome === 'unwanted')
+    return stop(
+      counts.topics.some(({ topic }) => topic === event.topic)
+        ? 'The consumer has no handler for it, or no longer reads its topic.'
+        : `The consumer has no recent event of the topic ${event.topic}.`,
+      `If it needs the event, check its handlers and what its receiver reads: \`${terms.command('inorder status')}\`.`,
+    )
+  const wait = atBroker === null ? 'Check how far the consumer is behind at the broker.' : 'Ask again in a moment.'
+  const cure = ` If the event was lost, ${repairStep}. Without access to the consumer's database, \`inorder replay ${eventId}\` on the outbox sends the event to all consumers again.`
+  return stop(brokerText(verdict.problems, atBroker), canRepair ? wait + cure : wait)
+}
+
+function faultText({ sentence, report, error }: VerdictProblem): string {
+  return `${sentence}${report === undefined ? '' : ` ${report}.`}${error === null ? '' : ` Last error: ${error}`}`
+}
+
+function brokerText(problems: readonly VerdictProblem[], atBroker: number | null): string {
+  const damage = problems.find(({ cause }) => cause === 'damage')?.error ?? null
+  return `It waits at the broker, or the broker has lost it.${atBroker === null ? '' : ` Messages there at the last count: ${atBroker}.`}${damage === null ? '' : ` The receiver has reported damage: ${damage}`}`
+}
+
+/** Corrects the advice of the inbox, which cannot see that a held event lacks an earlier event. Pure. */
+export function adviceFor(event: JudgedEvent, events: readonly JudgedEvent[], ofInbox: string): string {
+  if (event.lack === 'behindHeld')
+    return `The producer wrote it before the held event. To apply both in order, ${repairStep}.`
+  if (event.lack === 'skipped') return `${ofInbox} After that, requeue the later event of its key that is held.`
+  if (hasStatus('held')(event) && events.some(({ lack }) => lack === 'history'))
+    return `Fix the cause and requeue it. The inbox lacks earlier events of its key, from before the consumer's known start. ${history}`
+  return ofInbox
 }
 
 const reasons: Readonly<Record<FoundDisorder['kind'], string>> = {
   outOfOrder: '',
-  requeued: ' An operator had requeued or replayed it.',
+  requeued: ' An operator had requeued, replayed or repaired it.',
   undecided: ' That is right only if their transactions overlapped.',
 }
 

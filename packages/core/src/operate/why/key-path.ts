@@ -4,7 +4,7 @@ import { reasonOf } from '../../kit/reason-of.ts'
 import { listener } from '../../kit/user-functions.ts'
 import { type Vocabulary, vocabularyOf } from '../../postgres/schema/vocabulary.ts'
 import { type EventFacts, queryFacts, secondIdsStatement } from '../inspect/event-facts.sql.ts'
-import { type KeyDiscards, keyDiscardsStatement, purgedUntilStatement } from './removed-events.sql.ts'
+import { type KeyDiscards, keyDiscardsStatement } from './removed-events.sql.ts'
 import { why } from './explain-event.ts'
 import type { Page } from '../inspect/lists.ts'
 import { overview } from '../health/overview.ts'
@@ -12,8 +12,8 @@ import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
 import { scan, type ScanOptions, scanRules } from '../inspect/scan.ts'
 import { readVocabulary } from '../schemas.ts'
 import type { ReadingParts } from '../session.ts'
-import { findDisorders } from '../verify/find-disorders.ts'
-import { firstStopped, hasNotArrived, notReceived, outOfOrder, type PathStop } from './find-stop.ts'
+import { type JudgedPath, judgePath } from './judge-path.ts'
+import { adviceFor, firstFault, firstRemark, isNotMeant, notReceived, outOfOrder, type PathStop } from './find-stop.ts'
 import { lineUp, type PathEvent } from './line-up.ts'
 
 export interface KeyPathOptions extends ReadingOptions, Pick<ScanOptions, 'onProgress'> {
@@ -33,6 +33,8 @@ export interface PathPlace extends Pick<Vocabulary, 'schema' | 'isInbox'> {
   readonly more: boolean
   /** Events that operators have discarded without naming a key. They may have been of this one. */
   readonly unnamedDiscards: number
+  /** Events that the consumer does not read or handle, or that are from before it began. Absent if there are none. */
+  readonly notMeant?: number
 }
 
 /** The events of a key, from their commit to their effect. */
@@ -102,46 +104,35 @@ export async function keyPath(places: readonly ReadingParts[], key: string, opti
       unnamedDiscards: discards?.unnamed ?? 0,
     }
     if (page === undefined) return { ...known, error: errorOf(failure) }
-    return stopAt(each, place, events, reading)
-      .then((stop) => stop ?? firstDisorder(read[0], each, reading))
-      .then(
-        (stop) => (stop === undefined ? known : { ...known, stop }),
-        (cause: unknown) => ({ ...known, error: errorOf(cause) }),
-      )
+    try {
+      const endOf = ({ parts }: ReadPlace) => ({ ...parts, ...reading, signal })
+      const path = await judgePath(endOf(read[0] ?? each), endOf(each), place, { key, events })
+      const [stop, notMeant] = [await stopAt(each, path, reading), path.events.filter(isNotMeant).length]
+      return { ...known, ...(stop && { stop }), ...(notMeant > 0 && { notMeant }) }
+    } catch (cause) {
+      signal?.throwIfAborted()
+      return { ...known, error: errorOf(cause) }
+    }
   })
   return { key, places: await Promise.all(judged), events }
 }
 
 async function stopAt(
   { parts, terms, discards }: ReadPlace,
-  place: number,
-  events: readonly PathEvent[],
+  { events, disorder }: JudgedPath,
   reading: ReadingOptions,
 ): Promise<PathStop | undefined> {
-  const inbox = events.some((event) => hasNotArrived(event, place)) ? await overview(parts, reading) : undefined
-  const event = firstStopped(events, place, inbox?.counts.topics.map(({ topic }) => topic) ?? [])
+  const fault = firstFault(events)
+  if (fault === undefined && disorder !== undefined) return outOfOrder(disorder)
+  const event = fault ?? firstRemark(events)
   const eventId = event?.eventId ?? discards?.eventId ?? undefined
   if (eventId === undefined) return undefined
-  const row = event?.rows[place]
+  const row = event?.row
   const { state, sentence, action } = await why(parts, typeof row === 'object' ? { id: row.id } : { eventId }, reading)
   // A discarded event has no row either.
-  if (event === undefined || row !== 'absent' || inbox === undefined || state === 'discarded')
-    return { eventId, state, sentence, action }
-  const [purgedUntilMs = -Infinity] = await withReading(parts, reading, (session) =>
-    queryFacts<number>(session, purgedUntilStatement(parts.names, event.topic)),
-  )
-  return notReceived(event, { ...inbox, purgedUntilMs }, terms)
-}
-
-async function firstDisorder(
-  outbox: ReadPlace | undefined,
-  inbox: ReadPlace,
-  reading: ReadingOptions,
-): Promise<PathStop | undefined> {
-  if (outbox?.page === undefined || outbox === inbox) return undefined
-  const ids = outbox.page.rows.map(({ id }) => id)
-  const oldest = (await findDisorders({ ...outbox.parts, ...reading }, { ...inbox.parts, ...reading }, ids)).at(-1)
-  return oldest && outOfOrder(oldest)
+  if (event === undefined || state === 'discarded') return { eventId, state, sentence, action }
+  if (row === 'absent') return notReceived(event, await overview(parts, reading), terms)
+  return { eventId, state, sentence, action: adviceFor(event, events, action) }
 }
 
 function errorOf(failure: unknown): NonNullable<PathPlace['error']> {

@@ -37,9 +37,14 @@ export function lineUp(
     isErased: rows.some((row) => row !== undefined && isErased(row)),
     rows: pages.map((page, place) => rows[place] ?? missingFrom(page, createdAtMs)),
   }))
-  // Row ids are the order of a key, and times are not. Events that the outbox has purged come before those that it has.
-  const isInOutbox = ({ rows }: PathEvent): number => Number(typeof rows[0] === 'object')
-  return all.toSorted((a, b) => isInOutbox(a) - isInOutbox(b))
+  // Row ids are the order of a key, and times are not. Only an event that the outbox has purged or lost is placed by its time.
+  const kept = all.filter(({ rows }) => typeof rows[0] === 'object')
+  const placeOf = (event: PathEvent, index: number): number =>
+    index < kept.length ? index : kept.findLastIndex(({ createdAtMs }) => createdAtMs < event.createdAtMs) + 0.5
+  return all
+    .map((event, index) => ({ event, place: placeOf(event, index) }))
+    .sort((a, b) => a.place - b.place)
+    .map(({ event }) => event)
 }
 
 function missingFrom(page: Page<EventFacts> | undefined, createdAtMs: number): Sighting {

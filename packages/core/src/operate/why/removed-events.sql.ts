@@ -1,6 +1,5 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { millisSql } from '../inspect/event-facts.sql.ts'
 
 /** What the audit knows about the discarded events of a key. It has the key only if the operator named it. */
 export interface KeyDiscards {
@@ -24,13 +23,5 @@ select jsonb_build_object('eventId', (select event_id from discards where key = 
   'unnamed', (select coalesce(sum(affected), 0) from discards where key is null
     and (at >= (select created_at from ${names.table('events')} order by id limit 1)) is not false))`,
     values: [key, topic],
-  }
-}
-
-/** Reads when the newest event of a topic that an inbox has purged was written, in ms. Parameters: $1 topic. Locks: none. */
-export function purgedUntilStatement(names: Names, topic: string): Statement {
-  return {
-    text: `select to_jsonb(${millisSql('newest_created_at')}) from ${names.quotedSchema}.purged_topics where topic = $1::text`,
-    values: [topic],
   }
 }

@@ -5,7 +5,7 @@ import { whyBetweenOwners } from '../health/causes/between-owners.ts'
 import { whyBlocked } from '../health/causes/blocked.ts'
 import { whyDamage } from '../health/causes/damage.ts'
 import { whyFailed } from '../health/causes/failed.ts'
-import { whyHeld } from '../health/causes/held.ts'
+import { beforeDiscard, whyHeld } from '../health/causes/held.ts'
 import { whyNoRelay } from '../health/causes/no-relay.ts'
 import { whyPaused } from '../health/causes/paused.ts'
 import { whyRetrying } from '../health/causes/retrying.ts'
@@ -17,6 +17,7 @@ import { inSpan, time } from '../health/phrases.ts'
 import type { WhyAnswer, WhyState } from '../health/why-answer.ts'
 import type { LaterPublished, Released } from '../actions/consequences.sql.ts'
 import type { DiscardFacts, EventFacts, FailureFacts, LineFacts } from '../inspect/event-facts.sql.ts'
+import type { InboxRecord } from '../inspect/record.sql.ts'
 import type { DuplicateRisk } from '../actions/consequence.ts'
 
 /** A state as earlier versions called it. Programs compare these names, so they stay in `verdict`. */
@@ -66,8 +67,11 @@ export interface Why extends WhyFacts {
 }
 
 /** Decides which reason to report first. Pure. */
-export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
-  const { state, sentence: cause, action } = answer(facts, terms)
+export function decideWhy(facts: WhyFacts, terms: Vocabulary, record?: InboxRecord): Why {
+  const ofInbox = terms.isInbox && facts.event !== undefined ? withoutHandler(facts.event, terms, record) : undefined
+  const { state, sentence: cause, action: advice } = ofInbox ?? answer(facts, terms)
+  const hasFailingHandler = terms.isInbox && ofInbox === undefined && ['held', 'blocked', 'retrying'].includes(state)
+  const action = hasFailingHandler ? `${advice} ${beforeDiscard}` : advice
   const sentence =
     facts.event !== undefined && isErased(facts.event) ? `An operator erased its content. ${cause}` : cause
   const verdict = oldNames[state] ?? (state as WhyVerdict)
@@ -78,8 +82,6 @@ export function decideWhy(facts: WhyFacts, terms: Vocabulary): Why {
 function answer(facts: WhyFacts, terms: Vocabulary): WhyAnswer {
   const { nowMs, event, failures, line, discarded, laterPublished, released } = facts
   if (event === undefined) return absent(discarded, terms)
-  const ofInbox = terms.isInbox ? withoutHandler(event, terms) : undefined
-  if (ofInbox !== undefined) return ofInbox
   switch (event.status) {
     case 'published':
       return {
@@ -101,11 +103,11 @@ function answer(facts: WhyFacts, terms: Vocabulary): WhyAnswer {
 const neverAgain = 'No handler runs for it again, also not in a replay.'
 
 /** Rows of an inbox that no handler has got. */
-function withoutHandler(event: EventFacts, terms: Vocabulary): WhyAnswer | undefined {
+function withoutHandler(event: EventFacts, terms: Vocabulary, record: InboxRecord | undefined): WhyAnswer | undefined {
   const [state, kind] = [event.status, kindOfRow(event)]
   if (event.skipped === true && isErased(event))
     return { state: 'skipped', sentence: 'It had no effect.', action: neverAgain }
-  if (event.skipped === true) return whySkipped(event, terms)
+  if (event.skipped === true) return whySkipped(event, terms, record)
   if (state === 'published' && isErased(event))
     return {
       state,

@@ -30,6 +30,8 @@ export interface SettleParameters {
   readonly owner: string
   readonly slots: readonly { readonly slot: number; readonly epoch: string }[]
   readonly entries: readonly SettleEntry[]
+  /** The result of `timeShiftsOf`. Default: every key was sent in the order of its ids. */
+  readonly shifts?: Readonly<Record<string, number>>
 }
 
 export interface Settled {
@@ -45,7 +47,7 @@ export interface Settled {
  *
  * Parameters: $1 relay group, $2 owner, $3 and $4 slots of this batch and their epochs. Then one entry per event: $5 id,
  * $6 event id, $7 and $8 expected attempts and requeues, $9 error (null if acknowledged), $10 ms until the retry, $11
- * `failed`, `held` or null, $12 outcome, $13 stack. Index: primary key. Locks: the rows, in id order, skipping locked ones.
+ * `failed`, `held` or null, $12 outcome, $13 stack. $14 has the shifts. Index: primary key. Locks: the rows, in id order, skipping locked ones.
  *
  * - An acknowledgement is a fact, so it is stored even if another relay owns the slot now. A failure is stored only while
  *   the slot has the same owner and epoch.
@@ -69,13 +71,14 @@ export function settleStatement(
   names: Names,
   acknowledgement: Acknowledgement = keepAsPublished,
 ): (parameters: SettleParameters) => Statement {
-  const { change, condition = '', cleanUp = '' } = acknowledgement(names)
+  const { change, condition = '', cleanUp = '' } = acknowledgement(names, inSentOrderSql)
   const events = names.table('events')
   // A binary search for the position of the row's id among the failures.
   const position = 'width_bucket(e.id, failures.ids)'
   const text = `with given as materialized (
   select * from unnest($5::bigint[], $6::uuid[], $7::int[], $8::int[], $9::text[], $10::float8[], $11::text[], $12::text[], $13::text[])
     given(id, event_id, attempts, requeues, error, retry_in_ms, end_status, outcome, stack)),
+${sentOrderSql('$14')},
 owned_slots as materialized (${ownedSlotsSql(names)}),
 locked_events as materialized (
   select e.id, e.event_id, e.lane, e.status, greatest(e.attempts, 0) attempts, e.requeues from ${events} e
@@ -111,7 +114,7 @@ select (select array_agg(id) from published), (select array_agg(id) from (select
   case when (select count(*) from locked_events) < cardinality($5) then (
     select array_agg(id) from given where not id = any(array(select e.id from ${events} e where e.id = any(array(select id from given))))) end`
   const name = statementName('settle', text)
-  return ({ group, owner, slots, entries }) => ({
+  return ({ group, owner, slots, entries, shifts = {} }) => ({
     name,
     text,
     values: [
@@ -121,9 +124,17 @@ select (select array_agg(id) from published), (select array_agg(id) from (select
       entries.map(({ failure }) => failure?.end ?? null),
       entries.map(({ failure }) => failure?.outcome ?? null),
       entries.map(({ failure }) => (failure?.stack === undefined ? null : stackSeparator + failure.stack)),
+      JSON.stringify(shifts),
     ],
   })
 }
+
+const sentOrderSql = (shifts: string): string =>
+  `sent_order as materialized (select clock_timestamp() at, nullif(${shifts}::text, '{}')::jsonb shifts)`
+
+/** All events of a statement get the same time, plus their shifts. Without any shifts, nothing is computed for a row. */
+const inSentOrderSql = `case when (select shifts is null from sent_order) then (select at from sent_order)
+    else (select at + coalesce((shifts ->> e.id::text)::int, 0) * interval '1 microsecond' from sent_order) end`
 
 /** One more attempt, up to the largest integer. */
 function oneMoreSql(attempts: string): string {
@@ -131,7 +142,10 @@ function oneMoreSql(attempts: string): string {
 }
 
 /** What an acknowledgement does to the row of its event, as parts of the two statements of this file. */
-export type Acknowledgement = (names: Names) => {
+export type Acknowledgement = (
+  names: Names,
+  timeSql?: string,
+) => {
   /** An update or a delete of the events `e`, up to its `where`. */
   readonly change: string
   /** A further condition, which begins with ` and`. An event that does not meet it stays pending. */
@@ -141,8 +155,8 @@ export type Acknowledgement = (names: Names) => {
 }
 
 /** The row stays until a purge deletes it. */
-export const keepAsPublished: Acknowledgement = (names) => ({
-  change: `${updateEventsSql(names)} status = 'published', published_at = clock_timestamp(), available_at = null`,
+export const keepAsPublished: Acknowledgement = (names, timeSql = 'clock_timestamp()') => ({
+  change: `${updateEventsSql(names)} status = 'published', published_at = ${timeSql}, available_at = null`,
 })
 
 /** The row and its failures are deleted, as `retainPublishedMs: 0` asks. */
@@ -192,7 +206,7 @@ const lockTimeoutMs = 20
 /**
  * Settles a batch of which every event was acknowledged.
  *
- * Parameters: $1 to $8 of `settle`, each matched as there.
+ * Parameters: $1 to $8 of `settle`, each matched as there, and $9 the shifts.
  * Index: primary key, in id order. Locks: the rows. The answer has the columns of
  * `settle`, and no id needs more work.
  *
@@ -207,8 +221,9 @@ export function acknowledgeStatement(
   names: Names,
   acknowledgement: Acknowledgement = keepAsPublished,
 ): (parameters: SettleParameters) => Statement {
-  const { change, condition = '', cleanUp = '' } = acknowledgement(names)
+  const { change, condition = '', cleanUp = '' } = acknowledgement(names, inSentOrderSql)
   const text = `with lock_timeout as materialized (select set_config('lock_timeout', '${String(lockTimeoutMs)}', true)),
+${sentOrderSql('$9')},
 owned_slots as materialized (${ownedSlotsSql(names)}),
 published as (${change}
   where (select count(*) = 1 from lock_timeout) and e.id = any(array(select unnest($5::bigint[])))
@@ -217,5 +232,5 @@ published as (${change}
   returning e.id)${cleanUp}
 select (select array_agg(id) from published), null, (select array_agg(slot) from owned_slots), $5::bigint[], null`
   const name = statementName('acknowledge', text)
-  return (parameters) => ({ name, text, values: batchValues(parameters) })
+  return (parameters) => ({ name, text, values: [...batchValues(parameters), JSON.stringify(parameters.shifts ?? {})] })
 }

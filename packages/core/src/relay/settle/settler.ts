@@ -4,6 +4,7 @@ import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { timeShiftsOf } from './sent-order.ts'
 import { type Acknowledgement, acknowledgeStatement, readSettled, type Settled, settleStatement } from './settle.sql.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
 import { toSignalEvent } from '../publish/relay-event.ts'
@@ -144,6 +145,7 @@ export class Settler {
   async #write(parts: readonly SettlementPart[]): Promise<void> {
     const { session, group, lease, stopped } = this.#options
     const entries = parts.flatMap((part) => part.entries)
+    const shifts = timeShiftsOf(parts.map((part) => ({ lane: part.of.batch.key.lane, entries: part.entries })))
     // All events in flight of a slot have one epoch, unless it was lost and gained again.
     const epochs = new Map<number, string>()
     const slots: { slot: number; epoch: string }[] = []
@@ -156,7 +158,7 @@ export class Settler {
       const kind = started > this.#cautiousUntil && parts.every(isAcknowledged) ? 'acknowledged' : 'any'
       try {
         const toStatement = this.#currentStatements()[kind]
-        const { rows } = await session.run(toStatement({ group, owner: lease.relay, slots, entries }))
+        const { rows } = await session.run(toStatement({ group, owner: lease.relay, slots, entries, shifts }))
         this.#report(undefined)
         this.#apply(parts, readSettled(rows), performance.now() - started)
         return

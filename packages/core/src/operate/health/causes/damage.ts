@@ -29,5 +29,5 @@ export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer
 }
 
 function afterDamage(id: string, { command }: Vocabulary): string {
-  return `Do what the error says: \`inorder verify --consumer NAME=URL\` on the outbox names the events. Then dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
+  return `Run \`inorder verify --consumer NAME=URL\` on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
 }

@@ -8,7 +8,11 @@ import { eventName, lastError, time, times, wouldBeEmpty } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
-export function held({ counted, blocked }: VerdictFacts): Judged | undefined {
+/** A handler often fails because an earlier event is missing, which an inbox alone cannot see. A discard would lose a second event. */
+export const beforeDiscard =
+  'Do not discard an event before `verify` has shown that no earlier event of its key is missing or skipped.'
+
+export function held({ counted, blocked, terms }: VerdictFacts): Judged | undefined {
   const keys = blocked.keys.filter(({ blockedBy }) => blockedBy.status === 'held')
   const first = keys[0]?.blockedBy
   if (first === undefined) return undefined
@@ -25,7 +29,9 @@ export function held({ counted, blocked }: VerdictFacts): Judged | undefined {
     error: first.lastError,
     action: mayBeDuplicate(first)
       ? forgottenAdvice
-      : 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
+      : terms.isInbox
+        ? `Fix the cause and requeue to keep the order. ${beforeDiscard}`
+        : 'Fix the cause and requeue to keep the order, or discard to unblock the key.',
     event: first.id,
     check: 'stopped-lanes',
     entries: [

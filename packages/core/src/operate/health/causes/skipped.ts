@@ -1,17 +1,27 @@
-import { canHandle, handlerIn, handlerNames, isTypoOf, kindText } from '../../../contract/handler-set.ts'
+import { canHandle, type EventKind, handlerNames, kindText } from '../../../contract/handler-set.ts'
 import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, named } from '../../../kit/wording.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
+import type { InboxRecord } from '../../inspect/record.sql.ts'
+import { currentDeployments, doubtOfSkip, mistypedHandler, type SkipDoubt } from '../../inspect/record.ts'
 import type { SkippedKind } from '../../inspect/verdict-facts.sql.ts'
-import { handlersOf, sum, type VerdictFacts } from '../facts.ts'
+import { sum, type VerdictFacts } from '../facts.ts'
 import { time } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
 /** Events that an inbox skipped although they seem to matter. */
 export function doubtfulSkips(facts: VerdictFacts): Judged[] {
-  return [skippedWithHandler(facts), onlySkipping(facts) ?? mistyped(facts)].filter((each) => each !== undefined)
+  const { record } = facts
+  if (record === undefined) return []
+  return [
+    withHandler(facts, record),
+    withoutItsHandler(facts, record),
+    onlySkipping(facts, record) ?? mistyped(facts, record),
+  ].flatMap((each) =>
+    each === undefined ? [] : { cause: 'skipped', severity: 'warning', check: 'failed-events', ...each },
+  )
 }
 
 export function skippedEvents(kinds: readonly SkippedKind[]): string {
@@ -19,79 +29,93 @@ export function skippedEvents(kinds: readonly SkippedKind[]): string {
   return amount(sum(kinds.map(({ count }) => count)), precision, 'event')
 }
 
-/** Whether the verdict needs `newest`. */
-export function mayBeMistyped(relays: readonly RelayFacts[], skipped: readonly SkippedKind[]): boolean {
-  if (nearMisses(relays, skipped).length > 0) return true
-  return skipped.length > 0 && relays.length > 0 && relays.every(({ state }) => state.handled === 0)
-}
-
-/** Not for `otherwise`, which is often added to ignore the very events that were skipped. */
-function skippedWithHandler({ relays, skipped = [], terms }: VerdictFacts): Judged | undefined {
-  const sets = handlersOf(relays)
-  const kinds = skipped.filter((kind) => sets.some((set) => handlerIn(set, kind) !== undefined))
-  const [first] = kinds
-  if (first === undefined) return undefined
-  const [events, texts] = [skippedEvents(kinds), [...new Set(kinds.map(kindText))]]
-  const filter = first.type === null ? '--topic' : '--type'
-  return {
-    cause: 'skipped',
-    severity: 'warning',
-    sentence: `The consumer skipped ${events} of ${texts.slice(0, 3).join(', ')}${texts.length > 3 ? ' and more' : ''}, and now has a handler for ${events === '1 event' ? 'it' : 'them'}.`,
-    action: `Run \`${terms.command(`inorder replay --skipped ${filter} ${terms.word(first.type ?? first.topic)}`)}\`. The events then take effect after the later ones of their keys. If they must not, run \`erase\` with the same flags.`,
-    event: first.example,
-    check: 'failed-events',
-  }
-}
-
-function onlySkipping({ relays, skipped = [], newest, terms }: VerdictFacts): Judged | undefined {
-  const [first] = skipped
-  const sets = handlersOf(relays)
-  if (first === undefined || newest === undefined || relays.some(({ state }) => state.handled !== 0)) return undefined
-  if (newest.some((kind) => sets.some((set) => canHandle(set, kind)))) return undefined
-  const names = named('handler', [...new Set(sets.flatMap(handlerNames))])
-  return {
-    cause: 'skipped',
-    severity: 'warning',
-    sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
-    action: `Compare the names of the handlers with the types of the events. After a correction, run \`${terms.command('inorder replay --skipped')}\`.`,
-    event: first.example,
-    check: 'failed-events',
-  }
-}
-
-function mistyped({ relays, skipped = [], newest = [], terms }: VerdictFacts): Judged | undefined {
-  const miss = nearMisses(relays, skipped).find(
-    ({ handler }) => !newest.some(({ topic, type }) => handler === topic || handler === type),
-  )
-  if (miss === undefined) return undefined
-  const { kind, handler } = miss
-  return {
-    cause: 'skipped',
-    severity: 'warning',
-    sentence: `The consumer skipped ${skippedEvents([kind])} of ${kindText(kind)}, and no recent event is for its handler ${handler}.`,
-    action: `If that is a typo, correct it and run \`${terms.command('inorder replay --skipped')}\`. If not, add \`otherwise\` to ignore such events.`,
-    event: kind.example,
-    check: 'failed-events',
-  }
-}
-
-function nearMisses(
+/** Whether the record suggests that a handler has the wrong name. */
+export function mayBeMistyped(
+  record: InboxRecord,
   relays: readonly RelayFacts[],
   skipped: readonly SkippedKind[],
-): { kind: SkippedKind; handler: string }[] {
-  const sets = handlersOf(relays)
-  const names = [...new Set(sets.flatMap(handlerNames))]
-  return skipped
-    .filter((kind) => !sets.some((set) => canHandle(set, kind)))
-    .flatMap((kind) =>
-      names.flatMap((handler) => (isTypoOf(handler, kind.type ?? kind.topic) ? { kind, handler } : [])),
-    )
+): boolean {
+  return handlesNothing(record, relays) || skipped.some((kind) => mistypedHandler(record, kind) !== undefined)
 }
 
-export function whySkipped(event: EventFacts, terms: Vocabulary): WhyAnswer {
+/** The counts of the replicas matter only for an inbox without a record, of which only the newest events are read. */
+function handlesNothing(record: InboxRecord, relays: readonly RelayFacts[]): boolean {
+  const current = currentDeployments(record)
+  if (current.length === 0 || (record.since === null && relays.some(({ state }) => state.handled !== 0))) return false
+  return !record.arrivals.some((kind) => current.some(({ handlers }) => canHandle(handlers, kind)))
+}
+
+type SkipProblem = Pick<Judged, 'sentence' | 'action' | 'event'> | undefined
+
+function skippedKinds(kinds: readonly SkippedKind[]): string {
+  const texts = [...new Set(kinds.map(kindText))]
+  return `The consumer skipped ${skippedEvents(kinds)} of ${texts.slice(0, 3).join(', ')}${texts.length > 3 ? ' and more' : ''}`
+}
+
+/** A replayed event keeps its row id, so it goes before the later events of its key that are held or pending. */
+function replaySteps({ topic, type }: EventKind, { command, word }: Vocabulary): string {
+  const filter = type === null ? `--topic ${word(topic)}` : `--type ${word(type)}`
+  return `run \`${command(`inorder replay --skipped ${filter}`)}\`. After that, requeue any later events that are held. The replayed events take effect before those, but after later events that are handled already. If the skipped events must have no effect, run \`erase\` with the same flags instead.`
+}
+
+function withHandler({ skipped = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
+  const kinds = skipped.filter((kind) => doubtOfSkip(record, kind, undefined) === 'hasHandler')
+  const [first] = kinds
+  if (first === undefined) return undefined
+  return {
+    sentence: `${skippedKinds(kinds)}, and now has a handler for ${skippedEvents(kinds) === '1 event' ? 'it' : 'them'}.`,
+    action: capital(replaySteps(first, terms)),
+    event: first.example,
+  }
+}
+
+function withoutItsHandler({ abandoned = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
+  const kinds = abandoned.filter((kind) => doubtOfSkip(record, kind, kind.arrived) === 'hadHandler')
+  const [first] = kinds
+  if (first === undefined) return undefined
+  return {
+    sentence: `${skippedKinds(kinds)} that had a handler on arrival. The replicas with that handler have stopped.`,
+    action: `Deploy the handler again, and then ${replaySteps(first, terms)}`,
+    event: first.example,
+  }
+}
+
+function onlySkipping({ relays, skipped = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
+  const [first] = skipped
+  if (first === undefined || !handlesNothing(record, relays)) return undefined
+  const names = named('handler', [
+    ...new Set(currentDeployments(record).flatMap(({ handlers }) => handlerNames(handlers))),
+  ])
+  return {
+    sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
+    action: `Compare the names of the handlers with the types of the events. After a correction, run \`${terms.command('inorder replay --skipped')}\`. If the names are right, add \`otherwise\` to ignore the other events.`,
+    event: first.example,
+  }
+}
+
+function mistyped({ skipped = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
+  const kind = skipped.find((each) => doubtOfSkip(record, each, undefined) === 'mistyped')
+  if (kind === undefined) return undefined
+  return {
+    sentence: `${skippedKinds([kind])}, and no recent event is for its handler ${mistypedHandler(record, kind) ?? ''}.`,
+    action: `If that is a typo, correct it and run \`${terms.command('inorder replay --skipped')}\`. If not, add \`otherwise\` to ignore such events.`,
+    event: kind.example,
+  }
+}
+
+const firstSteps: Readonly<Record<SkipDoubt | 'harmless', string>> = {
+  harmless: 'If it matters, deploy a handler and run',
+  hasHandler: 'The consumer has its handler now, so run',
+  hadHandler: 'It had a handler when it arrived. Deploy that handler again, and then run',
+  mistyped: 'The name of its handler may be mistyped. Check the names, and then run',
+}
+
+export function whySkipped(event: EventFacts, terms: Vocabulary, record: InboxRecord | undefined): WhyAnswer {
+  const earliestMs = event.requeues > 0 ? event.createdAtMs : event.readyAtMs
+  const doubt = record && doubtOfSkip(record, event, [1000 * earliestMs, 1000 * event.readyAtMs + 999])
   return {
     state: 'skipped',
     sentence: `It was skipped at ${time(event.publishedAtMs)}, and had no effect: no replica had a handler for its ${kindText(event)}.`,
-    action: `If it matters, deploy a handler and run \`${terms.command(`inorder replay ${event.id} --skipped`)}\`.`,
+    action: `${firstSteps[doubt ?? 'harmless']} \`${terms.command(`inorder replay ${event.id} --skipped`)}\`.`,
   }
 }

@@ -1,0 +1,127 @@
+import type { DeliveryReport } from '@inorder/core/watch'
+import { plural } from '@inorder/core/wording'
+import { quoted } from './command-line.ts'
+import type { Context } from './command.ts'
+import type { NamedConsumer } from './consumers.ts'
+
+export interface VerifyFlags {
+  readonly consumer?: readonly string[]
+  readonly topic?: readonly string[]
+  readonly type?: readonly string[]
+  readonly publishedFrom?: Date
+  readonly limit: number
+  readonly grace?: number
+  readonly missingIds?: boolean
+}
+
+export interface VerifiedConsumer extends NamedConsumer {
+  readonly report: DeliveryReport
+}
+
+/** The flags of one `inorder verify`, and all consumers that it has compared. */
+export interface VerifyRun {
+  readonly flags: VerifyFlags
+  readonly all: readonly VerifiedConsumer[]
+}
+
+/** Says how to repair a consumer. Only the commands that an operator should run stand on lines of their own. */
+export function repairLines(context: Context, consumer: VerifiedConsumer, run: VerifyRun): string[] {
+  const { name, report } = consumer
+  const { needsRepair, hasRecord, beforeHeld, overtaken, counts, problems } = report
+  if (needsRepair !== true) return []
+  const behind = beforeHeld?.behindHeld ?? 0
+  const isStopped = problems.some(({ cause }) => cause === 'no-relay')
+  const commands = commandsOf(context, consumer, run.flags)
+  return [
+    behind > 0 &&
+      `${plural(behind, 'event waits', 'events wait')} behind a later event of the same key, which is held.`,
+    isStopped &&
+      `${name} is stopped. If its database was restored or the broker has lost messages, repair it BEFORE you start it, so that no later event takes effect first. Otherwise a repair does no harm.`,
+    hasRecord === false && 'A repair needs the migration inbox-0004, which the first command applies.',
+    `To give ${name} these events in order, without reaching any other consumer, run:`,
+    ...commands.lines,
+    commands.lacksPassword &&
+      'Passwords are not shown. Add them to the addresses, or provide them in PGPASSWORD or ~/.pgpass.',
+    overtaken > 0 &&
+      `Order: ${overtaken} of them will take effect after later events of their keys, which ${name} has handled already.`,
+    overtaken === 0 &&
+      counts.missing > 0 &&
+      `That keeps the order: ${name} has handled no later event of their keys so far.`,
+    counts.missing > 0 && replayLine(context, consumer, run),
+  ].filter((line) => line !== false)
+}
+
+function commandsOf(
+  { options, io }: Context,
+  { name, url, report }: VerifiedConsumer,
+  flags: VerifyFlags,
+): { readonly lines: readonly string[]; readonly lacksPassword: boolean } {
+  let lacksPassword = false
+  /** If a variable has an address with a password, the command names that variable, and so works without showing the password. */
+  function address(given: string): string {
+    const shown = withoutPassword(given)
+    if (shown === given) return quoted(given)
+    const variable = Object.keys(io.env).find(
+      (each) => options.dotenv === undefined && io.env[each] === given && /^[A-Z]\w*$/i.test(each),
+    )
+    lacksPassword ||= variable === undefined
+    return variable === undefined ? quoted(shown) : `"$${variable}"`
+  }
+  const flag = (long: string, ...values: readonly (string | undefined)[]): string =>
+    values.map((value) => (value === undefined ? '' : ` ${long} ${quoted(value)}`)).join('')
+  const database = (given: string | undefined): string =>
+    `${given === undefined ? '' : ` --url ${address(given)}`}${flag('--dotenv', options.dotenv)}`
+  const repair = [
+    // A repair finds the address of a configured consumer by its name.
+    `  inorder repair --consumer ${name}${url === undefined || flags.consumer === undefined ? '' : `=${address(url)}`}`,
+    flag('--topic', ...(flags.topic ?? [])),
+    flag('--type', ...(flags.type ?? [])),
+    flag('--missing-since', flags.publishedFrom?.toISOString()),
+    flag('--schema', options.schema),
+    database(options.url),
+  ].join('')
+  const migration =
+    report.hasRecord === false ? [`  inorder migrate up --schema inbox_${name}${database(url ?? options.url)}`] : []
+  return { lines: [...migration, repair], lacksPassword }
+}
+
+/** A password can stand before the host, or in a parameter. */
+function withoutPassword(url: string): string {
+  const [base = '', query = ''] = url.split(/\?(.*)/s)
+  const isSecret = (parameter: string): boolean =>
+    /pass|secret|token/i.test([...new URLSearchParams(parameter).keys()].join())
+  const kept = query
+    .split('&')
+    .filter((parameter) => !isSecret(parameter))
+    .join('&')
+  return `${base.replace(/^([^/]*\/\/[^:/]*):.*@/s, '$1@')}${kept === '' ? '' : `?${kept}`}`
+}
+
+const historyOf = ({ counts }: DeliveryReport): number => (counts.beforeStart ?? 0) + (counts.unknown ?? 0)
+
+function replayLine({ schema }: Context, { name, report }: VerifiedConsumer, { all }: VerifyRun): string {
+  const later = all
+    .filter(
+      (other) =>
+        other.name !== name &&
+        historyOf(other.report) > 0 &&
+        other.report.topics.some((topic) => report.topics.includes(topic)),
+    )
+    .map((other) => other.name)
+  const pipe = `--missing-ids | xargs -r -n 5000 npx @inorder/cli replay${schema === 'outbox' ? '' : ` --schema ${quoted(schema)}`} --yes`
+  return [
+    `If you cannot write to the database of ${name}, you can replay the events instead: add "${pipe}" to this command, with the same database for both.`,
+    'A replay reaches every consumer of the topic. A consumer that began later, or has forgotten the events, applies them late or twice.',
+    ...(later.length > 0 ? [`That can harm ${later.join(' and ')}, which began later.`] : []),
+  ].join(' ')
+}
+
+/** This is never a command to copy, because only a person knows whether another program has applied the history. */
+export function historyLines({ name, report }: VerifiedConsumer): string[] {
+  if (historyOf(report) === 0) return []
+  const held =
+    (report.beforeHeld?.history ?? 0) > 0 ? ' Later events of their keys are held, perhaps for lack of them.' : ''
+  return [
+    `${name} has not received ${plural(historyOf(report), 'older event')}.${held} If it needs that history, a repair with --published-from ${new Date(report.fromMs ?? 0).toISOString()} copies it. Events that another program or an earlier inbox has applied would then take effect twice.`,
+  ]
+}

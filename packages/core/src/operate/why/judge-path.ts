@@ -1,0 +1,53 @@
+import { type JudgedDelivery, openComparison } from '../verify/comparison.ts'
+import { readSent, sentByIdStatement, type SentRow } from '../verify/deliveries.sql.ts'
+import { findDisorders, type FoundDisorder } from '../verify/find-disorders.ts'
+import { HeldKeys, type Lack } from '../verify/held-keys.ts'
+import { askEnd, type End } from '../verify/read-ends.ts'
+import type { PathEvent, Sighting } from './line-up.ts'
+
+/** An event at one place. It has an outcome only in an inbox, and only after it has left the outbox. */
+export interface JudgedEvent extends PathEvent, Partial<Pick<JudgedDelivery, 'outcome' | 'skipDoubt'>> {
+  readonly row: Sighting
+  readonly lack?: Lack | undefined
+}
+
+export interface JudgedPath {
+  readonly events: readonly JudgedEvent[]
+  /** The oldest event that took effect after a later event. */
+  readonly disorder?: FoundDisorder | undefined
+}
+
+/** Judges the events of a key at one place, with the comparison that `verify` uses. The place 0 is the outbox itself. */
+export async function judgePath(
+  outbox: End,
+  inbox: End,
+  place: number,
+  path: { readonly key: string; readonly events: readonly PathEvent[] },
+): Promise<JudgedPath> {
+  const events = path.events.map((event): JudgedEvent => ({ ...event, row: event.rows[place] ?? 'unknown' }))
+  if (place === 0 || events.length === 0) return { events }
+  const ids = events.map(({ rows: [row] }) => (typeof row === 'object' ? row.id : undefined))
+  const keptIds = ids.filter((id) => id !== undefined)
+  const kept = keptIds.length === 0 ? [] : readSent(await askEnd(outbox, sentByIdStatement(outbox.names, keptIds)))
+  const sent = events.map((event, index) => kept.find(({ id }) => id === ids[index]) ?? standIn(event, path.key))
+  const { judge, isCompared } = await openComparison(outbox, inbox, {})
+  const deliveries = await judge(sent.toReversed())
+  const heldKeys = new HeldKeys()
+  const judged = events.toReversed().map((event, index): JudgedEvent => {
+    const delivery = deliveries[index] as JudgedDelivery
+    if (event.row === 'unknown' || (event.row === 'absent' && !delivery.sent.isPublished)) return event
+    // The event arrived between the search and the comparison.
+    if (event.row === 'absent' && !['absent', 'discarded'].includes(delivery.received.state))
+      return { ...event, outcome: 'inFlight' }
+    const outcome = isCompared(event) || delivery.outcome === 'purged' ? delivery.outcome : 'unwanted'
+    return { ...event, outcome, skipDoubt: delivery.skipDoubt, lack: heldKeys.add(delivery) }
+  })
+  return { events: judged.toReversed(), disorder: (await findDisorders(outbox, deliveries)).at(-1) }
+}
+
+/** Only an inbox still has this event, which proves that it was published. Its place in the order is not known. */
+function standIn({ eventId, topic, type, createdAtMs, isErased }: PathEvent, key: string): SentRow {
+  const at = 1000 * createdAtMs
+  const unknown = { id: '0', hash: null, version: '', isRequeued: false }
+  return { ...unknown, eventId, topic, key, type, isErased, isPublished: true, createdAt: at, readyAt: at, at }
+}
