@@ -67,6 +67,13 @@ const exceptions: readonly Exception[] = [
     reason:
       'The metrics had their own statement, which disagreed with the counts. This test recognises that statement by its text.',
   },
+  {
+    release: '04af1c61',
+    names: ['prints a replay of exactly the missing events, and its effect on the order'],
+    kind: 'corrected wrong result',
+    reason:
+      'The printed replay gave other consumers events from before their start. `verify` now prints a repair, and `--missing-ids` is unchanged.',
+  },
 ]
 
 export function exceptedIn(commit: string): string[] {

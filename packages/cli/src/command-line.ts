@@ -8,3 +8,15 @@ export function commandLine(args: readonly string[]): string {
 export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
 }
+
+/** Removes the password before the host or in a parameter. Unlike a redacted address, the result still works with PGPASSWORD. */
+export function withoutPassword(url: string): string {
+  const [base = '', query = ''] = url.split(/\?(.*)/s)
+  const isSecret = (parameter: string): boolean =>
+    /pass|secret|token/i.test([...new URLSearchParams(parameter).keys()].join())
+  const kept = query
+    .split('&')
+    .filter((parameter) => !isSecret(parameter))
+    .join('&')
+  return `${base.replace(/^([^/]*\/\/[^:/]*):.*@/s, '$1@')}${kept === '' ? '' : `?${kept}`}`
+}

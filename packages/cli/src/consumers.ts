@@ -1,7 +1,9 @@
 import { Option } from 'commander'
+import { withoutPassword } from './command-line.ts'
 import type { Context } from './command.ts'
 import { connect, type Connection } from './connection.ts'
 import { cleaned, environmentValue } from './environment.ts'
+import { saysSchemaMissing } from './explain-error.ts'
 import { isInbox } from './inboxes.ts'
 import { CliError, exitCodes } from './io.ts'
 
@@ -10,6 +12,8 @@ export interface NamedConsumer {
   readonly name: string
   /** Of its database. Undefined for that of the outbox. */
   readonly url: string | undefined
+  /** Whether the address comes from `INORDER_CONSUMERS` or the configuration. */
+  readonly isConfigured?: boolean
 }
 
 export function consumerOption(about: string): Option {
@@ -30,7 +34,7 @@ export const noSuchInbox = (schema: string): string =>
  * command for an inbox leaves them out.
  */
 export async function namedConsumers(context: Context, flags: readonly string[]): Promise<NamedConsumer[]> {
-  const { io, options, config, schema } = context
+  const { schema } = context
   // An outbox that is down must leave the answer of its consumers.
   if (await isInbox(context).catch(() => false)) {
     if (flags.length === 0) return []
@@ -39,7 +43,33 @@ export async function namedConsumers(context: Context, flags: readonly string[])
       exitCodes.usage,
     )
   }
-  if (flags.length > 0) return parseConsumers('--consumer', flags.map(cleaned))
+  const readSettings = async (): Promise<NamedConsumer[]> =>
+    (await configuredConsumers(context)).map((each) => ({ ...each, isConfigured: true }))
+  if (flags.length === 0) return readSettings()
+  const given = parseConsumers('--consumer', flags.map(cleaned))
+  // The flag replaces the settings, so a mistake in the settings must not stop the command.
+  const configured = await readSettings().catch(() => [])
+  return Promise.all(given.map((each) => completed(context, each, configured)))
+}
+
+/** The settings supply a password that an address lacks, or the address of a consumer that is not in the outbox's database. */
+async function completed(
+  { client, reading }: Context,
+  given: NamedConsumer,
+  configured: readonly NamedConsumer[],
+): Promise<NamedConsumer> {
+  const known = configured.find(({ name }) => name === given.name)
+  if (known?.url === undefined) return given
+  if (given.url !== undefined) return withoutPassword(known.url) === given.url ? known : given
+  const { overview } = await import('@inorder/core/watch')
+  const isElsewhere = await overview({ client, schema: `inbox_${given.name}` }, reading).then(
+    () => false,
+    saysSchemaMissing,
+  )
+  return isElsewhere ? known : given
+}
+
+async function configuredConsumers({ io, options, config }: Context): Promise<NamedConsumer[]> {
   const listed = environmentValue(io.env, 'INORDER_CONSUMERS')
   if (listed !== undefined) return parseConsumers('INORDER_CONSUMERS', listed.split(/,?\s+|,(?=[\w-]+(?:=|,|$))/))
   // As in `connect`, the file is only run when it is needed.

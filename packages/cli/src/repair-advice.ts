@@ -1,6 +1,6 @@
 import type { DeliveryReport } from '@inorder/core/watch'
 import { plural } from '@inorder/core/wording'
-import { quoted } from './command-line.ts'
+import { quoted, withoutPassword } from './command-line.ts'
 import type { Context } from './command.ts'
 import type { NamedConsumer } from './consumers.ts'
 
@@ -53,7 +53,7 @@ export function repairLines(context: Context, consumer: VerifiedConsumer, run: V
 
 function commandsOf(
   { options, io }: Context,
-  { name, url, report }: VerifiedConsumer,
+  { name, url, isConfigured, report }: VerifiedConsumer,
   flags: VerifyFlags,
 ): { readonly lines: readonly string[]; readonly lacksPassword: boolean } {
   let lacksPassword = false
@@ -71,9 +71,10 @@ function commandsOf(
     values.map((value) => (value === undefined ? '' : ` ${long} ${quoted(value)}`)).join('')
   const database = (given: string | undefined): string =>
     `${given === undefined ? '' : ` --url ${address(given)}`}${flag('--dotenv', options.dotenv)}`
+  // A repair finds the password of a configured consumer in the settings.
+  const inbox = url === undefined ? '' : `=${isConfigured === true ? quoted(withoutPassword(url)) : address(url)}`
   const repair = [
-    // A repair finds the address of a configured consumer by its name.
-    `  inorder repair --consumer ${name}${url === undefined || flags.consumer === undefined ? '' : `=${address(url)}`}`,
+    `  inorder repair --consumer ${name}${inbox}`,
     flag('--topic', ...(flags.topic ?? [])),
     flag('--type', ...(flags.type ?? [])),
     flag('--missing-since', flags.publishedFrom?.toISOString()),
@@ -83,18 +84,6 @@ function commandsOf(
   const migration =
     report.hasRecord === false ? [`  inorder migrate up --schema inbox_${name}${database(url ?? options.url)}`] : []
   return { lines: [...migration, repair], lacksPassword }
-}
-
-/** A password can stand before the host, or in a parameter. */
-function withoutPassword(url: string): string {
-  const [base = '', query = ''] = url.split(/\?(.*)/s)
-  const isSecret = (parameter: string): boolean =>
-    /pass|secret|token/i.test([...new URLSearchParams(parameter).keys()].join())
-  const kept = query
-    .split('&')
-    .filter((parameter) => !isSecret(parameter))
-    .join('&')
-  return `${base.replace(/^([^/]*\/\/[^:/]*):.*@/s, '$1@')}${kept === '' ? '' : `?${kept}`}`
 }
 
 const historyOf = ({ counts }: DeliveryReport): number => (counts.beforeStart ?? 0) + (counts.unknown ?? 0)

@@ -28,6 +28,13 @@ const inOutbox =
     shop.pool.query(`update outbox.events set ${change}`)
 const purge = ({ billing }: Ends): Promise<unknown> =>
   billing.pool.query(`delete from inbox_billing.events where payload in ('a1', 'p1')`)
+const reads =
+  (name: string, began: string) =>
+  ({ billing }: Ends) =>
+    billing.pool.query(
+      `insert into inbox_billing.sources (broker, name, began, began_at) values ('redis', $1, $2, now())`,
+      [name, began],
+    )
 const swapped = { send: 'a1 a2', deliver: 'a2 a1' }
 const oneLost = { send: 'a1 b1', deliver: 'a1' }
 
@@ -117,6 +124,7 @@ const cases: Readonly<Record<string, Case>> = {
     first: inOutbox('published_at = clock_timestamp()'),
     code: 0,
     counts: { handled: 2, undecided: 1 },
+    report: { isComplete: false },
   },
   'a third event proves that swap': {
     send: 'a1 a2 a3',
@@ -221,7 +229,7 @@ const cases: Readonly<Record<string, Case>> = {
     first: inOutbox(`topic = 'mails' where id = 2`),
     code: 0,
     counts: { handled: 1 },
-    report: { otherTopics: ['mails'] },
+    report: { otherTopics: ['mails'], isComplete: false },
   },
   'it should read that topic': {
     ...oneLost,
@@ -237,6 +245,68 @@ const cases: Readonly<Record<string, Case>> = {
     code: 1,
     counts: { handled: 1 },
     report: { emptyTopics: ['mials'] },
+  },
+  'its receiver names a topic of which nothing has arrived': {
+    ...oneLost,
+    first: inOutbox(`topic = 'mails' where id = 2`),
+    last: reads('mails', 'oldest'),
+    code: 1,
+    counts: { handled: 1, missing: 1 },
+  },
+  'the consumer continues the group of another program': {
+    ...oneLost,
+    first: reads('orders', 'position'),
+    code: 0,
+    counts: { handled: 1, beforeStart: 1 },
+    report: { replayIds: [], needsRepair: false, isComplete: true },
+  },
+  'the broker gives the consumer only one type': {
+    ...oneLost,
+    first: inOutbox(`type = 'viewed' where id = 2`),
+    flags: ['--type', 'placed'],
+    code: 0,
+    counts: { handled: 1 },
+    report: { otherTopics: [], isComplete: true },
+  },
+  'only the audit remembers a discard': {
+    send: 'p1',
+    deliver: 'p1',
+    async last({ billing, replica }) {
+      await replica.operator({ actor: 'jane' }).discard({ ids: ['1'] })
+      await billing.pool.query('delete from inbox_billing.processed_events')
+    },
+    code: 0,
+    counts: { discarded: 1 },
+  },
+  'a skipped type has got a handler, and no replica runs': {
+    send: 'a1',
+    columns: { type: `'paid'` },
+    deliver: 'a1',
+    async last({ billing, replica }) {
+      await replica.stop()
+      await (await billing.started({ handlers: { paid: effect } })).stop()
+    },
+    code: 1,
+    counts: { skipped: 1 },
+    report: { problems: [{ cause: 'no-relay' }, { cause: 'skipped' }] },
+  },
+  'the only event of a rare type has expired, and the consumer was restarted': {
+    send: 'a1 b1',
+    first: inOutbox(`type = 'viewed' where id = 2`),
+    deliver: 'a1 b1',
+    async last(ends) {
+      await purge(ends)
+      await ends.replica.stop()
+      await ends.billing.started({ handlers: { placed: effect } })
+    },
+    code: 0,
+    counts: { purged: 1, skipped: 1 },
+  },
+  'a relay sent the higher id first, and stored both together': {
+    ...swapped,
+    first: inOutbox(`published_at = now() - id * interval '1 microsecond'`),
+    code: 0,
+    counts: { handled: 2 },
   },
   'the outbox is empty': { code: 1, counts: {} },
   'the consumer started later': {
@@ -316,15 +386,15 @@ describe('verify with a consumer', () => {
     expect((await verify('--grace', '600000')).stdout).toContain('billing: nothing wrong so far: ')
   })
 
-  it('prints a replay of exactly the missing events, and its effect on the order', async () => {
-    const { shop, send, deliver, verify } = await bothEnds()
+  it('prints a repair of exactly the missing events, and its effect on the order', async () => {
+    const { shop, replica, send, deliver, verify } = await bothEnds()
     await send('a1 a2 b1')
     await deliver('a2')
     const { stdout } = await verify()
     expect(stdout).toMatch(/Order: 1 of them .*\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n$/s)
-    await shop.cli(...(/^ {2}inorder (replay .*)/m.exec(stdout)?.[1]?.split(' ') ?? []), '--yes')
-    const { rows } = await shop.pool.query(`select id from outbox.events where status = 'pending' order by id`)
-    expect(rows).toEqual([{ id: '1' }, { id: '3' }])
+    await shop.cli(...(/^ {2}inorder (repair .*)/m.exec(stdout)?.[1]?.split(' ') ?? []), '--yes')
+    await replica.drain()
+    expect((await verify()).stdout).toMatch(/billing: verified: .*: 3 handled, 1 requeued late\n$/)
   })
 
   it('reads past pages and gaps in the ids, and gives many ids to a pipe', async () => {

@@ -49,8 +49,10 @@ export async function openComparison(
   const history = await readHistory(inbox, onProgress)
   return {
     history,
-    isCompared: (kind) =>
-      (topics?.includes(kind.topic) ?? isRead(history, kind)) && (types?.some((type) => type === kind.type) ?? true),
+    isCompared: oncePerKind(
+      (kind) =>
+        (topics?.includes(kind.topic) ?? isRead(history, kind)) && (types?.some((type) => type === kind.type) ?? true),
+    ),
     async judge(events) {
       if (events.length === 0) return []
       const rows = await askEnd(inbox, receivedStatement(inbox.names, events, history))
@@ -74,6 +76,17 @@ export async function openComparison(
           : []),
       ]
     },
+  }
+}
+
+/** Remembers the answers for the first 10,000 kinds, because a comparison asks the same question for millions of events. */
+export function oncePerKind(decide: (kind: EventKind) => boolean): (kind: EventKind) => boolean {
+  const answers = new Map<string, boolean>()
+  return (kind) => {
+    const name = JSON.stringify([kind.topic, kind.type])
+    const answer = answers.get(name) ?? decide(kind)
+    if (answers.size < 10_000) answers.set(name, answer)
+    return answer
   }
 }
 

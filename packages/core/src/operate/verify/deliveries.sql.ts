@@ -1,7 +1,7 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { isErasedSql, isSkippedSql } from '../../postgres/schema/rows.sql.ts'
+import { isErasedSql, isSkippedSql, mayBeDuplicateSql } from '../../postgres/schema/rows.sql.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import type { EventFacts } from '../inspect/event-facts.sql.ts'
 import { type InboxRecord, microsSql } from '../inspect/record.sql.ts'
@@ -104,6 +104,8 @@ export function readSent(rows: readonly Row[]): SentRow[] {
 export interface ReceivedRow extends Pick<SentRow, 'id' | 'isRequeued' | 'isErased' | 'readyAt' | 'at' | 'version'> {
   /** Whether a repair copied the event into the inbox. */
   readonly isRepaired: boolean
+  /** Such an event is held without a failure of its handler. */
+  readonly mayBeDuplicate: boolean
   readonly state: EventFacts['status'] | 'skipped' | 'discarded' | 'absent'
 }
 
@@ -126,7 +128,7 @@ select case when ${isSkippedSql} then 'skipped' when e.id is not null then e.sta
     when exists (select from ${names.table('processed_events')} p where p.consumer = $2::text
       and p.event_id = any(array[given.event_id, ${secondId}]) offset 0)
       or given.event_id in (table discards) or exists (table discards) and ${secondId} in (table discards) then 'discarded' else 'absent' end,
-  e.id, e.requeues > 0, ${microsSql('e.published_at')}, e.xmin, ${microsSql('e.ready_at')}, ${isErasedSql}, e.is_repaired
+  e.id, e.requeues > 0, ${microsSql('e.published_at')}, e.xmin, ${microsSql('e.ready_at')}, ${isErasedSql}, e.is_repaired, ${mayBeDuplicateSql}
 from (select (one ->> 0)::uuid event_id, one ->> 1 topic, one ->> 2 key, one ->> 3 type, position
   from jsonb_array_elements($1::text::jsonb) with ordinality listed(one, position)) given
 left join lateral (
@@ -141,12 +143,23 @@ order by given.position`,
   }
 }
 
-export function readReceived([state, id, requeued, at, version, ready, erased, repaired]: Row = []): ReceivedRow {
+export function readReceived([
+  state,
+  id,
+  requeued,
+  at,
+  version,
+  ready,
+  erased,
+  repaired,
+  duplicate,
+]: Row = []): ReceivedRow {
   return {
     state: state as ReceivedRow['state'],
     id: id as string,
     isRequeued: requeued === 't',
     isErased: erased === 't',
+    mayBeDuplicate: duplicate === 't',
     isRepaired: repaired === 't',
     readyAt: Number(ready),
     at: Number(at),

@@ -1,26 +1,28 @@
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { JudgedDelivery } from './comparison.ts'
+import { hasSentOrder } from './key-order.ts'
 
 /** Why an earlier event cannot take effect before a held event of its key. `history` is an event that the consumer never expected. */
 export type Lack = 'absent' | 'behindHeld' | 'skipped' | 'history'
 
-/** This bounds the memory. The advice is the same for any larger number of keys. */
-const mostKeys = 100_000
+/** This bounds the memory. A repair covers all held keys, also if there are more. */
+const mostKeys = 10_000
 
 /** Finds the events for lack of which a later event may be held. It gets the events from the newest to the oldest, and does no I/O. */
 export class HeldKeys {
-  readonly #held = new Map<number, { readonly id: string; readonly sentAt: number }>()
+  readonly #held = new Map<number, JudgedDelivery>()
 
   add(delivery: JudgedDelivery): Lack | undefined {
     const { sent, received, outcome, skipDoubt } = delivery
     if (sent.hash === null) return undefined
     const held = this.#held.get(sent.hash)
-    if (received.state === 'held' && this.#held.size < mostKeys)
-      this.#held.set(sent.hash, { id: received.id, sentAt: sent.at })
+    if (received.state === 'held' && !received.mayBeDuplicate && this.#held.size < mostKeys)
+      this.#held.set(sent.hash, delivery)
+    if (held === undefined || !sent.isPublished) return undefined
     // After overlapping transactions, the event with the lower id can rightly be the later event.
-    if (held === undefined || !sent.isPublished || (sent.at > held.sentAt && !sent.isRequeued)) return undefined
+    if (!sent.isRequeued && sent.at > held.sent.at && hasSentOrder(sent, held.sent)) return undefined
     if (skipDoubt !== undefined) return 'skipped'
-    if (received.state === 'pending') return compareIds(received.id, held.id) > 0 ? 'behindHeld' : undefined
+    if (received.state === 'pending') return compareIds(received.id, held.received.id) > 0 ? 'behindHeld' : undefined
     if (outcome === 'beforeStart' || outcome === 'unknown') return 'history'
     return isAwaited(delivery) ? 'absent' : undefined
   }

@@ -117,7 +117,7 @@ export function disorderOf(
  * Relays of earlier releases read the clock for each row, in any order. Updating a row takes about 10 microseconds, so their
  * times are further apart.
  */
-function hasSentOrder(one: SentRow, other: SentRow): boolean {
+export function hasSentOrder(one: SentRow, other: SentRow): boolean {
   if (!one.isPublished || !other.isPublished) return false
   return one.version !== other.version || Math.abs(one.at - other.at) <= 2
 }

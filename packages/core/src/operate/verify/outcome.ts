@@ -44,7 +44,7 @@ export function skipDoubtOf({ sent, received }: Delivery, history: InboxHistory)
 }
 
 /** A message has its time in whole milliseconds. A replayed event may also have been published long before. */
-function mayBePurged(sent: SentRow, { topic, createdAt, handledAt }: Purge): boolean {
+export function mayBePurged(sent: SentRow, { topic, createdAt, handledAt }: Purge): boolean {
   if ((topic ?? sent.topic) !== sent.topic || sent.createdAt >= createdAt + 1000) return false
   return sent.isRequeued || sent.at <= handledAt + purgeMargin
 }

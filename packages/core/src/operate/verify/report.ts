@@ -99,7 +99,7 @@ export interface DeliveryReport {
   readonly doubtfulSkips?: number
   /**
    * Events that belong before a held event of their key, and have had no effect. They are absent, wait behind the held event,
-   * were skipped, or are history from before the consumer's known start.
+   * were skipped, or are history from before the consumer's known start. Only the newest 10,000 held keys are checked.
    */
   readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'history', number>>
   /** Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer starts. */

@@ -12,7 +12,7 @@ import type { ReadingParts } from '../session.ts'
 import { judgeOvertakings } from './find-disorders.ts'
 import { startProof, verifyTable } from './verify.ts'
 import { KeyOrder, OrderSieve } from './key-order.ts'
-import { type Comparison, type JudgedDelivery, openComparison } from './comparison.ts'
+import { type Comparison, type JudgedDelivery, oncePerKind, openComparison } from './comparison.ts'
 import { askEnd, type End, onOneConnection, walk } from './read-ends.ts'
 import type { DeliveryReport } from './report.ts'
 import { isBlindSpot } from './expectation.ts'
@@ -137,10 +137,13 @@ async function compareEnds(
     { dueAt, onProgress: (share) => progress({ phase: 'topics', share }) },
   )
   const [tally, leftOut, blindSpots] = [new DeliveryTally(maxProblems), new Set<string>(), new Set<string>()]
+  const isOverlooked = oncePerKind((kind) => {
+    const isFiltered = topics !== undefined || types?.every((type) => type !== kind.type) === true
+    return isBlindSpot(opened.history, kind, isFiltered ? 'filter' : 'record')
+  })
   function onLeftOut(kind: EventKind): void {
     leftOut.add(kind.topic)
-    const isFiltered = topics !== undefined || types?.every((type) => type !== kind.type) === true
-    if (isBlindSpot(opened.history, kind, isFiltered ? 'filter' : 'record')) blindSpots.add(kind.topic)
+    if (isOverlooked(kind)) blindSpots.add(kind.topic)
   }
   const found = await findAll(
     { outbox, inbox, from, serialized, ...opened, progress, tally, onLeftOut },

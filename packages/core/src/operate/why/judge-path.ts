@@ -2,7 +2,8 @@ import { type JudgedDelivery, openComparison } from '../verify/comparison.ts'
 import { readSent, sentByIdStatement, type SentRow } from '../verify/deliveries.sql.ts'
 import { findDisorders, type FoundDisorder } from '../verify/find-disorders.ts'
 import { HeldKeys, type Lack } from '../verify/held-keys.ts'
-import { askEnd, type End } from '../verify/read-ends.ts'
+import { mayBePurged } from '../verify/outcome.ts'
+import { askEnd, type End, readPurges } from '../verify/read-ends.ts'
 import type { PathEvent, Sighting } from './line-up.ts'
 
 /** An event at one place. It has an outcome only in an inbox, and only after it has left the outbox. */
@@ -32,6 +33,7 @@ export async function judgePath(
   const sent = events.map((event, index) => kept.find(({ id }) => id === ids[index]) ?? standIn(event, path.key))
   const { judge, isCompared } = await openComparison(outbox, inbox, {})
   const deliveries = await judge(sent.toReversed())
+  const purges = await readPurges(inbox)
   const heldKeys = new HeldKeys()
   const judged = events.toReversed().map((event, index): JudgedEvent => {
     const delivery = deliveries[index] as JudgedDelivery
@@ -39,7 +41,10 @@ export async function judgePath(
     // The event arrived between the search and the comparison.
     if (event.row === 'absent' && !['absent', 'discarded'].includes(delivery.received.state))
       return { ...event, outcome: 'inFlight' }
-    const outcome = isCompared(event) || delivery.outcome === 'purged' ? delivery.outcome : 'unwanted'
+    const ofOtherTopic = purges.some((purge) => purge.topic !== null && mayBePurged(delivery.sent, purge))
+      ? 'purged'
+      : 'unwanted'
+    const outcome = isCompared(event) ? delivery.outcome : ofOtherTopic
     return { ...event, outcome, skipDoubt: delivery.skipDoubt, lack: heldKeys.add(delivery) }
   })
   return { events: judged.toReversed(), disorder: (await findDisorders(outbox, deliveries)).at(-1) }

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { timeShiftsOf } from '../../../src/relay/settle/sent-order.ts'
 import {
+  settleStatement,
   acknowledgeStatement,
   readSettled,
   type Settled,
@@ -37,6 +39,24 @@ describe('an acknowledgement', () => {
     expect([...settled.published].sort()).toEqual([first.id, second.id].sort())
     expect([...settled.closed]).toEqual([first.id, second.id])
     expect(settled.owned.size).toBe(0)
+  })
+
+  it.each([
+    ['acknowledge', acknowledgeStatement],
+    ['settle', settleStatement],
+  ])('keeps the order of sending in the times, with the statement %s', async (_, statementOf) => {
+    const [a, b, c, d] = [await entry('A'), await entry('B'), await entry('C'), await entry('D')] as const
+    const shifts = timeShiftsOf([
+      { lane: '1', entries: [a, c] },
+      { lane: '1', entries: [b, d] },
+    ])
+    await database.session.run(
+      statementOf(database.names)({ group: 'g', owner: 'me', slots: [], entries: [a, c, b, d], shifts }),
+    )
+    const { rows } = await database.pool.query(
+      'select array_agg(id order by id) ids from outbox.events group by published_at order by published_at',
+    )
+    expect(rows).toEqual([{ ids: [a.id, c.id] }, { ids: [b.id, d.id] }])
   })
 
   it('writes nothing for an event with a failure counted since', async () => {

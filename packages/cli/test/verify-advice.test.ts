@@ -1,0 +1,141 @@
+import { createOutbox, fromPg } from '@inorder/core'
+import { handlerPublisher } from '@inorder/core/consumer'
+import { describe, expect, it } from 'vitest'
+import { effect, labelOf, message } from '../../core/test/support/consumer-fixture.ts'
+import { bothEnds, type Ends } from './both-ends.ts'
+import { type Ended, inorder, objects } from './terminal.ts'
+
+const commandsOf = ({ stdout }: Ended): string[][] =>
+  [...stdout.matchAll(/^ +inorder (.*)$/gm)].map(([, line = '']) => line.split(' '))
+const why = async ({ shop, billing }: Ends, key: string): Promise<string> =>
+  (await shop.cli('why', key, '--consumer', `billing=${billing.url}`)).stdout
+const inInbox = ({ billing }: Ends, ...words: string[]): Promise<Ended> =>
+  inorder([...words, '--url', billing.url, '--schema', 'inbox_billing', '--yes'])
+
+describe('the advice of verify', () => {
+  it.each([
+    ['is lost', 'p1'],
+    ['waits behind it', 'p1 p0'],
+  ])('repairs a held event whose predecessor %s, and why agrees', async (_, delivered) => {
+    const ends = await bothEnds()
+    await ends.send('p0 p1')
+    await ends.deliver(delivered)
+    const [report, answer] = [await ends.verify(), await why(ends, 'p')]
+    expect(answer).toContain('the repair that it prints')
+    expect(report.stdout + answer).not.toContain('discard')
+    await ends.replica.stop()
+    for (const words of commandsOf(report)) await inorder([...words, '--yes'])
+    await (await ends.billing.started()).drain()
+    expect(await ends.billing.effects()).toEqual(['p0', 'p1'])
+  })
+
+  it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {
+    const { shop, billing, replica, send } = await bothEnds()
+    await replica.stop()
+    await send('a1')
+    const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `billing=${billing.url}?password=hush` }
+    const report = await inorder(['verify', '--type', 'placed', '--published-from', '2020-01-01'], { env })
+    expect(report.stdout).toMatch(/BEFORE you start.* --type placed --missing-since 2020-.*Start the consumer after/s)
+    expect(report.stdout).not.toMatch(/hush|PGPASSWORD/)
+    expect((await inorder(['repair', '--consumer', 'billing', '--dry-run'], { env })).stdout).toContain('copy 1 event')
+    expect((await inorder([...commandsOf(report).flat(), '--yes'], { env })).stdout).toContain('1 event copied')
+  })
+
+  it('begins with the migration for an inbox without a record', async () => {
+    const { billing, send, deliver, verify } = await bothEnds()
+    await send('a1 b1')
+    await deliver('a1')
+    await billing.pool.query(
+      `drop table inbox_billing.record; delete from inbox_billing.migrations where name = 'inbox-0004'`,
+    )
+    const commands = commandsOf(await verify())
+    expect(commands.map(([name]) => name)).toEqual(['migrate', 'repair'])
+    for (const words of commands) await inorder([...words, '--yes'])
+    expect(await billing.rows()).toHaveProperty('b1')
+  })
+
+  it('names a later consumer that a replay would harm, and prints no command for its history', async () => {
+    const { billing, send, verify } = await bothEnds()
+    await send('a1')
+    const mail = billing.replica({ name: 'mail' })
+    await mail.migrate()
+    await mail.start()
+    const report = await verify('--consumer', `mail=${billing.url}`)
+    expect(report.stdout).toMatch(/can harm mail.*\nbilling: .*--published-from .* twice/s)
+    expect(commandsOf(report)).toHaveLength(1)
+  })
+
+  it('brings back in order what was skipped after a canary stopped', async () => {
+    const ends = await bothEnds()
+    const { billing, replica } = ends
+    const canary = await billing.started({ handlers: { placed: effect, refunded: effect } })
+    await replica.stop()
+    await inInbox(ends, 'pause', '--topic', 'orders')
+    await canary.store([message('p0', { type: 'refunded' }), message('p1', { type: 'placed' })])
+    await canary.stop()
+    const old = await billing.started({
+      maxAttempts: 1,
+      handlers: { placed: (event) => Promise.reject(new Error(`${labelOf(event)} needs its refund`)) },
+    })
+    await inInbox(ends, 'resume', '--topic', 'orders')
+    await old.store([message('q1', { type: 'refunded' })])
+    await old.drain()
+    await old.stop()
+    const { stdout } = await ends.verify()
+    expect(stdout).toMatch(/skipped 1 event of type refunded that had a handler.* Deploy the handler again/)
+    const again = await billing.started({ handlers: { placed: effect, refunded: effect } })
+    await inInbox(ends, ...(/`inorder (replay .*?)`/.exec(stdout)?.[1]?.split(' ') ?? []))
+    await inInbox(ends, 'requeue', '--all')
+    await again.drain()
+    expect((await billing.effects()).filter((label) => label !== 'q1')).toEqual(['p0', 'p1'])
+  })
+})
+
+describe('what the reports can see', () => {
+  it('a swap is decided although a relay stored both events together', async () => {
+    const { shop, send, deliver, verify } = await bothEnds()
+    await send('a1 a2', { status: `'pending'`, published_at: 'null' })
+    const outbox = createOutbox({ client: fromPg(shop.pool) })
+    await outbox.relay({ publisher: handlerPublisher({ placed: () => undefined }) }).drain()
+    await outbox.close()
+    await deliver('a2 a1')
+    expect(objects(await verify('--json'))).toMatchObject([{ ok: false, counts: { outOfOrder: 1 } }])
+  })
+
+  it('why passes over unwanted events, and still finds a swap', async () => {
+    const ends = await bothEnds()
+    await ends.send('a0 b0', { type: `'viewed'` })
+    await ends.send('a1 b1 b2')
+    await ends.send('a2', { topic: `'parcels'`, type: `'sent'` })
+    await ends.deliver('a0 a1 b0 b2 b1')
+    expect(await why(ends, 'a')).toContain('were handled by billing, except for 2 events')
+    expect(await why(ends, 'b')).toContain('out-of-order')
+  })
+
+  it('an event that the outbox has lost is counted by verify, and keeps its place in why', async () => {
+    const ends = await bothEnds()
+    await ends.send('a1', { created_at: `now() - interval '1 s'`, published_at: `now() - interval '1 s'` })
+    await ends.send('a2 a3')
+    await ends.deliver('a1 a2 a3')
+    await ends.shop.pool.query('delete from outbox.events where id = 2')
+    const { code, stdout } = await ends.verify()
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringMatching(/not everything could be verified: .* 1 more only in the inbox/),
+    ])
+    expect(await why(ends, 'a')).toMatch(/#1 .*\n.*no row.*\n.*#3 /)
+  })
+
+  it('the preview of a replay says that older events have expired, in an outbox and in an inbox', async () => {
+    const ends = await bothEnds()
+    await ends.send('a1 a2')
+    await ends.deliver('a1 a2')
+    const words = ['replay', '--published-from', '2020-01-01', '--dry-run']
+    const warnings = async (): Promise<boolean[]> =>
+      [await ends.shop.cli(...words), await inInbox(ends, ...words)].map(({ stdout }) => stdout.includes('expired'))
+    expect(await warnings()).toEqual([false, false])
+    await ends.shop.pool.query('delete from outbox.events where id = 1')
+    await ends.billing.pool.query('delete from inbox_billing.events where id = 1')
+    expect(await warnings()).toEqual([true, true])
+  })
+})

@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest'
+import type { Arrivals, Deployment, KnownSource } from '../../../src/operate/inspect/record.sql.ts'
+import type { ReceivedRow, SentRow } from '../../../src/operate/verify/deliveries.sql.ts'
+import type { InboxHistory } from '../../../src/operate/verify/expectation.ts'
+import { outcomeOf } from '../../../src/operate/verify/outcome.ts'
+import type { DeliveryOutcome } from '../../../src/operate/verify/report.ts'
+
+const second = 1e6
+
+function source(name: string, began: KnownSource['began'], at: number, broker = 'redis'): KnownSource {
+  return { broker, name, began, beganAt: at * second, readFrom: at * second }
+}
+
+function deployed(handler: string, names: string | null, since: number, until: number | null = null): Deployment {
+  const sources = names?.split(' ').map((name) => ({ broker: 'redis', name })) ?? null
+  return {
+    handlers: { named: { [handler]: true }, otherwise: false },
+    sources,
+    since: since * second,
+    until: until && until * second,
+  }
+}
+
+function arrived(at: number, more: Partial<Arrivals> = {}): Arrivals {
+  return { topic: 'orders', type: 'placed', firstAt: at * second, firstCreatedAt: at * second, ...more }
+}
+
+const reading = (name: string, began: KnownSource['began'], at: number): Partial<InboxHistory> => ({
+  sources: [source(name, began, at)],
+  deployments: [deployed('placed', name, at)],
+})
+const upgraded = { ...reading('orders', 'unknown', 200), hasEarlierPast: true, since: 200 * second }
+const addedHandler = (name: string): Deployment[] => [deployed('paid', name, 10, 150), deployed('placed', name, 150)]
+const droppedQueue = {
+  sources: [source('one', 'position', 10), source('two', 'position', 10)],
+  deployments: [deployed('placed', 'one two', 10, 50), deployed('placed', 'two', 50)],
+}
+
+/** Unless a case says otherwise, the event was written and published at second 100. */
+const cases: readonly (readonly [DeliveryOutcome, string, Partial<InboxHistory>, Partial<SentRow>?])[] = [
+  ['missing', 'the consumer asked for the oldest message', reading('orders', 'oldest', 200)],
+  ['beforeStart', 'it is older than startAt', reading('orders', 'time', 200)],
+  [
+    'beforeStart',
+    'the consumer continued a group later',
+    { ...reading('orders', 'position', 200), arrivals: [arrived(201, { firstCreatedAt: 0 })] },
+  ],
+  [
+    'beforeStart',
+    'the relay stored its time just after the start',
+    reading('orders', 'position', 100.5),
+    { at: 101 * second },
+  ],
+  [
+    'missing',
+    'it waited in the outbox until long after the start',
+    reading('orders', 'position', 110),
+    { at: 200 * second },
+  ],
+  ['missing', 'it is the first event of a new queue', reading('billing', 'position', 99.9)],
+  [
+    'unknown',
+    'a replay has overwritten its time',
+    reading('orders', 'time', 200),
+    { isRequeued: true, readyAt: 300 * second, at: 300 * second },
+  ],
+  ['erased', 'it is erased and older than the consumer', reading('orders', 'time', 200), { isErased: true }],
+  ['unwanted', 'it has no handler and is older than the consumer', reading('orders', 'time', 200), { type: 'viewed' }],
+  ['unknown', 'the consumer has never started', {}],
+  ['unknown', 'an earlier release received only newer events', { ...upgraded, arrivals: [arrived(150)] }],
+  ['missing', 'an earlier release received an older event', { ...upgraded, arrivals: [arrived(50)] }],
+  ['beforeStart', 'an earlier release stored a later first start', { ...upgraded, firstStart: 150 * second }],
+  ['missing', 'a receiver without sources was running', { deployments: [deployed('placed', null, 50)] }],
+  ['unknown', 'a receiver without sources began later', { deployments: [deployed('placed', null, 150)] }],
+  [
+    'beforeStart',
+    'a queue got its handler later',
+    { ...reading('billing', 'position', 10), deployments: addedHandler('billing') },
+  ],
+  [
+    'missing',
+    'a stream that was read whole got its handler later',
+    { ...reading('orders', 'oldest', 10), deployments: addedHandler('orders') },
+  ],
+  [
+    'unwanted',
+    'its handler had been removed',
+    { deployments: [deployed('placed', null, 10, 50), deployed('paid', null, 50)] },
+  ],
+  [
+    'missing',
+    'the consumer moved to another broker later',
+    {
+      sources: [source('orders', 'oldest', 10), source('billing', 'position', 200, 'sqs')],
+      deployments: [deployed('placed', 'orders', 10, 200), deployed('placed', 'billing', 200)],
+      arrivals: [arrived(20)],
+    },
+  ],
+  [
+    'unwanted',
+    'the consumer had given up its stream',
+    {
+      sources: [source('orders', 'oldest', 10), source('mails', 'oldest', 10)],
+      deployments: [deployed('placed', 'orders mails', 10, 50), deployed('placed', 'mails', 50)],
+      arrivals: [arrived(20), arrived(20, { topic: 'mails' })],
+    },
+  ],
+  ['unknown', 'the consumer had given up one of two queues', { ...droppedQueue, arrivals: [arrived(20)] }],
+  [
+    'missing',
+    'its topic still arrives through the other queue',
+    { ...droppedQueue, arrivals: [arrived(20, { lastAt: 60 * second })] },
+  ],
+]
+
+describe('an event that the inbox does not have', () => {
+  it.each(cases)('is %s if %s', (expected, _, known, more = {}) => {
+    const at = 100 * second
+    const sent = {
+      topic: 'orders',
+      type: 'placed',
+      isPublished: true,
+      createdAt: at,
+      readyAt: at,
+      at,
+      ...more,
+    } as SentRow
+    const empty = { sources: [], deployments: [], arrivals: [], firstStart: undefined }
+    const history = { since: 0, hasEarlierPast: false, lastEarlierId: '0', ...empty, ...known }
+    const received = { state: 'absent' } as ReceivedRow
+    expect(outcomeOf({ sent, received }, { history, purges: [], dueAt: Infinity })).toBe(expected)
+  })
+})
