@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8'
 import type { NotCopied, RepairedKind, RepairOptions, RepairReport } from '@inorder/core/consumer'
 import type { WatchedOutbox } from '@inorder/core/watch'
 import { named, plural } from '@inorder/core/wording'
@@ -48,6 +49,8 @@ export function addRepairCommand(program: Command, runner: Runner): void {
       const flags = own as Own & RepairFlags
       if (flags.consumer?.length !== 1)
         throw new CliError('A repair changes exactly one consumer. Name it, as in --consumer billing.', exitCodes.usage)
+      // A repair mostly waits for the databases. V8 would still enlarge its space for new objects, by 30 MB or more.
+      setFlagsFromString('--semi-space-growth-factor=1')
       return withInboxes(context, await namedConsumers(context, flags.consumer), ([inbox]) =>
         previewAndRepair(context, inbox as Required<WatchedOutbox>, flags),
       )

@@ -33,14 +33,19 @@ export function payloadProblem(bytes: number): string | undefined {
 const mostBatchBytes = 8 * mebibyte
 
 /** Splits a list into batches for one statement each, and keeps its order. */
-export function inBatches<T>(items: readonly T[], mostItems: number, sizeOf: (item: T) => number): T[][] {
+export function inBatches<T>(
+  items: readonly T[],
+  mostItems: number,
+  sizeOf: (item: T) => number,
+  batchBytes: number = mostBatchBytes,
+): T[][] {
   const batches: T[][] = []
   let bytes = 0
   for (const item of items) {
     const size = sizeOf(item)
     const last = batches.at(-1)
     bytes += size
-    if (last !== undefined && last.length < mostItems && bytes <= mostBatchBytes) last.push(item)
+    if (last !== undefined && last.length < mostItems && bytes <= batchBytes) last.push(item)
     else {
       batches.push([item])
       bytes = size

@@ -14,6 +14,9 @@ import { type RepairOptions, type RepairReport, repairTable } from './repair-opt
 import { type PlannedCopy, RepairPlan } from './repair-plan.ts'
 import { requireRepairable } from './require-repairable.ts'
 
+/** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
+const batchBytes = 1024 * 1024
+
 /**
  * Copies the events that a consumer lacks from the outbox straight into its inbox, in order. It needs no broker, and no other
  * consumer sees anything. It also copies events that may still wait at the broker, because the inbox drops their duplicates later.
@@ -73,7 +76,7 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
   const isAborted = (): boolean => signal?.aborted === true
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
-    for (const batch of inBatches(copies, sentRows, ({ bytes }) => bytes))
+    for (const batch of inBatches(copies, sentRows, ({ bytes }) => bytes, batchBytes))
       if (!isAborted()) done.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
   }
 

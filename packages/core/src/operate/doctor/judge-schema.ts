@@ -48,6 +48,7 @@ const inboxTriggers = [
   ['mark_skipped', inboxSkips, 'the skips of older replicas would look like handled events'],
   ['record_deployment', inboxRecord, 'status and verify do not learn of new handlers'],
   ['record_kinds', inboxRecord, 'verify and repair may leave out a topic'],
+  ['doubt_positions', inboxRecord, 'the consumer would read again what older replicas have handled'],
   ['follow_moved', inboxRecord, 'replicas may overlook that a late event has taken its place'],
   ['wait_for_moves', inboxRecord, 'a new event could overtake the events that move behind a late event'],
 ] as const

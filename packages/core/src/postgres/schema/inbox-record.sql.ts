@@ -1,4 +1,3 @@
-import type { Statement } from '../../contract/sql-client.ts'
 import { type Names, quoteLiteral } from './names.ts'
 
 // An inbox keeps a record of its own history in five small tables, which no purge touches:
@@ -28,9 +27,4 @@ export type CameBy = 'replay' | 'repair'
 /** The key of the advisory lock that all inserts into an inbox share, and that a transaction which moves events takes alone. */
 export function storeLockSql(names: Names): string {
   return `hashtextextended(${quoteLiteral(`inorder:${names.schema}`)}, 21)`
-}
-
-/** Answers with one row if the inbox has its record. No parameters. Reads `migrations`. Locks: none. */
-export function hasRecordStatement(names: Names): Statement {
-  return { text: `select 1 from ${names.table('migrations')} where name = '${recordStep}'`, values: [] }
 }
