@@ -72,6 +72,27 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     test: 'is marked by the statement that skips it, without the trigger for earlier releases',
   },
   {
+    name: 'late-event-stays-behind',
+    breaks: 'A replayed event waits behind the held event that needs it.',
+    text: "requeues > 0 ? 'replay' : undefined",
+    becomes: 'undefined',
+    test: 'an event with a lower row id %s',
+  },
+  {
+    name: 'moved-by-ids-alone',
+    breaks: 'An event of a restored outbox overtakes older events of its key.',
+    text: 'late.createdAtMs <= other.createdAtMs',
+    becomes: 'true',
+    test: 'an event with a lower row id %s',
+  },
+  {
+    name: 'stored-during-a-move',
+    breaks: 'A new event gets its id before the events that are moving behind a late event.',
+    text: 'perform pg_advisory_xact_lock_shared(',
+    becomes: 'perform (',
+    test: 'a late event waits for the running handler of its key, which then %s, and a new event stays last',
+  },
+  {
     name: 'no-second-id',
     breaks: 'An event with the id of another event is dropped as a duplicate.',
     text: 'from compared where is_same is not true',
