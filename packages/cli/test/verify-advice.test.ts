@@ -1,5 +1,5 @@
 import { createOutbox, fromPg } from '@inorder/core'
-import { handlerPublisher } from '@inorder/core/consumer'
+import { handlerPublisher } from '@inorder/core/handlers'
 import { describe, expect, it } from 'vitest'
 import { effect, labelOf, message } from '../../core/test/support/consumer-fixture.ts'
 import { bothEnds, type Ends } from './both-ends.ts'
