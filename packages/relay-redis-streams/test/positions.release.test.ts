@@ -4,6 +4,7 @@ import { positionTest, testPositions } from '../../core/test/support/position-ca
 import { redisStreamsReceiver } from '../src/index.ts'
 import { groupIn } from '../src/stream-check.ts'
 import { observe } from './fixture.ts'
+import { ownCluster } from './own-cluster.ts'
 
 const documented = 'evalsha eval info xinfo xgroup xreadgroup xread xpending xack xrange pttl exists xtrim'.split(' ')
 
@@ -20,13 +21,16 @@ async function startBroker() {
 
 const brokers = [await startBroker(), await startBroker()] as const
 const { redis } = brokers[0]
+const { cluster, clients, nodeOf } = await ownCluster()
 
-function open(name: string, broker: 0 | 1) {
-  const { redis: client, url } = brokers[broker]
+async function open(name: string, broker: 0 | 1 | 'cluster') {
   const stream = `{${name}:1}`
-  return Promise.resolve({
+  const { redis: client = redis, ...address } =
+    broker === 'cluster' ? { redis: clients[await nodeOf(stream)], connection: { cluster } } : brokers[broker]
+  return {
     stream,
-    receiver: (options?: { trimRead: boolean }) => redisStreamsReceiver({ url, stream: name, shards: 2, ...options }),
+    receiver: (options?: { trimRead: boolean }) =>
+      redisStreamsReceiver({ ...address, stream: name, shards: 2, ...options }),
     send: (...labels: string[]) => Promise.all(labels.map((label) => client.xadd(stream, '*', 'payload', label))),
     async isAcknowledged(group: string) {
       const own = groupIn(await client.xinfo('GROUPS', stream), group)
@@ -38,10 +42,25 @@ function open(name: string, broker: 0 | 1) {
     deleteMessages: () => client.xtrim(stream, 'MAXLEN', 0),
     createAgain: () => client.del(stream),
     takeAs: (member: string) => client.xreadgroup('GROUP', name, member, 'STREAMS', stream, '>'),
-  })
+  }
 }
 
 testPositions(open)
+
+positionTest(
+  (name) => open(name, 'cluster'),
+  'a restored inbox also reads its gap in a cluster',
+  async ({ source, inbox }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    const restore = await inbox.backUp()
+    await source.send('a2')
+    await inbox.runTo('a1 a2')
+    await restore()
+    await source.send('a3')
+    await inbox.runTo('a1 a2 a3')
+  },
+)
 
 positionTest(
   open,

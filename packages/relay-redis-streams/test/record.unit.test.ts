@@ -1,6 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import { expect, test } from 'vitest'
-import { messageOf } from '../src/follow.ts'
+import { messageOf } from '../src/received-message.ts'
 import { appendArguments, decodeEntry, entryFields, entryValues, streamOf } from '../src/record.ts'
 
 test('a value is a string, a Buffer or absent, whatever the event holds', () => {

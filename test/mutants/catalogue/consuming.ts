@@ -106,6 +106,20 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     becomes: 'where false and',
     test: 'holds an old message that it may have purged',
   },
+  {
+    name: 'stored-behind-a-gap',
+    breaks: 'After a restore, later events take effect before the lost ones.',
+    text: "' where not exists (table gaps)'",
+    becomes: "''",
+    test: 'a batch moves its position in its own commit, never lowers it, and is not stored behind a gap',
+  },
+  {
+    name: 'position-moves-early',
+    breaks: 'A backup in the middle of a batch hides the rest of that batch.',
+    text: 'index === batches.length - 1 ? spans : unmoved',
+    becomes: 'spans',
+    test: 'a batch of several statements moves its position only with the last one',
+  },
 ]
 
 /** Mutants of the way from a broker to an effect. */
