@@ -110,7 +110,10 @@ function byEvidence(
   return firstSent(sent)[0] >= Math.min(readFrom, receivedFrom) ? 'missing' : 'unknown'
 }
 
-/** A queue often gets a new binding together with a new handler. Older events of that kind were then never sent to the consumer. */
+/**
+ * A queue often gets a new binding together with a new handler, and then older events of that kind were never sent to it. But the
+ * record looks the same after a restore from a backup that is older than the handler, and then those events are lost.
+ */
 function byFirstHandler(
   { deployments, sources }: InboxRecord,
   sent: SentRow,
@@ -121,7 +124,9 @@ function byFirstHandler(
   if (sources.some(({ name, began }) => name === sent.topic && (began === 'oldest' || began === 'time')))
     return 'missing'
   const received = arrivals.find(({ type }) => type === sent.type)
-  return byStart(Math.min(first.since, received?.firstCreatedAt ?? Infinity), sent)
+  return byStart(Math.min(first.since, received?.firstCreatedAt ?? Infinity), sent) === 'missing'
+    ? 'missing'
+    : 'unknown'
 }
 
 /** Whether the consumer had given up a source of the event's topic by then, and has not received the topic since. */

@@ -56,7 +56,7 @@ export interface DeliveryFinding extends EventKind {
 export interface DeliveryReport {
   /**
    * False if an event is missing, waiting, unpublished, unhandled or out of order, or if nothing was proved. Also while the inbox has a
-   * held or failed event, a doubtful skip, or a report of damage.
+   * held or failed event, a doubtful skip, or a report of damage, and while another database reads in its group.
    */
   readonly ok: boolean
   /** The events of `topics`. */

@@ -207,7 +207,8 @@ function isDecided({
 }
 
 /** These count also when the outbox has purged their events. */
-const lacksEffect = ({ cause }: VerdictProblem): boolean => ['damage', 'held', 'failed', 'skipped'].includes(cause)
+const lacksEffect = ({ cause }: VerdictProblem): boolean =>
+  ['damage', 'held', 'failed', 'skipped', 'shared-group'].includes(cause)
 
 function hasFault({
   counts: { missing, waiting, unpublished, unhandled, outOfOrder },

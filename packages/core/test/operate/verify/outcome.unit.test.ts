@@ -73,7 +73,7 @@ const cases: readonly (readonly [DeliveryOutcome, string, Partial<InboxHistory>,
   ['missing', 'a receiver without sources was running', { deployments: [deployed('placed', null, 50)] }],
   ['unknown', 'a receiver without sources began later', { deployments: [deployed('placed', null, 150)] }],
   [
-    'beforeStart',
+    'unknown',
     'a queue got its handler later',
     { ...reading('billing', 'position', 10), deployments: addedHandler('billing') },
   ],
@@ -114,7 +114,7 @@ const cases: readonly (readonly [DeliveryOutcome, string, Partial<InboxHistory>,
 ]
 
 describe('an event that the inbox does not have', () => {
-  it.each(cases)('is %s if %s', (expected, _, known, more = {}) => {
+  it.for(cases)('is %s if %s', ([expected, , known, more]) => {
     const at = 100 * second
     const sent = {
       topic: 'orders',
