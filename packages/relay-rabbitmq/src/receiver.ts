@@ -137,21 +137,18 @@ export function rabbitMqReceiver(options: RabbitMqReceiverOptions): Receiver {
   }
 
   /** AMQP counts only the messages that no consumer has taken. */
-  async function count(reading: Reading, { members }: ReceiverContext): Promise<WaitingMessages[]> {
+  async function count(reading: Reading): Promise<WaitingMessages[]> {
     const counts: WaitingMessages[] = []
     await requestsOf(reading)(async (channel) => {
-      for (const { name } of queues) {
-        const { messageCount, consumerCount } = await channel.checkQueue(name)
-        counts.push({ where: `the queue ${name}`, messages: messageCount })
-        members?.count(name, consumerCount)
-      }
+      for (const { name } of queues)
+        counts.push({ where: `the queue ${name}`, messages: (await channel.checkQueue(name)).messageCount })
     })
     return counts
   }
 
   async function receive(reading: Reading, context: ReceiverContext): Promise<void> {
     const { store, countWith } = context
-    countWith?.(() => count(reading, context))
+    countWith?.(() => count(reading))
     const { channel } = reading
     const waiting: { readonly queue: string; readonly message: Message }[] = []
     const cancelled = new AbortController()

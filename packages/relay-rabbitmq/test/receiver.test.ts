@@ -1,5 +1,5 @@
 import { receiverCases } from '@inorder/conformance'
-import type { CountWaiting, ReceivedMessage } from '@inorder/core'
+import type { ReceivedMessage } from '@inorder/core'
 import { available, startProxy } from '@inorder/harness'
 import type { Options } from 'amqplib'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -70,26 +70,6 @@ describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
   }
 
   const forever = (): Promise<never> => new Promise(() => undefined)
-
-  test.each(['classic', 'quorum'])('counts the consumers of a %s queue, including those on standby', async (type) => {
-    const receiver = rabbitMqReceiver({ url: server.url, queue: newName(), queueArguments: { 'x-queue-type': type } })
-    const stop = new AbortController()
-    const seen: { count?: CountWaiting; consumers?: number } = {}
-    const context = {
-      name: 'billing',
-      signal: stop.signal,
-      store: forever,
-      countWith: (count: CountWaiting) => (seen.count = count),
-      members: { ownId: 'a', see: () => undefined, count: (_: string, count: number) => (seen.consumers = count) },
-    }
-    await receiver.check?.(context)
-    const ended = Promise.all([receiver.receive(context), receiver.receive(context)])
-    onTestFinished(async () => {
-      stop.abort()
-      await ended
-    })
-    await expect.poll(() => seen.count?.(stop.signal).then(() => seen.consumers)).toBe(2)
-  })
 
   test.each<[string, Options.AssertQueue]>([
     ['x-single-active-consumer is not set', {}],

@@ -1,32 +1,44 @@
-import { startRedis } from '@inorder/harness'
+import { startRedis, startRedisCluster } from '@inorder/harness'
+import { Cluster } from 'ioredis'
 import { afterAll } from 'vitest'
 import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
 import { redisStreamsReceiver } from '../src/index.ts'
 import { groupIn } from '../src/stream-check.ts'
 import { observe } from './fixture.ts'
-import { ownCluster } from './own-cluster.ts'
 
 const documented = 'evalsha eval info xinfo xgroup xreadgroup xread xpending xack xrange pttl exists xtrim'.split(' ')
+
+const cleanUps: (() => unknown)[] = []
+
+afterAll(async () => {
+  for (const cleanUp of cleanUps) await cleanUp()
+})
 
 async function startBroker() {
   const server = await startRedis()
   const observer = observe(server.url)
   await observer.redis.acl('SETUSER', 'billing', 'on', '>secret', '~*orders*', ...documented.map((name) => `+${name}`))
-  afterAll(async () => {
-    await observer[Symbol.asyncDispose]()
-    await server.stop()
-  })
+  cleanUps.push(
+    () => observer[Symbol.asyncDispose](),
+    () => server.stop(),
+  )
   return { redis: observer.redis, url: server.url.replace('//', '//billing:secret@') }
+}
+
+async function startCluster() {
+  const servers = await startRedisCluster(3)
+  const cluster = servers.map(({ port }) => ({ host: '127.0.0.1', port }))
+  const client = new Cluster(cluster)
+  cleanUps.push(() => client.disconnect(), ...servers.map((server) => () => server.stop()))
+  return { redis: client, connection: { cluster } }
 }
 
 const brokers = [await startBroker(), await startBroker()] as const
 const { redis } = brokers[0]
-const { cluster, clients, nodeOf } = await ownCluster()
 
 async function open(name: string, broker: 0 | 1 | 'cluster') {
   const stream = `{${name}:1}`
-  const { redis: client = redis, ...address } =
-    broker === 'cluster' ? { redis: clients[await nodeOf(stream)], connection: { cluster } } : brokers[broker]
+  const { redis: client, ...address } = broker === 'cluster' ? await startCluster() : brokers[broker]
   return {
     stream,
     receiver: (options?: { trimRead: boolean }) =>

@@ -114,6 +114,13 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     test: 'a batch moves its position in its own commit, never lowers it, and is not stored behind a gap',
   },
   {
+    name: 'uncertain-position-trusted',
+    breaks: 'After a rollback, the consumer reads again what older replicas have handled and purged.',
+    text: 'was_certain and is_certain is_gap',
+    becomes: 'is_certain is_gap',
+    test: 'an uncertain position follows the group with a notice, and is certain afterwards',
+  },
+  {
     name: 'position-moves-early',
     breaks: 'A backup in the middle of a batch hides the rest of that batch.',
     text: 'index === batches.length - 1 ? spans : unmoved',

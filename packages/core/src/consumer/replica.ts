@@ -83,6 +83,7 @@ export class Replica {
   /** This name in a wake-up lets the relay ignore the wake-ups of its own replica. It also names the replica at the broker. */
   readonly #sender = randomUUID().slice(0, 13)
   readonly #emit: (signal: ConsumerSignal) => void
+  readonly #log: Log
   readonly #notices: Notices
   readonly #inbox: InboxRelay
   readonly #counts = { received: 0, duplicates: 0, unreadable: 0 }
@@ -101,6 +102,7 @@ export class Replica {
     const sources = sourcesOf(settings.receivers)
     this.#settings = settings
     this.#names = names
+    this.#log = log
     this.#handlers = handlers.set
     this.#emit = observerOf(settings, log, names.schema)
     this.#notices = createNotices(this.#emit)
@@ -182,7 +184,14 @@ export class Replica {
     const firstStart = async (): Promise<Date> =>
       new Date(readNumber((await session.run(firstStartStatement(names, name))).rows))
     const onStored = (stored: StoredEvents): void => this.#reportStored(stored)
-    const record = new RecordKeeper({ session, names, consumer: name, receivers: settings.receivers, notices })
+    const record = new RecordKeeper({
+      session,
+      names,
+      consumer: name,
+      receivers: settings.receivers,
+      notices,
+      log: this.#log,
+    })
     const members = new MemberWatch({ session, names, group, ownId: this.#sender, notices })
     const receivers = receiveFromAll(settings.receivers, {
       group,

@@ -66,7 +66,7 @@ export interface ReceiverContext {
   readonly begin?: (source: ReceiverSource, start: SourceStart) => Promise<boolean>
   /** Lets a receiver with `hasHistory` read again what the inbox lacks, as after a restore. It is present in `receive`. */
   readonly positions?: InboxPositions
-  /** Lets the consumer notice that another database reads its group or queue. It is present in `receive`. */
+  /** Lets the consumer notice that another database reads in its group. It is present in `receive`. */
   readonly members?: GroupMembers
 }
 
@@ -111,8 +111,6 @@ export interface GroupMembers {
   readonly ownId: string
   /** Call it every few seconds with the announced ids, and with the time since each member last showed that it is alive. */
   see(members: readonly { readonly id: string; readonly idleMs: number }[]): void
-  /** If the broker only counts the consumers of a queue, call this with each count instead. */
-  count(queue: string, consumers: number): void
 }
 
 /** A topic, stream or queue. */

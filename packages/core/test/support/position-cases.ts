@@ -129,7 +129,7 @@ const cases: Cases = {
     await restore()
     await source.send('a3')
     await inbox.reaches('a1 a2 a3')
-    expect([inbox.said('another database'), inbox.said('begins with the oldest')]).toEqual([false, true])
+    expect(inbox.said('another database')).toBe(false)
     expect(await inbox.column('select began from inbox_billing.sources')).toEqual(['oldest'])
   },
 
@@ -164,6 +164,7 @@ const cases: Cases = {
     await source.send('a3')
     expect(await inbox.runTo('a1 a2 a3')).toMatchObject({ received: 1 })
     expect([inbox.said('ahead of the inbox'), await inbox.held()]).toEqual([false, []])
+    expect(inbox.said('cannot check')).toBe(true)
     expect(await inbox.column('select bool_and(is_certain) from inbox_billing.positions')).toEqual([true])
   },
 

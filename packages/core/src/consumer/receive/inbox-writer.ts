@@ -15,7 +15,7 @@ import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
-import { advanceStatement, gapsOf, type GroupSpans, readGapRows } from './record/positions.sql.ts'
+import { advanceStatement, type GapRow, gapsOf, type GroupSpans, readGapRows } from './record/positions.sql.ts'
 import type { RecordKeeper } from './record/record-keeper.ts'
 import type { RecordAccess } from './record/sources.sql.ts'
 import {
@@ -108,7 +108,7 @@ export class InboxWriter {
     return record.using(async (access) => {
       const positions = this.#positionsOf(spans, access)
       if (positions === undefined) return []
-      return gapsOf(spans, readGapRows((await session.run(advanceStatement(names, positions, idleMs))).rows))
+      return this.#gapsOf(spans, readGapRows((await session.run(advanceStatement(names, positions, idleMs))).rows))
     })
   }
 
@@ -137,6 +137,12 @@ export class InboxWriter {
       this.#backlog = { events, countedAt: performance.now() }
     }
     return this.#backlog.events >= settings.maxBacklog
+  }
+
+  #gapsOf(spans: Spans, rows: readonly GapRow[]): Spans {
+    const gaps = gapsOf(spans, rows)
+    if (gaps.length < rows.length) this.#options.record.reportUnknownPosition()
+    return gaps
   }
 
   #positionsOf(spans: Spans, access: RecordAccess): GroupSpans | undefined {
@@ -191,7 +197,7 @@ export class InboxWriter {
     for (let conflicts = 0; ; conflicts++) {
       try {
         const stored = await record.using((access) => this.#store(rows, spans, access))
-        const gaps = gapsOf(spans, stored.gaps ?? [])
+        const gaps = this.#gapsOf(spans, stored.gaps ?? [])
         if (gaps.length > 0) throw new GapError(gaps)
         this.#backlog.events += stored.added
         onStored(stored)

@@ -50,7 +50,7 @@ export interface StoredEvents {
   readonly forgotten: readonly SignalEvent[]
   /** The row ids of the new events that have `cameBy`. */
   readonly lateIds: readonly string[]
-  /** If the statement had `positions` and found a gap before one of their spans, it has stored nothing. */
+  /** If the statement had `positions` and found a certain gap before one of their spans, it has stored nothing. */
   readonly gaps?: readonly GapRow[]
 }
 

@@ -69,6 +69,26 @@ test('a batch moves its position in its own commit, never lowers it, and is not 
   expect(await positionIn(fixture)).toBe(5)
 })
 
+test.each([
+  ['info', 'the first of its database', ''],
+  ['warn', 'next to another inbox, as after a rename', 'create schema inbox_invoicing'],
+] as const)('a consumer that begins with old messages logs at the level %s if it is %s', async (level, _, setUp) => {
+  await using fixture = await consumerFixture()
+  await fixture.pool.query(setUp)
+  const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() }
+  await connect(fixture, { at: 'oldest', hasMessages: true }, { logger })
+  expect(logger[level]).toHaveBeenCalledWith(expect.stringContaining('begins with the oldest message'))
+})
+
+test('an uncertain position follows the group with a notice, and is certain afterwards', async () => {
+  await using fixture = await consumerFixture()
+  const { read } = await connect(fixture, oldest)
+  await fixture.pool.query('update inbox_billing.positions set is_certain = false')
+  expect(await read(5n, 6n, [message('a1')])).toEqual([])
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder verify'))
+  expect(await read(8n, 9n, [message('a2')])).toHaveLength(1)
+})
+
 test('a batch of several statements moves its position only with the last one', async () => {
   await using fixture = await consumerFixture()
   const { read } = await connect(fixture, oldest)

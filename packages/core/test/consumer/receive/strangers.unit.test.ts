@@ -15,9 +15,3 @@ test.each([
   strangers.compare([], now)
   expect(strangers.has('stranger', now)).toBe(isStranger)
 })
-
-test('a queue is crowded only after it has had too many consumers for two minutes without a break', () => {
-  const strangers = new Strangers()
-  const answers = [1, 1, 1, 0, 1].map((excess, index) => strangers.isCrowded('billing', excess, index * 70_000))
-  expect(answers).toEqual([false, false, true, false, false])
-})

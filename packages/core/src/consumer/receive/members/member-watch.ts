@@ -15,16 +15,14 @@ export interface MemberWatchOptions {
 }
 
 /**
- * Notices that another database reads the group or queue of this consumer. It compares replicas, and not an id of the inbox,
+ * Notices that another database reads in the group of this consumer. It compares replicas, and not an id of the inbox,
  * because a copy of the database would have the same id. It asks the inbox only while a member is not known as a replica.
  */
 export class MemberWatch implements GroupMembers {
   readonly ownId: string
   readonly #options: MemberWatchOptions
   readonly #strangers = new Strangers()
-  /** Each controller ends the warning about a queue. */
-  readonly #warnings = new Map<string, AbortController>()
-  #asking: Promise<readonly unknown[]> | undefined
+  #comparing: Promise<void> | undefined
 
   constructor(options: MemberWatchOptions) {
     this.#options = options
@@ -40,48 +38,22 @@ export class MemberWatch implements GroupMembers {
     const now = performance.now()
     for (const { id, idleMs } of members) if (id !== this.ownId) this.#strangers.see(id, now - idleMs)
     if (!this.#strangers.has('undecided', now) && !this.#strangers.has('stranger', now)) return
-    this.#withReplicas((ids) => {
-      this.#strangers.compare(ids, performance.now())
-      if (this.sharedGroup !== undefined)
-        this.#options.notices.inform(
-          `A consumer with another database also reads in the group ${this.sharedGroup}, and takes messages that this inbox needs.`,
-          'Stop the consumer that does not belong there, or give it its own group with the option group.',
-        )
-    })
+    // The heartbeats report an outage of the database, so a failure here only postpones the comparison.
+    this.#comparing ??= this.#compare()
+      .catch(noop)
+      .finally(() => (this.#comparing = undefined))
   }
 
-  count(queue: string, consumers: number): void {
-    if (consumers <= 1) this.#judgeQueue(queue, 0)
-    else this.#withReplicas((ids) => this.#judgeQueue(queue, consumers - ids.length))
-  }
-
-  #judgeQueue(queue: string, excess: number): void {
-    const outdated = this.#warnings.get(queue) ?? new AbortController()
-    if (!this.#strangers.isCrowded(queue, excess, performance.now())) {
-      this.#warnings.delete(queue)
-      outdated.abort()
-      return
-    }
-    this.#warnings.set(queue, outdated)
-    this.#options.notices.warn(
-      `The queue ${queue} has more consumers than this inbox has replicas, so another database or program may take its messages.`,
-      'Give each database its own queue. Then run `inorder verify` to find the events that this inbox has missed.',
-      outdated.signal,
-    )
-  }
-
-  /**
-   * A list without this replica proves nothing, because all leases expire during an outage of the database. The heartbeats
-   * report such an outage, so a failure here only postpones the comparison.
-   */
-  #withReplicas(use: (ids: readonly unknown[]) => void): void {
-    const { session, names } = this.#options
-    this.#asking ??= session
-      .run(memberIdsStatement(names))
-      .then(({ rows }) => rows.map(([id]) => id))
-      .finally(() => (this.#asking = undefined))
-    this.#asking.then((ids) => {
-      if (ids.includes(this.ownId)) use(ids)
-    }, noop)
+  async #compare(): Promise<void> {
+    const { session, names, notices } = this.#options
+    const ids = (await session.run(memberIdsStatement(names))).rows.map(([id]) => id)
+    // A list without this replica proves nothing, because all leases expire during an outage of the database.
+    if (!ids.includes(this.ownId)) return
+    this.#strangers.compare(ids, performance.now())
+    if (this.sharedGroup !== undefined)
+      notices.inform(
+        `A consumer with another database also reads in the group ${this.sharedGroup}, and takes messages that this inbox needs.`,
+        'Stop the consumer that does not belong there, or give it its own group with the option group.',
+      )
   }
 }

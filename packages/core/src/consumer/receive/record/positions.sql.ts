@@ -8,11 +8,11 @@ export interface GroupSpans {
   readonly spans: readonly PositionSpan[]
 }
 
-/** The index of a span that does not follow the inbox's position, and that position. */
-export type GapRow = readonly [index: number, position: string]
+/** The index of a span that does not follow the inbox's position, that position, and whether it is certain. */
+export type GapRow = readonly [index: number, position: string, isCertain: boolean]
 
 /**
- * Defines the queries `spans` and `gaps`. The parameter has the value of `spansValue`. Index: the primary key of `positions`.
+ * Defines the queries `spans`, `behind` and `gaps`. The parameter has the value of `spansValue`. Index: the primary key of `positions`.
  *
  * A position is uncertain while a replica that keeps no positions is alive, and afterwards until the position is written again.
  * The group decides during that time. Going back instead would read messages that such a replica has handled, and that the inbox
@@ -26,7 +26,8 @@ export function findGapsSql(names: Names, parameter: string): string {
     s(index int, broker text, source text, part text, "group" text, "from" numeric, "to" numeric, "isReset" boolean)
   left join lateral (select * from ${names.quotedSchema}.positions
     where (broker, source, part, consumer_group) = (s.broker, s.source, s.part, s."group") offset 0) p on true),
-gaps as materialized (select index, position from spans where position < "from" and was_certain and is_certain and not "isReset")`
+behind as materialized (select index, position, was_certain and is_certain is_gap from spans where position < "from" and not "isReset"),
+gaps as (select index from behind where is_gap)`
 }
 
 /**
@@ -46,7 +47,8 @@ export function movePositionsSql(names: Names, condition: string): string {
 }
 
 /** A JSON list of `GapRow`. */
-export const gapRowsSql = "(select coalesce(jsonb_agg(jsonb_build_array(index, position::text)), '[]') from gaps)"
+export const gapRowsSql =
+  "(select coalesce(jsonb_agg(jsonb_build_array(index, position::text, is_gap)), '[]') from behind)"
 
 export function spansValue({ group, spans }: GroupSpans): string {
   return JSON.stringify(
@@ -69,8 +71,8 @@ export function readGapRows(rows: readonly Row[]): GapRow[] {
 }
 
 export function gapsOf(spans: readonly PositionSpan[], rows: readonly GapRow[]): PositionSpan[] {
-  return rows.map(([index, position]) => {
+  return rows.flatMap(([index, position, isCertain]) => {
     const { source, part, from } = spans[index] as PositionSpan
-    return { source, part, from: BigInt(position), to: from }
+    return isCertain ? { source, part, from: BigInt(position), to: from } : []
   })
 }

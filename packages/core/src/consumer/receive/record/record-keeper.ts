@@ -2,6 +2,7 @@ import type { Receiver, ReceiverSource, SourceStart } from '../../../contract/re
 import type { SqlSession } from '../../../contract/sql-client.ts'
 import { sqlState } from '../../../postgres/connection/sql-state.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
+import type { Log } from '../../../relay/index.ts'
 import type { Notices } from '../../observer.ts'
 import {
   readRecordAccess,
@@ -17,6 +18,7 @@ export interface RecordKeeperOptions {
   readonly consumer: string
   readonly receivers: readonly Receiver[]
   readonly notices: Notices
+  readonly log: Log
 }
 
 interface ReportedStart {
@@ -89,6 +91,15 @@ export class RecordKeeper {
     })
   }
 
+  /** An upgrade looks the same as the restore of a backup from before its end, so only the operator can tell which it was. */
+  reportUnknownPosition(): void {
+    const { consumer, notices } = this.#options
+    notices.inform(
+      `The consumer ${consumer} continues where its group stands, and cannot check that its inbox has all earlier messages, because some replicas did not record how far they had read.`,
+      'That is normal during an upgrade. If you have restored its database, run `inorder verify` to find the events that it lacks.',
+    )
+  }
+
   async #ask(): Promise<RecordAccess> {
     const { session, names, consumer, receivers, notices } = this.#options
     const { access, grant } = readRecordAccess((await session.run(recordAccessStatement(names))).rows)
@@ -108,15 +119,19 @@ export class RecordKeeper {
   }
 
   async #record({ source, start, isQueue }: ReportedStart): Promise<boolean> {
-    const { session, names, consumer, notices } = this.#options
-    const { added, isUnread } = readRecordedSource(
+    const { session, names, consumer, notices, log } = this.#options
+    const { added, isUnread, hasOtherInbox } = readRecordedSource(
       (await session.run(recordSourceStatement(names, source, start))).rows,
     )
-    if (added === 'oldest' && start.at === 'oldest' && start.hasMessages)
-      notices.inform(
-        `The consumer ${consumer} reads ${source.name} for the first time, and begins with the oldest message that the broker has.`,
-        'If it has handled these messages under another name, stop it now, because their effects will repeat. The options group and startAt let a new consumer leave out the history.',
-      )
+    if (added === 'oldest' && start.at === 'oldest' && start.hasMessages) {
+      const what = `The consumer ${consumer} reads ${source.name} for the first time, and begins with the oldest message that the broker has.`
+      const fix =
+        'If it has handled these messages under another name, stop it now, because their effects will repeat. The options group and startAt let a new consumer leave out the history.'
+      // A renamed consumer leaves its old inbox behind. The first consumer of a database needs no warning.
+      if (hasOtherInbox) notices.inform(what, fix)
+      else log.write({ level: 'info', message: `${what} ${fix}`, fields: { consumer, signal: 'notice' } })
+    }
+    if (added === 'unknown' && start.at === 'position' && isQueue !== true) this.reportUnknownPosition()
     if (added === 'position' && isQueue !== true)
       notices.inform(
         `The consumer ${consumer} continues an existing group in ${source.name}, so its inbox does not get what that group has already read.`,

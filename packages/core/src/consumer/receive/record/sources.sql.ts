@@ -48,11 +48,20 @@ added as (
   select $1, $2, began, case began when 'time' then $4::timestamptz when 'position' then least(now(), $4 + interval '1 minute') end
   from decided on conflict do nothing returning began)
 select (table added), (coalesce((table known), (table decided)) <> 'unknown'
-  and not exists (select from ${schema}.positions where broker = $1 and source = $2))::int`
+  and not exists (select from ${schema}.positions where broker = $1 and source = $2))::int,
+  (select (count(*) > 1)::int from pg_namespace where starts_with(nspname, 'inbox_'))`
   return { text, values: [broker, name, start.at, start.at === 'oldest' ? null : (start.time?.toISOString() ?? null)] }
 }
 
 /** `added` is null if the source was recorded before. */
-export function readRecordedSource(rows: readonly Row[]): { added: Beginning | null; isUnread: boolean } {
-  return { added: rows[0]?.[0] as Beginning | null, isUnread: rows[0]?.[1] === '1' }
+export function readRecordedSource(rows: readonly Row[]): {
+  added: Beginning | null
+  isUnread: boolean
+  hasOtherInbox: boolean
+} {
+  return {
+    added: rows[0]?.[0] as Beginning | null,
+    isUnread: rows[0]?.[1] === '1',
+    hasOtherInbox: rows[0]?.[2] === '1',
+  }
 }
