@@ -165,13 +165,13 @@ async function compareEnds(
   return { ok: !hasFault(report) && (from !== undefined || hasProof(report)), ...report }
 }
 
-type Found = Omit<DeliveryReport, 'ok' | 'otherTopics' | 'emptyTopics' | 'problems' | 'atBroker'>
+type Findings = Omit<DeliveryReport, 'ok' | 'otherTopics' | 'emptyTopics' | 'problems' | 'atBroker'>
 
 async function findAll(
   comparison: Verification,
   problems: readonly VerdictProblem[],
   atBroker: number | null,
-): Promise<Found> {
+): Promise<Findings> {
   const { tally, isCompared, progress } = comparison
   const reach = problems.some(leavesAtBroker) ? Infinity : handledPerWaiting * (atBroker ?? 0)
   const { sieve, awaited, ...found } = await findOutcomes(comparison, reach)
@@ -202,7 +202,7 @@ function isDecided({
   events,
   unlisted = 0,
   counts: { inFlight, waiting, purged, undecided, unknown = 0 },
-}: Found): boolean {
+}: Findings): boolean {
   return events > 0 && inFlight + waiting + purged + undecided + unknown + unlisted === 0
 }
 

@@ -4,7 +4,7 @@ import { leavesAtBroker, type VerdictProblem } from '../health/problem.ts'
 import type { WhyState } from '../health/why-answer.ts'
 import type { Overview } from '../health/overview.ts'
 import type { FoundDisorder } from '../verify/find-disorders.ts'
-import type { JudgedEvent } from './judge-path.ts'
+import type { EventAtPlace } from './judge-path.ts'
 
 /** An event that has not passed a place, and why. */
 export interface PathStop {
@@ -17,20 +17,20 @@ export interface PathStop {
 
 const hasStatus =
   (...statuses: readonly string[]) =>
-  ({ row }: JudgedEvent): boolean =>
+  ({ row }: EventAtPlace): boolean =>
     typeof row === 'object' && statuses.includes(row.status)
 
 function firstOf(
-  events: readonly JudgedEvent[],
-  byUrgency: readonly ((event: JudgedEvent) => boolean)[],
-): JudgedEvent | undefined {
+  events: readonly EventAtPlace[],
+  byUrgency: readonly ((event: EventAtPlace) => boolean)[],
+): EventAtPlace | undefined {
   return byUrgency.map((test) => events.find(test)).find((event) => event !== undefined)
 }
 
 /** Returns the oldest of the events that most need a person. An event for which a held event waits comes before the held event. Pure. */
-export function firstFault(events: readonly JudgedEvent[]): JudgedEvent | undefined {
+export function firstFault(events: readonly EventAtPlace[]): EventAtPlace | undefined {
   const firstStuck = events.findIndex(hasStatus('held', 'pending', 'failed'))
-  const isGap = ({ outcome, skipDoubt }: JudgedEvent): boolean => outcome === 'missing' || skipDoubt !== undefined
+  const isGap = ({ outcome, skipDoubt }: EventAtPlace): boolean => outcome === 'missing' || skipDoubt !== undefined
   return (
     events.slice(0, Math.max(firstStuck, 0)).find(isGap) ??
     firstOf(events, [({ lack }) => lack === 'behindHeld', hasStatus('held', 'pending'), hasStatus('failed'), isGap])
@@ -38,7 +38,7 @@ export function firstFault(events: readonly JudgedEvent[]): JudgedEvent | undefi
 }
 
 /** Whether the consumer rightly did nothing with an event. */
-export function isNotMeant({ outcome, skipDoubt, isErased }: JudgedEvent): boolean {
+export function isNotMeant({ outcome, skipDoubt, isErased }: EventAtPlace): boolean {
   return (
     outcome === 'unwanted' ||
     outcome === 'beforeStart' ||
@@ -47,7 +47,7 @@ export function isNotMeant({ outcome, skipDoubt, isErased }: JudgedEvent): boole
 }
 
 /** For a key without a fault, returns an event that still needs an explanation. If nothing took effect, every event needs one. Pure. */
-export function firstRemark(events: readonly JudgedEvent[]): JudgedEvent | undefined {
+export function firstRemark(events: readonly EventAtPlace[]): EventAtPlace | undefined {
   const meant = events.some(({ outcome }) => outcome === 'handled')
     ? events.filter((each) => !isNotMeant(each))
     : events
@@ -62,7 +62,7 @@ const history =
   'If the consumer needs such events, `repair` copies them with --published-from. They take effect twice if another program has applied them to the same tables.'
 
 /** The reason and the advice for absent events that a plain repair does not copy. */
-const absences: Partial<Record<NonNullable<JudgedEvent['outcome']>, readonly [string, string]>> = {
+const absences: Partial<Record<NonNullable<EventAtPlace['outcome']>, readonly [string, string]>> = {
   purged: [
     'It has purged events of that age, so this one may have been handled.',
     'Look for its effect in the tables of the consumer. After a replay it could take effect twice.',
@@ -77,7 +77,7 @@ const repairStep = 'run `inorder verify --consumer NAME=URL` on the outbox, and 
 
 /** Explains a published event that an inbox does not have. Pure. */
 export function notReceived(
-  event: JudgedEvent,
+  event: EventAtPlace,
   { atMs, verdict, counts, atBroker = null }: Overview,
   terms: Vocabulary,
 ): PathStop {
@@ -131,7 +131,7 @@ function brokerText(problems: readonly VerdictProblem[], atBroker: number | null
 }
 
 /** Corrects the advice of the inbox, which cannot see that a held event lacks an earlier event. Pure. */
-export function adviceFor(event: JudgedEvent, events: readonly JudgedEvent[], ofInbox: string): string {
+export function adviceFor(event: EventAtPlace, events: readonly EventAtPlace[], ofInbox: string): string {
   if (event.lack === 'behindHeld')
     return `The producer wrote it before the held event. To apply both in order, ${repairStep}.`
   if (event.lack === 'skipped') return `${ofInbox} After that, requeue the later event of its key that is held.`

@@ -7,13 +7,13 @@ import { askEnd, type End, readPurges } from '../verify/read-ends.ts'
 import type { PathEvent, Sighting } from './line-up.ts'
 
 /** An event at one place. It has an outcome only in an inbox, and only after it has left the outbox. */
-export interface JudgedEvent extends PathEvent, Partial<Pick<JudgedDelivery, 'outcome' | 'skipDoubt'>> {
+export interface EventAtPlace extends PathEvent, Partial<Pick<JudgedDelivery, 'outcome' | 'skipDoubt'>> {
   readonly row: Sighting
   readonly lack?: Lack | undefined
 }
 
 export interface JudgedPath {
-  readonly events: readonly JudgedEvent[]
+  readonly events: readonly EventAtPlace[]
   /** The oldest event that took effect after a later event. */
   readonly disorder?: FoundDisorder | undefined
 }
@@ -25,7 +25,7 @@ export async function judgePath(
   place: number,
   path: { readonly key: string; readonly events: readonly PathEvent[] },
 ): Promise<JudgedPath> {
-  const events = path.events.map((event): JudgedEvent => ({ ...event, row: event.rows[place] ?? 'unknown' }))
+  const events = path.events.map((event): EventAtPlace => ({ ...event, row: event.rows[place] ?? 'unknown' }))
   if (place === 0 || events.length === 0) return { events }
   const ids = events.map(({ rows: [row] }) => (typeof row === 'object' ? row.id : undefined))
   const keptIds = ids.filter((id) => id !== undefined)
@@ -35,7 +35,7 @@ export async function judgePath(
   const deliveries = await judge(sent.toReversed())
   const purges = await readPurges(inbox)
   const heldKeys = new HeldKeys()
-  const judged = events.toReversed().map((event, index): JudgedEvent => {
+  const judged = events.toReversed().map((event, index): EventAtPlace => {
     const delivery = deliveries[index] as JudgedDelivery
     if (event.row === 'unknown' || (event.row === 'absent' && !delivery.sent.isPublished)) return event
     // The event arrived between the search and the comparison.
