@@ -11,23 +11,25 @@ import { type Channel, connect } from 'amqplib'
 import { Redis } from 'ioredis'
 import kafkajs from 'kafkajs'
 
-/** The topic, stream or queue of the campaign, and the name of its consumer. */
-export const topic = 'a'
-export const group = 'billing'
+const topic = 'orders'
+const group = 'billing'
 
 type Damages = Readonly<Record<string, () => Promise<void>>>
 
-/** What an operator or a retention can do to a broker while at least 50 messages wait there. */
-export function damagesOf(address: BrokerAddress, random: Random): Damages {
+/**
+ * What an operator or a retention can do to a broker while at least 50 messages of `orders` wait there for the consumer `billing`.
+ * The first damage of each broker always loses messages, and can be repeated.
+ */
+export function damagesOf(address: BrokerAddress, queue: string, random: Random): Damages {
   switch (address.kind) {
     case 'redis':
       return ofRedis(address.url, random)
     case 'kafka':
       return ofKafka(address.brokers, random)
     case 'rabbitmq':
-      return ofRabbitMq(address.url, address.queueType, random)
+      return ofRabbitMq(address.url, queue, address.queueType, random)
     case 'sqs':
-      return ofSqs(address.endpoint)
+      return ofSqs(address.endpoint, queue)
   }
 }
 
@@ -71,25 +73,25 @@ function ofKafka(brokers: readonly string[], random: Random): Damages {
   }
 }
 
-function ofRabbitMq(url: string, queueType: string, random: Random): Damages {
+function ofRabbitMq(url: string, queue: string, queueType: string, random: Random): Damages {
   const by = (work: (channel: Channel) => Promise<unknown>) => async () => {
     const model = await connect(url)
     await work(await model.createChannel()).finally(() => model.close())
   }
   return {
-    purged: by((channel) => channel.purgeQueue(topic)),
+    purged: by((channel) => channel.purgeQueue(queue)),
     'queue deleted': by(async (channel) => {
-      await channel.deleteQueue(topic)
-      await channel.assertQueue(topic, { arguments: { 'x-queue-type': queueType, 'x-single-active-consumer': true } })
+      await channel.deleteQueue(queue)
+      await channel.assertQueue(queue, { arguments: { 'x-queue-type': queueType, 'x-single-active-consumer': true } })
     }),
     'messages taken by another program': by(async (channel) => {
-      for (let left = 1 + random.below(40); left > 0; left--) await channel.get(topic, { noAck: true })
+      for (let left = 1 + random.below(40); left > 0; left--) await channel.get(queue, { noAck: true })
     }),
   }
 }
 
-function ofSqs(endpoint: string): Damages {
-  const QueueName = `${topic}.fifo`
+function ofSqs(endpoint: string, queue: string): Damages {
+  const QueueName = `${queue}.fifo`
   const by = (work: (client: SQSClient, QueueUrl: string | undefined) => Promise<unknown>) => async () => {
     const client = new SQSClient({ ...anybody, endpoint })
     const { QueueUrl } = await client.send(new GetQueueUrlCommand({ QueueName }))

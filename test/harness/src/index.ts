@@ -29,7 +29,7 @@ export {
 export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
 export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'
 export { createServerFolder } from './server-folder.ts'
-export { type StandbyOptions, type StandbyServer, startStandby } from './standby.ts'
+export { type StandbyOptions, type StandbyServer, startStandby, takeBaseBackup } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'
 export { type Runtime, runtimeProgram } from './runtimes.ts'
 export { until } from './until.ts'

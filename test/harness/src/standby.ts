@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type pg from 'pg'
 import { clusterIn, type PostgresServer, startCluster, withClient } from './postgres.ts'
-import type { ServerUser } from './server-folder.ts'
+import { createServerFolder, type ServerUser } from './server-folder.ts'
 
 export interface StandbyOptions {
   /** The port on which it reaches its primary: that of a proxy which can hold the WAL back. Default: the primary's own. */
@@ -45,6 +45,30 @@ export async function startStandby(primary: PostgresServer, options: StandbyOpti
   })
 }
 
+export interface BaseBackup extends AsyncDisposable {
+  /** Starts a new server from the backup, on another port. */
+  restore(): Promise<PostgresServer>
+}
+
+/**
+ * Takes a base backup of a running server with PostgreSQL's low-level API, because the packages from npm have neither `pg_dump` nor
+ * `pg_basebackup`. As for a standby, nothing may be dropped on the server until this has resolved.
+ */
+export async function takeBaseBackup(server: PostgresServer): Promise<BaseBackup> {
+  const folder = createServerFolder('backup')
+  const [original, saved] = [clusterIn(server.folder), clusterIn(folder.path)]
+  await writeFile(join(saved, 'backup_label'), await backup(server, () => copyCluster(original, saved)))
+  await copyFolder(join(original, 'pg_wal'), saved)
+  return {
+    restore: () =>
+      startCluster({ major: server.major }, async (cluster, { user }) => {
+        await copyFolder(saved, cluster)
+        if (user !== undefined) giveTo(cluster, user)
+      }),
+    [Symbol.asyncDispose]: () => Promise.resolve(folder.remove()),
+  }
+}
+
 /** Runs `copy` between start and stop of a backup, both in one session, and returns the content of `backup_label`. */
 async function backup(primary: PostgresServer, copy: () => Promise<void>): Promise<string> {
   const old = primary.major < 15
@@ -62,9 +86,12 @@ async function backup(primary: PostgresServer, copy: () => Promise<void>): Promi
   })
 }
 
-/** Uses `cp`, which is a hundred times faster than Node's copy. Leaves out the WAL, which is streamed. */
+/** Uses `cp`, which is a hundred times faster than Node's copy. */
+const copyFolder = (from: string, to: string): Promise<unknown> => promisify(execFile)('cp', ['-R', from, to])
+
+/** Leaves out the WAL, which is complete only after the backup has ended. */
 async function copyCluster(from: string, to: string): Promise<void> {
-  await promisify(execFile)('cp', ['-R', from, to])
+  await copyFolder(from, to)
   const leftOut = ['postmaster.pid', 'postmaster.opts', 'pg_wal', 'pg_replslot', 'pg_stat_tmp']
   await Promise.all(leftOut.map((name) => rm(join(to, name), { recursive: true, force: true })))
   const emptied = ['pg_wal/archive_status', 'pg_replslot', 'pg_stat_tmp']

@@ -1,0 +1,52 @@
+import { expect } from 'vitest'
+import { inorder } from '../../../packages/cli/test/terminal.ts'
+import { allTypes, type ConsumerFixture } from './consumer-fixture.ts'
+import type { ShopFixture } from './shop-fixture.ts'
+
+/** Kafka can report one loss for each of up to seven partitions. */
+const mostActions = 12
+
+/**
+ * Plays an operator who does not know what has happened. The operator reads `verify` and `status`, does the first thing that they
+ * advise, and reads them again until both are content. Returns what was done, which is nothing if the tools raised no alarm.
+ */
+export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture): Promise<string[]> {
+  const { name, url } = consumer.deployment
+  const done: string[] = []
+  let transcript = ''
+
+  async function run(command: string): Promise<{ code: number; text: string }> {
+    const words = command.replace(`${name}=URL`, `${name}=${url}`).split(' ')
+    const env = { DATABASE_URL: words.includes(`inbox_${name}`) ? url : shop.url }
+    const { code, stdout, stderr } = await inorder(words, { env })
+    transcript += `\n$ inorder ${command}\n${stdout}${code > 1 ? stderr : ''}`
+    return { code, text: stdout }
+  }
+
+  for (;;) {
+    await consumer.settle()
+    const verify = await run(`verify --consumer ${name}=URL --grace 0 --limit 3`)
+    const status = await run(`status --schema inbox_${name}`)
+    if (verify.code === 0 && verify.text.includes(`${name}: verified:`) && /^well /m.test(status.text)) return done
+    const action = firstAdvice(verify.text + status.text, consumer)
+    if (action === undefined || done.length === mostActions)
+      throw new Error(`The advice of the tools did not bring ${name} back:\n${transcript}`)
+    if (action === 'deploy') await consumer.deploy({ types: allTypes })
+    else expect((await run(`${action} --yes`)).code, transcript).toBe(0)
+    done.push(action.replace(/ .*/, ''))
+  }
+}
+
+/** Three pieces of advice are sentences and not commands: to deploy a handler, to copy the history, and to requeue held events. */
+function firstAdvice(text: string, { deployment: { name, types = allTypes } }: ConsumerFixture): string | undefined {
+  if (types !== allTypes && /deploy[^.]* handler/i.test(text)) return 'deploy'
+  const [, historyFrom] =
+    /Later events of their keys are held[^]*?a repair with --published-from (\S+Z)/.exec(text) ?? []
+  if (historyFrom !== undefined) return `repair --consumer ${name}=URL --published-from ${historyFrom}`
+  // A command on a line of its own is the main advice. Commands inside sentences come after it.
+  const [, command] =
+    /^ +inorder ((?:repair|replay) .*)/m.exec(text) ??
+    /`inorder ((?:repair|replay|requeue|discard) [^`]*)`/.exec(text) ??
+    []
+  return command ?? (text.includes('Fix the cause and requeue') ? `requeue --all --schema inbox_${name}` : undefined)
+}
