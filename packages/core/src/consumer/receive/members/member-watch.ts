@@ -22,7 +22,7 @@ export class MemberWatch implements GroupMembers {
   readonly ownId: string
   readonly #options: MemberWatchOptions
   readonly #strangers = new Strangers()
-  #comparing: Promise<void> | undefined
+  #isComparing = false
 
   constructor(options: MemberWatchOptions) {
     this.#options = options
@@ -38,10 +38,12 @@ export class MemberWatch implements GroupMembers {
     const now = performance.now()
     for (const { id, idleMs } of members) if (id !== this.ownId) this.#strangers.see(id, now - idleMs)
     if (!this.#strangers.has('undecided', now) && !this.#strangers.has('stranger', now)) return
+    if (this.#isComparing) return
+    this.#isComparing = true
     // The heartbeats report an outage of the database, so a failure here only postpones the comparison.
-    this.#comparing ??= this.#compare()
+    void this.#compare()
       .catch(noop)
-      .finally(() => (this.#comparing = undefined))
+      .finally(() => (this.#isComparing = false))
   }
 
   async #compare(): Promise<void> {
