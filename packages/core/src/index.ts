@@ -199,7 +199,7 @@ export type { Arrival, DeliveredEvent, DestinationReader } from './contract/dest
 export type {
   BrokerMessage,
   CountWaiting,
-  GroupMembers,
+  AnnouncedMembers,
   InboxPositions,
   PositionSpan,
   ReceivedMessage,

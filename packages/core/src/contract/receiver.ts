@@ -67,7 +67,7 @@ export interface ReceiverContext {
   /** Lets a receiver with `hasHistory` read again what the inbox lacks, as after a restore. It is present in `receive`. */
   readonly positions?: InboxPositions
   /** Lets the consumer notice that another database reads in its group. It is present in `receive`. */
-  readonly members?: GroupMembers
+  readonly members?: AnnouncedMembers
 }
 
 /** A stretch of one partition or stream. Positions are numbers that rise in the order of the messages, and may have holes. */
@@ -106,7 +106,7 @@ export interface InboxPositions {
 }
 
 /** Compares those who read at the broker with the replicas that the inbox knows. */
-export interface GroupMembers {
+export interface AnnouncedMembers {
   /** The id that this replica announces to its group. */
   readonly ownId: string
   /** Call it every few seconds with the announced ids, and with the time since each member last showed that it is alive. */

@@ -6,7 +6,7 @@ import { firstAbort, noop, orAbort, sleep, withDeadline, within } from '../../ki
 import { OutboxError } from '../../contract/errors.ts'
 import type {
   CountWaiting,
-  GroupMembers,
+  AnnouncedMembers,
   ReceivedMessage,
   Receiver,
   ReceiverContext,
@@ -39,7 +39,7 @@ export interface ReceivingOptions {
   readonly startAt: (() => Promise<Date>) | undefined
   readonly writer: InboxWriter
   readonly record: RecordKeeper
-  readonly members: GroupMembers
+  readonly members: AnnouncedMembers
   /** A full inbox stops receiving only while this is true. Otherwise, more messages may be work for an idle handler. */
   readonly areHandlersBusy: () => boolean
   readonly emit: (signal: ReceiverSignal) => void

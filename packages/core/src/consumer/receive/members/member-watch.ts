@@ -1,4 +1,4 @@
-import type { GroupMembers } from '../../../contract/receiver.ts'
+import type { AnnouncedMembers } from '../../../contract/receiver.ts'
 import type { SqlSession } from '../../../contract/sql-client.ts'
 import { noop } from '../../../kit/waits.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
@@ -18,7 +18,7 @@ export interface MemberWatchOptions {
  * Notices that another database reads in the group of this consumer. It compares replicas, and not an id of the inbox,
  * because a copy of the database would have the same id. It asks the inbox only while a member is not known as a replica.
  */
-export class MemberWatch implements GroupMembers {
+export class MemberWatch implements AnnouncedMembers {
   readonly ownId: string
   readonly #options: MemberWatchOptions
   readonly #strangers = new Strangers()
@@ -34,7 +34,7 @@ export class MemberWatch implements GroupMembers {
     return this.#strangers.has('stranger', performance.now()) ? this.#options.group : undefined
   }
 
-  see(members: Parameters<GroupMembers['see']>[0]): void {
+  see(members: Parameters<AnnouncedMembers['see']>[0]): void {
     const now = performance.now()
     for (const { id, idleMs } of members) if (id !== this.ownId) this.#strangers.see(id, now - idleMs)
     if (!this.#strangers.has('undecided', now) && !this.#strangers.has('stranger', now)) return
