@@ -4,7 +4,7 @@ import type { Context } from './command.ts'
 import { type Column, short, time } from './output.ts'
 import { historyLines, repairLines, type VerifiedConsumer, type VerifyRun } from './repair-advice.ts'
 
-type Kind = DeliveryFinding['kind']
+type Kind = keyof DeliveryReport['counts']
 
 const askWhy = '`inorder why KEY` with the same --consumer says what to do.'
 
@@ -49,7 +49,7 @@ const kinds: Readonly<Record<Kind, readonly [name: string, about?: string]>> = {
   ],
 }
 
-const columns: readonly Column<DeliveryFinding>[] = [
+const columns: readonly Column<Omit<DeliveryFinding, 'kind'> & { readonly kind: Kind }>[] = [
   { title: 'finding', of: ({ kind }) => kinds[kind][0] },
   { title: 'row', of: ({ id }) => `#${id}` },
   { title: 'topic', of: ({ topic }) => topic },
@@ -61,8 +61,12 @@ const columns: readonly Column<DeliveryFinding>[] = [
 /** Shows a report for people: the events, the steps to take in their order, what was not seen, and the result as the last line. */
 export function showDeliveries(context: Context, consumer: VerifiedConsumer, run: VerifyRun): void {
   const [{ output }, { name, report }] = [context, consumer]
-  if (report.findings.length > 0) {
-    output.rows(report.findings, columns, '')
+  const listed = [
+    ...(report.unknownEvents ?? []).map((each) => ({ ...each, kind: 'unknown' as const })),
+    ...report.findings,
+  ]
+  if (listed.length > 0) {
+    output.rows(listed, columns, '')
     output.line('')
   }
   const lines = [

@@ -61,7 +61,7 @@ describe('the advice of verify', () => {
     await mail.migrate()
     await mail.start()
     const report = await verify('--consumer', `mail=${billing.url}`)
-    expect(report.stdout).toMatch(/can harm mail.*\nbilling: .*--published-from .* twice/s)
+    expect(report.stdout).toMatch(/can harm mail.*\nbilling: .*\nunknown +#1 .*--published-from .* twice/s)
     expect(commandsOf(report)).toHaveLength(1)
   })
 

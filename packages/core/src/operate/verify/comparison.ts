@@ -9,7 +9,7 @@ import { type InboxHistory, isRead } from './expectation.ts'
 import type { Delivery } from './key-order.ts'
 import { outcomeOf, skipDoubtOf } from './outcome.ts'
 import { askEnd, type End, readPurges, walk } from './read-ends.ts'
-import type { DeliveryOutcome } from './report.ts'
+import type { ComparedOutcome } from './report.ts'
 
 /** The part of an outbox that a consumer should receive. Without `topics`, the record of the inbox decides. */
 export interface ComparisonFilter {
@@ -25,7 +25,7 @@ interface ComparisonOptions {
 }
 
 export interface JudgedDelivery extends Delivery {
-  readonly outcome: DeliveryOutcome
+  readonly outcome: ComparedOutcome
   /** This is set for a skipped event that needs the decision of an operator. */
   readonly skipDoubt?: SkipDoubt | undefined
 }

@@ -2,7 +2,7 @@ import { doubtOfSkip, type SkipDoubt } from '../inspect/record.ts'
 import type { Purge, SentRow } from './deliveries.sql.ts'
 import { expectationOf, type InboxHistory } from './expectation.ts'
 import type { Delivery } from './key-order.ts'
-import type { DeliveryOutcome } from './report.ts'
+import type { ComparedOutcome } from './report.ts'
 
 interface OutcomeRules {
   /** Later events are in flight. Microseconds since 1970, by the clock of the outbox. */
@@ -22,7 +22,7 @@ const purgeMargin = 3600e6
 export function outcomeOf(
   { sent, received: { state } }: Delivery,
   { dueAt, purges, history }: OutcomeRules,
-): DeliveryOutcome {
+): ComparedOutcome {
   if (state === 'published') return 'handled'
   if (state === 'skipped' || state === 'discarded') return state
   if (state === 'held' || state === 'failed') return 'unhandled'

@@ -15,8 +15,6 @@ import type { VerdictProblem } from '../health/problem.ts'
  * - `erased`: it is missing, and the outbox no longer has its content.
  * - `unwanted`: the inbox does not have it, and the consumer has no handler for it, had none at that time, and seems to have no mistyped one.
  * - `purged`: the inbox has purged events of its age, so it cannot be checked.
- * - `beforeStart`: the inbox does not have it, and it is from before the consumer began to read such events.
- * - `unknown`: the inbox does not have it, and has no record of whether the consumer read such events at that time.
  */
 export type DeliveryOutcome =
   | 'handled'
@@ -30,8 +28,9 @@ export type DeliveryOutcome =
   | 'erased'
   | 'unwanted'
   | 'purged'
-  | 'beforeStart'
-  | 'unknown'
+
+/** All outcomes. Programs use `DeliveryOutcome` as the key of complete records, so that type cannot get more members. */
+export type ComparedOutcome = DeliveryOutcome | 'beforeStart' | 'unknown'
 
 /**
  * Why a handled event took effect after a later event of its key.
@@ -62,8 +61,10 @@ export interface DeliveryReport {
   /** The events of `topics`. */
   readonly events: number
   /** Each event has one outcome. A handled one may also have a disorder. */
-  readonly counts: Readonly<Record<Exclude<DeliveryFinding['kind'], 'beforeStart' | 'unknown'>, number>> & {
+  readonly counts: Readonly<Record<DeliveryFinding['kind'], number>> & {
+    /** Absent events from before the consumer began to read such events. */
     readonly beforeStart?: number
+    /** Absent events from a time for which the inbox has no record of whether the consumer read such events. */
     readonly unknown?: number
   }
   /** When the oldest of them was published, in ms since 1970. Null without events. */
@@ -76,7 +77,7 @@ export interface DeliveryReport {
   readonly emptyTopics: readonly string[]
   /** Topics with missing events and no handled one. The receiver may not read them. */
   readonly silentTopics: readonly string[]
-  /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted`, `purged` and `beforeStart`. The oldest first. */
+  /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted` and `purged`. The oldest first. */
   readonly findings: readonly DeliveryFinding[]
   /** For `operator.replay`: the row ids of the missing events in their order, at most the oldest 100,000. */
   readonly replayIds: readonly string[]
@@ -91,6 +92,8 @@ export interface DeliveryReport {
    * and complete counts as verified. `verifyConsumer` always sets this field and the following fields.
    */
   readonly isComplete?: boolean
+  /** Up to `maxProblems` of the events that are counted as `unknown`, the oldest first. */
+  readonly unknownEvents?: readonly Omit<DeliveryFinding, 'kind'>[]
   /** Sentences for people about what the comparison could not see. */
   readonly unseen?: readonly string[]
   /** Events since `fromMs` that only the inbox has. They come from another producer, or the outbox lost them in a restore. */

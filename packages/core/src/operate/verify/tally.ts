@@ -1,13 +1,15 @@
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { SentRow } from './deliveries.sql.ts'
-import type { DeliveryFinding, DeliveryOutcome, DeliveryReport } from './report.ts'
+import type { DeliveryFinding, ComparedOutcome, DeliveryReport } from './report.ts'
+
+type TalliedKind = DeliveryFinding['kind'] | ComparedOutcome
 
 const mostReplayed = 100_000
-const unlisted: readonly DeliveryFinding['kind'][] = ['handled', 'inFlight', 'unwanted', 'purged', 'beforeStart']
+const unlisted: readonly TalliedKind[] = ['handled', 'inFlight', 'unwanted', 'purged']
 
 /** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
 export class DeliveryTally {
-  readonly counts: Record<DeliveryFinding['kind'], number> = {
+  readonly counts: Record<TalliedKind, number> = {
     handled: 0,
     inFlight: 0,
     missing: 0,
@@ -27,9 +29,10 @@ export class DeliveryTally {
   }
   readonly #maxProblems: number
   readonly #findings: DeliveryFinding[] = []
+  readonly #unknown: Omit<DeliveryFinding, 'kind'>[] = []
   /** A ring: older events overwrite newer ones. */
   readonly #missing = new BigInt64Array(mostReplayed)
-  readonly #topics = new Map<string, Set<DeliveryOutcome>>()
+  readonly #topics = new Map<string, Set<ComparedOutcome>>()
   readonly #keptFrom = new Map<string, number>()
   #events = 0
   #from = Infinity
@@ -38,10 +41,10 @@ export class DeliveryTally {
     this.#maxProblems = maxProblems
   }
 
-  add(outcome: DeliveryOutcome, sent: SentRow): void {
+  add(outcome: ComparedOutcome, sent: SentRow): void {
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
-    this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<DeliveryOutcome>()).add(outcome))
+    this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<ComparedOutcome>()).add(outcome))
     if (sent.isPublished) this.#keptFrom.set(sent.topic, Math.min(this.#keptFrom.get(sent.topic) ?? Infinity, sent.at))
     if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
     this.note(outcome, sent)
@@ -53,14 +56,16 @@ export class DeliveryTally {
   }
 
   /** For an event that has been added. */
-  note(kind: DeliveryFinding['kind'], { id, eventId, topic, key, type }: SentRow, behind?: string): void {
+  note(kind: TalliedKind, { id, eventId, topic, key, type }: SentRow, behind?: string): void {
     if (this.counts[kind]++ >= this.#maxProblems || unlisted.includes(kind)) return
-    this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
+    if (kind === 'unknown') this.#unknown.push({ id, eventId, topic, key, type })
+    else if (kind !== 'beforeStart')
+      this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
   }
 
   totals(): Pick<
     DeliveryReport,
-    'events' | 'counts' | 'fromMs' | 'topics' | 'silentTopics' | 'findings' | 'replayIds'
+    'events' | 'counts' | 'fromMs' | 'topics' | 'silentTopics' | 'findings' | 'unknownEvents' | 'replayIds'
   > {
     const { missing } = this.counts
     return {
@@ -72,6 +77,7 @@ export class DeliveryTally {
         seen.has('missing') && !seen.has('handled') ? topic : [],
       ),
       findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
+      unknownEvents: this.#unknown.toReversed(),
       replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),
       ),

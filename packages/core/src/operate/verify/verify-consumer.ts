@@ -48,10 +48,7 @@ export interface VerifyConsumerOptions extends ReadingOptions {
    * Called during the comparison so that you can show a progress bar. The comparison has several phases, and the progress starts
    * again with each phase.
    */
-  readonly onProgress?: (progress: {
-    readonly phase: 'topics' | 'events' | 'order' | 'inbox'
-    readonly share: number
-  }) => void
+  readonly onProgress?: (progress: { readonly phase: 'topics' | 'events' | 'order'; readonly share: number }) => void
   /** Aborting this signal stops the comparison, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
@@ -180,7 +177,7 @@ async function findAll(
   const unlisted = await countUnlisted(
     comparison,
     (kind) => (isCompared(kind) ? tally.comparedFrom(kind.topic) : Infinity),
-    (share) => progress({ phase: 'inbox', share }),
+    (share) => progress({ phase: 'topics', share }),
   )
   // Nobody can tell whether the broker still has the events of a stopped consumer, and after its start the order may be lost.
   const atRisk = problems.some(({ cause }) => cause === 'no-relay') ? awaited : 0

@@ -3,7 +3,7 @@ import type { Arrivals, Deployment, KnownSource } from '../../../src/operate/ins
 import type { ReceivedRow, SentRow } from '../../../src/operate/verify/deliveries.sql.ts'
 import type { InboxHistory } from '../../../src/operate/verify/expectation.ts'
 import { outcomeOf } from '../../../src/operate/verify/outcome.ts'
-import type { DeliveryOutcome } from '../../../src/operate/verify/report.ts'
+import type { ComparedOutcome } from '../../../src/operate/verify/report.ts'
 
 const second = 1e6
 
@@ -37,7 +37,7 @@ const droppedQueue = {
 }
 
 /** Unless a case says otherwise, the event was written and published at second 100. */
-const cases: readonly (readonly [DeliveryOutcome, string, Partial<InboxHistory>, Partial<SentRow>?])[] = [
+const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>, Partial<SentRow>?])[] = [
   ['missing', 'the consumer asked for the oldest message', reading('orders', 'oldest', 200)],
   ['beforeStart', 'it is older than startAt', reading('orders', 'time', 200)],
   [
