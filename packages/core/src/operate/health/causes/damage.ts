@@ -1,3 +1,4 @@
+import { damageType } from '../../../postgres/schema/rows.sql.ts'
 import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { keptRows, total, type VerdictFacts } from '../facts.ts'
@@ -14,7 +15,8 @@ export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judge
     sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${counted.more.damage ? 'at least ' : ''}${count} reports.`}`,
     sinceMs: latest.createdAtMs,
     error: latest.lastError,
-    action: afterDamage(latest.id, terms),
+    // One loss can cause a report for each partition.
+    action: afterDamage(count === 1 ? latest.id : `--type ${damageType}`, terms),
     event: latest.id,
     check: 'failed-events',
     entries: [{ evidence: { reports: count, latest: latest.id }, commands: [`inorder why ${latest.id}`] }],
@@ -28,6 +30,6 @@ export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer
   }
 }
 
-function afterDamage(id: string, { command }: Vocabulary): string {
-  return `Run \`inorder verify --consumer NAME=URL\` on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: \`${command(`inorder discard ${id}`)}\`.`
+function afterDamage(selection: string, { command }: Vocabulary): string {
+  return `Run \`inorder verify --consumer NAME=URL\` on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: \`${command(`inorder discard ${selection}`)}\`.`
 }
