@@ -1,8 +1,20 @@
 import { randomUUID } from 'node:crypto'
+import { mkdir, rm, symlink, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import * as current from '@inorder/core'
 import * as currentConsumer from '@inorder/core/consumer'
-import { createDisposal, extractReleasedCore, freshDatabase, until } from '@inorder/harness'
-import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
+import {
+  available,
+  createDisposal,
+  type Disposal,
+  extractCommit,
+  extractReleasedCore,
+  freshDatabase,
+  startRedis,
+  until,
+} from '@inorder/harness'
+import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
+import * as currentRedis from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { hasReleasedCores, numberedReleases, releases } from '../chaos/released-core.ts'
@@ -60,7 +72,7 @@ describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release
   })
 })
 
-/** What SECURITY.md of c042da9e gives a consumer, without the optional right. */
+/** What SECURITY.md of c042da9e and of 04af1c61 gives a consumer, without the optional right. */
 const consumerGrants = (role: string): string => `set local search_path = inbox_billing;
 grant usage on schema inbox_billing to ${role};
 grant select on migrations, settings, holds to ${role};
@@ -69,18 +81,35 @@ grant select, insert, delete on failures, group_topics to ${role};
 grant select, insert, update on slots, retentions to ${role};
 grant select, update, delete on processed_events to ${role}`
 
-describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the release %s', (commit) => {
+type Version = typeof current & typeof currentConsumer & typeof currentRedis
+
+/** Loads the core of a release together with the Redis adapter of the same release, which knows nothing of positions. */
+async function loadRelease(commit: string, open: Disposal): Promise<Version> {
+  const packages = ['core', 'relay-redis-streams']
+  const folder = await extractCommit(
+    commit,
+    ...packages.flatMap((name) => [`packages/${name}/src`, `packages/${name}/package.json`]),
+  )
+  open.defer(() => rm(folder, { recursive: true }))
+  await mkdir(join(folder, 'node_modules/@inorder'), { recursive: true })
+  for (const name of packages)
+    await symlink(join(folder, 'packages', name), join(folder, 'node_modules/@inorder', name))
+  await symlink(join(import.meta.dirname, '../node_modules/ioredis'), join(folder, 'node_modules/ioredis'))
+  const entry = join(folder, 'release.ts')
+  await writeFile(entry, [...packages, 'core/consumer'].map((name) => `export * from '@inorder/${name}'`).join('\n'))
+  return (await import(entry)) as Version
+}
+
+const canRunConsumers = hasReleasedCores() && available('redis', { own: true })
+
+describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the release %s', (commit) => {
   it('is upgraded and rolled back while its consumers run, and records the skips of both versions', {
     timeout: 300_000,
   }, async () => {
     const open = createDisposal()
     await using _open = { [Symbol.asyncDispose]: () => open.run() }
-    const { entry, entryOf } = open.use(await extractReleasedCore(commit))
-    const upgraded = { ...current, ...currentConsumer }
-    const old = {
-      ...(await import(entry)),
-      ...(await import(entryOf('./consumer'))),
-    } as typeof upgraded
+    const upgraded: Version = { ...current, ...currentConsumer, ...currentRedis }
+    const old = await loadRelease(commit, open)
     const url = new URL(await freshDatabase())
     function connect(): pg.Pool {
       const pool = new pg.Pool({ connectionString: url.href, max: 10 }).on('error', () => undefined)
@@ -91,27 +120,43 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
     const role = `billing_${randomUUID().slice(0, 8)}`
     await owner.query(`create role ${role} login password 'secret';
       create table effects (position bigint generated always as identity, key text, number int);
-      grant insert on effects to ${role}`)
+      grant select, insert on effects to ${role}`)
     open.defer(() => owner.query(`drop owned by ${role}; drop role ${role}`))
     Object.assign(url, { username: role, password: 'secret' })
-    const broker = memoryBroker()
+    const redis = open.use(await startRedis())
     const outbox = open.use(current.createOutbox({ client: current.fromPg(owner) }))
     await outbox.migrate()
-    await open.use(outbox.relay({ publisher: memoryPublisher(broker) })).start()
+    await open.use(outbox.relay({ publisher: currentRedis.redisStreamsPublisher({ connection: redis.url }) })).start()
 
     const effect: currentConsumer.ConsumerHandler<pg.ClientBase> = ({ key, payload }, { tx }) =>
       tx.query('insert into effects (key, number) select $1, $2 from pg_sleep(0.3)', [
         key,
         String(Buffer.from(payload ?? [])),
       ])
+    /** The version that last tried a step of each key. */
+    const triedBy = new Map<string | null, Version>()
+    const stepIn =
+      (version: Version): typeof effect =>
+      async (event, { tx }) => {
+        triedBy.set(event.key, version)
+        const { rowCount } = await tx.query(
+          'insert into effects (key, number) select $1::text, $2::int where $2 <= (select count(*) from effects where key = $1)',
+          [event.key, current.readJson(event)],
+        )
+        if (rowCount === 1) return
+        const error = new Error('The previous step is missing')
+        throw event.key?.startsWith('held') ? version.permanent(error) : error
+      }
     // No version has a handler for `seen`, and only the old one has one for `refunded`.
-    const replicaOf = (version: typeof upgraded, pool: pg.Pool): currentConsumer.Consumer =>
+    const replicaOf = (version: Version, pool: pg.Pool, stream = 'orders'): currentConsumer.Consumer =>
       version.createConsumer({
         name: 'billing',
         client: version.fromPg(pool),
         db: pool,
-        receiver: memoryReceiver(broker),
-        handlers: { placed: effect, ...(version === old && { refunded: effect }) },
+        receiver: version.redisStreamsReceiver({ url: redis.url, stream }),
+        handlers: { placed: effect, step: stepIn(version), ...(version === old && { refunded: effect }) },
+        maxAttempts: Infinity,
+        backoffMaxMs: 2000,
         onSignal: () => undefined,
       })
     const [oldOwner, newOwner] = [replicaOf(old, owner), replicaOf(upgraded, owner)]
@@ -147,7 +192,50 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
       }
     }
     const moreApplied = () => Promise.all([...written].map(([key, { length }]) => applied(key, length + 1)))
-    async function deploy(version: typeof upgraded, replaced: readonly currentConsumer.Consumer[]) {
+
+    /** The first step of each key never reaches the broker. It is brought back while a replica fails on the second step. */
+    async function bringLate(
+      lateKeys: readonly string[],
+      bringBack: (ids: string[]) => Promise<unknown>,
+    ): Promise<void> {
+      const lost = await owner.query<{ id: string }>(
+        `insert into outbox.events (topic, type, key, payload, status, published_at)
+         select 'orders', 'step', unnest($1::text[]), '0', 'published', now() returning id`,
+        [lateKeys],
+      )
+      for (const key of lateKeys) for (const number of [1, 2]) await enqueue(key, number, 'step')
+      const failing = 'select from inbox_billing.events where key = any($1) and last_error is not null'
+      await until(async () => expect((await owner.query(failing, [lateKeys])).rowCount).toBe(lateKeys.length), patience)
+      await bringBack(lost.rows.map(({ id }) => id))
+      for (const key of lateKeys) await applied(key, 3)
+      expect(
+        lateKeys.some((key) => triedBy.get(key) === old),
+        'an old replica owned one of the keys',
+      ).toBe(true)
+    }
+    const client = current.fromPg(owner)
+    const repairLate = (when: string) =>
+      bringLate([`held ${when}`, `retrying ${when}`], () =>
+        currentConsumer.repairConsumer({ client }, { client, schema: 'inbox_billing' }, { actor: 'jane' }),
+      )
+
+    /** Only a new replica can place a replayed event, so this old replica owns a third of the keys and reads an empty stream. */
+    async function replayLate(): Promise<void> {
+      await using oldReplica = replicaOf(old, connect(), 'empty')
+      await oldReplica.start()
+      await until(() => expect(oldReplica.health().slots).toBeGreaterThanOrEqual(84), patience)
+      await bringLate(
+        Array.from({ length: 24 }, (_, key) => `replayed-${key}`),
+        (ids) => outbox.operator({ actor: 'jane' }).replay({ ids }),
+      )
+    }
+    const storedPosition = async (): Promise<bigint> =>
+      BigInt(
+        (await owner.query<{ position: string }>('select position from inbox_billing.positions')).rows[0]?.position ??
+          0,
+      )
+
+    async function deploy(version: Version, replaced: readonly currentConsumer.Consumer[]) {
       const replicas = [connect(), connect()].map((pool) => open.use(replicaOf(version, pool)))
       await Promise.all(replicas.map((replica) => replica.start()))
       const together = [...replaced, ...replicas]
@@ -173,16 +261,26 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
     await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))
+    await repairLate('after the migration')
     const second = await deploy(upgraded, first)
     await enqueue('refund', 7, 'refunded')
     await expect.poll(() => skipsOf('refund')).toEqual([7])
+    await replayLate()
     const third = await deploy(old, second)
+    const atRollback = await storedPosition()
+    expect(atRollback).toBeGreaterThan(0n)
+    await repairLate('after the rollback')
     await oldOwner.operator({ actor: 'jane' }).replay({ topic: 'orders', key: 'refund' })
+    await applied('refund', 1)
+    // The old replicas have moved the group past the stored position, which looks like a restore to the new replicas.
+    const fourth = await deploy(upgraded, third)
     isWriting = false
     await writing
-    await Promise.all([applied('refund', 1), ...[...written].map(([key, { length }]) => applied(key, length))])
-    await Promise.all(third.map((replica) => replica.stop()))
+    await Promise.all([...written].map(([key, { length }]) => applied(key, length)))
+    await Promise.all(fourth.map((replica) => replica.stop()))
 
+    expect(await storedPosition()).toBeGreaterThan(atRollback)
+    for (const key of triedBy.keys()) expect(await effectsOf(key ?? '')).toEqual([0, 1, 2])
     expect([await effectsOf('refund'), await skipsOf('refund')]).toEqual([[7], []])
     for (const [key, all] of written) {
       const isRecorded = (number: number): boolean => number >= (recordedFrom.get(key) ?? 0)
@@ -190,9 +288,9 @@ describe.skipIf(!hasReleasedCores()).each(numberedReleases)('an inbox of the rel
       expect((await skipsOf(key)).filter(isRecorded)).toEqual(all.filter(isRecorded))
     }
     const wrong = await owner.query(`select type, status, attempts, last_error from inbox_billing.events
-      where status <> 'published' or attempts > 0 or (type = 'placed' and failed_at is not null)`)
+      where status <> 'published' or (attempts > 0 and type <> 'step') or (type = 'placed' and failed_at is not null)`)
     expect(wrong.rows).toEqual([])
-    for (const replicas of [first, second, third])
+    for (const replicas of [first, second, third, fourth])
       for (const count of ['handled', 'skipped'] as const)
         expect(replicas.reduce((sum, replica) => sum + replica.counts()[count], 0)).toBeGreaterThan(0)
   })
