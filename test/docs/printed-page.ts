@@ -6,14 +6,24 @@ export interface PrintedPage {
   readonly text: string
   /** The contents of the code blocks in this language, from top to bottom. */
   blocks(language: string): string[]
+  /** The text between this heading and the next heading of any level. Code blocks in numbered lists lose their indentation. */
+  section(heading: string): PrintedPage
   /** Writes each block that follows the words "Save this as" into the folder, and returns the paths. */
   saveFiles(folder: string): string[]
 }
 
 export function printedPage(path: string): PrintedPage {
-  const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+  return pageOf(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'))
+}
+
+function pageOf(text: string): PrintedPage {
   return {
     text,
+    section(heading) {
+      const found = text.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`))
+      if (found === undefined) throw new Error(`The page has no heading "${heading}".`)
+      return pageOf(found.replaceAll(/^ {3}/gm, ''))
+    },
     blocks: (language) =>
       [...text.matchAll(/^```(\w+)\n([^]*?)^```$/gm)].flatMap(([, given, code = '']) =>
         given === language ? code : [],

@@ -1,0 +1,327 @@
+import { createRandom, freshDatabase, type PostgresServer, startPostgres, takeBaseBackup } from '@inorder/harness'
+import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
+import { Redis } from 'ioredis'
+import { describe, expect, test } from 'vitest'
+import { inorder } from '../../../packages/cli/test/terminal.ts'
+import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
+import { damagesOf } from '../../chaos/damage/damages.ts'
+import { fanOut, hasPositions, type Route } from '../../chaos/damage/fan-out.ts'
+import { followAdvice } from '../../chaos/damage/follow-advice.ts'
+import { eventually, forThisTest, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { guide, PrintedRecipe } from './printed-recipe.ts'
+
+/** Every recipe begins with a running consumer that has handled some events. */
+interface Production {
+  readonly shop: ShopFixture
+  readonly billing: ConsumerFixture
+  readonly route: Route
+  readonly commands: PrintedRecipe
+  /** Takes a backup of both databases, `shop` and `billing`. The returned function restores them to a new server. */
+  readonly backUp: () => Promise<() => Promise<PostgresServer>>
+}
+
+interface Recipe {
+  /** Redis stands for the brokers with positions, and SNS with SQS for the brokers with queues. Default: Redis. */
+  readonly brokers?: readonly BrokerName[]
+  /** Whether the guide says that `verify` still has findings afterwards. */
+  readonly leavesFindings?: true
+  /** Does what the prose says, between the printed commands. */
+  readonly follow: (production: Production) => Promise<unknown>
+}
+
+const random = createRandom(1)
+
+const startRoute = async (name: BrokerName): Promise<Route> =>
+  fanOut(forThisTest(await startBroker(name, { destinations: ['orders'], durable: false })))
+
+async function leaveBacklog({ shop, billing }: Production): Promise<Step[]> {
+  await billing.stop()
+  return shop.publish(40)
+}
+
+/** Afterwards, the events that followed the lost events are held. */
+async function loseMessages(production: Production): Promise<Step[]> {
+  const { shop, billing, route } = production
+  const backlog = await leaveBacklog(production)
+  await Object.values(damagesOf(route.address, 'billing', random))[0]?.()
+  await shop.publish()
+  await billing.deploy()
+  await billing.settle()
+  expect(billing.refusals).toBeGreaterThan(0)
+  return backlog
+}
+
+/** Returns the refunds that have had no effect. */
+async function takeCanaryBack({ shop, billing }: Production): Promise<Step[]> {
+  const canary = await billing.addReplica(allTypes)
+  const refunds = await shop.publish(0, 'order.refunded')
+  await billing.received()
+  await eventually(() => expect(canary.counts().handled).toBeGreaterThan(0))
+  await canary.stop()
+  await billing.settle()
+  const effects = await billing.effects()
+  return refunds.filter((refund) => !effects.some(({ eventId }) => eventId === refund.eventId))
+}
+
+/** Creates a backlog in the inbox, as a slow consumer would have it. */
+async function pauseInbox(verb: 'pause' | 'resume', url: string): Promise<void> {
+  const reason = verb === 'pause' ? ['--reason', 'backlog'] : []
+  const ended = await inorder([
+    verb,
+    ...reason,
+    '--topic',
+    'orders',
+    '--schema',
+    'inbox_billing',
+    '--url',
+    url,
+    '--yes',
+  ])
+  expect(ended).toMatchObject({ code: 0 })
+}
+
+const recipes: Readonly<Record<string, Recipe>> = {
+  'The broker lost messages': {
+    async follow(production) {
+      const { billing, commands } = production
+      await loseMessages(production)
+      await commands.next()
+      await commands.next()
+      await billing.settle()
+      expect(await commands.next()).toContain('billing: verified')
+    },
+  },
+  "If you cannot reach the consumer's database": {
+    brokers: ['sns'],
+    async follow(production) {
+      const LOST_SINCE = new Date().toISOString()
+      const lost = await loseMessages(production)
+      await production.commands.next({ LOST_SINCE })
+      await production.billing.received(lost)
+      await production.commands.next()
+    },
+  },
+  "Restore the consumer's database": {
+    brokers: ['redis', 'kafka', 'rabbitmq-classic', 'sns'],
+    async follow(production) {
+      const { shop, billing, commands, backUp } = production
+      const restore = await backUp()
+      await shop.publish(20)
+      await billing.settle()
+      await leaveBacklog(production)
+      const url = (await restore()).url('billing')
+      await commands.next({ BILLING_URL: url })
+      await billing.deploy({ url, acceptsGaps: true })
+      await billing.settle()
+      expect(await commands.next()).toContain('billing: verified')
+    },
+  },
+  'If the backup is older than a handler': {
+    brokers: ['redis', 'sns'],
+    async follow(production) {
+      const { shop, billing, commands, backUp } = production
+      const restore = await backUp()
+      const DEPLOYED_AT = new Date().toISOString()
+      await billing.deploy({ types: allTypes })
+      await shop.publish(20, 'order.refunded')
+      await shop.publish()
+      await billing.settle()
+      await leaveBacklog(production)
+      const url = (await restore()).url('billing')
+      await commands.next({ BILLING_URL: url })
+      await billing.deploy({ url, acceptsGaps: true })
+      await commands.next({ DEPLOYED_AT })
+    },
+  },
+  "Restore the producer's database": {
+    leavesFindings: true,
+    async follow({ shop, billing, route, commands, backUp }) {
+      await shop.stopRelay()
+      await shop.write(20)
+      const restore = await backUp()
+      await shop.deployRelay(route)
+      const lost = await shop.publish(7)
+      await shop.stopRelay()
+      const url = (await restore()).url('shop')
+      await billing.settle()
+      expect(await commands.next({ DATABASE_URL: url })).toContain(`\n${lost.length} only in the inbox`)
+      await shop.start(url, route)
+    },
+  },
+  'Rebuild a table': {
+    async follow(production) {
+      const { billing, commands } = production
+      expect(await commands.next()).not.toContain('expired')
+      await leaveBacklog(production)
+      await commands.next()
+      expect(await billing.effects()).toEqual([])
+      await billing.deploy({ acceptsGaps: true })
+    },
+  },
+  'Take a canary back': {
+    async follow(production) {
+      const { shop, billing, commands } = production
+      await takeCanaryBack(production)
+      await shop.publish(20)
+      await billing.settle()
+      await billing.deploy({ types: allTypes })
+      await commands.next()
+    },
+  },
+  'If the handler will not come back': {
+    async follow(production) {
+      production.billing.unwanted.push(...(await takeCanaryBack(production)))
+      await production.commands.next()
+    },
+  },
+  'Add a consumer that needs the history': {
+    brokers: ['redis', 'sns'],
+    async follow({ shop, route, commands }) {
+      await shop.publish(40)
+      const url = await freshDatabase()
+      await commands.next({ LEDGER_URL: url })
+      const ledger = await new ConsumerFixture(shop, { name: 'ledger', url, route, acceptsGaps: true }).deploy()
+      await ledger.received(await shop.publish())
+      await Promise.all([commands.next({ LEDGER_URL: url }), shop.publish(40)])
+      await ledger.expectEveryStepOnceAndInOrder()
+      expect(await followAdvice(shop, ledger)).toEqual([])
+    },
+  },
+  'Rename a topic': {
+    async follow(production) {
+      const { shop, billing, commands } = production
+      await billing.deploy({ topics: ['orders', 'sales'], acceptsGaps: true })
+      await commands.next()
+      await leaveBacklog(production)
+      shop.topic = 'sales'
+      await shop.write(20)
+      await Promise.all([
+        billing.deploy(),
+        commands.repeatUntil(/^billing: .*: \d+ handled$/m).then(() => commands.next()),
+      ])
+      await billing.deploy({ topics: ['sales'] })
+    },
+  },
+  'Rename a consumer': {
+    brokers: ['redis', 'kafka', 'sns'],
+    async follow(production) {
+      const { shop, billing, route, commands } = production
+      await leaveBacklog(production)
+      await commands.next()
+      await shop.write(20)
+      await Promise.all([
+        billing.deploy(),
+        commands.repeatUntil(/^billing: (?!.*(missing|waiting|unhandled)).* handled/m),
+      ])
+      await billing.deploy({ name: 'invoicing', ...(hasPositions(route) ? { startAt: 'now' } : { queue: 'billing' }) })
+      await commands.next()
+    },
+  },
+  'Move to another broker': {
+    brokers: ['redis', 'sns'],
+    async follow(production) {
+      const { shop, billing, commands } = production
+      const route = await startRoute('redis')
+      await leaveBacklog(production)
+      await commands.next()
+      await shop.write(20)
+      await shop.deployRelay(route)
+      await commands.next()
+      await billing.deploy({ route, acceptsGaps: true })
+      await commands.next()
+    },
+  },
+  'Copy production to staging': {
+    async follow({ shop, billing, route, commands, backUp }) {
+      await pauseInbox('pause', billing.deployment.url)
+      await billing.received(await shop.publish())
+      await Promise.all([shop.stopRelay(), billing.stop()])
+      await pauseInbox('resume', billing.deployment.url)
+      await shop.write()
+      const copy = await (await backUp())()
+      const copiedEffects = await billing.effects()
+      await Promise.all([shop.deployRelay(route), billing.deploy()])
+
+      await commands.next({ STAGING_SHOP_URL: copy.url('shop'), STAGING_BILLING_URL: copy.url('billing') })
+      const ownRoute = await startRoute('redis')
+      const stagingShop = await new ShopFixture(random).start(copy.url('shop'), ownRoute)
+      stagingShop.written.push(...copiedEffects)
+      const staging = new ConsumerFixture(stagingShop, { name: 'billing', url: copy.url('billing'), route: ownRoute })
+      await staging.deploy()
+      await stagingShop.publish(20)
+      await staging.expectEveryStepOnceAndInOrder()
+    },
+  },
+  'Skip messages on purpose': {
+    async follow(production) {
+      const { shop, billing, commands } = production
+      await leaveBacklog(production)
+      const SKIP_FROM = new Date().toISOString()
+      billing.unwanted.push(...(await shop.publish(20)))
+      const SKIP_UNTIL = new Date().toISOString()
+      await commands.next()
+      await shop.publish()
+      await billing.deploy()
+      await billing.received()
+      await commands.next({ SKIP_FROM, SKIP_UNTIL })
+    },
+  },
+  'Move a consumer group forward': {
+    leavesFindings: true,
+    async follow(production) {
+      const { billing, route, commands } = production
+      billing.unwanted.push(...(await leaveBacklog(production)))
+      if (route.address.kind !== 'redis') throw new Error('This test moves a group only on Redis.')
+      const redis = new Redis(route.address.url)
+      await redis.xgroup('SETID', 'orders', 'billing', '$').finally(() => redis.disconnect())
+      await commands.next()
+      await billing.deploy()
+    },
+  },
+}
+
+test('every command of the guide to recovery belongs to a tested recipe', () => {
+  const tested = Object.keys(recipes).flatMap((heading) => guide.section(heading).blocks('sh'))
+  expect(guide.text.match(/```sh/g)).toHaveLength(tested.length)
+})
+
+describe.each(Object.entries(recipes))(
+  'the recipe "%s"',
+  (heading, { brokers = ['redis'] as const, leavesFindings, follow }) => {
+    for (const name of brokers)
+      test.skipIf(!canStartBroker(name))(
+        `gives each wanted event one effect, in order, on ${name}`,
+        { timeout: 300_000 },
+        async () => {
+          const route = await startRoute(name)
+          const server = forThisTest(await startPostgres())
+          const shop = await new ShopFixture(random).start(await server.createDatabase('shop'), route)
+          const url = await server.createDatabase('billing')
+          const billing = await new ConsumerFixture(shop, {
+            name: 'billing',
+            url,
+            route,
+            types: ['order.changed'],
+          }).deploy()
+          await shop.publish(10)
+          await billing.settle()
+          const commands = new PrintedRecipe(heading, () => ({
+            DATABASE_URL: shop.url,
+            BILLING_URL: billing.deployment.url,
+          }))
+          async function backUp(): Promise<() => Promise<PostgresServer>> {
+            const backup = forThisTest(await takeBaseBackup(server))
+            return async () => forThisTest(await backup.restore())
+          }
+
+          await follow({ shop, billing, route, commands, backUp })
+
+          expect(commands.blocks, 'the commands that did not run').toEqual([])
+          await shop.publish()
+          await billing.expectEveryStepOnceAndInOrder()
+          if (leavesFindings !== true)
+            expect(await followAdvice(shop, billing), 'what the tools still asked for').toEqual([])
+        },
+      )
+  },
+)
