@@ -65,7 +65,10 @@ export async function takeBaseBackup(server: PostgresServer): Promise<BaseBackup
         await copyFolder(saved, cluster)
         if (user !== undefined) giveTo(cluster, user)
       }),
-    [Symbol.asyncDispose]: () => Promise.resolve(folder.remove()),
+    [Symbol.asyncDispose]() {
+      folder.remove()
+      return Promise.resolve()
+    },
   }
 }
 
