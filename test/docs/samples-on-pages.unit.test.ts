@@ -56,7 +56,7 @@ describe.each(pages)('the page %s', (page) => {
       if (script !== undefined) expect(Object.keys(scripts), command).toContain(script)
       const [, program] = /^npx tsx (\S+)/.exec(command) ?? []
       if (program !== undefined) expect(existsSync(join(docs, 'samples/tutorial', program)), command).toBe(true)
-      expect(command).toMatch(/^(npm|npx|node|mkdir|export|docker|git) /)
+      expect(command).toMatch(/^(npm|npx|node|mkdir|export|docker|git|psql) /)
     }
   })
 })
