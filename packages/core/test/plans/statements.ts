@@ -132,7 +132,7 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
     }),
     claim: claim(events.slice(0, 1)),
     claim_several: claim([...events, ...events.slice(-1)]),
-    store: storeEventsStatement(names)(
+    store: storeEventsStatement(names, { hasRecord: false })(
       events.map(({ eventId }, at) => ({ ...received, eventId, key: heads[at]?.key ?? 'k' })),
     ),
     load: load(heads.map(({ id }) => id)),

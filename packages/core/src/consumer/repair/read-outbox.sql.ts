@@ -5,7 +5,7 @@ import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
 import type { ReceivedEvent } from '../receive/store-and-drop-duplicates.sql.ts'
 
 /** An event of the outbox without its content. */
-export interface ListedEvent extends SentRow {
+export interface CandidateEvent extends SentRow {
   /** The relay has given up on the event, and has continued with its key. */
   readonly isFailed: boolean
   readonly bytes: number
@@ -24,7 +24,7 @@ from ${names.table('events')} e where e.id > $1::bigint and e.id + 0 <= $2::bigi
   return { text, values: [after, last] }
 }
 
-export function readListedEvents(rows: readonly Row[]): ListedEvent[] {
+export function readCandidateEvents(rows: readonly Row[]): CandidateEvent[] {
   return readSent(rows.map((row) => row.slice(2))).map((sent, index) =>
     Object.assign(sent, { isFailed: rows[index]?.[0] === 't', bytes: Number(rows[index]?.[1]) }),
   )

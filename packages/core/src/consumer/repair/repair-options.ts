@@ -1,5 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
-import type { TableOf } from '../../kit/option-table.ts'
+import { flagOption, type TableOf } from '../../kit/option-table.ts'
 import { verbTable } from '../../operate/actions/action-options.ts'
 import { operatorTable } from '../../operate/operator.ts'
 import { verifyTable } from '../../operate/verify/verify.ts'
@@ -46,7 +46,7 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   types: verifyTable.topics,
   missingSince: verifyTable.publishedFrom,
   publishedFrom: verifyTable.publishedFrom,
-  dryRun: verbTable.dryRun,
+  dryRun: { ...flagOption(), default: false },
   reason: verbTable.reason,
   onProgress: verbTable.onProgress,
   signal: verbTable.signal,

@@ -3,7 +3,7 @@ import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
 import type { HeldEvents } from './held-events.ts'
 import { KeyCounts } from './key-counts.ts'
 import { isDelayed } from './producer-order.ts'
-import type { ListedEvent } from './read-outbox.sql.ts'
+import type { CandidateEvent } from './read-outbox.sql.ts'
 import type { NotCopied, RepairReport } from './repair-options.ts'
 
 /** An event to copy. */
@@ -21,7 +21,7 @@ export interface PlanRules {
 }
 
 interface JudgedEvent extends JudgedDelivery {
-  readonly sent: ListedEvent
+  readonly sent: CandidateEvent
 }
 
 /** Decides which events a repair copies, and in which order. It gets the events of the outbox by rising id, and does no I/O. */

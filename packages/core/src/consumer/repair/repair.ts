@@ -9,7 +9,7 @@ import { inBatches } from '../receive/message-size.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
-import { extentStatement, type ListedEvent, nextEventsStatement, readListedEvents } from './read-outbox.sql.ts'
+import { extentStatement, type CandidateEvent, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type RepairOptions, type RepairReport, repairTable } from './repair-options.ts'
 import { type PlannedCopy, RepairPlan } from './repair-plan.ts'
 import { requireRepairable } from './require-repairable.ts'
@@ -85,7 +85,7 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
     const compared = page.filter((sent) => sent.at >= fromMicros && comparison.isCompared(sent))
     for (const sent of page) if (topics.get(sent.topic) !== true) topics.set(sent.topic, comparison.isCompared(sent))
     const judged = await comparison.judge(compared)
-    await copy(plan.next(judged.map((each, index) => ({ ...each, sent: compared[index] as ListedEvent }))))
+    await copy(plan.next(judged.map((each, index) => ({ ...each, sent: compared[index] as CandidateEvent }))))
     progress({ share, copied: done.copied })
   }
   await copy(plan.rest())
@@ -110,9 +110,9 @@ async function* pagesOf(
   outbox: End,
   firstId: string,
   lastId: string,
-): AsyncGenerator<{ page: ListedEvent[]; share: number }> {
+): AsyncGenerator<{ page: CandidateEvent[]; share: number }> {
   for (let after = '0'; after !== lastId; ) {
-    const page = readListedEvents(await askEnd(outbox, nextEventsStatement(outbox.names, after, lastId)))
+    const page = readCandidateEvents(await askEnd(outbox, nextEventsStatement(outbox.names, after, lastId)))
     after = page.at(-1)?.id ?? lastId
     yield { page, share: (Number(after) - Number(firstId) + 1) / (Number(lastId) - Number(firstId) + 1) }
   }

@@ -70,7 +70,7 @@ export function judgeInboxDrift(names: Names, objects: readonly SchemaObject[]):
     const made = step.statements(names).filter((text) => text.includes(trigger))
     const own = objects.filter(({ name }) => name === trigger)
     const fires = of(own, 'trigger').some(
-      ({ table, valid }) => valid && made.some((text) => text.includes(` on ${names.quotedSchema}.${table ?? ''} `)),
+      ({ table, valid }) => valid && made.some((text) => text.includes(` on ${names.quotedSchema}.${table ?? ''}`)),
     )
     if (fires && of(own, 'function').some(({ definition }) => made.some((text) => text.includes(definition)))) return []
     return error(`The trigger ${trigger} is missing, disabled or changed, so ${harm}.`, { trigger }, sql(...made))
