@@ -47,7 +47,7 @@ interface Entry {
 
 type Spans = readonly PositionSpan[]
 
-/** The inbox lacks earlier messages than those of a batch, so it has not stored the batch. */
+/** The inbox lacks messages that come before a batch, so it has not stored the batch. */
 export class GapError extends Error {
   readonly gaps: Spans
 

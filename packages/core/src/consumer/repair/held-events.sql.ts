@@ -12,7 +12,7 @@ where ${rowSets.heldEvents.where} group by lane having bool_or(${mayBeDuplicateS
   return { text, values: [] }
 }
 
-/** Returns the time in microseconds for each hash of a key. The hashes are those of `SentRow`. */
+/** Returns the time in microseconds for each hash of a key. Each hash equals `SentRow.hash` for that key. */
 export function readHeldKeys(rows: readonly Row[]): Map<number, number> {
   return new Map(rows.map(([hash, failedAt]) => [Number(hash), Number(failedAt)]))
 }

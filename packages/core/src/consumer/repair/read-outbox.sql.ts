@@ -30,7 +30,7 @@ export function readCandidateEvents(rows: readonly Row[]): CandidateEvent[] {
   )
 }
 
-/** Lists the events with the event ids $1, for `readSent`. Index: that of the event ids. Locks: none. */
+/** Lists the events with the event ids $1, for `readSent`. Index: the unique index on `event_id`. Locks: none. */
 export function sentByEventIdStatement(names: Names, eventIds: readonly string[]): Statement {
   const text = `select ${sentColumns} from ${names.table('events')} e where e.event_id = any(array(select unnest($1::uuid[])))`
   return { text, values: [eventIds] }
