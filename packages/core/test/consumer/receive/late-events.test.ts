@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
-import type { DeliveredEvent } from '../../../src/index.ts'
+import { evidenceOfMessages, placeRows } from '../../../src/consumer/receive/late/place-late-events.ts'
+import { type DeliveredEvent, fromPg } from '../../../src/index.ts'
+import { namesOf } from '../../../src/postgres/schema/names.ts'
 import { consumerFixture, effect, labelOf, message } from '../../support/consumer-fixture.ts'
 
 /** The number in the label is the row id in the outbox, and the second at which the event was created. */
@@ -110,3 +112,25 @@ test.each([
     await expect.poll(() => fixture.effects()).toEqual(effects)
   },
 )
+
+test('placing a late event does not read the earlier copies of a large repair, even in a table without statistics', async () => {
+  await using fixture = await consumerFixture()
+  await (await fixture.started()).stop()
+  await fixture.pool.query(`alter table inbox_billing.events set (autovacuum_enabled = off);
+    insert into inbox_billing.events (topic, key, payload, outbox_id, came_by)
+    select 'orders', 'order-' || n % 10, lpad('', 200)::bytea, n, 'replay' from generate_series(1, 20000) n`)
+  // Autovacuum counts the rows before it analyses the columns.
+  await fixture.pool.query('vacuum inbox_billing.events')
+  const connection = await fromPg(fixture.pool).connect()
+  const numberOf = async (text: string) => Number((await connection.run({ text, values: [] })).rows[0]?.[0])
+  const rowsRead = `select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relid = 'inbox_billing.events'::regclass`
+  try {
+    await connection.run({ text: 'begin', values: [] })
+    const [newest, before] = [await numberOf('select max(id) from inbox_billing.events'), await numberOf(rowsRead)]
+    await placeRows(connection, namesOf('inbox_billing'), [String(newest)], evidenceOfMessages)
+    expect((await numberOf(rowsRead)) - before).toBeLessThan(20)
+  } finally {
+    await connection.run({ text: 'rollback', values: [] })
+    await connection.close()
+  }
+})

@@ -15,6 +15,15 @@ export function lockStoresStatement(names: Names): Statement {
   return { text, values: [] }
 }
 
+/**
+ * Makes the rest of the transaction walk along indexes. A repair fills an inbox faster than autovacuum updates its statistics. The
+ * planner would then read and sort all rows of a key to find the newest one, so that each batch takes longer than the batch before it.
+ */
+export const useIndexesStatement: Statement = {
+  text: "select set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true)",
+  values: [],
+}
+
 const columns = `e.lane, e.id, coalesce(e.headers ->> '${wireNames.eventId}', e.event_id::text), e.outbox_id,
   floor(extract(epoch from e.created_at) * 1000)`
 

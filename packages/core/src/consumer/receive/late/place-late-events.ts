@@ -11,6 +11,7 @@ import {
   openWaitingStatement,
   pageRows,
   readWaitingRows,
+  useIndexesStatement,
 } from './place-late-events.sql.ts'
 
 /** How late events came, and how to find out which rows they precede. */
@@ -46,6 +47,7 @@ export async function placeRows(
 ): Promise<void> {
   if (ids.length === 0) return
   const read = async (statement: Statement): Promise<WaitingRow[]> => readWaitingRows((await tx.run(statement)).rows)
+  await tx.run(useIndexesStatement)
   const late = await read(lateRowsStatement(names, ids))
   const order = new LateOrder(late, await evidence.about(late))
   await tx.run(openWaitingStatement(names, ids, evidence.cameBy))
