@@ -16,9 +16,11 @@ export interface NamedConsumer {
   readonly isConfigured?: boolean
 }
 
-export function consumerOption(about: string): Option {
-  const format = "Write `billing=postgres://…`, or only `billing` if the consumer uses the outbox's database"
-  return new Option('--consumer <name=url>', `${about}. ${format}. Repeat the flag for more consumers`).argParser(
+export function consumerOption(about: string, count: 'one' | 'several' = 'several'): Option {
+  const format =
+    "Write `billing=postgres://…`, or only `billing` if its address is configured or it uses the outbox's database"
+  const repeat = count === 'several' ? '. Repeat the flag for more consumers' : ''
+  return new Option('--consumer <name=url>', `${about}. ${format}${repeat}`).argParser(
     (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
   )
 }

@@ -6,7 +6,7 @@ import { type Command, Option } from 'commander'
 import { agree, events } from '../change.ts'
 import type { Context, Own, Runner } from '../command.ts'
 import { userName } from '../connection.ts'
-import { consumerOf, namedConsumers, noSuchInbox, withInboxes } from '../consumers.ts'
+import { consumerOf, consumerOption, namedConsumers, noSuchInbox, withInboxes } from '../consumers.ts'
 import { saysSchemaMissing } from '../explain-error.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
@@ -25,11 +25,7 @@ export function addRepairCommand(program: Command, runner: Runner): void {
     program
       .command('repair')
       .description('copy the events that one consumer is missing from the outbox into its inbox, in order')
-      .option(
-        '--consumer <name=url>',
-        "the consumer to repair. Write `billing=postgres://…`, or only `billing` if its address is configured or it uses the outbox's database",
-        (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
-      )
+      .addOption(consumerOption('the consumer to repair', 'one'))
       .option('--topic <topic...>', 'copy only events of these topics; default: the topics that the consumer reads')
       .option(
         '--type <type...>',
@@ -85,6 +81,8 @@ async function previewAndRepair(context: Context, inbox: Required<WatchedOutbox>
   output.line(
     `repair: ${events(report.copied)} copied to ${consumer}, and ${plural(report.requeued, 'held event')} requeued. Audit: ${report.action}`,
   )
+  // A running consumer goes on while the operator reads the preview.
+  if (report.overtaken > preview.overtaken) output.line(overtakenLine(consumer, report.overtaken))
   if (report.finished) return exitCodeOf(report)
   // The command is not printed, because the address of the consumer may have a password.
   output.note('Interrupted after the current batch. Run the same command again to copy the rest.')
@@ -152,21 +150,23 @@ const reasons: Readonly<Record<NotCopied, string>> = {
   behindUnpublished: 'behind an earlier event that the relay has yet to publish. Repair again when it has.',
 }
 
+const overtakenLine = (consumer: string, overtaken: number): string =>
+  `Order: ${events(overtaken)} will take effect after a later event of the same key, which ${consumer} has handled already.`
+
 /** Says what the repair does to the order, and what it leaves out. */
 function previewLines(consumer: string, report: RepairReport, flags: RepairFlags): string[] {
   const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen } = report
   const from = flags.publishedFrom ?? flags.missingSince
   return [
     copied > 0 && overtaken === 0 && `Order: ${consumer} has handled no later event of these keys so far.`,
-    overtaken > 0 &&
-      `Order: ${events(overtaken)} will take effect after a later event of the same key, which ${consumer} has handled already.`,
+    overtaken > 0 && overtakenLine(consumer, overtaken),
     afterGap > 0 &&
       `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If that event may still wait at the broker, let ${consumer} receive it first.`,
     history > 0 &&
       `History: this includes ${events(history)} from before ${consumer} is known to have begun. If another program has applied them to the same tables, they take effect twice.`,
     history === 0 &&
       kinds.some(({ inInbox }) => inInbox === 0) &&
-      `The inbox has no event of some of these types. If the broker keeps them from ${consumer} on purpose, name only the others with --topic and --type.`,
+      `The inbox has no event of some of these types. If the broker keeps them from ${consumer} on purpose, name the events that it should get with --topic and --type.`,
     requeued > 0 &&
       `${plural(requeued, 'held event')} failed without an earlier event of the same key, and will be tried again after that event.`,
     ...Object.entries(notCopied).map(

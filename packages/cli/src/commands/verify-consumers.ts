@@ -25,7 +25,7 @@ export async function verifyConsumers(
       worst = Math.max(worst, await verifyOne(context, inbox, flags, keep))
       if (worst === exitCodes.interrupted) break
     }
-    // The reports are shown at the end, because the advice for one consumer names the others that a replay would harm.
+    // The reports are shown at the end, because the advice for one consumer names the other consumers that a replay would harm.
     if (flags.missingIds === true) showMissingIds(context, verified)
     else if (!context.output.json)
       for (const each of verified) {

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { hashMask } from '../../operate/verify/deliveries.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { mayBeDuplicateSql, rowSets } from '../../postgres/schema/rows.sql.ts'
 
@@ -7,7 +8,7 @@ import { mayBeDuplicateSql, rowSets } from '../../postgres/schema/rows.sql.ts'
  * an operator can decide about those. No parameters. Index: `held_events`. Locks: none.
  */
 export function heldKeysStatement(names: Names): Statement {
-  const text = `select lane & ${2 ** 52 - 1}, extract(epoch from max(failed_at)) * 1000000 from ${names.table('events')}
+  const text = `select lane & ${hashMask}, extract(epoch from max(failed_at)) * 1000000 from ${names.table('events')}
 where ${rowSets.heldEvents.where} group by lane having bool_or(${mayBeDuplicateSql}) is not true`
   return { text, values: [] }
 }

@@ -71,8 +71,7 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const progress = listener('onProgress', onProgress)
   const done = { copied: 0, requeued: 0 }
-  /** For each topic of the outbox, whether any of its events was compared. */
-  const topics = new Map<string, boolean>()
+  const [allTopics, comparedTopics] = [new Set<string>(), new Set<string>()]
   const isAborted = (): boolean => signal?.aborted === true
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
@@ -82,8 +81,10 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
 
   for await (const { page, share } of pagesOf(outbox, firstId, lastId)) {
     if (isAborted()) break
-    const compared = page.filter((sent) => sent.at >= fromMicros && comparison.isCompared(sent))
-    for (const sent of page) if (topics.get(sent.topic) !== true) topics.set(sent.topic, comparison.isCompared(sent))
+    const ofConsumer = page.filter(comparison.isCompared)
+    for (const { topic } of page) allTopics.add(topic)
+    for (const { topic } of ofConsumer) comparedTopics.add(topic)
+    const compared = ofConsumer.filter((sent) => sent.at >= fromMicros)
     const judged = await comparison.judge(compared)
     await copy(plan.next(judged.map((each, index) => ({ ...each, sent: compared[index] as CandidateEvent }))))
     progress({ share, copied: done.copied })
@@ -100,7 +101,7 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
     finished: !isAborted(),
     ...done,
     ...plan.totals(),
-    otherTopics: [...topics].flatMap(([topic, isCompared]) => (isCompared ? [] : topic)).sort(),
+    otherTopics: [...allTopics].filter((topic) => !comparedTopics.has(topic)).sort(),
     unseen: await comparison.unseen(from),
   }
 }

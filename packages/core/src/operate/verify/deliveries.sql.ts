@@ -48,10 +48,13 @@ export interface SentFilter {
 }
 
 const keyHashSql = 'hashtextextended(e.topic || chr(31) || e.key, 0)'
+
+/** Shortens a hash to 52 bits, so that it fits into a JavaScript number. */
+export const hashMask: number = 2 ** 52 - 1
 const sentAtSql = "case when e.status = 'scheduled' then e.available_at else coalesce(e.published_at, e.ready_at) end"
 /** The columns of event `e` that `readSent` expects. */
 export const sentColumns: string = `e.id, e.event_id, e.topic, e.key, e.type,
-  case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${keyHashSql} & ${2 ** 52 - 1} end,
+  case when e.ordering <> 'none' and (e.requeues > 0 or e.ready_at <= e.created_at) then ${keyHashSql} & ${hashMask} end,
   e.status = 'published', ${isErasedSql}, e.requeues > 0, ${microsSql('e.created_at')}, ${microsSql('e.ready_at')}, ${microsSql(sentAtSql)}, e.xmin`
 
 /**

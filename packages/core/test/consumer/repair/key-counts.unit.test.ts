@@ -2,7 +2,7 @@ import { createRandom } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { KeyCounts } from '../../../src/consumer/repair/key-counts.ts'
 
-test('the counts of keys equal those of a Map while the table grows', () => {
+test('the table gives the same count for each key as a Map does, also while it grows', () => {
   const [random, counts, expected] = [createRandom(1), new KeyCounts(), new Map<number, number>()]
   const hashes = [
     0,
