@@ -1,5 +1,12 @@
 import { type EventSchemas, OutboxError } from '@inorder/core'
-import { type Consumer, type ConsumerHandler, type ConsumerOptions, createConsumer } from '@inorder/core/consumer'
+import {
+  batchHandlerOf,
+  type Consumer,
+  type ConsumerHandler,
+  type ConsumerOptions,
+  createConsumer,
+  inBatches,
+} from '@inorder/core/consumer'
 import type { OpenConsumer, OpenOutbox } from './life-cycle.ts'
 import { withNestLogger } from './logger.ts'
 import type { InorderConsumerOptions } from './options.ts'
@@ -36,6 +43,11 @@ export function openConsumer(
   /** `createConsumer` refuses what is not a function. */
   function sharing(handler: ConsumerHandler<unknown>): ConsumerHandler<unknown> {
     if (typeof handler !== 'function') return handler
+    const handleBatch = batchHandlerOf(handler)
+    return handleBatch === undefined ? adopting(handler) : inBatches(adopting(handleBatch))
+  }
+
+  function adopting<Event>(handler: ConsumerHandler<unknown, Event>): ConsumerHandler<unknown, Event> {
     return (event, context) =>
       find().reduce(
         (work, outbox) => () => outbox.adopt(context.tx, work),

@@ -8,7 +8,7 @@ import {
   type Receiver,
   type StandardSchema,
 } from '@inorder/core'
-import type { Consumer } from '@inorder/core/consumer'
+import { type Consumer, inBatches } from '@inorder/core/consumer'
 import { type MemoryBroker, memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import { type DynamicModule, type INestApplicationContext, Inject, Injectable, Scope } from '@nestjs/common'
 import pg from 'pg'
@@ -101,6 +101,34 @@ describe('the services of a handler', () => {
     const application = await startApplication([consumer, outboxModule(pool)], [])
     expect(await drained(application, broker)).toMatchObject({ handled: 1, failed: 1 })
     expect(await committed(pool)).toEqual({ orders: kept, events: kept })
+  })
+
+  test('commit and roll back with a batch handler, which gets its events in one call', async () => {
+    const [pool, broker] = await Promise.all([shopPool(), brokerWith('good', 'bad')])
+    const sizes: number[] = []
+    const consumer = InorderModule.forConsumer({
+      name: 'shop',
+      migrate: true,
+      imports: [shopModule()],
+      inject: [Shop],
+      useFactory: (shop: Shop): Options => ({
+        ...optionsOf(pool, memoryReceiver(broker)),
+        concurrency: 1,
+        keysPerTransaction: 2,
+        handlers: {
+          carts: inBatches(async (events) => {
+            sizes.push(events.length)
+            for (const { key } of events) await shop.place(String(key))
+            if (events.some(({ key }) => key === 'bad')) throw new Error('out of stock')
+          }),
+        },
+      }),
+    })
+    const application = await startApplication([consumer, outboxModule(pool)], [])
+    await expect
+      .poll(() => application.get<Consumer>(consumerToken('shop')).counts())
+      .toMatchObject({ handled: 1, failed: 1 })
+    expect([sizes, await committed(pool)]).toEqual([[2, 1, 1], { orders: ['good'], events: ['good'] }])
   })
 
   test('are part of its transaction although it forgot to await them', async () => {

@@ -56,6 +56,7 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
     timeoutMs,
     signal,
     claim: probeStatement,
+    events: 1,
     handlers: [(tx) => chosen.call({ tx, signal })],
     isDatabaseAnswering: () => true,
     endStuck: noop,

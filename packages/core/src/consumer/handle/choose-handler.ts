@@ -17,9 +17,11 @@ export interface HandlerChoices<Context> {
 }
 
 /** A handler that is ready to be called with its event. */
-interface ChosenHandler<Context> {
+export interface ChosenHandler<Context> {
   /** The name is undefined for the handler `otherwise`. */
   readonly name: string | undefined
+  /** The event as the handler gets it, which with a registry has a decoded payload. */
+  readonly given: object
   readonly call: (context: Context) => unknown
 }
 
@@ -41,6 +43,7 @@ export function chooseHandler<Context>(
   const handler = name === undefined ? otherwise : named.get(name)
   const callWith = (given: object): ChosenHandler<Context> => ({
     name,
+    given,
     call: (context) => handler?.(given as never, context),
   })
   if (name === undefined || registry === undefined) return callWith(event)

@@ -16,7 +16,9 @@ export interface HandlerTransaction {
   readonly db: unknown
   readonly isolationLevel: string | undefined
   readonly claim: Statement
-  /** One for each event of the claim. */
+  /** How many rows the claim must return. */
+  readonly events: number
+  /** There is one call for each event, or a single call of a batch handler. */
   readonly handlers: readonly ((tx: unknown) => unknown)[]
   readonly timeoutMs: number
   readonly signal: AbortSignal
@@ -74,7 +76,8 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
     const { rows } = await session.run(claim)
     claimed = rows[0]
     // Not a success: the next event of the key may not start before the relay has read the key again.
-    if (rows.length < handlers.length) throw new Error('Another replica or an operator has locked or changed the event')
+    if (rows.length < transaction.events)
+      throw new Error('Another replica or an operator has locked or changed the event')
     guard = await guardHandlers(client, tx, session)
     signal.throwIfAborted()
     step = 'handling'

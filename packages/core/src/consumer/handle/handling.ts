@@ -2,14 +2,22 @@ import { OutboxError } from '../../contract/errors.ts'
 import type { OutboxEvent } from '../../contract/event.ts'
 import { handlerIn, kindText } from '../../contract/handler-set.ts'
 import type { Failure } from '../../contract/publisher.ts'
+import { errorText } from '../../kit/error-text.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
-import { orAbort } from '../../kit/waits.ts'
+import { noop, orAbort } from '../../kit/waits.ts'
 import { Session } from '../../postgres/connection/session.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import type { ConsumerContext, ConsumerSettings } from '../consumer-options.ts'
+import type { ConsumerContext, ConsumerSettings, HandlerCall } from '../consumer-options.ts'
 import type { Notices } from '../observer.ts'
 import { reasonToHold } from '../receive/held-row.ts'
-import { chooseHandler, decodingFailure, type HandlerChoices, type Undecoded } from './choose-handler.ts'
+import { batchHandlerOf } from './batch-handler.ts'
+import {
+  chooseHandler,
+  type ChosenHandler,
+  decodingFailure,
+  type HandlerChoices,
+  type Undecoded,
+} from './choose-handler.ts'
 import { claimStatement, endClaimStatement } from './claim-for-handler.sql.ts'
 import type { HandlerConnections } from './handler-connections.ts'
 import { runHandlers } from './handler-transaction.ts'
@@ -32,6 +40,11 @@ export interface HandlingOptions {
   readonly isDatabaseAnswering: () => boolean
 }
 
+interface Choice {
+  readonly chosen: ChosenHandler<ConsumerContext<unknown>>
+  readonly traced: HandlerCall
+}
+
 /** The server's timeouts are meant for a frozen process. They come this much later, so that a running process acts first. */
 const serverTimeoutMarginMs = 1000
 
@@ -43,7 +56,7 @@ const mostAlone = 100_000
  *
  * queued: with `keysPerTransaction`, it waits for a transaction that it may share with other keys (`shared-transactions.ts`).
  * decoding: its handler is chosen, and its payloads are validated (`choose-handler.ts`).
- * running: one transaction claims its events and calls the handler for each of them (`handler-transaction.ts`).
+ * running: one transaction claims its events and passes them to the handler (`handler-transaction.ts`).
  *
  * It ends in one of three ways:
  *
@@ -60,7 +73,7 @@ export class Handling {
   readonly #mustRunAlone = new Set<string>()
 
   constructor(options: HandlingOptions) {
-    const { settings, names, connections, notices } = options
+    const { settings, names, handlers, connections, notices } = options
     const serverTimeoutMs = settings.handlerTimeoutMs + serverTimeoutMarginMs
     this.#options = options
     this.#claims = {
@@ -68,6 +81,12 @@ export class Handling {
       otherwise: claimStatement(names, serverTimeoutMs, 'otherwise'),
     }
     this.#trace = createTracer(settings.traceHandler)
+    const hasBatchHandler = [...handlers.named.values(), handlers.otherwise].some(batchHandlerOf)
+    if (hasBatchHandler && settings.eventsPerTransaction * settings.keysPerTransaction === 1)
+      notices.inform(
+        `The consumer ${settings.name} has a batch handler, but gives it only one event at a time.`,
+        'Raise eventsPerTransaction or keysPerTransaction, for example to 50.',
+      )
     if (settings.keysPerTransaction > 1)
       this.#shared = new SharedTransactions({
         mostKeys: settings.keysPerTransaction,
@@ -107,28 +126,21 @@ export class Handling {
   /** Resolves with undefined if the transaction has committed. It never rejects. */
   async #runTransaction(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
     const { settings, handlers, connections, isDatabaseAnswering } = this.#options
-    const calls: ((tx: unknown) => unknown)[] = []
-    let claim = this.#claims.otherwise
+    const choices: Choice[] = []
     for (const event of events) {
       const choice = chooseHandler(handlers, event)
       const chosen = choice instanceof Promise ? await orAbort(choice, signal).catch(notValidatedInTime) : choice
       if ('problems' in chosen) return decodingFailure(chosen)
-      if (chosen.name !== undefined) claim = this.#claims.named
-      const traced = { consumer: settings.name, handler: chosen.name ?? event.topic, event }
-      calls.push((tx) =>
-        this.#trace(
-          traced,
-          () => chosen.call({ tx, signal }),
-          () => outcome,
-        ),
-      )
+      choices.push({ chosen, traced: { consumer: settings.name, handler: chosen.name ?? event.topic, event } })
     }
-    const outcome = runHandlers({
+    const claim = this.#claims[choices[0]?.chosen.name === undefined ? 'otherwise' : 'named']
+    const outcome: Promise<Failure | undefined> = runHandlers({
       client: settings.client,
       db: settings.db,
       isolationLevel: settings.isolationLevel,
       claim: claim(events),
-      handlers: calls,
+      events: events.length,
+      handlers: this.#callsOf(choices, signal, () => outcome),
       timeoutMs: settings.handlerTimeoutMs,
       signal,
       isDatabaseAnswering,
@@ -138,8 +150,35 @@ export class Handling {
     return connections.running(outcome)
   }
 
+  /** All events of a transaction have the same handler. Each event gets its own span, also if a batch handler takes them together. */
+  #callsOf(
+    choices: readonly Choice[],
+    signal: AbortSignal,
+    outcome: () => Promise<Failure | undefined>,
+  ): ((tx: unknown) => unknown)[] {
+    const { named, otherwise } = this.#options.handlers
+    const first = choices[0] as Choice
+    const handleBatch = batchHandlerOf(first.chosen.name === undefined ? otherwise : named.get(first.chosen.name))
+    if (handleBatch === undefined)
+      return choices.map((each) => (tx) => this.#trace(each.traced, () => each.chosen.call({ tx, signal }), outcome))
+    const events = choices.map(({ chosen }) => chosen.given as never)
+    return [
+      (tx) => {
+        for (const { traced } of choices.slice(1)) this.#trace(traced, noop, outcome)
+        return this.#trace(first.traced, () => handleBatch(events, { tx, signal }), outcome)
+      },
+    ]
+  }
+
   /** Any event of the transaction may have caused its failure, so each is retried at once, alone, and without an attempt. */
-  #retryAlone(events: readonly OutboxEvent[], inTransaction: number, { cause }: Failure): Failure {
+  #retryAlone(events: readonly OutboxEvent[], inTransaction: number, { kind, cause }: Failure): Failure {
+    const { settings, handlers, notices } = this.#options
+    // If a handler fails only for several events together, no attempt fails, and nothing else would show its error.
+    if (kind !== 'transient')
+      notices.inform(
+        `The handler ${handlerIn(handlers.set, events[0] as OutboxEvent) ?? 'otherwise'} of the consumer ${settings.name} failed in a shared transaction, so those events run again one at a time.`,
+        `If they all succeed alone, make the handler work for several events together. Its error was: ${errorText(cause)}`,
+      )
     if (this.#mustRunAlone.size > mostAlone) this.#mustRunAlone.clear()
     for (const { eventId } of events) this.#mustRunAlone.add(eventId)
     const what = `A transaction of ${inTransaction} events failed, so they run one at a time`
