@@ -222,6 +222,12 @@ export interface ConsumerOptions<Tx, Db, Given extends Tx = Tx, Schemas extends 
    * those events within `pollMaxMs`. Default: `true`.
    */
   readonly listen?: boolean
+  /**
+   * If true, replicas notify each other at once of the events that they have received, and poll at once. Otherwise batches that keep
+   * coming share one notification every 35 ms. Turn it on if you run several replicas, and those milliseconds matter more to you than
+   * the additional statements. Default: `false`.
+   */
+  readonly lowLatency?: boolean
   /** Wraps each call of a handler in a trace span. Pass `traceHandler` from `@inorder/telemetry`. Default: none. */
   readonly traceHandler?: TraceHandler
   /**
@@ -261,6 +267,7 @@ export const relayOptionNames = [
   'pollMaxMs',
   'statementTimeoutMs',
   'listen',
+  'lowLatency',
   'onFailed',
   'logger',
 ] as const

@@ -179,7 +179,7 @@ export class Replica {
     const [settings, names, notices, handlers] = [this.#settings, this.#names, this.#notices, this.#handlers]
     const { name, client, group = name, startAt, concurrency, isConcurrencyDefault } = settings
     const halt = new AbortController()
-    const waker = createWaker(client, names, this.#sender)
+    const waker = createWaker(client, names, this.#sender, this.#settings)
     const session = new Session({ client, timeoutMs: this.#inbox.relaySettings.statementTimeoutMs })
     const firstStart = async (): Promise<Date> =>
       new Date(readNumber((await session.run(firstStartStatement(names, name))).rows))

@@ -102,7 +102,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const names = namesOf(schema)
   const traceHeaders = traceContext && withoutPromise('traceContext', traceContext, {})
   const sender = randomUUID().slice(0, 13)
-  const waker = createWaker(client, names, sender)
+  const waker = createWaker(client, names, sender, settings)
   const relays = new Map<Relay, typeof announce>()
   const writtenSlots = new WrittenSlots()
   const log = new Log(settings)
@@ -194,7 +194,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       const relay = createRelay({
         client,
         names,
-        settings: { ...own, logger: own.logger ?? settings.logger },
+        settings: { ...own, logger: own.logger ?? settings.logger, lowLatency: own.lowLatency ?? settings.lowLatency },
         sender,
         onRunning(running, toRelay) {
           if (running) relays.set(relay, toRelay)

@@ -184,6 +184,12 @@ export interface RelayOptions {
    */
   readonly listen?: boolean
   /**
+   * If true, the relay polls at once for every notification of new events. Otherwise notifications that keep coming share one poll
+   * every 25 ms. Turn it on if those milliseconds matter more to you than up to one more query for each transaction. Set it on the
+   * outboxes of your writers too. Default: the `lowLatency` of the outbox, or else `false`.
+   */
+  readonly lowLatency?: boolean
+  /**
    * Called with the event and the error when an event becomes a dead letter (`failed` or `held`). Use it to alert someone.
    * If the function throws, the error is reported and work continues.
    */
@@ -238,7 +244,7 @@ const rateRule: OptionRule = {
 
 const longestBackoffMs = 60_000
 
-export const relayTable: TableOf<Omit<RelayOptions, OldName>, 'maxPerSecond'> = {
+export const relayTable: TableOf<Omit<RelayOptions, OldName>, 'maxPerSecond' | 'lowLatency'> = {
   publisher: required(objectOption('name', 'capabilities', 'connect', 'destination', 'publish', 'check', 'close')),
   group: { ...textOption({ maxBytes: 255 }), default: 'default' },
   topics: listOption(textOption({ maxBytes: 255 })),
@@ -293,6 +299,7 @@ export const relayTable: TableOf<Omit<RelayOptions, OldName>, 'maxPerSecond'> = 
   sweepIntervalMs: { ...ms(10), default: 1000 },
   statementTimeoutMs: { ...ms(100), default: 30_000 },
   listen: { ...flagOption(), default: true },
+  lowLatency: flagOption(),
   onFailed: functionOption(),
   logger: loggerOption(),
   onSignal: functionOption(),

@@ -27,8 +27,13 @@ const keptMs = 5000
  * Sends one NOTIFY for all wake-ups that wait, on a connection that it borrows for this statement. Never inside a business
  * transaction: there the commits of 8 writers queued behind each other, and 281 a second were left of 1,090.
  */
-export function createWaker(client: SqlConnector, names: Names, sender: string): Waker {
-  const allowance = createAllowance(everyMs)
+export function createWaker(
+  client: SqlConnector,
+  names: Names,
+  sender: string,
+  { lowLatency }: { readonly lowLatency?: boolean | undefined },
+): Waker {
+  const allowance = createAllowance(lowLatency === true ? 0 : everyMs)
   const closed = new AbortController()
   let wanted: Set<number> | 'all' | undefined
   let active: Promise<void> | undefined

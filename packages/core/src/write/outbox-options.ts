@@ -66,6 +66,12 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
    */
   readonly serializeWrites?: boolean
   /**
+   * If true, the outbox notifies the relays at once after every `transaction`, and its own relays poll at once. Otherwise commits
+   * that keep coming share one notification every 35 ms. Turn it on if those milliseconds matter more to you than up to two more
+   * statements for each transaction. Default: `false`.
+   */
+  readonly lowLatency?: boolean
+  /**
    * Returns the headers of the current trace, which `enqueue` adds to its events so that consumers can continue the trace.
    * Pass `traceContext` from `@inorder/telemetry`. The function is called once, at the start of each `enqueue`, and if it
    * throws, `enqueue` fails. An event that already has one of the trace headers is left unchanged. The SQL function
@@ -83,6 +89,7 @@ export const outboxTable: TableOf<OutboxOptions<unknown, unknown>, 'serializeWri
   serialize: syncFunctionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
   serializeWrites: flagOption(),
+  lowLatency: { ...flagOption(), default: false },
   traceContext: functionOption(),
   logger: loggerOption(),
 }

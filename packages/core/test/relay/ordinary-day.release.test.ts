@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import pg from 'pg'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createOutbox, type EventInput, fromPg } from '../../src/index.ts'
+import * as timers from '../../src/kit/waits.ts'
 import { readWakeUp, type WakeUp } from '../../src/postgres/connection/wake.sql.ts'
 import { slotOfText } from '../../src/postgres/schema/key-hash.ts'
 import { slotOf } from '../../src/postgres/schema/lane.ts'
@@ -67,6 +68,23 @@ describe('a wake-up', () => {
     await fixture.outbox.close()
     const slots = new Set(keys.map((key) => slotOfText(`orders\x1f${key}`)))
     await expect.poll(() => new Set(heard.flatMap((wakeUp) => wakeUp.slots))).toEqual(slots)
+  })
+
+  it.each([
+    { lowLatency: false, waits: 7 },
+    { lowLatency: true, waits: 0 },
+  ])('waits $waits of 10 times in a burst if lowLatency is $lowLatency', async ({ lowLatency, waits }) => {
+    await using fixture = await outboxFixture()
+    await using heard = await listen(fixture)
+    await using writer = createOutbox({ client: fromPg(fixture.pool), lowLatency })
+    // While the clock stands still, all wake-ups are one burst, however slow the machine is.
+    using _clock = vi.spyOn(performance, 'now').mockReturnValue(Math.ceil(performance.now()))
+    using sleep = vi.spyOn(timers, 'sleep')
+    for (let number = 1; number <= 10; number++) {
+      writer.wake()
+      await expect.poll(() => heard.length).toBe(number)
+    }
+    expect(sleep).toHaveBeenCalledTimes(waits)
   })
 
   it.each(['key', 'total', 'none'] as const)(

@@ -4,7 +4,7 @@ import { slotCount } from '../../postgres/schema/lane.ts'
 /**
  * Decides when the next poll is due. No I/O and no clock.
  *
- * - A wake-up causes one poll. Wake-ups that keep coming share their polls.
+ * - A wake-up causes one poll. Wake-ups that keep coming share their polls, unless `lowLatency` is set.
  * - An event that no wake-up announced means that a writer sends none. Polls then run every `minMs` for half a second, so
  *   a steady trickle never slows them down.
  * - Without either, polls slow down to `maxMs`.
@@ -30,8 +30,12 @@ const wakeUpDelayMs = 100
 /** After this long without any wake-up, none is waited for. */
 const silentMs = 10_000
 
-export function createPollRhythm(minMs: number, maxMs: number): PollRhythm {
-  const allowance = createAllowance(wakeUpsEveryMs)
+export function createPollRhythm(
+  minMs: number,
+  maxMs: number,
+  { lowLatency }: { readonly lowLatency?: boolean | undefined } = {},
+): PollRhythm {
+  const allowance = createAllowance(lowLatency === true ? 0 : wakeUpsEveryMs)
   const announcedAt = new Float64Array(slotCount).fill(-Infinity)
   /** Slots with an event whose wake-up has not come, and since when. */
   const unannounced = new Map<number, number>()

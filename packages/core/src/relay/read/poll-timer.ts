@@ -1,4 +1,5 @@
 import { createPace } from '../../postgres/connection/pace.ts'
+import type { RelaySettings } from '../relay-options.ts'
 import { createPollRhythm, type PollRhythm } from './poll-rhythm.ts'
 
 /** Waits between two rounds of reading, as long as the rhythm says. */
@@ -7,8 +8,8 @@ export class PollTimer {
   readonly #pace = createPace()
   #isWoken = false
 
-  constructor({ pollMinMs, pollMaxMs }: { readonly pollMinMs: number; readonly pollMaxMs: number }) {
-    this.#rhythm = createPollRhythm(pollMinMs, pollMaxMs)
+  constructor({ pollMinMs, pollMaxMs, lowLatency }: Pick<RelaySettings, 'pollMinMs' | 'pollMaxMs' | 'lowLatency'>) {
+    this.#rhythm = createPollRhythm(pollMinMs, pollMaxMs, { lowLatency })
   }
 
   /** The next round is due, whatever the rhythm says. */

@@ -8,9 +8,9 @@ interface Commit {
   readonly wakeUpMs?: number
 }
 
-/** Plays ten seconds with default options, one millisecond at a time. */
-function play(commits: readonly Commit[]): { readonly polls: number; readonly delays: number[] } {
-  const rhythm = createPollRhythm(10, 200)
+/** Plays ten seconds with the default intervals, one millisecond at a time. */
+function play(commits: readonly Commit[], options = {}): { readonly polls: number; readonly delays: number[] } {
+  const rhythm = createPollRhythm(10, 200, options)
   const delays: number[] = []
   let [polls, polledAt] = [0, -1]
   for (let now = 0; now < 10_000; now++) {
@@ -47,6 +47,11 @@ describe('the polls of a relay', () => {
     const { polls, delays } = play(every(5, { slot: 1, wakeUpMs: 0 }))
     expect(Math.max(...delays)).toBeLessThanOrEqual(25)
     expect(polls).toBeLessThanOrEqual(9000 / 25 + 10)
+  })
+
+  it('follow every wake-up immediately with lowLatency', () => {
+    const { delays } = play(every(5, { slot: 1, wakeUpMs: 0 }), { lowLatency: true })
+    expect(Math.max(...delays)).toBe(0)
   })
 
   it('stay rare when they find events before their wake-ups arrive', () => {
