@@ -113,6 +113,15 @@ groups:
           summary: The consumer with {{ $labels.outbox }} is connected, but does not get the messages that wait at the broker.
           description: Another program has taken them, or a producer has left a transaction open. inorder status with the schema of the inbox names the queue or partition.
           runbook_url: /how-to/alerts#outboxconsumerstalled
+      - alert: OutboxConsumerGroupShared
+        expr: max by (outbox) (outbox_broker_group_shared) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The consumer with {{ $labels.outbox }} shares its group with a consumer of another database.
+          description: The other consumer takes messages that this inbox needs. Look for a copy of the database, such as staging. inorder status with the schema of the inbox names the group.
+          runbook_url: /how-to/alerts#outboxconsumergroupshared
       - alert: OutboxMetricsMissing
         expr: group by (outbox) (outbox_slots_owned or outbox_listed or present_over_time(outbox_events[1d]) unless on (outbox) present_over_time(outbox_listed[1d])) unless on (outbox) outbox_events or group by (job) (present_over_time(outbox_listed[1d])) unless on (job) outbox_listed or on () absent(outbox_events)
         for: 5m

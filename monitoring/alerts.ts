@@ -159,6 +159,15 @@ export const alerts: readonly Alert[] = [
       'Another program has taken them, or a producer has left a transaction open. inorder status with the schema of the inbox names the queue or partition.',
   },
   {
+    name: 'OutboxConsumerGroupShared',
+    severity: 'critical',
+    expr: 'max by (outbox) (outbox_broker_group_shared) > 0',
+    for: '1m',
+    summary: 'The consumer with {{ $labels.outbox }} shares its group with a consumer of another database.',
+    description:
+      'The other consumer takes messages that this inbox needs. Look for a copy of the database, such as staging. inorder status with the schema of the inbox names the group.',
+  },
+  {
     name: 'OutboxMetricsMissing',
     severity: 'critical',
     // A job that lists no outbox any more has lost its processes. `absent` covers a Prometheus that has never seen one.

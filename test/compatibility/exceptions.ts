@@ -74,6 +74,15 @@ const exceptions: readonly Exception[] = [
     reason:
       'The printed replay gave other consumers events from before their start. `verify` now prints a repair, and `--missing-ids` is unchanged.',
   },
+  {
+    release: '04af1c61',
+    names: ['consumer', 'relay'].map(
+      (use) => `in inbox_billing the doctor prints and accepts exactly the rights of SECURITY.md for the use ${use}`,
+    ),
+    kind: 'corrected wrong result',
+    reason:
+      'With only these rights, a role that is created after inbox-0004 skips the events that a restore loses. It still consumes, but the doctor warns and prints one more grant.',
+  },
 ]
 
 export function exceptedIn(commit: string): string[] {

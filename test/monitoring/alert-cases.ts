@@ -211,6 +211,13 @@ export const alertCases: readonly AlertCase[] = [
     'outbox_broker_stalled_seconds{replica="a"}': '90x60',
     'outbox_broker_stalled_seconds{replica="b"}': '0x60',
   }),
+  fires(
+    'OutboxConsumerGroupShared',
+    'one replica sees another database',
+    { 'outbox_broker_group_shared{replica="a"}': '1x60', 'outbox_broker_group_shared{replica="b"}': '0x60' },
+    { summary: 'The consumer with shop shares its group with a consumer of another database.' },
+  ),
+  silent('OutboxConsumerGroupShared', 'the other consumer has stopped', { outbox_broker_group_shared: '1x30 0x30' }),
   fires('OutboxMetricsMissing', 'relays run, but none samples any more', {
     'outbox_events{state="ready"}': '3x20 stale',
     'outbox_events{state="failed"}': '0x20 stale',

@@ -126,6 +126,18 @@ export const relayFaults: readonly RelayFault[] = [
     },
   },
   {
+    alertname: 'OutboxConsumerGroupShared',
+    when: 'a member of the group is no replica of the inbox',
+    schema: 'inbox_billing',
+    bringAbout(fixture) {
+      const receive: Receiver['receive'] = async ({ members, signal }) => {
+        const heartbeat = setInterval(() => members?.see([{ id: 'staging', idleMs: 0 }]), 500)
+        await once(signal, 'abort').finally(() => clearInterval(heartbeat))
+      }
+      return consumeUntil(fixture, { receive }, 'outbox_broker_group_shared')
+    },
+  },
+  {
     alertname: 'OutboxPendingTooOld',
     when: 'no relay serves the topic',
     async bringAbout(fixture) {

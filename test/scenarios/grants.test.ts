@@ -69,7 +69,8 @@ beforeAll(async () => {
     .replaceAll(/to (shop|consumer);/g, 'to postgres;')
     .replaceAll(/to (relay|operator);/g, 'to inbox_$1;')
   await as('postgres').query(`create role inbox_relay login; create role inbox_operator login; ${onInbox}
-    grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay`)
+    grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay;
+    grant select, insert, update on inbox_billing.sources, inbox_billing.positions to inbox_relay`)
 })
 
 afterAll(async () => {
@@ -219,10 +220,12 @@ describe.each([
   ['outbox', 'relay', 'relay'],
   ['inbox_billing', 'consumer', 'inbox_relay'],
 ] as const)('in %s a %s', (schema, use, listed) => {
-  test('that lacks rights prints those of SECURITY.md, without the optional one', async () => {
+  test('that lacks rights prints those of SECURITY.md, without the optional rights', async () => {
     const role = await newRole()
     await as('postgres').query((await refusalOf(schema, role))?.message.split('run: ')[1] ?? '')
-    expect(await rightsOf(role)).toEqual((await rightsOf(listed)).filter((right) => !right.endsWith('_seq')))
+    expect(await rightsOf(role)).toEqual(
+      (await rightsOf(listed)).filter((right) => !/(_seq|sources|positions)$/.test(right)),
+    )
   })
 
   test.each(['doctor', 'refusal'])('whose role is also a writer starts after the grants of the %s', async (source) => {

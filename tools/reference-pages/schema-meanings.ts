@@ -1,7 +1,9 @@
 /** What a table is for and what its columns hold, in the order of the page. Every column needs an entry. */
-export const tableMeanings: Readonly<
+export type TableMeanings = Readonly<
   Record<string, { readonly text: string; readonly columns: Readonly<Record<string, string>> }>
-> = {
+>
+
+export const tableMeanings: TableMeanings = {
   events: {
     text: 'The outbox: one row for each event. Writers insert rows, relays publish them and store the outcomes.',
     columns: {

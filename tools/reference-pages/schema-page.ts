@@ -1,5 +1,8 @@
+import { fromPg } from '@inorder/core'
+import { createConsumer } from '@inorder/core/consumer'
 import type pg from 'pg'
-import { tableMeanings } from './schema-meanings.ts'
+import { inboxMeanings } from './inbox-meanings.ts'
+import { type TableMeanings, tableMeanings } from './schema-meanings.ts'
 
 interface Column {
   readonly relname: string
@@ -9,22 +12,25 @@ interface Column {
   readonly value: string | null
 }
 
-/** The page about the tables of a migrated schema. The same migrations always give the same text. */
+const fullName = ({ relname, attname }: Column): string => `${relname}.${attname}`
+
+/** The page about a migrated outbox, and about an inbox that this function creates. The same migrations always give the same text. */
 export async function schemaPage(pool: pg.Pool, schema: string): Promise<string> {
-  const { rows: columns } = await pool.query<Column>(
-    `select relname, attname, format_type(atttypid, atttypmod) "type", attnotnull,
-  case when attidentity <> '' then 'identity' when attgenerated <> '' then 'generated' else pg_get_expr(adbin, adrelid) end value
-from pg_attribute join pg_class c on c.oid = attrelid left join pg_attrdef on adrelid = attrelid and adnum = attnum
-where relnamespace = $1::regnamespace and relkind = 'r' and attnum > 0 and not attisdropped order by relname, attnum`,
-    [schema],
-  )
+  const columns = await columnsOf(pool, schema)
+  const shared = new Set(columns.map(fullName))
+  await createConsumer({
+    name: 'billing',
+    client: fromPg(pool),
+    db: pool,
+    receiver: { receive: () => Promise.resolve() },
+    handlers: { orders: () => undefined },
+  }).migrate()
+  const inboxColumns = (await columnsOf(pool, 'inbox_billing')).filter((column) => !shared.has(fullName(column)))
   const { rows: functions } = await pool.query<{ signature: string }>(
     `select format('%s.%s(%s) returns %s', $1::text, proname, pg_get_function_arguments(oid), pg_get_function_result(oid)) signature
 from pg_proc where pronamespace = $1::regnamespace order by proname`,
     [schema],
   )
-  const tables = new Set(columns.map(({ relname }) => relname))
-  refuseDifferences(columns)
   return `# SQL schema
 
 <!-- Written by npm run generate -- reference -->
@@ -33,10 +39,7 @@ from pg_proc where pronamespace = $1::regnamespace order by proname`,
 The schema is called \`outbox\` unless the option \`schema\` names another. You may read these tables, but change them only through
 \`enqueue\`, the SQL functions and operator actions.
 
-${Object.keys(tableMeanings)
-  .filter((table) => tables.has(table))
-  .map((table) => tableSection(table, columns))
-  .join('\n\n')}
+${tableSections('##', tableMeanings, columns)}
 
 ## Functions
 
@@ -45,33 +48,55 @@ ${functions.map(({ signature }) => `\`\`\`text\n${signature.replaceAll(', ', ',\
 \`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`lock_keys\` makes
 writers of a key wait for each other, see [serialise writers](../explanation/ordering.md#serialise-the-writers-of-a-key).
 \`check_event\` is the table's own check: it refuses a row that a relay could not publish, and says why.
+
+## The inbox of a consumer
+
+\`consumer.migrate()\` creates a schema such as \`inbox_billing\`. It has all the tables above, and these additional columns and tables.
+
+${tableSections('### Inbox:', inboxMeanings, inboxColumns)}
 `
 }
 
+async function columnsOf(pool: pg.Pool, schema: string): Promise<Column[]> {
+  const { rows: columns } = await pool.query<Column>(
+    `select relname, attname, format_type(atttypid, atttypmod) "type", attnotnull,
+  case when attidentity <> '' then 'identity' when attgenerated <> '' then 'generated' else pg_get_expr(adbin, adrelid) end value
+from pg_attribute join pg_class c on c.oid = attrelid left join pg_attrdef on adrelid = attrelid and adnum = attnum
+where relnamespace = $1::regnamespace and relkind = 'r' and attnum > 0 and not attisdropped order by relname, attnum`,
+    [schema],
+  )
+  return columns
+}
+
+function tableSections(heading: string, meanings: TableMeanings, columns: readonly Column[]): string {
+  refuseDifferences(meanings, columns)
+  return Object.entries(meanings)
+    .map(([table, meaning]) => `${heading} ${table}\n\n${tableText(table, meaning, columns)}`)
+    .join('\n\n')
+}
+
 /** Every column must have a meaning, and every meaning a column. */
-function refuseDifferences(columns: readonly Column[]): void {
-  const existing = columns.map(({ relname, attname }) => `${relname}.${attname}`)
-  const described = Object.entries(tableMeanings).flatMap(([table, meaning]) =>
+function refuseDifferences(meanings: TableMeanings, columns: readonly Column[]): void {
+  const existing = columns.map(fullName)
+  const described = Object.entries(meanings).flatMap(([table, meaning]) =>
     Object.keys(meaning.columns).map((column) => `${table}.${column}`),
   )
   const missing = existing.filter((name) => !described.includes(name))
   const unknown = described.filter((name) => !existing.includes(name))
-  if (missing.length > 0) throw new Error(`Describe these columns in schema-meanings.ts: ${missing.join(', ')}.`)
+  if (missing.length > 0)
+    throw new Error(`Describe these columns in schema-meanings.ts or inbox-meanings.ts: ${missing.join(', ')}.`)
   if (unknown.length > 0)
-    throw new Error(`Remove these columns from schema-meanings.ts, they do not exist: ${unknown.join(', ')}.`)
+    throw new Error(`Remove the meanings of these columns, because they do not exist: ${unknown.join(', ')}.`)
 }
 
-function tableSection(table: string, columns: readonly Column[]): string {
-  const meaning = tableMeanings[table]
+function tableText(table: string, meaning: TableMeanings[string], columns: readonly Column[]): string {
   const rows = columns
     .filter(({ relname }) => relname === table)
     .map(({ attname, type, attnotnull, value }) => {
       const text = value === null ? '' : ['identity', 'generated'].includes(value) ? value : `\`${value}\``
-      return `| \`${attname}\` | ${type} | ${attnotnull ? '' : 'yes'} | ${text} | ${meaning?.columns[attname] ?? ''} |`
+      return `| \`${attname}\` | ${type} | ${attnotnull ? '' : 'yes'} | ${text} | ${meaning.columns[attname] ?? ''} |`
     })
-  return `## ${table}
-
-${meaning?.text ?? ''}
+  return `${meaning.text}
 
 | Column | Type | Null | Default | Meaning |
 | --- | --- | --- | --- | --- |

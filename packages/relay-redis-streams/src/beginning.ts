@@ -18,7 +18,7 @@ export function sourceOf(base: string): ReceiverSource {
   return { broker: 'redis', name: base }
 }
 
-/** It does not matter who created the group, because that may have been another replica, or this one before a crash. */
+/** It does not matter who created the group, because that may have been another replica, or this replica before a crash. */
 export async function shardStartOf(
   link: Link,
   { name, startAt }: ReceiverContext,

@@ -34,7 +34,7 @@ export async function follow(
     context.positions && new StreamPositions({ link, streams, context, layout, inbox: context.positions })
   await positions?.begin()
   const all = new Map<string, Followed>(
-    streams.map((stream) => [stream, { stream, stored: [], lastStored: '', mark: '', dueAt: 0, end: undefined }]),
+    streams.map((stream) => [stream, { stream, stored: [], mark: '', dueAt: 0, end: undefined }]),
   )
   for (;;) {
     const due = await dueOf(link, [...all.values()], signal)
@@ -72,13 +72,5 @@ function after(before: Followed, { state, id, mark, entries }: Answer, now: numb
   if (state === 'later') return { ...before, stored: [], mark, dueAt: Math.min(before.dueAt, now - 1), end: undefined }
   const waitMs = { entries: 0, gap: 0, taken: takenMs, idle: idleMs }[state]
   const stored = entries.map((entry) => entry.id)
-  const lastStored = stored.at(-1) ?? before.lastStored
-  return {
-    stream: before.stream,
-    stored,
-    lastStored,
-    mark,
-    dueAt: now + waitMs,
-    end: state === 'idle' ? id : undefined,
-  }
+  return { stream: before.stream, stored, mark, dueAt: now + waitMs, end: state === 'idle' ? id : undefined }
 }

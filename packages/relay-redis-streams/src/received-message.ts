@@ -26,7 +26,7 @@ export function receivedOf(stream: string, id: string, fields: readonly Buffer[]
 
 const bodyFields = ['payload', 'data', 'body', 'value']
 
-/** An entry has only fields. Without a usual one for the body, that is all of them as JSON. */
+/** An entry has only fields. If no field has a usual name for a body, the body is all fields as JSON. */
 export function messageOf(raw: object): BrokerMessage | undefined {
   if (!('stream' in raw)) return undefined
   const { stream, id, fields } = raw as { stream: string; id: string; fields: readonly unknown[] }
@@ -42,7 +42,7 @@ export function messageOf(raw: object): BrokerMessage | undefined {
   }
 }
 
-/** Reports with the same `raw` become one. */
+/** Reports with the same `raw` become one row of the inbox. */
 export function loss(raw: object, what: string): ReceivedMessage {
   return {
     raw,

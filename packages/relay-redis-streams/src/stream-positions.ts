@@ -1,5 +1,5 @@
 import type { InboxPositions, PositionSpan, ReceivedMessage, ReceiverContext } from '@inorder/core'
-import { orAbort } from '@inorder/core/adapter'
+import { lossAdvice, orAbort } from '@inorder/core/adapter'
 import { sourceOf } from './beginning.ts'
 import { idAt, positionOf } from './entry-id.ts'
 import type { Link } from './link.ts'
@@ -25,8 +25,7 @@ interface StreamPositionsOptions {
 }
 
 interface StreamSpan extends PositionSpan {
-  readonly stream: string
-  /** The entry before the span is not known, so `from` is the highest id that it can have. An empty gap then means nothing. */
+  /** The entry before the span is not known, so `from` is the highest id that it can have. An empty gap then proves no loss. */
   readonly isEstimate?: boolean
 }
 
@@ -50,8 +49,8 @@ export class StreamPositions {
   }
 
   /**
-   * Gives each stream without a position that of its group. This includes the pending entries, because another program may have
-   * acknowledged entries between them, which must not look like a gap.
+   * If the inbox has no position in a stream, it gets the group's position. That is after the pending entries, because another
+   * program may have acknowledged entries between them, which must not look like a gap.
    */
   async begin(): Promise<void> {
     const { inbox, context } = this.#options
@@ -101,8 +100,7 @@ export class StreamPositions {
 
   #spanOf(stream: string, id: string): StreamSpan {
     const source = sourceOf(this.#options.layout.shards.get(stream)?.base ?? stream)
-    const part = `${this.#groupIds.get(stream) ?? ''}/${stream}`
-    return { stream, source, part, from: positionOf(id), to: positionOf(id) }
+    return { source, part: stream, origin: this.#groupIds.get(stream), from: positionOf(id), to: positionOf(id) }
   }
 
   async #storeAfterGaps(messages: readonly ReceivedMessage[], spans: readonly StreamSpan[]): Promise<void> {
@@ -118,7 +116,7 @@ export class StreamPositions {
   /** It returns early if the inbox goes back once more, because the caller then finds the larger gap. */
   async #fill(gap: StreamSpan): Promise<void> {
     const { link, inbox, context, layout } = this.#options
-    const { stream, source, isEstimate = false } = gap
+    const { part: stream, source, isEstimate = false } = gap
     for (let { from } = gap; from < gap.to; ) {
       const { entries, to, mayLackEntries } = await readGapPage(link, stream, { ...gap, from }, layout)
       const messages = entries.map(([id, fields]) => receivedOf(stream, String(id), fields))
@@ -126,9 +124,21 @@ export class StreamPositions {
       if (mayLackEntries && (entries.length > 0 || !isEstimate)) {
         const what = `The group ${context.name} has read entries after ${idAt(from)} of the stream ${stream} that the inbox lacks, as after a restore, and some of them may have been removed since`
         messages.unshift(loss({ stream, removedAfter: idAt(from) }, what))
-      }
+      } else if (mayLackEntries) this.#logPossibleLoss(stream)
       if ((await inbox.storeWith(context.store, messages, [{ ...gap, from, to }])).length > 0) return
       from = to
     }
+  }
+
+  #logPossibleLoss(stream: string): void {
+    const { name, owner = name, notice } = this.#options.context
+    // The notice ends at once, because nothing that an operator does could end it later.
+    const logged = new AbortController()
+    notice?.(
+      `The consumer ${owner} cannot tell whether it has missed entries of the stream ${stream}, because Redis has removed everything before the pending entries of its group.`,
+      `That matters after a restore or a failover of its database. ${lossAdvice}.`,
+      logged.signal,
+    )
+    logged.abort()
   }
 }

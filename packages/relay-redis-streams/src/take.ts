@@ -8,13 +8,11 @@ export interface Request {
   readonly stored: readonly string[]
   /** The `mark` of the last answer for this stream. The same answer is not given twice: the script continues instead. */
   readonly mark: string
-  /** The id of the last entry that this replica has stored, or an empty text. */
-  readonly lastStored: string
 }
 
 /**
  * - `entries`: the oldest entries that the group has not acknowledged. Fields are null if the entry was removed. They follow
- *   `id`, which is empty if another replica took them first, because Redis does not keep where a group stood before.
+ *   `id`, which is empty if they were already pending and the group has no note about them.
  * - `taken`: another replica has the entries from `id`. If it still has them next time, this replica gets them too.
  * - `gap`: entries after `id` were removed unread. The group stays there until the replica has stored that fact.
  * - `idle`: the group has acknowledged everything up to the end, `id`.
@@ -46,11 +44,14 @@ end
 
 /**
  * Acknowledges stored entries and takes the next batch. KEYS are the streams. ARGV[1] is the group. Then follow, for
- * each stream, the mark, the stored ids joined by spaces, and the last stored id.
+ * each stream, the mark and the stored ids joined by spaces.
  *
  * New entries are read only while the group has no pending one, under any consumer name. So every batch begins at the
  * oldest entry that is not stored, whichever replica gets it. It is a script so that no trim falls between the look for
  * a gap and the read. XPENDING and XRANGE replace XAUTOCLAIM, which forgets pending entries that were trimmed.
+ *
+ * Redis does not keep where a group stood before its pending entries, and after a trim the stream does not show that either. So
+ * the script notes it in the name of an idle member, `inorder-batch:FIRST:PREVIOUS`. Reading continues if Redis refuses the note.
  *
  * A batch ends at 500 entries or after 1 MiB. Redis limits only the number, so the script reads ten at a time.
  */
@@ -67,15 +68,31 @@ local function add(entries, id, fields)
   for _, field in ipairs(fields or {}) do bytes = bytes - #field end
 end
 
-local function takePending(stream, lastStored)
+local function readNote(stream)
+  local members = redis.pcall('XINFO', 'CONSUMERS', stream, group)
+  for _, flat in ipairs(members) do
+    local first, previous = string.match(flat[2], '^inorder%-batch:(.+):(.+)')
+    if first then return {name = flat[2], first = first, previous = previous} end
+  end
+  return {isRefused = members.err}
+end
+
+local function writeNote(stream, first, previous)
+  local old = readNote(stream)
+  -- Notes would pile up if the old note could not be found or deleted.
+  if old.isRefused or old.name and type(redis.pcall('XGROUP', 'DELCONSUMER', stream, group, old.name)) ~= 'number' then return end
+  redis.pcall('XGROUP', 'CREATECONSUMER', stream, group, 'inorder-batch:' .. first .. ':' .. previous)
+end
+
+local function takePending(stream)
   local entries = {}
   for _, pending in ipairs(redis.call('XPENDING', stream, group, '-', '+', room)) do
     if isFull() then break end
     local entry = redis.call('XRANGE', stream, pending[1], pending[1])[1]
     add(entries, pending[1], entry and entry[2] or false)
   end
-  local following = lastStored ~= '' and redis.call('XRANGE', stream, '(' .. lastStored, '+', 'COUNT', 1)[1]
-  return {'entries', following and following[1] == entries[1][1] and lastStored or '', entries}
+  local note = readNote(stream)
+  return {'entries', note.first == entries[1][1] and note.previous or '', entries}
 end
 
 local function takeNew(stream, last)
@@ -88,18 +105,23 @@ local function takeNew(stream, last)
       if not isFull() then add(entries, entry[1], entry[2]) end
     end
   until #page < count or isFull()
-  return #entries > 0 and {'entries', last, entries} or {'idle', last}
+  if #entries == 0 then return {'idle', last} end
+  writeNote(stream, entries[1][1], last)
+  return {'entries', last, entries}
 end
 
-local function take(stream, mark, stored, lastStored)
-  local acknowledged = 0
-  for id in string.gmatch(stored, '%S+') do acknowledged = acknowledged + redis.call('XACK', stream, group, id) end
+local function take(stream, mark, stored)
+  local lastAcknowledged
+  for id in string.gmatch(stored, '%S+') do
+    if redis.call('XACK', stream, group, id) == 1 then lastAcknowledged = id end
+  end
   local oldest = redis.call('XPENDING', stream, group, '-', '+', 1)[1]
   if oldest then
+    if lastAcknowledged then writeNote(stream, oldest[1], lastAcknowledged) end
     -- Of replicas with the same batch, the first to acknowledge it continues.
-    local isOwn = acknowledged > 0 or mark == 'taken ' .. oldest[1] or mark == 'later ' .. oldest[1]
+    local isOwn = lastAcknowledged or mark == 'taken ' .. oldest[1] or mark == 'later ' .. oldest[1]
     if not isOwn then return {'taken', oldest[1]} end
-    return isFull() and {'later', oldest[1]} or takePending(stream, lastStored)
+    return isFull() and {'later', oldest[1]} or takePending(stream)
   end
   if isFull() then return {'later', ''} end
 
@@ -130,7 +152,7 @@ local function take(stream, mark, stored, lastStored)
 end
 
 local answers = {}
-for i, stream in ipairs(KEYS) do answers[i] = take(stream, ARGV[3 * i - 1], ARGV[3 * i], ARGV[3 * i + 1]) end
+for i, stream in ipairs(KEYS) do answers[i] = take(stream, ARGV[2 * i], ARGV[2 * i + 1]) end
 return answers
 `
 
@@ -141,12 +163,7 @@ type Reply = [state: Buffer, id: Buffer, entries?: [Buffer, Buffer[] | null][], 
 /** One answer for each request. Earlier requests fill the batch first. */
 export async function take(link: Link, group: string, requests: readonly Request[]): Promise<Answer[]> {
   const streams = requests.map(({ stream }) => stream)
-  const args = [
-    streams.length,
-    ...streams,
-    group,
-    ...requests.flatMap(({ mark, stored, lastStored }) => [mark, stored.join(' '), lastStored]),
-  ]
+  const args = [streams.length, ...streams, group, ...requests.flatMap(({ mark, stored }) => [mark, stored.join(' ')])]
   const replies = await link.call('EVALSHA', [scriptHash, ...args]).catch((error: unknown) => {
     if (!replyOf(error).startsWith('NOSCRIPT')) throw error
     return link.call('EVAL', [takeScript, ...args])

@@ -5,7 +5,7 @@ import { streamFunctions } from './take.ts'
 /**
  * Keeps two kinds of notes in a group, as members that never read. A receiver has no permission for any other key.
  *
- * - `inorder-group:ID` tells this group from one of the same name on another Redis, or in a stream that was created again.
+ * - `inorder-group:ID` tells this group from a group with the same name on another Redis, or in a stream that was created again.
  * - `inorder-replica:ID` announces a replica. It is created anew at each visit, so its idle time is the time since that visit.
  *
  * KEYS are the streams. ARGV[1] is the group. Then follow, for each stream, an id for a group that has none, and the id of the

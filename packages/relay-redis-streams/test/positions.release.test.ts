@@ -41,8 +41,7 @@ async function open(name: string, broker: 0 | 1 | 'cluster') {
   const { redis: client, ...address } = broker === 'cluster' ? await startCluster() : brokers[broker]
   return {
     stream,
-    receiver: (options?: { trimRead: boolean }) =>
-      redisStreamsReceiver({ ...address, stream: name, shards: 2, ...options }),
+    receiver: () => redisStreamsReceiver({ ...address, stream: name, shards: 2 }),
     send: (...labels: string[]) => Promise.all(labels.map((label) => client.xadd(stream, '*', 'payload', label))),
     async isAcknowledged(group: string) {
       const own = groupIn(await client.xinfo('GROUPS', stream), group)
@@ -53,6 +52,16 @@ async function open(name: string, broker: 0 | 1 | 'cluster') {
       client.xgroup('CREATE', stream, group, '$').catch(() => client.xgroup('SETID', stream, group, '$')),
     deleteMessages: () => client.xtrim(stream, 'MAXLEN', 0),
     createAgain: () => client.del(stream),
+    /** Runs a receiver that stores this many batches elsewhere, and ends while the next batch is pending. */
+    async crashAfter(batches: number) {
+      const crash = new AbortController()
+      let left = batches
+      async function store(): Promise<void> {
+        if (left-- === 0) crash.abort()
+        crash.signal.throwIfAborted()
+      }
+      await this.receiver().receive({ name, store, signal: crash.signal })
+    },
     takeAs: (member: string) => client.xreadgroup('GROUP', name, member, 'STREAMS', stream, '>'),
   }
 }
@@ -106,9 +115,9 @@ positionTest(
     await inbox.runTo('a1')
     await source.deleteMessages()
     await source.send('a2')
-    await source.takeAs('inorder')
+    await source.crashAfter(0)
     await inbox.runTo('a1 a2')
-    expect([inbox.said('ahead of the inbox'), await inbox.held()]).toEqual([false, []])
+    expect([inbox.said('ahead of the inbox'), inbox.asksToVerify(), await inbox.held()]).toEqual([false, false, []])
   },
 )
 
@@ -127,25 +136,31 @@ positionTest(
   },
 )
 
+// A batch ends after 1 MiB. Redis has then already given the next entry to the group, so that entry stays pending.
+for (const [pending, lost] of [
+  ['a pending batch', Array<string>(500).fill('a2')],
+  ['the pending rest of a large batch', ['a'.repeat(2 ** 20)]],
+] as const)
+  positionTest(open, `a gap that was trimmed exactly up to ${pending} is damage`, async ({ source, inbox, expect }) => {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await source.send(...lost, 'a3')
+    await source.crashAfter(1)
+    await redis.xtrim(source.stream, 'MAXLEN', 1)
+    await inbox.runTo('a1 a3')
+    expect(await inbox.held()).toEqual([expect.stringContaining('may have been removed')])
+  })
+
 positionTest(
   open,
-  'a gap that trimRead has removed while a batch was pending is damage',
-  async ({ name, source, inbox, expect }) => {
-    const add = (n: number) => redis.xadd(source.stream, `${10 ** 6 - 10 ** (6 - n)}-0`, 'payload', `a${n}`)
-    await add(1)
+  'a trim up to the pending entries of another program is logged, because it may hide a gap',
+  async ({ source, inbox, expect }) => {
+    await source.send('a1')
     await inbox.runTo('a1')
-    await Promise.all([add(2), add(3), source.moveToEnd(`${name}-trimming`)])
-    await source.moveToEnd(name)
-    await add(4)
-    await source.takeAs('inorder')
-    await redis.xgroup('CREATE', `{${name}:0}`, `${name}-trimming`, '0')
-    const done = new AbortController()
-    const context = { name: `${name}-trimming`, store: () => Promise.resolve(), signal: done.signal }
-    const trimming = source.receiver({ trimRead: true }).receive(context)
-    await expect.poll(() => redis.xlen(source.stream)).toBeLessThan(4)
-    done.abort()
-    await trimming
-    await inbox.runTo('a1 a3 a4')
-    expect(await inbox.held()).toEqual([expect.stringContaining('may have been removed')])
+    await source.deleteMessages()
+    await source.send('a2')
+    await source.takeAs('earlier-loop')
+    await inbox.runTo('a1 a2')
+    expect([inbox.asksToVerify(), await inbox.held()]).toEqual([true, []])
   },
 )

@@ -118,7 +118,7 @@ export const metricNames: Readonly<Record<Metric, MetricName>> = {
 }
 
 /** What a consumer counts at its broker. Not in `metricNames`, because released programs compare that list with a scrape. */
-export const brokerMetricNames: Readonly<Record<'messages' | 'stalled', MetricName>> = {
+export const brokerMetricNames: Readonly<Record<'messages' | 'stalled' | 'sharedGroup', MetricName>> = {
   messages: gauge(
     'outbox.broker.messages',
     '{message}',
@@ -130,6 +130,12 @@ export const brokerMetricNames: Readonly<Record<'messages' | 'stalled', MetricNa
     's',
     [],
     'How long messages have been stuck at the broker although the consumer is connected.',
+  ),
+  sharedGroup: gauge(
+    'outbox.broker.group.shared',
+    '{group}',
+    [],
+    'The value is 1 while a consumer with another database reads in the same group, and otherwise 0.',
   ),
 }
 

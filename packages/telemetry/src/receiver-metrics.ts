@@ -22,15 +22,19 @@ export function observeReceiver(meter: Meter, schema: string, outbox: string): R
   const gauge = gaugeOf(meter, metricNames.receiverStatus)
   const messages = gaugeOf(meter, brokerMetricNames.messages)
   const stalled = gaugeOf(meter, brokerMetricNames.stalled)
+  const shared = gaugeOf(meter, brokerMetricNames.sharedGroup)
   const labels = { outbox }
   let backlog: BrokerBacklog | undefined
+  let isShared = false
   let current: ReceiverStatus | undefined
 
   function observe(message: unknown): void {
     const { schema: inbox, signal } = message as ConsumerMessage
     if (inbox !== schema) return
-    if (signal.kind === 'receiver') current = signal.status
-    else if (signal.kind === 'backlog') backlog = signal.backlog
+    if (signal.kind === 'receiver') {
+      current = signal.status
+      isShared = signal.sharedGroup !== undefined
+    } else if (signal.kind === 'backlog') backlog = signal.backlog
     else
       guarded(() => {
         received.add(signal.messages, labels)
@@ -41,10 +45,11 @@ export function observeReceiver(meter: Meter, schema: string, outbox: string): R
 
   subscribe(consumerChannel.name, observe)
   // With zeros, because a cumulative reader repeats the last value of a series that is left out.
-  const hide = observed(meter, [gauge, messages, stalled], (result) => {
+  const hide = observed(meter, [gauge, messages, stalled, shared], (result) => {
     if (current === undefined) return
     for (const status of statuses) result.observe(gauge, status === current ? 1 : 0, { outbox, status })
     result.observe(messages, backlog?.messages ?? -1, labels)
+    result.observe(shared, isShared ? 1 : 0, labels)
     result.observe(stalled, current === 'receiving' ? (backlog?.stalled?.forMs ?? 0) / 1000 : 0, labels)
   })
   return {

@@ -1,6 +1,7 @@
 import { createRandom, freshDatabase, type PostgresServer, startPostgres, takeBaseBackup } from '@inorder/harness'
 import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
+import kafkajs from 'kafkajs'
 import { describe, expect, test } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
@@ -37,6 +38,18 @@ const startRoute = async (name: BrokerName): Promise<Route> =>
 async function leaveBacklog({ shop, billing }: Production): Promise<Step[]> {
   await billing.stop()
   return shop.publish(40)
+}
+
+async function moveGroupToEnd({ address }: Route): Promise<void> {
+  if (address.kind === 'redis') {
+    const redis = new Redis(address.url)
+    await redis.xgroup('SETID', 'orders', 'billing', '$').finally(() => redis.disconnect())
+  } else if (address.kind === 'kafka') {
+    const admin = new kafkajs.Kafka({ brokers: [...address.brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
+    await admin.connect()
+    const partitions = await admin.fetchTopicOffsets('orders')
+    await admin.setOffsets({ groupId: 'billing', topic: 'orders', partitions }).finally(() => admin.disconnect())
+  } else throw new Error(`The broker ${address.kind} has no consumer groups.`)
 }
 
 /** Afterwards, the events that followed the lost events are held. */
@@ -267,13 +280,12 @@ const recipes: Readonly<Record<string, Recipe>> = {
     },
   },
   'Move a consumer group forward': {
+    brokers: ['redis', 'kafka'],
     leavesFindings: true,
     async follow(production) {
       const { billing, route, commands } = production
       billing.unwanted.push(...(await leaveBacklog(production)))
-      if (route.address.kind !== 'redis') throw new Error('This test moves a group only on Redis.')
-      const redis = new Redis(route.address.url)
-      await redis.xgroup('SETID', 'orders', 'billing', '$').finally(() => redis.disconnect())
+      await moveGroupToEnd(route)
       await commands.next()
       await billing.deploy()
     },

@@ -116,16 +116,16 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'uncertain-position-trusted',
     breaks: 'After a rollback, the consumer reads again what older replicas have handled and purged.',
-    text: 'was_certain and is_certain is_gap',
-    becomes: 'is_certain is_gap',
+    text: "was_certain and is_certain then 'gap'",
+    becomes: "is_certain then 'gap'",
     test: 'an uncertain position follows the group with a notice, and is certain afterwards',
   },
   {
     name: 'position-moves-early',
     breaks: 'A backup in the middle of a batch hides the rest of that batch.',
-    text: 'index === batches.length - 1 ? spans : unmoved',
-    becomes: 'spans',
-    test: 'a batch of several statements moves its position only with the last one',
+    text: 'rows.length === progress.messages',
+    becomes: 'true',
+    test: 'a batch of several statements moves its position only after the last statement',
   },
 ]
 

@@ -192,7 +192,11 @@ export class Replica {
       notices,
       log: this.#log,
     })
-    const members = new MemberWatch({ session, names, group, ownId: this.#sender, notices })
+    const onChange = (): void => {
+      const { status, cause } = this.#receiverHealth()
+      if (status !== 'stopped') this.#reportReceiver({ kind: 'receiver', status, cause })
+    }
+    const members = new MemberWatch({ session, names, group, ownId: this.#sender, notices, onChange })
     const receivers = receiveFromAll(settings.receivers, {
       group,
       owner: group === name ? undefined : name,
@@ -231,6 +235,7 @@ export class Replica {
       await run.started
       if (run.disconnected !== undefined) await within(run.disconnected, leftToStop(graceEndsAt))
       run.reservation.release()
+      run.record.endWarning()
       await Promise.all([run.session.close(), run.waker.close()])
     }
     this.#stopToleratingBreaks?.()
@@ -242,7 +247,9 @@ export class Replica {
     return { status: 'stopped', forMs: performance.now() - this.#stoppedAt, cause: undefined }
   }
 
-  #reportReceiver(signal: ReceiverSignal): void {
+  #reportReceiver(given: ReceiverSignal): void {
+    const sharedGroup = this.#run?.members.sharedGroup
+    const signal = given.kind === 'receiver' && sharedGroup !== undefined ? { ...given, sharedGroup } : given
     if (signal.kind === 'received') {
       this.#counts.received += signal.messages
       this.#counts.duplicates += signal.duplicates

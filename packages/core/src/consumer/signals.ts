@@ -6,8 +6,14 @@ import type { RelaySignal } from '../contract/signals.ts'
 export type ReceiverSignal =
   /** A batch is in the inbox. Each of its `messages` is new or one of the `duplicates`; either may be `unreadable`. */
   | { readonly kind: 'received'; readonly messages: number; readonly duplicates: number; readonly unreadable: number }
-  /** The receiver has another status, or its first cause for this one. */
-  | { readonly kind: 'receiver'; readonly status: ReceiverStatus; readonly cause: unknown }
+  /** The receiver has another status, its first cause for this status, or another `sharedGroup`. */
+  | {
+      readonly kind: 'receiver'
+      readonly status: ReceiverStatus
+      readonly cause: unknown
+      /** The name of the consumer group, while a consumer with another database also reads in that group. */
+      readonly sharedGroup?: string
+    }
   /** The count of what waits at the broker has changed. Undefined if it has become unknown. */
   | { readonly kind: 'backlog'; readonly backlog: BrokerBacklog | undefined }
 

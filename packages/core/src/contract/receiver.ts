@@ -73,14 +73,18 @@ export interface ReceiverContext {
 /** A stretch of one partition or stream. Positions are numbers that rise in the order of the messages, and may have holes. */
 export interface PositionSpan {
   readonly source: ReceiverSource
-  /** Names the partition or stream. The name must differ on another broker, where the same numbers mean other messages. */
+  /** Names the partition or stream within its source. */
   readonly part: string
+  /** Names the place in which the numbers are valid, such as the id of a cluster. In another origin they mean other messages. */
+  readonly origin?: string | undefined
   /** The position before the first message. */
   readonly from: bigint
   /** The position after the last message. */
   readonly to: bigint
   /** Set this if the earlier position means nothing, as in a topic that was created again. The position then becomes `to`. */
   readonly isReset?: boolean
+  /** The position after the broker's newest message, if you have just asked for it. A higher position of the inbox is reset. */
+  readonly end?: bigint | undefined
 }
 
 /** How far the inbox has stored each partition or stream. Its promises reject only after the context's `signal` has aborted. */
@@ -89,7 +93,8 @@ export interface InboxPositions {
    * Passes the messages to `store` of the context, and moves the positions to the end of their spans in the same commit.
    *
    * It resolves with the gaps between the inbox's positions and the spans. If there is a gap, the messages are not stored. Do not
-   * acknowledge them then, but store the messages of the gap first.
+   * acknowledge them then, but store the messages of the gap first. After a failover of the database in the middle of a batch,
+   * the gaps are empty, and you only need to store the batch again.
    */
   storeWith(
     store: ReceiverContext['store'],

@@ -132,8 +132,9 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
     }),
     claim: claim(events.slice(0, 1)),
     claim_several: claim([...events, ...events.slice(-1)]),
-    store: storeEventsStatement(names, { hasRecord: false })(
+    store: storeEventsStatement(names, { hasSpans: true })(
       events.map(({ eventId }, at) => ({ ...received, eventId, key: heads[at]?.key ?? 'k' })),
+      { group: 'billing', spans: [{ source: { broker: 'kafka', name: 'orders' }, part: '0', from: 0n, to: 100n }] },
     ),
     load: load(heads.map(({ id }) => id)),
     insert: insertEventsStatement(

@@ -64,6 +64,10 @@ async function inboxOf(source: BrokerSource, group: string, expect: ExpectStatic
           delete from inbox_billing.processed_events; delete from ${positions}; insert into ${positions} table backup2`)
     },
     said: (text: string) => fixture.signals.some((each) => each.kind === 'notice' && each.what.includes(text)),
+    asksToVerify: () =>
+      fixture.signals.some(
+        (each) => each.kind === 'notice' && each.what.includes('cannot tell') && each.fix.includes('inorder verify'),
+      ),
     async critical() {
       const { verdict } = await overview({ client: fromPg(pool), schema: 'inbox_billing' })
       return verdict.problems.filter(({ severity }) => severity === 'critical').map(({ cause }) => cause)
@@ -93,7 +97,13 @@ export function positionTest<Source extends BrokerSource>(
   })
 }
 
-type Cases = Record<string, (given: PositionCase<BrokerSource>, open: OpenSource) => Promise<void>>
+type Cases<Result = void> = Record<string, (given: PositionCase<BrokerSource>, open: OpenSource) => Promise<Result>>
+
+const replacements: Cases<{ source: BrokerSource; group: string }> = {
+  group: async ({ name, source }) => ({ source, group: `${name}-new` }),
+  topic: ({ name, source }) => source.createAgain().then(() => ({ source, group: name })),
+  broker: async ({ name }, open) => ({ source: await open(name, 1), group: name }),
+}
 
 const cases: Cases = {
   async 'an inbox that is restored from before its first message reads its gap before anything later'({
@@ -129,7 +139,7 @@ const cases: Cases = {
     await restore()
     await source.send('a3')
     await inbox.reaches('a1 a2 a3')
-    expect(inbox.said('another database')).toBe(false)
+    expect([inbox.said('another database'), inbox.asksToVerify()]).toEqual([false, false])
     expect(await inbox.column('select began from inbox_billing.sources')).toEqual(['oldest'])
   },
 
@@ -175,12 +185,17 @@ const cases: Cases = {
     expect(await inbox.runTo('a1 a2')).toMatchObject({ received: 1 })
   },
 
-  async 'a source that is created again is read from its start, and a later restore still heals'({ source, inbox }) {
+  async 'a source that is created again is read from its start with a warning, and a later restore still heals'({
+    source,
+    inbox,
+    expect,
+  }) {
     await source.send('a1', 'a2', 'a3')
     await inbox.runTo('a1 a2 a3')
     await source.createAgain()
     await source.send('a4')
     await inbox.runTo('a1 a2 a3 a4')
+    expect(inbox.asksToVerify()).toBe(true)
     const restore = await inbox.backUp()
     await source.send('a5')
     await inbox.runTo('a1 a2 a3 a4 a5')
@@ -226,6 +241,9 @@ const cases: Cases = {
     await stranger.stop()
     await inbox.reaches('a1 a2 a3')
     await expect.poll(() => inbox.critical(), patience).toEqual([])
+    const signalled = () => inbox.signals.flatMap((each) => (each.kind === 'receiver' ? [each.sharedGroup] : []))
+    expect(signalled()).toContain(name)
+    await expect.poll(() => signalled().at(-1), patience).toBeUndefined()
   },
 
   async 'an inbox that is created again continues its group, and records that beginning'({ source, inbox, expect }) {
@@ -244,5 +262,20 @@ const cases: Cases = {
 
 /** Defines the tests that every receiver with positions must pass. */
 export function testPositions(open: OpenSource): void {
+  for (const [what, replace] of Object.entries(replacements))
+    positionTest(open, `an inbox from before its ${what} was replaced says that it may lack events`, async (given) => {
+      const { inbox, expect } = given
+      await given.source.send('a1', 'noise', 'noise')
+      await inbox.runTo('a1')
+      expect(inbox.asksToVerify()).toBe(false)
+      // The group reads without this inbox, which is what a restored backup finds.
+      const { source, group } = await replace(given, open)
+      await source.send('a2')
+      await source.moveToEnd(group)
+      await source.send('a3')
+      await inbox.start({ receiver: source.receiver(), group })
+      await expect.poll(() => inbox.effects(), patience).toContain('a3')
+      expect(inbox.asksToVerify()).toBe(true)
+    })
   for (const [title, run] of Object.entries(cases)) positionTest(open, title, (given) => run(given, open))
 }

@@ -22,7 +22,7 @@ function sourceStartOf(committed: readonly Place[], ranges: readonly Range[], st
 }
 
 export function spanOf({ client }: Positioned, { topic, partition, from }: Place, to: bigint = from): PositionSpan {
-  return { source: sourceOf(topic), part: `${client.clusterId()}/${partition}`, from, to }
+  return { source: sourceOf(topic), part: String(partition), origin: client.clusterId(), from, to }
 }
 
 /** Tells the inbox where the group stands before this member can move it, and gives each partition a first position. */
@@ -56,10 +56,10 @@ export async function positionsBehind(
 ): Promise<Map<number, bigint>> {
   const ends = new Map(ranges.map(({ partition, end }) => [partition, end]))
   const valid = committed.filter(({ partition, from }) => from >= 0n && from <= (ends.get(partition) ?? -1n))
-  const partitions = new Map(valid.map((place) => [spanOf(reading, place).part, place.partition]))
-  const gaps = (await reading.positions?.advance(valid.map((place) => spanOf(reading, place)))) ?? []
+  const spans = valid.map((place) => ({ ...spanOf(reading, place), end: ends.get(place.partition) }))
+  const gaps = (await reading.positions?.advance(spans)) ?? []
   for (const { source } of gaps) reading.positions?.reportGap(source)
-  return new Map(gaps.map(({ part, from }) => [partitions.get(part) as number, from]))
+  return new Map(gaps.map(({ part, from }) => [Number(part), from]))
 }
 
 /** Sets the positions to places at which the group begins anew. Call it before their commit, which would look like a gap. */

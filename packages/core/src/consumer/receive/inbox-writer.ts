@@ -4,6 +4,7 @@ import { rawSize } from '../../kit/adapter/raw-message.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
+import type { RecordAccess } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { ConsumerSettings } from '../consumer-options.ts'
@@ -15,9 +16,9 @@ import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
 import { inBatches } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
-import { advanceStatement, type GapRow, gapsOf, type GroupSpans, readGapRows } from './record/positions.sql.ts'
+import { startsOf } from './record/batch-positions.ts'
+import { advanceStatement, type GroupSpans, readSpanCheck, type SpanCheck } from './record/positions.sql.ts'
 import type { RecordKeeper } from './record/record-keeper.ts'
-import type { RecordAccess } from './record/sources.sql.ts'
 import {
   idleMs,
   otherPayloadsStatement,
@@ -47,6 +48,17 @@ interface Entry {
 
 type Spans = readonly PositionSpan[]
 
+/**
+ * The positions during one call of `write`. Usually one statement stores all messages and moves the positions. Otherwise each
+ * statement only looks for a gap, and the positions move afterwards, provided that the same server has run all statements.
+ */
+interface WriteProgress {
+  readonly spans: Spans
+  readonly messages: number
+  server?: string | undefined
+  hasMoved?: boolean
+}
+
 /** The inbox lacks messages that come before a batch, so it has not stored the batch. */
 export class GapError extends Error {
   readonly gaps: Spans
@@ -71,6 +83,10 @@ export class InboxWriter {
   readonly #options: InboxWriterOptions
   readonly #reader: MessageReader
   readonly #unreadable: UnreadableMessages
+  readonly #storeStatements: Record<
+    'withSpans' | 'withRecord' | 'withoutRecord',
+    ReturnType<typeof storeEventsStatement>
+  >
   #backlog = { events: 0, countedAt: -Infinity }
   #forgetAt: number
 
@@ -79,6 +95,15 @@ export class InboxWriter {
     this.#options = options
     this.#reader = new MessageReader(settings, handlers)
     this.#unreadable = new UnreadableMessages(session, names, notices.inform, this.#reader)
+    const rules = {
+      forgotten: settings.onExhausted === 'block' ? 'held' : 'failed',
+      foreignTypes: settings.decode === 'debezium' ? 'may be missing' : 'fixed',
+    } as const
+    this.#storeStatements = {
+      withSpans: storeEventsStatement(names, { ...rules, hasSpans: true }),
+      withRecord: storeEventsStatement(names, rules),
+      withoutRecord: storeEventsStatement(names, { ...rules, hasRecord: false }),
+    }
     this.#forgetAt = settings.retainPublishedMs === Infinity ? Infinity : 0
   }
 
@@ -94,21 +119,22 @@ export class InboxWriter {
     // If no message at all can be read, the consumer may have the wrong queue, and must not empty it.
     const problem = problems.includes(undefined) ? undefined : problems[0]
     let added = 0
-    const batches = inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)
-    for (const [batch, own] of withSpans(batches, spans)) {
+    const progress: WriteProgress = { spans, messages: messages.length }
+    for (const batch of inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
       if (problem !== undefined) await this.#unreadable.requireRoom(problem)
-      added += await this.#insertOrHalve(batch, own)
+      added += await this.#insertOrHalve(batch, progress)
     }
+    if (spans.length > 0 && progress.hasMoved !== true) requireNoGap(await this.advance(spans, progress.server))
     return { added, unreadable: entries.filter(({ message }) => !isEvent(message.row)).length }
   }
 
   /** Moves the positions over spans without messages, and resolves with the gaps before them. */
-  advance(spans: Spans): Promise<Spans> {
+  advance(spans: Spans, server?: string): Promise<Spans> {
     const { session, names, record } = this.#options
     return record.using(async (access) => {
-      const positions = this.#positionsOf(spans, access)
+      const positions = this.#groupSpansOf(spans, access, server)
       if (positions === undefined) return []
-      return this.#gapsOf(spans, readGapRows((await session.run(advanceStatement(names, positions, idleMs))).rows))
+      return this.#gapsOf(spans, readSpanCheck((await session.run(advanceStatement(names, positions, idleMs))).rows))
     })
   }
 
@@ -139,15 +165,22 @@ export class InboxWriter {
     return this.#backlog.events >= settings.maxBacklog
   }
 
-  #gapsOf(spans: Spans, rows: readonly GapRow[]): Spans {
-    const gaps = gapsOf(spans, rows)
-    if (gaps.length < rows.length) this.#options.record.reportUnknownPosition()
+  /** Returns the gaps that the receiver can read, and logs where nobody knows whether there is a gap. */
+  #gapsOf(spans: Spans, { mismatches }: SpanCheck): Spans {
+    const { record } = this.#options
+    const gaps: PositionSpan[] = []
+    for (const { index, kind, position } of mismatches) {
+      const { source, part, origin, from } = spans[index] as PositionSpan
+      if (kind === 'gap') gaps.push({ source, part, origin, from: BigInt(position), to: from })
+      else if (kind === 'replaced') record.reportReplaced(source)
+      else record.reportUnknownPosition()
+    }
     return gaps
   }
 
-  #positionsOf(spans: Spans, access: RecordAccess): GroupSpans | undefined {
+  #groupSpansOf(spans: Spans, access: RecordAccess, server: string | undefined): GroupSpans | undefined {
     const { name, group = name } = this.#options.settings
-    return access === 'writable' && spans.length > 0 ? { group, spans } : undefined
+    return access === 'writable' && spans.length > 0 ? { group, spans, server } : undefined
   }
 
   async #beforeWriting(): Promise<void> {
@@ -166,39 +199,44 @@ export class InboxWriter {
   }
 
   /** This method and those below it resolve with the number of new rows. */
-  async #insertEach(batches: readonly (readonly Entry[])[], spans: Spans = []): Promise<number> {
+  async #insertEach(batches: readonly (readonly Entry[])[], progress?: WriteProgress): Promise<number> {
     let added = 0
-    for (const [batch, own] of withSpans(batches, spans)) added += await this.#insertOrHalve(batch, own)
+    for (const batch of batches) added += await this.#insertOrHalve(batch, progress)
     return added
   }
 
   /** Value (22) and constraint (23) errors would repeat forever, so a batch is halved until the refused row is alone. */
-  async #insertOrHalve(entries: readonly Entry[], spans: Spans = []): Promise<number> {
+  async #insertOrHalve(entries: readonly Entry[], progress?: WriteProgress): Promise<number> {
     const [first] = entries
     try {
-      const added = await this.#insert(entries, spans)
-      return added < entries.length ? added + (await this.#holdFalseDuplicates(entries)) : added
+      const added = await this.#insert(entries, progress)
+      return added < entries.length ? added + (await this.#holdFalseDuplicates(entries, progress)) : added
     } catch (error) {
       if (first === undefined || !/^2[23]/.test(sqlState(error) ?? '')) throw error
       if (entries.length === 1) {
         const { kind, raw } = first.message
         first.message = kind === 'damage' ? asDamage(raw, error) : asUnreadable(raw, error)
-        return this.#insert(entries, spans)
+        return this.#insert(entries, progress)
       }
       const middle = Math.ceil(entries.length / 2)
-      return this.#insertEach([entries.slice(0, middle), entries.slice(middle)], spans)
+      return this.#insertEach([entries.slice(0, middle), entries.slice(middle)], progress)
     }
   }
 
   /** A conflict means that another replica has just committed one of these events. The next try sees it as a duplicate. */
-  async #insert(entries: readonly Entry[], spans: Spans): Promise<number> {
+  async #insert(entries: readonly Entry[], progress: WriteProgress = { spans: [], messages: 0 }): Promise<number> {
     const { record, onStored } = this.#options
     const rows = entries.map(rowOf)
+    const isWhole = rows.length === progress.messages
+    const spans = isWhole ? progress.spans : startsOf(progress.spans)
     for (let conflicts = 0; ; conflicts++) {
       try {
-        const stored = await record.using((access) => this.#store(rows, spans, access))
-        const gaps = this.#gapsOf(spans, stored.gaps ?? [])
-        if (gaps.length > 0) throw new GapError(gaps)
+        const stored = await record.using((access) =>
+          this.#store(rows, access, this.#groupSpansOf(spans, access, progress.server)),
+        )
+        if (stored.check !== undefined) requireNoGap(this.#gapsOf(spans, stored.check))
+        progress.server ??= stored.check?.server
+        progress.hasMoved = stored.added === progress.messages
         this.#backlog.events += stored.added
         onStored(stored)
         return stored.added
@@ -209,22 +247,22 @@ export class InboxWriter {
   }
 
   /** An ordinary batch takes one statement. Only a batch with a late event needs a transaction. */
-  async #store(rows: readonly ReceivedEvent[], spans: Spans, access: RecordAccess): Promise<StoredEvents> {
-    const { session, names, settings } = this.#options
+  async #store(
+    rows: readonly ReceivedEvent[],
+    access: RecordAccess,
+    spans: GroupSpans | undefined,
+  ): Promise<StoredEvents> {
+    const { session, names } = this.#options
+    const { withSpans, withRecord, withoutRecord } = this.#storeStatements
     const hasRecord = access !== 'missing'
-    const statement = storeEventsStatement(names, {
-      forgotten: settings.onExhausted === 'block' ? 'held' : 'failed',
-      foreignTypes: settings.decode === 'debezium' ? 'may be missing' : 'fixed',
-      hasRecord,
-      positions: this.#positionsOf(spans, access),
-    })(rows)
+    const statement = spans ? withSpans(rows, spans) : (hasRecord ? withRecord : withoutRecord)(rows)
     if (hasRecord && rows.some(({ cameBy }) => cameBy !== undefined))
       return session.transaction((tx) => storeLateEvents(tx, names, statement, evidenceOfMessages))
     return readStored((await session.run(statement)).rows)
   }
 
   /** The insert recognises duplicates without looking at payloads. Those are compared here, only after it has dropped some. */
-  async #holdFalseDuplicates(entries: readonly Entry[]): Promise<number> {
+  async #holdFalseDuplicates(entries: readonly Entry[], progress?: WriteProgress): Promise<number> {
     const { session, names, notices } = this.#options
     const events = entries.filter(({ message }) => isEvent(message.row))
     if (events.length === 0) return 0
@@ -237,14 +275,12 @@ export class InboxWriter {
       entry.message = held
       toHold.push(entry)
     }
-    return this.#insertEach(inBatches(toHold, mostRows, sizeOf))
+    return this.#insertEach(inBatches(toHold, mostRows, sizeOf), progress)
   }
 }
 
-/** If messages need several statements, each statement looks for a gap, but only the last one moves the positions. */
-function withSpans<Batch>(batches: readonly Batch[], spans: Spans): [Batch, Spans][] {
-  const unmoved = spans.map((span) => ({ ...span, to: span.from }))
-  return batches.map((batch, index) => [batch, index === batches.length - 1 ? spans : unmoved])
+function requireNoGap(gaps: Spans): void {
+  if (gaps.length > 0) throw new GapError(gaps)
 }
 
 const rowOf = ({ message }: Entry): ReadMessage['row'] => message.row

@@ -237,7 +237,7 @@ export class Receiving {
     this.#gapReports.set(name, performance.now())
     onIncident(
       `The group ${group} is ahead of the inbox in ${name}, so the consumer ${owner} goes back and reads the gap first.`,
-      'That is expected after a restore or a failover of its database. Otherwise, check whether another database or program uses the group.',
+      'That is expected after a restore or a failover of its database. Otherwise, check whether another database or program uses the group. When the consumer has caught up, check the result with `inorder verify`.',
     )
   }
 

@@ -9,10 +9,10 @@ import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import {
   findGapsSql,
-  type GapRow,
-  gapRowsSql,
   type GroupSpans,
   movePositionsSql,
+  type SpanCheck,
+  spanCheckSql,
   spansValue,
 } from './record/positions.sql.ts'
 
@@ -50,8 +50,8 @@ export interface StoredEvents {
   readonly forgotten: readonly SignalEvent[]
   /** The row ids of the new events that have `cameBy`. */
   readonly lateIds: readonly string[]
-  /** If the statement had `positions` and found a certain gap before one of their spans, it has stored nothing. */
-  readonly gaps?: readonly GapRow[]
+  /** It is present if the statement had spans. If it lists a gap, the statement has stored nothing. */
+  readonly check?: SpanCheck
 }
 
 export interface StoreRules {
@@ -60,8 +60,8 @@ export interface StoreRules {
   readonly foreignTypes?: 'fixed' | 'may be missing'
   /** Whether the inbox has the migration `inbox-0004`, and so the columns `outbox_id` and `came_by`. Default: true. */
   readonly hasRecord?: boolean
-  /** The spans of the events at the broker. Default: the positions of the inbox are neither checked nor moved. */
-  readonly positions?: GroupSpans | undefined
+  /** Whether each batch comes with its spans, so that the statement checks and moves the positions. Default: false. */
+  readonly hasSpans?: boolean
 }
 
 /**
@@ -71,6 +71,7 @@ export interface StoreRules {
  * Indexes: those on the event ids. Locks: the new rows, and then the positions. Counting the new rows enforces that order.
  * It waits for a competing insert of the same event id, and then fails with 23505: run it again.
  *
+ * - The positions move only if every event is new, because an apparent duplicate may still have to be stored as a held message.
  * - A duplicate has the id, topic, key and type of a known event. Another event with a known id is stored under its second id.
  * - With Debezium, the handlers decide whether a message's type is read. So its duplicate may lack the type, or be the first to have it.
  * - A message that was discarded or erased while it was unreadable stays so.
@@ -86,18 +87,18 @@ export interface StoreRules {
  */
 export function storeEventsStatement(
   names: Names,
-  { forgotten = 'held', foreignTypes = 'fixed', hasRecord = true, positions }: StoreRules = {},
-): (events: readonly ReceivedEvent[]) => Statement {
+  { forgotten = 'held', foreignTypes = 'fixed', hasRecord = true, hasSpans = false }: StoreRules = {},
+): (events: readonly ReceivedEvent[], spans?: GroupSpans) => Statement {
   const [events, discarded] = [names.table('events'), names.table('processed_events')]
   const orLacksType =
     foreignTypes === 'fixed' ? '' : ' or given.held_as is not null and (e.type is null or given.type is null)'
   const origin = hasRecord ? ', outbox_id, came_by' : ''
-  const [findGaps, hasNoGap, movePositions, gaps] = positions
+  const [findGaps, hasNoGap, movePositions, check] = hasSpans
     ? [
         `${findGapsSql(names, '$15')},\n`,
         ' where not exists (table gaps)',
-        `,\n${movePositionsSql(names, 'not exists (table gaps) and (select count(*) from stored) >= 0')}`,
-        `'gaps', ${gapRowsSql}, `,
+        `,\n${movePositionsSql(names, '(select count(*) from stored) = cardinality($1::uuid[])')}`,
+        `'check', ${spanCheckSql}, `,
       ]
     : ['', '', '', '']
   const textWith = (payloads: string): string => `with ${findGaps}given as materialized (
@@ -126,7 +127,7 @@ stored as (
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end${origin}
   from fresh${hasNoGap} order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
   returning id, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)${movePositions}
-select jsonb_build_object(${gaps}'added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
+select jsonb_build_object(${check}'added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
     'lateIds', coalesce(jsonb_agg(id::text) filter (where is_late), '[]'),
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
@@ -135,7 +136,7 @@ select jsonb_build_object(${gaps}'added', count(*), 'renamed', (select coalesce(
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
 from stored`
   const [ofOne, ofMany] = [textWith("array[decode($5::text, 'hex')]"), textWith('$5::bytea[]')]
-  return (given) => {
+  return (given, spans) => {
     const single = given.length === 1 ? given[0]?.payload : undefined
     return {
       text: single ? ofOne : ofMany,
@@ -146,7 +147,7 @@ from stored`
         names.schema,
         forgotten,
         ...listsOf(given, ['heldAs', 'outboxId', 'cameBy']),
-        ...(positions ? [spansValue(positions)] : []),
+        ...(spans ? [spansValue(spans)] : []),
       ],
     }
   }

@@ -35,6 +35,7 @@ import {
   replicationSlotsStatement,
   vacuumStateStatement,
 } from './vacuum.sql.ts'
+import { readRecordAccess, recordAccessStatement } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { readFacts } from '../inspect/event-facts.sql.ts'
 import { listRelaysStatement, type RelayFacts } from '../inspect/list-relays.sql.ts'
@@ -59,7 +60,14 @@ import { judgeInbox, judgeOverdue, judgeOverridden } from './judge-retention.ts'
 import { judgeDrift, judgeInboxDrift } from './judge-schema.ts'
 import { judgeClock, judgeDurability, judgePlace, judgePublished, judgeSequence } from './judge-server.ts'
 import { judgeVacuum } from './judge-vacuum.ts'
-import { judgeHiddenRows, judgeRights, neededRights, usefulSequences } from './needed-rights.ts'
+import {
+  judgeHiddenRows,
+  judgeRecordAccess,
+  judgeRights,
+  neededRights,
+  runsRelay,
+  usefulSequences,
+} from './needed-rights.ts'
 import { lookAtRemoteRows } from './remote-rows.ts'
 
 /** What a check works with. */
@@ -322,6 +330,8 @@ async function lookAtRights({ ask, names, settings, terms }: CheckParts): Promis
     )
     found.push(...judgeRights(names, use, rights, asked ? 'by name' : 'by default'))
     found.push(...judgeHiddenRows(names, use, rights, terms))
+    if (rights.exists && terms.isInbox && runsRelay(use, terms))
+      found.push(...judgeRecordAccess(rights.role, readRecordAccess(await ask(recordAccessStatement(names, role)))))
   }
   return found
 }

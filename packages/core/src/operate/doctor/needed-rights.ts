@@ -1,3 +1,4 @@
+import type { RecordAccess } from '../../postgres/schema/inbox-record.sql.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import { type Names, quoteIdentifier } from '../../postgres/schema/names.ts'
 import { grantRightsSql, type RoleRights } from './role-rights.sql.ts'
@@ -38,7 +39,7 @@ export function usefulSequences(use: RoleUse['use'], terms: Vocabulary): readonl
   return runsRelay(use, terms) ? ['events_id_seq'] : []
 }
 
-function runsRelay(use: RoleUse['use'], { isInbox }: Vocabulary): boolean {
+export function runsRelay(use: RoleUse['use'], { isInbox }: Vocabulary): boolean {
   return use === 'relay' || (isInbox && use === 'consumer')
 }
 
@@ -65,6 +66,13 @@ export function judgeRights(
   if (sequences.length === 0 || asked === 'by default') return []
   const text = `The role ${role} may not read ${sequences.join(', ')}, so it cannot see a sequence that is behind its table.`
   return [{ severity: 'info', what: text, evidence: { role, use, sequences }, fix }]
+}
+
+/** This is only a warning, because a consumer also receives and handles events without these permissions. */
+export function judgeRecordAccess(role: string, { access, grant }: { access: RecordAccess; grant: string }): Found[] {
+  if (access !== 'read-only') return []
+  const what = `The role ${role} may not write the tables sources and positions, so its consumer cannot record where it began and how far it has read.`
+  return [{ severity: 'warning', what, evidence: { role, tables: ['sources', 'positions'] }, fix: sql(grant) }]
 }
 
 /** A relay refuses to start then. Other roles may see only their tenant on purpose. */

@@ -51,10 +51,11 @@ on conflict do nothing`,
   broker text collate "C" not null,
   source text collate "C" not null,
   part text collate "C" not null,
+  origin text collate "C" not null,
   consumer_group text collate "C" not null,
   position numeric not null,
   is_certain boolean not null,
-  primary key (broker, source, part, consumer_group)
+  primary key (broker, source, part, origin, consumer_group)
 ) with (fillfactor = 50)`,
     `create table if not exists ${schema}.deployments (
   id uuid primary key default gen_random_uuid(),

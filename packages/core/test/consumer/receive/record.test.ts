@@ -1,9 +1,17 @@
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
+import { startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { expect, test, vi } from 'vitest'
 import { fromPg, type ReceivedMessage, type ReceiverContext, type SourceStart } from '../../../src/index.ts'
-import { type ConsumerFixture, consumerFixture, message, type Options } from '../../support/consumer-fixture.ts'
+import { aroundStatements } from '../../support/around-statements.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  consumerSql,
+  message,
+  type Options,
+} from '../../support/consumer-fixture.ts'
 
 const source = { broker: 'test', name: 'orders' }
 const oldest: SourceStart = { at: 'oldest', hasMessages: false }
@@ -67,6 +75,8 @@ test('a batch moves its position in its own commit, never lowers it, and is not 
   // This is a user's wrapper, which passes on another list.
   await read(2n, 5n, [message('a2')], (messages) => store([...messages]))
   expect(await positionIn(fixture)).toBe(5)
+  expect(await read(8n, 9n, [message('a4')], (messages) => store([...messages]))).toHaveLength(1)
+  expect(await fixture.rows()).not.toHaveProperty('a4')
 })
 
 test.each([
@@ -89,7 +99,7 @@ test('an uncertain position follows the group with a notice, and is certain afte
   expect(await read(8n, 9n, [message('a2')])).toHaveLength(1)
 })
 
-test('a batch of several statements moves its position only with the last one', async () => {
+test('a batch of several statements moves its position only after the last statement', async () => {
   await using fixture = await consumerFixture()
   const { read } = await connect(fixture, oldest)
   await fixture.pool.query("alter table inbox_billing.events add column seen numeric, add check (key <> 'refused')")
@@ -104,6 +114,53 @@ test('a batch of several statements moves its position only with the last one', 
   await read(0n, 9n, batch)
   expect(await valueOf(fixture, 'select array_agg(seen::int) from inbox_billing.events')).toEqual([0, 0, 0, 0])
   expect(await positionIn(fixture)).toBe(9)
+})
+
+test('a batch is read again if a failover without an error loses its first statement', async () => {
+  await using server = await startPostgres()
+  await using standby = await consumerFixture(await server.createDatabase())
+  await standby.pool.query(consumerSql)
+  await using primary = await consumerFixture()
+  let hasFailedOver = false
+  // Like a pooler, this client sends the next statement of the receiver to the promoted server.
+  const client = aroundStatements(fromPg(primary.pool), async (statement, run) => {
+    if (!statement.text.startsWith('with spans')) return run()
+    if (hasFailedOver) {
+      const promoted = await fromPg(standby.pool).connect()
+      return promoted.run(statement).finally(() => promoted.close())
+    }
+    hasFailedOver = statement.text.includes('stored as')
+    return run()
+  })
+  const { read } = await connect(primary, oldest, { client })
+  const batch = [...Array<ReceivedMessage>(1000).fill(message('a1')), message('a2')]
+  expect(await read(0n, 9n, batch)).toMatchObject([{ from: 0n, to: 0n }])
+  expect([await standby.rows(), await positionIn(standby)]).toEqual([{}, undefined])
+  expect(await read(0n, 9n, batch)).toEqual([])
+  expect([Object.keys(await standby.rows()), await positionIn(standby)]).toEqual([['a1', 'a2'], 9])
+})
+
+test('a position does not pass a message until it is known to be a true duplicate', async () => {
+  await using fixture = await consumerFixture()
+  const seen: unknown[] = []
+  const client = aroundStatements(fromPg(fixture.pool), async ({ text }, run) => {
+    if (text.includes('sha256(e.payload)')) seen.push(await positionIn(fixture))
+    return run()
+  })
+  const { read } = await connect(fixture, oldest, { client })
+  const batch = [message('a1')]
+  await read(0n, 1n, batch)
+  await read(1n, 2n, batch)
+  expect([...seen, await positionIn(fixture)]).toEqual([1, 2])
+})
+
+test('a partition that the group has read and a restored inbox does not know is logged', async () => {
+  await using fixture = await consumerFixture()
+  const { read } = await connect(fixture, oldest)
+  await fixture.pool.query(`update inbox_billing.positions set part = 'older';
+    update inbox_billing.sources set read_from = now() - interval '1 day'`)
+  await read(5n, 6n, [message('a1')])
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder verify'))
 })
 
 test('a running replica continues when a restore takes its record away, and names the migration', async () => {

@@ -7,6 +7,7 @@ import {
   type ConsumerFixture,
   consumerFixture,
   consumerSql,
+  handReceiver,
   message,
   poisoned,
 } from '../../support/consumer-fixture.ts'
@@ -89,6 +90,22 @@ describe('the doctor of an inbox', () => {
     ])
     for (const line of found[0]?.fix?.lines ?? []) await fixture.pool.query(line)
     expect(await problems(fixture)).toEqual([])
+  })
+
+  it('warns of a role that may not record positions, by name and through its running replica', async () => {
+    await using fixture = await inbox()
+    await fixture.pool.query(`create role forgetful; grant usage on schema inbox_billing to forgetful;
+      grant all on all tables in schema inbox_billing to forgetful; grant select on inbox_billing.events_id_seq to forgetful;
+      revoke all on inbox_billing.sources, inbox_billing.positions from forgetful`)
+    const pool = new pg.Pool({ connectionString: fixture.url, options: '-c role=forgetful', idleTimeoutMillis: 100 })
+    const receiver = { ...handReceiver(), sources: [{ broker: 'test', name: 'orders' }] }
+    await fixture.started({ client: fromPg(pool.on('error', () => undefined)), receiver, leaseMs: 3000 })
+    const ofRole = () => problems(fixture, { roles: [{ role: 'forgetful', use: 'consumer' }] })
+    const [rights] = await ofRole()
+    expect(rights).toMatchObject({ id: 'rights', severity: 'warning' })
+    await expect.poll(async () => JSON.stringify(await problems(fixture))).toContain('positions to forgetful')
+    for (const line of rights?.fix?.lines ?? []) await fixture.pool.query(line)
+    await expect.poll(ofRole, { timeout: 30_000, interval: 1000 }).toEqual([])
   })
 
   it('prints the grants with which a consumer stores, handles and holds events', async () => {

@@ -12,6 +12,8 @@ export interface MemberWatchOptions {
   readonly group: string
   readonly ownId: string
   readonly notices: Notices
+  /** Called when `sharedGroup` has changed. */
+  readonly onChange: () => void
 }
 
 /**
@@ -23,6 +25,7 @@ export class MemberWatch implements AnnouncedMembers {
   readonly #options: MemberWatchOptions
   readonly #strangers = new Strangers()
   #isComparing = false
+  #reported: string | undefined
 
   constructor(options: MemberWatchOptions) {
     this.#options = options
@@ -37,6 +40,7 @@ export class MemberWatch implements AnnouncedMembers {
   see(members: Parameters<AnnouncedMembers['see']>[0]): void {
     const now = performance.now()
     for (const { id, idleMs } of members) if (id !== this.ownId) this.#strangers.see(id, now - idleMs)
+    this.#reportChange()
     if (!this.#strangers.has('undecided', now) && !this.#strangers.has('stranger', now)) return
     if (this.#isComparing) return
     this.#isComparing = true
@@ -47,11 +51,19 @@ export class MemberWatch implements AnnouncedMembers {
   }
 
   async #compare(): Promise<void> {
-    const { session, names, notices } = this.#options
+    const { session, names } = this.#options
     const ids = (await session.run(memberIdsStatement(names))).rows.map(([id]) => id)
     // A list without this replica proves nothing, because all leases expire during an outage of the database.
     if (!ids.includes(this.ownId)) return
     this.#strangers.compare(ids, performance.now())
+    this.#reportChange()
+  }
+
+  #reportChange(): void {
+    const { notices, onChange } = this.#options
+    if (this.sharedGroup === this.#reported) return
+    this.#reported = this.sharedGroup
+    onChange()
     if (this.sharedGroup !== undefined)
       notices.inform(
         `A consumer with another database also reads in the group ${this.sharedGroup}, and takes messages that this inbox needs.`,

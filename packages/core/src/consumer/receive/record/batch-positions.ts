@@ -8,17 +8,28 @@ export interface PositionedBatch {
 
 export type PositionedBatches = WeakMap<readonly ReceivedMessage[], PositionedBatch>
 
+/** Returns an empty span at the start of each span. A statement with these spans finds the same gaps, but passes no message. */
+export function startsOf(spans: readonly PositionSpan[]): PositionSpan[] {
+  return spans.map((span) => ({ ...span, to: span.from }))
+}
+
 /**
  * Users wrap `store`, for example to count or to filter messages, and their wrappers would drop a second argument. So `store`
- * finds the spans by the list of messages. If a wrapper passes on another list or none, the positions move afterwards.
+ * finds the spans by the list of messages. If a wrapper passes on another list or none, separate statements look for a gap
+ * before the batch, and move the positions after it.
  */
 export function positionsOf(batches: PositionedBatches, parts: Omit<InboxPositions, 'storeWith'>): InboxPositions {
+  let didLastListArrive = false
   return {
     ...parts,
     async storeWith(store, messages, spans) {
+      if (messages.length === 0) return parts.advance(spans)
+      const gaps = didLastListArrive ? [] : await parts.advance(startsOf(spans))
+      if (gaps.length > 0) return gaps
       const batch: PositionedBatch = { spans }
       batches.set(messages, batch)
-      if (messages.length > 0) await store(messages)
+      await store(messages)
+      didLastListArrive = batch.gaps !== undefined
       return batch.gaps ?? parts.advance(spans)
     },
   }

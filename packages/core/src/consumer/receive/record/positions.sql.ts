@@ -6,28 +6,62 @@ import type { Names } from '../../../postgres/schema/names.ts'
 export interface GroupSpans {
   readonly group: string
   readonly spans: readonly PositionSpan[]
+  /** The `server` that ran the earlier statements of the batch. Another server may have lost their commits. */
+  readonly server?: string | undefined
 }
 
-/** The index of a span that does not follow the inbox's position, that position, and whether it is certain. */
-export type GapRow = readonly [index: number, position: string, isCertain: boolean]
+/**
+ * Why a span does not follow the inbox's position.
+ *
+ * gap: the inbox lacks the messages after `position`, so the statement has not stored the span.
+ * uncertain: the position is behind, but a replica that keeps no positions may have stored the rest.
+ * replaced: the inbox has read the source before, but has no position that is valid for this group, origin and part.
+ */
+export interface SpanMismatch {
+  readonly index: number
+  readonly kind: 'gap' | 'uncertain' | 'replaced'
+  readonly position: string
+}
+
+/** What a statement has found out about its spans. */
+export interface SpanCheck {
+  readonly server: string
+  readonly mismatches: readonly SpanMismatch[]
+}
+
+/** The time of its start tells a promoted or restored server from its predecessor, even behind a pooler. */
+const serverSql = 'extract(epoch from pg_postmaster_start_time())::text'
 
 /**
- * Defines the queries `spans`, `behind` and `gaps`. The parameter has the value of `spansValue`. Index: the primary key of `positions`.
+ * Defines the queries `spans`, `mismatches` and `gaps`. The parameter has the value of `spansValue`. Index: the primary key of `positions`.
  *
  * A position is uncertain while a replica that keeps no positions is alive, and afterwards until the position is written again.
  * The group decides during that time. Going back instead would read messages that such a replica has handled, and that the inbox
  * may have purged or the broker deleted long ago.
+ *
+ * The parts of a new source get their first positions within a minute. If a part appears later, and the group has already read
+ * there, the part was probably added after the backup from which the inbox comes.
  */
 export function findGapsSql(names: Names, parameter: string): string {
+  const positions = `${names.quotedSchema}.positions`
   return `spans as materialized (
-  select s.*, p.position, p.is_certain was_certain, not exists (select from ${names.table('relays')}
+  select s.*, p.position, p.is_certain was_certain, ("isReset" or p.position > "end") is true is_reset,
+    not exists (select from ${names.table('relays')}
       where expires_at > now() and state <> '{}' and state -> 'keepsPositions' is distinct from 'true') is_certain
-  from jsonb_to_recordset(${parameter}::text::jsonb)
-    s(index int, broker text, source text, part text, "group" text, "from" numeric, "to" numeric, "isReset" boolean)
-  left join lateral (select * from ${names.quotedSchema}.positions
-    where (broker, source, part, consumer_group) = (s.broker, s.source, s.part, s."group") offset 0) p on true),
-behind as materialized (select index, position, was_certain and is_certain is_gap from spans where position < "from" and not "isReset"),
-gaps as (select index from behind where is_gap)`
+  from jsonb_to_recordset(${parameter}::text::jsonb) s(index int, server text, broker text, source text, part text, origin text,
+    "group" text, "from" numeric, "to" numeric, "end" numeric, "isReset" boolean)
+  left join lateral (select * from ${positions}
+    where (broker, source, part, origin, consumer_group) = (s.broker, s.source, s.part, s.origin, s."group") offset 0) p on true),
+mismatches as materialized (
+  select index, least(case when was_certain and is_certain then position end, "from")::text "position", case
+    when server <> ${serverSql} then 'gap'
+    when is_reset and position <> "to" then 'replaced'
+    when position < "from" then case when was_certain and is_certain then 'gap' else 'uncertain' end
+    when position is null and (exists (select from ${positions} p where (p.broker, p.source, p.part) = (s.broker, s.source, s.part))
+      or "from" > 0 and (broker, source) in (select broker, name from ${names.quotedSchema}.sources where read_from < now() - interval '1 minute'))
+    then 'replaced' end kind
+  from spans s),
+gaps as (select index from mismatches where kind = 'gap')`
 }
 
 /**
@@ -38,41 +72,33 @@ gaps as (select index from behind where is_gap)`
  */
 export function movePositionsSql(names: Names, condition: string): string {
   return `moved as (
-  insert into ${names.quotedSchema}.positions as p (broker, source, part, consumer_group, position, is_certain)
-  select broker, source, part, "group", "to", is_certain from spans
-  where ${condition} and (position is null or position < "to" or "isReset" or was_certain <> is_certain) order by 1, 2, 3
-  on conflict (broker, source, part, consumer_group) do update set is_certain = excluded.is_certain,
-    position = case when (p.source, p.part) in (select source, part from spans where "isReset") then excluded.position
+  insert into ${names.quotedSchema}.positions as p (broker, source, part, origin, consumer_group, position, is_certain)
+  select broker, source, part, origin, "group", "to", is_certain from spans
+  where ${condition} and (position is null or position < "to" or is_reset or was_certain <> is_certain) order by 1, 2, 3
+  on conflict (broker, source, part, origin, consumer_group) do update set is_certain = excluded.is_certain,
+    position = case when (p.source, p.part) in (select source, part from spans where is_reset) then excluded.position
       else greatest(p.position, excluded.position) end)`
 }
 
-/** A JSON list of `GapRow`. */
-export const gapRowsSql =
-  "(select coalesce(jsonb_agg(jsonb_build_array(index, position::text, is_gap)), '[]') from behind)"
+/** A `SpanCheck` as JSON. */
+export const spanCheckSql: string = `jsonb_build_object('server', ${serverSql},
+  'mismatches', (select coalesce(jsonb_agg(mismatches), '[]') from mismatches where kind is not null))`
 
-export function spansValue({ group, spans }: GroupSpans): string {
-  return JSON.stringify(
-    spans.map(({ source: { broker, name }, part, from, to, isReset = false }, index) => {
-      return { index, broker, source: name, part, group, from: String(from), to: String(to), isReset }
-    }),
-  )
+export function spansValue({ group, spans, server }: GroupSpans): string {
+  const rows = spans.map(({ source: { broker, name }, part, origin = '', from, to, end, isReset }, index) => {
+    return { index, server, broker, source: name, part, origin, group, from, to, end, isReset }
+  })
+  return JSON.stringify(rows, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))
 }
 
 /** Moves positions over spans without messages, and finds the gaps. Parameters: $1 the spans. */
 export function advanceStatement(names: Names, spans: GroupSpans, idleMs: number): Statement {
   const text = `with ${findGapsSql(names, '$1')},
 ${movePositionsSql(names, 'index not in (select index from gaps)')}
-select ${gapRowsSql}, set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true)`
+select ${spanCheckSql}, set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true)`
   return { text, values: [spansValue(spans)] }
 }
 
-export function readGapRows(rows: readonly Row[]): GapRow[] {
-  return JSON.parse(rows[0]?.[0] as string) as GapRow[]
-}
-
-export function gapsOf(spans: readonly PositionSpan[], rows: readonly GapRow[]): PositionSpan[] {
-  return rows.flatMap(([index, position, isCertain]) => {
-    const { source, part, from } = spans[index] as PositionSpan
-    return isCertain ? { source, part, from: BigInt(position), to: from } : []
-  })
+export function readSpanCheck(rows: readonly Row[]): SpanCheck {
+  return JSON.parse(rows[0]?.[0] as string) as SpanCheck
 }

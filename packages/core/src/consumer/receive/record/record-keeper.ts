@@ -1,16 +1,16 @@
 import type { Receiver, ReceiverSource, SourceStart } from '../../../contract/receiver.ts'
 import type { SqlSession } from '../../../contract/sql-client.ts'
+import { lossAdvice } from '../../../kit/adapter/loss-advice.ts'
 import { sqlState } from '../../../postgres/connection/sql-state.ts'
+import {
+  readRecordAccess,
+  type RecordAccess,
+  recordAccessStatement,
+} from '../../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
 import type { Log } from '../../../relay/index.ts'
 import type { Notices } from '../../observer.ts'
-import {
-  readRecordAccess,
-  readRecordedSource,
-  type RecordAccess,
-  recordAccessStatement,
-  recordSourceStatement,
-} from './sources.sql.ts'
+import { readRecordedSource, recordSourceStatement } from './sources.sql.ts'
 
 export interface RecordKeeperOptions {
   readonly session: SqlSession
@@ -46,6 +46,8 @@ export class RecordKeeper {
   readonly #starts = new Map<string, ReportedStart>()
   #access: RecordAccess | undefined
   #askAt = 0
+  /** Aborting it ends the warning about a missing permission. */
+  #granted = new AbortController()
   #asking: Promise<RecordAccess> | undefined
 
   constructor(options: RecordKeeperOptions) {
@@ -53,6 +55,12 @@ export class RecordKeeper {
     // A queue does not tell who has read it before, so its receiver has nothing to report.
     const queues = options.receivers.flatMap(({ hasHistory, sources = [] }) => (hasHistory === true ? [] : sources))
     for (const source of queues) this.#starts.set(keyOf(source), { source, start: { at: 'position' }, isQueue: true })
+  }
+
+  /** Takes this keeper's warning out of the heartbeats. */
+  endWarning(): void {
+    this.#granted.abort()
+    this.#granted = new AbortController()
   }
 
   /** It is true until the opposite is known, because a single heartbeat with false makes all positions uncertain. */
@@ -100,19 +108,32 @@ export class RecordKeeper {
     )
   }
 
+  /** A planned change looks the same as a deleted topic, or as the restore of a backup from before the change. */
+  reportReplaced({ name }: ReceiverSource): void {
+    const { consumer, notices } = this.#options
+    notices.inform(
+      `The consumer ${consumer} cannot tell whether it has missed messages of ${name}, because its inbox has no position that is still valid there.`,
+      `That happens when a group, topic, stream or broker was deleted or replaced, and after the restore of a backup from before such a change. ${lossAdvice}, unless you have skipped them on purpose.`,
+    )
+  }
+
   async #ask(): Promise<RecordAccess> {
     const { session, names, consumer, receivers, notices } = this.#options
     const { access, grant } = readRecordAccess((await session.run(recordAccessStatement(names))).rows)
-    if (access === 'writable') for (const each of this.#starts.values()) await this.#record(each)
-    else if (receivers.some(({ sources }) => sources !== undefined)) {
-      const cure =
-        access === 'missing'
-          ? `Its inbox lacks a migration. Run \`inorder migrate up --schema ${names.schema}\`.`
-          : `Its role lacks a permission. Run this as the owner of the inbox: ${grant}`
-      notices.inform(
-        `The consumer ${consumer} cannot record where it began and how far it has read. So it does not notice a restore of its database, and \`inorder verify\` can decide less.`,
-        cure,
-      )
+    if (access === 'writable') {
+      this.endWarning()
+      for (const each of this.#starts.values()) await this.#record(each)
+    } else if (receivers.some(({ sources }) => sources !== undefined)) {
+      const what = `The consumer ${consumer} cannot record where it began and how far it has read. So it does not notice a restore of its database, and \`inorder verify\` can decide less.`
+      // The doctor finds a missing migration by itself, but it does not know the role of a replica.
+      if (access === 'missing')
+        notices.inform(what, `Its inbox lacks a migration. Run \`inorder migrate up --schema ${names.schema}\`.`)
+      else
+        notices.warn(
+          what,
+          `Its role lacks a permission. Run this as the owner of the inbox: ${grant}`,
+          this.#granted.signal,
+        )
     }
     this.#askAt = access === 'writable' ? Infinity : performance.now() + askAgainMs
     return (this.#access = access)
@@ -135,7 +156,7 @@ export class RecordKeeper {
     if (added === 'position' && isQueue !== true)
       notices.inform(
         `The consumer ${consumer} continues an existing group in ${source.name}, so its inbox does not get what that group has already read.`,
-        'That is right if another program has handled those messages. If not, as after a restore from before the first start, copy them with `inorder repair` and its option --published-from.',
+        'That is right if another program has handled those messages. If not, as after the restore of a backup from before the consumer read there, count them with `inorder verify`, and copy them with `inorder repair` and its option --published-from.',
       )
     return isUnread
   }

@@ -3,24 +3,6 @@ import type { Row, Statement } from '../../../contract/sql-client.ts'
 import type { Beginning } from '../../../postgres/schema/inbox-record.sql.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
 
-/** Whether the inbox has its record, and whether this role may write the tables `sources` and `positions`. */
-export type RecordAccess = 'missing' | 'read-only' | 'writable'
-
-/** Parameters: $1 the schema. It reads only the catalog, so it works in an inbox of any release. Locks: none. */
-export function recordAccessStatement(names: Names): Statement {
-  const text = `select case when count(*) < 2 then 'missing'
-    when bool_and(has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'insert') and has_table_privilege(c.oid, 'update'))
-    then 'writable' else 'read-only' end,
-  format('grant select, insert, update on %1$I.sources, %1$I.positions to %2$I', $1::text, current_user)
-from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = $1::text and c.relname in ('sources', 'positions')`
-  return { text, values: [names.schema] }
-}
-
-/** `grant` is the statement that makes the record writable. */
-export function readRecordAccess(rows: readonly Row[]): { access: RecordAccess; grant: string } {
-  return { access: rows[0]?.[0] as RecordAccess, grant: rows[0]?.[1] as string }
-}
-
 /**
  * Records where the consumer began to read a source, unless that is recorded already.
  *

@@ -1,0 +1,82 @@
+import type { TableMeanings } from './schema-meanings.ts'
+
+const broker = 'The kind of broker, such as `kafka`.'
+
+/** Describes the tables and columns that an inbox has in addition to the tables and columns of an outbox. */
+export const inboxMeanings: TableMeanings = {
+  events: {
+    text: 'An inbox has one row for each received message, and the status `published` means that the event was handled or skipped.',
+    columns: {
+      outbox_id:
+        "The event's `id` in its outbox. It is null for a message of another producer, and if an earlier release stored the event.",
+      came_by: '`replay` or `repair` if the event came late in that way, and otherwise null.',
+    },
+  },
+  processed_events: {
+    text: 'An inbox remembers its discarded events here, so that their duplicates have no effect.',
+    columns: { second_id: 'A hash that tells the discarded event from another event with the same `event_id`.' },
+  },
+  purged_topics: {
+    text: 'How far the handled events of each topic were deleted. The inbox cannot recognise duplicates of those events.',
+    columns: {
+      topic: 'The topic.',
+      newest_created_at: 'The latest time at which a deleted event was created.',
+      newest_published_at: 'The latest time at which a deleted event was handled.',
+    },
+  },
+  record: {
+    text: 'One row that says since when the inbox records its history in the four tables below. No purge deletes that history.',
+    columns: {
+      only_row: 'Limits the table to one row.',
+      since: 'When the migration `inbox-0004` ran.',
+      has_earlier_past: 'Whether the inbox was in use before that migration.',
+      last_earlier_id: 'The highest `id` in `events` at that time, or 0.',
+    },
+  },
+  sources: {
+    text: 'Each topic, stream or queue that the consumer has read. `inorder verify` uses it to tell missing events from events before the start.',
+    columns: {
+      broker,
+      name: 'The name of the source at the broker.',
+      began:
+        'Where reading began: at the `oldest` message, at the `time` of `startAt`, at the `position` of an existing group or queue, or `unknown`.',
+      began_at: 'With `time` and `position`, messages before this time were not meant for the consumer.',
+      read_from: 'When a replica first recorded the source.',
+    },
+  },
+  positions: {
+    text: 'How far the inbox has stored each partition or stream. The consumer goes back to these positions [after a restore](../how-to/consume.md#after-a-restore). Delete rows only to [move a group forward](../how-to/recover.md#move-a-consumer-group-forward).',
+    columns: {
+      broker,
+      source: 'The `name` in the table `sources`.',
+      part: 'The number of the Kafka partition, or the key of the Redis stream.',
+      origin:
+        'The id of the Kafka cluster, or the id that the receiver has given to the Redis group. The position is valid only there.',
+      consumer_group: 'The name of the group at the broker.',
+      position:
+        'On Kafka, the next offset. On Redis, the id of the last stored entry, as its time multiplied by 2^64, plus its sequence number.',
+      is_certain:
+        'False if a replica that records no positions may have stored later messages. The consumer then follows its group.',
+    },
+  },
+  deployments: {
+    text: 'Each combination of handlers and sources that replicas have had. It shows whether a skipped event was wanted.',
+    columns: {
+      id: 'Identifies the row.',
+      handlers: 'The names of the handlers, as the replicas reported them.',
+      sources: 'What the replicas read. It is the JSON value `null` if they did not say.',
+      since: 'When the first of these replicas reported itself.',
+      until: 'When only other replicas were left. It stays null if the whole consumer stops.',
+    },
+  },
+  received_kinds: {
+    text: 'Each combination of topic and type that the inbox has stored.',
+    columns: {
+      topic: 'The topic.',
+      type: 'The type, or the empty text for events without a type.',
+      first_at: 'When the inbox first stored such an event.',
+      first_created_at:
+        'When the oldest such event of that batch was created. It is null if they all came by a replay or a repair.',
+    },
+  },
+}
