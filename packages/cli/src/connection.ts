@@ -3,6 +3,7 @@ import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { Operator, Outbox, PgClient, PgPool, SqlConnector } from '@inorder/core'
+import { withoutPassword } from './command-line.ts'
 import type { InorderConfig } from './config.ts'
 import { environmentValue } from './environment.ts'
 import { CliError, exitCodes, type Io } from './io.ts'
@@ -24,6 +25,8 @@ export interface Connection extends AsyncDisposable {
   readonly outbox: Pick<Outbox<PgClient, PgPool | PgClient>, 'relay'>
   readonly operator: Operator
   readonly client: SqlConnector
+  /** The connection string without its password, to show to people. */
+  readonly address: string
   readonly schema: string
   /** Whether a flag, a variable or the configuration names the schema. */
   readonly isSchemaNamed: boolean
@@ -82,6 +85,7 @@ export async function connect(
       ...(statementTimeout === undefined ? {} : { statementTimeoutMs: statementTimeout }),
     }),
     client,
+    address: withoutPassword(url),
     schema,
     isSchemaNamed: named !== undefined,
     async [Symbol.asyncDispose]() {

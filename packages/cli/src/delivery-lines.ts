@@ -2,7 +2,7 @@ import type { DeliveryFinding, DeliveryReport } from '@inorder/core/watch'
 import { named, plural } from '@inorder/core/wording'
 import type { Context } from './command.ts'
 import { type Column, short, time } from './output.ts'
-import { historyLines, repairLines, type VerifiedConsumer, type VerifyRun } from './repair-advice.ts'
+import { historyLines, repairLines, type VerifiedConsumer, type VerifyFlags, type VerifyRun } from './repair-advice.ts'
 
 type Kind = keyof DeliveryReport['counts']
 
@@ -72,8 +72,8 @@ export function showDeliveries(context: Context, consumer: VerifiedConsumer, run
   const lines = [
     ...countsOf(report).flatMap(({ kind, text }) => (kinds[kind][1] === undefined ? [] : `${text}: ${kinds[kind][1]}`)),
     ...repairLines(context, consumer, run),
-    ...historyLines(consumer),
-    ...problemLines(consumer),
+    ...historyLines(consumer, run),
+    ...problemLines(consumer, run),
     ...unseenLines(consumer),
     `${name}: ${verdictOf(report)}${summaryOf(report)}`,
   ]
@@ -88,11 +88,12 @@ function countsOf({ counts }: DeliveryReport): { readonly kind: Kind; readonly t
 }
 
 /** Skipped events come first, because held events may be waiting for them. */
-function problemLines({ name, report }: VerifiedConsumer): string[] {
+function problemLines(consumer: VerifiedConsumer, { flags }: VerifyRun): string[] {
+  const { name, report } = consumer
   const { problems, doubtfulSkips = 0 } = report
   const skips = problems.filter(({ cause }) => cause === 'skipped')
   const lines = [...skips, ...problems.filter((each) => !skips.includes(each))].map((problem) => {
-    const [{ sentence, error }, action] = [problem, actionOf(problem, report)]
+    const [{ sentence, error }, action] = [problem, actionOf(problem, consumer, flags)]
     return `In the inbox: ${sentence}${error === null ? '' : ` (${short(error, 500)})`} ${action}${action.includes('--schema') ? ` That needs the database of ${name} as --url.` : ''}`
   })
   if (doubtfulSkips === 0 || skips.length > 0) return lines
@@ -102,16 +103,36 @@ function problemLines({ name, report }: VerifiedConsumer): string[] {
 /** The inbox gives its advice without knowing what it lacks. */
 function actionOf(
   { cause, action }: DeliveryReport['problems'][number],
-  { needsRepair, beforeHeld }: DeliveryReport,
+  { name, report }: VerifiedConsumer,
+  flags: VerifyFlags,
 ): string {
+  const { needsRepair, counts, events } = report
   if (cause === 'no-relay' && needsRepair === true) return 'Start the consumer after the repair.'
-  if (cause !== 'held' || beforeHeld === undefined) return action
-  if (beforeHeld.absent + beforeHeld.behindHeld > 0)
-    return 'Keep the held events. The repair requeues those that lack an earlier event.'
-  if (beforeHeld.skipped > 0) return 'Keep the held events, and requeue them after the replay of the skipped events.'
-  return beforeHeld.history > 0
-    ? 'Keep the held events. If they do not need the history, fix the cause and requeue them.'
-    : action
+  if (cause === 'damage' && needsRepair === false && events > 0 && counts.waiting === 0)
+    return `None of the compared events is missing. When you have checked any other findings, dismiss the report: \`inorder discard --type inorder.damage --schema inbox_${name}\`.`
+  return (cause === 'held' ? heldAction(report, flags) : undefined) ?? action
+}
+
+/** Returns undefined if the comparison knows no more about the held events than the inbox does. */
+function heldAction({ beforeHeld, doubtfulSkips = 0 }: DeliveryReport, flags: VerifyFlags): string | undefined {
+  if (beforeHeld === undefined) return undefined
+  const { absent, behindHeld, skipped, removed, history } = beforeHeld
+  if (absent + behindHeld > 0) return 'Keep the held events. The repair requeues those that lack an earlier event.'
+  if (skipped > 0 && doubtfulSkips > 0)
+    return 'Keep the held events, and requeue them after the replay of the skipped events.'
+  if (history > 0) return 'Keep the held events. If they do not need the history, fix the cause and requeue them.'
+  // A filter may hide a missing event, and then a discard would lose a second event.
+  const isFiltered = flags.type !== undefined || flags.publishedFrom !== undefined
+  const sentences = [
+    skipped > 0 &&
+      'Earlier events of the same keys were skipped. If the held events need them, deploy their handler and verify again, which then prints the `replay --skipped` command.',
+    removed > 0 &&
+      !isFiltered &&
+      'An operator has erased or discarded earlier events of the same keys, which will never take effect. If a held event cannot work without them, discard it too.',
+  ].filter((sentence) => sentence !== false)
+  return sentences.length === 0
+    ? undefined
+    : `${sentences.join(' ')} Otherwise fix the cause and requeue the held events.`
 }
 
 function unseenLines({ name, report }: VerifiedConsumer): string[] {
@@ -122,7 +143,7 @@ function unseenLines({ name, report }: VerifiedConsumer): string[] {
     unlisted > 0 &&
       `${unlisted} only in the inbox: they come from another producer, or the outbox has lost them in a restore. After a restore, check their effects in the tables of ${name}.`,
     otherTopics.length > 0 &&
-      `Not compared: ${named('topic', otherTopics)}. --topic names all that ${name} should read.`,
+      `Not compared: ${named('topic', otherTopics)}. If ${name} should read more topics, list all of its topics with --topic.`,
     emptyTopics.length > 0 &&
       `The outbox has no event of ${named('topic', emptyTopics)} to compare. Check the spelling.`,
     ...unseen,
@@ -137,8 +158,9 @@ function verdictOf({ ok, events, counts, isComplete }: DeliveryReport): string {
 }
 
 function summaryOf(report: DeliveryReport): string {
-  const { events, topics, fromMs, unlisted = 0 } = report
+  const { events, topics, fromMs, unlisted = 0, hasExpired } = report
   if (events === 0) return 'the outbox keeps no event for it, so nothing was compared'
   const counts = countsOf(report).map(({ text }) => text)
-  return `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${counts.join(', ')}${unlisted > 0 ? `; ${unlisted} more only in the inbox` : ''}`
+  const expired = hasExpired === true ? '; any earlier events have expired and could not be compared' : ''
+  return `${plural(events, 'event')} of ${named('topic', topics)} since ${time(fromMs)}: ${counts.join(', ')}${unlisted > 0 ? `; ${unlisted} more only in the inbox` : ''}${expired}`
 }

@@ -23,17 +23,25 @@ export function explainError(error: unknown, command: Vocabulary['command'] = (l
       message: 'This server accepts no writes: it is a replica, or read-only. Use the address of the primary.',
       exitCode: exitCodes.unreachable,
     }
+  if (has('STATEMENT_TIMEOUT'))
+    return { message: `${message} On the command line, that is --statement-timeout.`, exitCode: exitCodes.finding }
   if (has('SCHEMA_BEHIND'))
     return { message: `${message} On the command line: ${command('inorder migrate up')}`, exitCode: exitCodes.finding }
-  if (has('42501') && !has('SCHEMA_DENIED'))
+  if (isDenied(error))
     return {
-      message: `${message}. The owner of the outbox gets the statements that grant it from: ${command('inorder doctor --operator-role ROLE')}`,
+      message: `${message}. The owner of the schema gets the statements that grant it from: ${command('inorder doctor --operator-role ROLE')}`,
       exitCode: exitCodes.finding,
     }
   return {
     message,
     exitCode: codes.some((code) => unreachableCode.test(code)) ? exitCodes.unreachable : exitCodes.finding,
   }
+}
+
+/** Whether the server refused a statement for lack of a permission, and the error does not yet say what to grant. */
+export function isDenied(error: unknown): boolean {
+  const codes = codesOf(error)
+  return codes.includes('42501') && !codes.includes('SCHEMA_DENIED')
 }
 
 export function saysSchemaMissing(error: unknown): boolean {

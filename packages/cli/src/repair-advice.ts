@@ -27,7 +27,7 @@ export interface VerifyRun {
 /** Says how to repair a consumer. Only the commands that an operator should run stand on lines of their own. */
 export function repairLines(context: Context, consumer: VerifiedConsumer, run: VerifyRun): string[] {
   const { name, report } = consumer
-  const { needsRepair, hasRecord, beforeHeld, overtaken, counts, problems } = report
+  const { needsRepair, hasRecord, beforeHeld, overtaken, counts, problems, unlisted = 0 } = report
   if (needsRepair !== true) return []
   const behind = beforeHeld?.behindHeld ?? 0
   const isStopped = problems.some(({ cause }) => cause === 'no-relay')
@@ -38,6 +38,8 @@ export function repairLines(context: Context, consumer: VerifiedConsumer, run: V
     isStopped &&
       `${name} is stopped. If its database was restored or the broker has lost messages, repair it BEFORE you start it, so that no later event takes effect first. Otherwise a repair does no harm.`,
     hasRecord === false && 'A repair needs the migration inbox-0004, which the first command applies.',
+    unlisted > 0 &&
+      `Check the addresses first. This may be the wrong outbox, such as a staging copy, because it lacks ${plural(unlisted, 'event')} that ${name} has.`,
     `To give ${name} these events in order, without reaching any other consumer, run:`,
     ...commands.lines,
     commands.lacksPassword &&
@@ -50,6 +52,9 @@ export function repairLines(context: Context, consumer: VerifiedConsumer, run: V
     counts.missing > 0 && replayLine(context, consumer, run),
   ].filter((line) => line !== false)
 }
+
+const flag = (long: string, ...values: readonly (string | undefined)[]): string =>
+  values.map((value) => (value === undefined ? '' : ` ${long} ${quoted(value)}`)).join('')
 
 function commandsOf(
   { options, io }: Context,
@@ -67,8 +72,6 @@ function commandsOf(
     lacksPassword ||= variable === undefined
     return variable === undefined ? quoted(shown) : `"$${variable}"`
   }
-  const flag = (long: string, ...values: readonly (string | undefined)[]): string =>
-    values.map((value) => (value === undefined ? '' : ` ${long} ${quoted(value)}`)).join('')
   const database = (given: string | undefined): string =>
     `${given === undefined ? '' : ` --url ${address(given)}`}${flag('--dotenv', options.dotenv)}`
   // A repair finds the password of a configured consumer in the settings.
@@ -106,11 +109,18 @@ function replayLine({ schema }: Context, { name, report }: VerifiedConsumer, { a
 }
 
 /** This is never a command to copy, because only a person knows whether another program has applied the history. */
-export function historyLines({ name, report }: VerifiedConsumer): string[] {
+export function historyLines({ name, report }: VerifiedConsumer, { flags }: VerifyRun): string[] {
   if (historyOf(report) === 0) return []
-  const held =
-    (report.beforeHeld?.history ?? 0) > 0 ? ' Later events of their keys are held, perhaps for lack of them.' : ''
-  return [
-    `${name} has not received ${plural(historyOf(report), 'older event')}.${held} If it needs that history, a repair with --published-from ${new Date(report.fromMs ?? 0).toISOString()} copies it. Events that another program or an earlier inbox has applied would then take effect twice.`,
+  const { counts, beforeHeld, fromMs, unknownRange = null } = report
+  const repairFrom = (timeMs: number, types: readonly string[] = []): string =>
+    `a repair with --published-from ${new Date(timeMs).toISOString()}${flag('--topic', ...(flags.topic ?? []))}${flag('--type', ...types)}`
+  const sentences = [
+    `${name} has not received ${plural(historyOf(report), 'older event')}.`,
+    (beforeHeld?.history ?? 0) > 0 && 'Later events of their keys are held, perhaps for lack of them.',
+    (counts.beforeStart ?? 0) > 0 && `If it needs the whole history, ${repairFrom(fromMs ?? 0, flags.type)} copies it.`,
+    unknownRange !== null &&
+      `If its database was restored from a backup that is older than its first start or than a handler, the unknown events may be lost: ${repairFrom(unknownRange.fromMs, unknownRange.types)} copies them. If ${name} began to handle such events after that time, give the later time.`,
+    'Events that another program or an earlier inbox has applied would take effect twice.',
   ]
+  return [sentences.filter((sentence) => sentence !== false).join(' ')]
 }

@@ -13,6 +13,10 @@ describe('an error of the command line', () => {
     expect(ends).toEqual([2, 1].map((exitCode) => ({ message: 'Refused. Do this.', exitCode })))
   })
 
+  test('names the flag that raises a timeout', () => {
+    expect(explainError(error('It took too long.', 'STATEMENT_TIMEOUT')).message).toContain('--statement-timeout')
+  })
+
   test('names the primary when a replica refuses a write', () => {
     const cause = error('cannot execute SELECT FOR UPDATE in a read-only transaction', '25006')
     expect(explainError(error('Cannot reach the database', 'DATABASE_UNREACHABLE', cause))).toEqual({

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { fromPg } from '@inorder/core'
 import { repairConsumer, type RepairReport } from '@inorder/core/consumer'
+import { freePort } from '@inorder/harness'
 import { expect, it } from 'vitest'
 import { effect, message } from '../../core/test/support/consumer-fixture.ts'
 import { bothEnds, type Ends, published } from './both-ends.ts'
@@ -31,6 +32,11 @@ const history = {
   deliver: 'b1',
 }
 const unpublished = { send: 'b1 a1 a2', deliver: 'b1' }
+const withStranger = (more: Parameters<typeof message>[1]): Pick<Case, 'send' | 'deliver' | 'last'> => ({
+  send: 'a1 a2',
+  deliver: 'a1',
+  last: ({ replica }) => replica.store([message('x1', { id: '99', type: 'placed', ...more })]),
+})
 
 const cases: Readonly<Record<string, Case>> = {
   'copies nothing to a consumer that has everything': {
@@ -75,8 +81,53 @@ const cases: Readonly<Record<string, Case>> = {
     send: 'a1 p0',
     deliver: 'a1',
     last: ({ replica }) => replica.store([message('p1', { id: '99', type: 'placed' })]).then(() => replica.drain()),
+    flags: ['--trust-outbox'],
     report: { copied: 1, requeued: 0 },
     effects: 'a1',
+  },
+  'refuses an outbox that lacks a recent event of the inbox': {
+    ...withStranger({}),
+    code: 1,
+    report: { unlisted: 1, dryRun: true },
+    effects: 'a1 x1',
+  },
+  'refuses an outbox that has another event under a row id which the inbox knows': {
+    ...withStranger({ id: '2', createdAt: new Date('2020-01-01') }),
+    code: 1,
+    report: { unlisted: 1 },
+    effects: 'a1 x1',
+  },
+  'accepts an outbox in which an event of the inbox has expired': {
+    ...withStranger({ createdAt: new Date('2020-01-01') }),
+    report: { copied: 1 },
+    effects: 'a1 a2 x1',
+  },
+  'accepts an outbox although another producer writes another topic': {
+    ...withStranger({ topic: 'payments' }),
+    report: { copied: 1 },
+    effects: 'a1 a2 x1',
+  },
+  'requeues all held events of a key': {
+    send: 'a1 p0 p1 p2',
+    deliver: 'a1 p1 p2',
+    last: inInbox(`update events set status = 'held', failed_at = now() where payload = 'p2'`),
+    report: { requeued: 2 },
+    effects: 'a1 p0 p1 p2',
+  },
+  'judges the order also by the events that its filter leaves out': {
+    send: 'b1 a1 a2 a3',
+    change: `published_at = case id when 3 then now() else '2020-01-01' end where id > 1`,
+    deliver: 'b1 a3',
+    flags: ['--missing-since', '2021-01-01'],
+    report: { copied: 1, afterGap: 1, overtaken: 1 },
+    effects: 'a3 a2 b1',
+  },
+  'says that a loss may have begun among the expired events': {
+    send: 'a1 a2 a3',
+    deliver: 'a1',
+    last: ({ shop }) => shop.pool.query('delete from outbox.events where id < 3'),
+    report: { unseen: [expect.stringContaining('expired'), expect.stringContaining('may have begun earlier')] },
+    effects: 'a1 a3',
   },
   'leaves an event held that had all its predecessors': {
     send: 'p0 p1 p2',
@@ -150,7 +201,7 @@ const cases: Readonly<Record<string, Case>> = {
     deliver: 'a1',
     flags: ['--type', 'plaecd'],
     code: 1,
-    report: { compared: 0 },
+    report: { compared: 0, otherTopics: [], unseen: [expect.stringContaining('plaecd')] },
     effects: 'a1',
   },
 }
@@ -210,6 +261,19 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
   ])
 })
 
+it('a doubtful outbox is named by repair, gets a warning from verify, and is refused by the library', async () => {
+  const ends = await bothEnds()
+  const { shop, billing, replica } = ends
+  await ends.send('a1')
+  await withStranger({}).last?.(ends)
+  const { stdout } = await shop.cli('repair', '--consumer', `billing=${billing.url}?password=hush`, '--dry-run')
+  for (const { url } of [shop, billing]) expect(stdout).toContain(`${new URL(url).pathname}\n`)
+  expect((await ends.verify()).stdout).toMatch(/wrong outbox.*inorder repair/s)
+  const inbox = { client: fromPg(billing.pool), schema: replica.schema }
+  await expect(repairConsumer({ client: fromPg(shop.pool) }, inbox, { actor: 'test' })).rejects.toThrow('trustOutbox')
+  expect(Object.keys(await billing.rows())).toEqual(['x1'])
+})
+
 it('repair refuses before it writes, and the grant that it prints is enough', async () => {
   const ends = await bothEnds()
   const { shop, billing } = ends
@@ -225,6 +289,9 @@ it('repair refuses before it writes, and the grant that it prints is enough', as
   expect(await refusal('--yes')).toMatch(/^2 .*exactly one consumer/)
   expect(await refusal('--consumer', `billing=${billing.url}`)).toMatch(/^2 .*pass --yes/)
   expect(await refusal('--consumer', `biling=${billing.url}`, '--yes')).toMatch(/^1 .*has no inbox "inbox_biling"/)
+  expect(await refusal('--consumer', `billing=postgres://jane@127.0.0.1:${await freePort()}/billing`)).toMatch(
+    /^3 .*the database of billing/,
+  )
   await inInbox(`delete from migrations where name = 'inbox-0004'`)(ends)
   expect(await refusal('--consumer', `billing=${billing.url}`, '--yes')).toMatch(
     /^1 .*inbox-0004.*--schema inbox_billing/,
@@ -236,4 +303,5 @@ it('repair refuses before it writes, and the grant that it prints is enough', as
   await billing.pool.query(grant)
   expect(await shop.cli('repair', ...asRole)).toMatchObject({ code: 0, stderr: '' })
   expect(Object.keys(await billing.rows())).toEqual(['a1', 'p0', 'p1'])
+  expect((await shop.cli('verify', ...asRole)).stderr).toContain('select on all their tables')
 })

@@ -112,6 +112,16 @@ describe('what the reports can see', () => {
     expect(await why(ends, 'b')).toContain('out-of-order')
   })
 
+  it('why does not take a dismissed report of damage for a discarded event', async () => {
+    const ends = await bothEnds()
+    await ends.send('a1')
+    await ends.deliver('a1')
+    await ends.replica.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }])
+    await ends.replica.drain()
+    await inInbox(ends, 'discard', '--type', 'inorder.damage')
+    expect(await why(ends, 'a')).not.toContain('discarded')
+  })
+
   it('an event that the outbox has lost is counted by verify, and keeps its place in why', async () => {
     const ends = await bothEnds()
     await ends.send('a1', { created_at: `now() - interval '1 s'`, published_at: `now() - interval '1 s'` })

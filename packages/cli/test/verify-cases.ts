@@ -3,6 +3,7 @@ import { expect } from 'vitest'
 import { effect, message } from '../../core/test/support/consumer-fixture.ts'
 import type { Ends } from './both-ends.ts'
 import { failed } from './database.ts'
+import { inorder } from './terminal.ts'
 
 interface Case {
   readonly send?: string
@@ -16,6 +17,8 @@ interface Case {
   /** All that are not 0. */
   readonly counts: Partial<DeliveryReport['counts']>
   readonly report?: object
+  /** What the output for people must contain. */
+  readonly says?: RegExp
 }
 
 const inOutbox =
@@ -31,6 +34,15 @@ const reads =
       `insert into inbox_billing.sources (broker, name, began, began_at) values ('redis', $1, $2, now())`,
       [name, began],
     )
+const reportDamage = ({ replica }: Ends): Promise<unknown> =>
+  replica.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }]).then(() => replica.drain())
+const heldAfterSkip: Case = {
+  send: 'p0 p1',
+  first: inOutbox(`type = 'refunded' where id = 1`),
+  deliver: 'p0 p1',
+  code: 1,
+  counts: { skipped: 1, unhandled: 1 },
+}
 export const swapped = { send: 'a1 a2', deliver: 'a2 a1' }
 const oneLost = { send: 'a1 b1', deliver: 'a1' }
 
@@ -58,8 +70,7 @@ export const cases: Readonly<Record<string, Case>> = {
   },
   'the receiver has just reported damage': {
     ...oneLost,
-    last: ({ replica }) =>
-      replica.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }]).then(() => replica.drain()),
+    last: reportDamage,
     flags: ['--grace', '600000'],
     code: 1,
     counts: { handled: 1, missing: 1 },
@@ -251,10 +262,50 @@ export const cases: Readonly<Record<string, Case>> = {
   },
   'the consumer continues the group of another program': {
     ...oneLost,
-    first: reads('orders', 'position'),
+    first: (ends) =>
+      inOutbox(`published_at = '2020-01-01' where id = 2`)(ends).then(() => reads('orders', 'position')(ends)),
     code: 0,
     counts: { handled: 1, beforeStart: 1 },
     report: { replayIds: [], needsRepair: false, isComplete: true },
+  },
+  'the inbox was restored from a backup that is older than its first start': {
+    ...oneLost,
+    first: reads('orders', 'position'),
+    code: 0,
+    counts: { handled: 1, unknown: 1 },
+    report: { needsRepair: false, isComplete: false },
+    says: /restored.* --published-from \S+Z --type placed /,
+  },
+  'the outbox has purged a lost event': {
+    send: 'a1 b1',
+    deliver: 'b1',
+    last: ({ shop }) => shop.pool.query('delete from outbox.events where id = 1'),
+    code: 0,
+    counts: { handled: 1 },
+    says: /1 handled; any earlier events have expired and could not be compared\n$/,
+  },
+  'damage is reported, and nothing is missing': {
+    send: 'a1',
+    deliver: 'a1',
+    last: reportDamage,
+    code: 1,
+    counts: { handled: 1 },
+    says: /None of the compared events is missing.*inorder discard/,
+  },
+  'a held event follows a skipped event': { ...heldAfterSkip, says: /deploy their handler.*replay --skipped/ },
+  'a held event follows an erased event': {
+    ...heldAfterSkip,
+    last: ({ billing }) =>
+      inorder(['erase', '--skipped', '--type', 'refunded', '--schema', 'inbox_billing', '--url', billing.url, '--yes']),
+    says: /will never take effect.* discard/,
+  },
+  'a type is mistyped': {
+    ...oneLost,
+    flags: ['--type', 'plaecd'],
+    code: 1,
+    counts: {},
+    report: { otherTopics: [] },
+    says: /the type plaecd/,
   },
   'the broker gives the consumer only one type': {
     ...oneLost,

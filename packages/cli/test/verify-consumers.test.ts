@@ -10,7 +10,7 @@ import { cases, swapped } from './verify-cases.ts'
 describe('verify with a consumer', () => {
   it.each(Object.entries(cases))(
     'when %s',
-    async (_, { send, columns, first, deliver, last, flags = [], code, counts, report = {} }) => {
+    async (_, { send, columns, first, deliver, last, flags = [], code, counts, report = {}, says }) => {
       const ends = await bothEnds()
       if (send !== undefined) await ends.send(send, columns)
       await first?.(ends)
@@ -23,6 +23,7 @@ describe('verify with a consumer', () => {
         counts,
       )
       expect(ended.code).toBe(code)
+      if (says !== undefined) expect((await ends.verify(...flags)).stdout).toMatch(says)
       if (deliver !== swapped.deliver) return
       const { stdout } = await ends.shop.cli('why', 'a', '--consumer', `billing=${ends.billing.url}`)
       expect({

@@ -48,7 +48,7 @@ export function loss(raw: object, what: string): ReceivedMessage {
     raw,
     isDamage: true,
     decode() {
-      throw new Error(`${what}. ${lossAdvice}. To prevent this, let trim keep more`)
+      throw new Error(`${what}. ${lossAdvice}. To prevent this, raise the limit at which the stream is trimmed`)
     },
   }
 }

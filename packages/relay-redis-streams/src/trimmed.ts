@@ -17,7 +17,7 @@ export async function trimmedUnread(redis: Redis, stream: string): Promise<Findi
       findings.push({
         severity: 'warning',
         what: `The group ${String(group.get('name'))} of ${stream} lacks ${removed - read} entries that were trimmed before it read them`,
-        fix: `${lossAdvice}. Then let trim keep more. If the group is unused, destroy it instead`,
+        fix: `${lossAdvice}. Then raise the limit at which the stream is trimmed. If the group is unused, destroy it instead`,
       })
     }
   } catch {

@@ -48,5 +48,8 @@ function firstAdvice(text: string, { deployment: { name, types = allTypes } }: C
     /^ +inorder ((?:repair|replay) .*)/m.exec(text) ??
     /`inorder ((?:repair|replay|requeue|discard) [^`]*)`/.exec(text) ??
     []
-  return command ?? (text.includes('Fix the cause and requeue') ? `requeue --all --schema inbox_${name}` : undefined)
+  return (
+    command ??
+    (/(Fix|Otherwise fix) the cause and requeue/.test(text) ? `requeue --all --schema inbox_${name}` : undefined)
+  )
 }

@@ -129,11 +129,24 @@ const recipes: Readonly<Record<string, Recipe>> = {
       expect(await commands.next()).toContain('billing: verified')
     },
   },
+  'If the backup is older than the first start': {
+    brokers: ['redis', 'sns'],
+    async follow(production) {
+      const { billing, commands } = production
+      await leaveBacklog(production)
+      const url = await freshDatabase()
+      await inorder(['migrate', 'up', '--schema', 'inbox_billing', '--url', url, '--yes'])
+      await commands.next({ BILLING_URL: url, HANDLED_SINCE: '2020-01-01' })
+      await billing.deploy({ url, acceptsGaps: true })
+    },
+  },
   'If the backup is older than a handler': {
     brokers: ['redis', 'sns'],
     async follow(production) {
       const { shop, billing, commands, backUp } = production
       const restore = await backUp()
+      billing.unwanted.push(...(await shop.publish(0, 'order.refunded')))
+      await billing.settle()
       const DEPLOYED_AT = new Date().toISOString()
       await billing.deploy({ types: allTypes })
       await shop.publish(20, 'order.refunded')

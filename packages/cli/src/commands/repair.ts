@@ -4,17 +4,18 @@ import type { WatchedOutbox } from '@inorder/core/watch'
 import { named, plural } from '@inorder/core/wording'
 import { type Command, Option } from 'commander'
 import { agree, events } from '../change.ts'
+import { withoutPassword } from '../command-line.ts'
 import type { Context, Own, Runner } from '../command.ts'
 import { userName } from '../connection.ts'
 import { consumerOf, consumerOption, namedConsumers, noSuchInbox, withInboxes } from '../consumers.ts'
-import { saysSchemaMissing } from '../explain-error.ts'
+import { explainError, saysSchemaMissing } from '../explain-error.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { type Column, short } from '../output.ts'
 import { createProgress } from '../progress.ts'
 import { parseTime } from '../times.ts'
 
-interface RepairFlags extends Pick<RepairOptions, 'missingSince' | 'publishedFrom' | 'reason'> {
+interface RepairFlags extends Pick<RepairOptions, 'missingSince' | 'publishedFrom' | 'trustOutbox' | 'reason'> {
   readonly consumer?: readonly string[]
   readonly topic?: readonly string[]
   readonly type?: readonly string[]
@@ -31,7 +32,7 @@ export function addRepairCommand(program: Command, runner: Runner): void {
         '--type <type...>',
         'copy only events of these types; default: all types for which the consumer has a handler',
       )
-      .option('--missing-since <time>', 'look only at events published since this time (ISO 8601)', parseTime)
+      .option('--missing-since <time>', 'copy only events published since this time (ISO 8601)', parseTime)
       .addOption(
         new Option(
           '--published-from <time>',
@@ -40,6 +41,10 @@ export function addRepairCommand(program: Command, runner: Runner): void {
           .argParser(parseTime)
           .conflicts('missingSince'),
       )
+      .option(
+        '--trust-outbox',
+        'repair although the inbox has events that this outbox lacks, because there are several producers or the outbox was restored',
+      )
       .option('--reason <text>', 'why you repair the consumer, for the audit log'),
     async (context, _, own) => {
       const flags = own as Own & RepairFlags
@@ -47,9 +52,13 @@ export function addRepairCommand(program: Command, runner: Runner): void {
         throw new CliError('A repair changes exactly one consumer. Name it, as in --consumer billing.', exitCodes.usage)
       // A repair mostly waits for the databases. V8 would still enlarge its space for new objects, by 30 MB or more.
       setFlagsFromString('--semi-space-growth-factor=1')
-      return withInboxes(context, await namedConsumers(context, flags.consumer), ([inbox]) =>
-        previewAndRepair(context, inbox as Required<WatchedOutbox>, flags),
-      )
+      const consumers = await namedConsumers(context, flags.consumer)
+      return withInboxes(context, consumers, ([first]) => {
+        const [{ output, schema, address }, inbox] = [context, first as Required<WatchedOutbox>]
+        output.line(`From: the schema ${schema} at ${address}`)
+        output.line(`To:   the schema ${inbox.schema} at ${withoutPassword(consumers[0]?.url ?? address)}`)
+        return previewAndRepair(context, inbox, flags)
+      })
     },
   )
 }
@@ -64,6 +73,7 @@ async function previewAndRepair(context: Context, inbox: Required<WatchedOutbox>
     output.line('')
   }
   for (const line of previewLines(consumer, preview, flags)) output.line(line)
+  if (flags.trustOutbox !== true) refuseWrongOutbox(context, consumer, preview)
   const hasWork = preview.copied + preview.requeued > 0
   if (options.dryRun || !hasWork) {
     output.object({ consumer, ...preview, dryRun: options.dryRun })
@@ -89,6 +99,16 @@ async function previewAndRepair(context: Context, inbox: Required<WatchedOutbox>
   return exitCodes.interrupted
 }
 
+function refuseWrongOutbox({ output }: Context, consumer: string, preview: RepairReport): void {
+  const { unlisted = 0 } = preview
+  if (unlisted === 0) return
+  output.object({ consumer, ...preview })
+  throw new CliError(
+    `This may be the wrong outbox, such as a staging copy: it lacks ${events(unlisted)} that ${consumer} has of the same topics. Nothing was changed. Check both addresses. If several producers write these topics, or the outbox was restored, add --trust-outbox.`,
+    exitCodes.finding,
+  )
+}
+
 /** A script must notice that it has to repair again. */
 const exitCodeOf = ({ notCopied }: RepairReport): number =>
   notCopied.behindUnpublished > 0 ? exitCodes.finding : exitCodes.fine
@@ -96,7 +116,7 @@ const exitCodeOf = ({ notCopied }: RepairReport): number =>
 async function run(
   { client, schema, reading, options, output, io }: Context,
   inbox: Required<WatchedOutbox>,
-  { topic: topics, type: types, missingSince, publishedFrom, reason }: RepairFlags,
+  { topic: topics, type: types, missingSince, publishedFrom, trustOutbox = false, reason }: RepairFlags,
   { dryRun }: { readonly dryRun: boolean },
 ): Promise<RepairReport> {
   const { repairConsumer } = await import('@inorder/core/consumer')
@@ -111,20 +131,34 @@ async function run(
       ...(reason !== undefined && { reason }),
       actor: options.actor ?? userName(),
       dryRun,
+      trustOutbox,
       signal: io.signal,
       onProgress: (step) =>
         progress.show(`repair: ${step.copied} ${dryRun ? 'to copy' : 'copied'}`, { dryRun, ...step }, step.share),
     })
   } catch (error) {
+    const [consumer, { message, exitCode }] = [consumerOf(inbox.schema), explainError(error)]
+    if (exitCode === exitCodes.unreachable) {
+      const state = (await canConnect(client)) ? `answers now, so check the database of ${consumer}` : 'does not answer'
+      throw new CliError(`${message} The producer's database ${state}.`, exitCode)
+    }
     if (!messageOf(error).includes(`"${inbox.schema}"`)) throw error
     // The usual explanation of an error would speak of the outbox's schema and database.
-    const consumer = consumerOf(inbox.schema)
     const what = saysSchemaMissing(error)
       ? noSuchInbox(inbox.schema)
       : `${messageOf(error)} Do that in the database of ${consumer}.`
     throw new CliError(`${consumer} was not repaired: ${what}`, exitCodes.finding)
   } finally {
     progress.end()
+  }
+}
+
+async function canConnect(client: Context['client']): Promise<boolean> {
+  try {
+    await (await client.connect()).close()
+    return true
+  } catch {
+    return false
   }
 }
 
@@ -135,13 +169,13 @@ const columns: readonly Column<RepairedKind>[] = [
   { title: 'topic', of: ({ topic }) => topic },
   { title: 'type', of: ({ type }) => short(type, 60) },
   { title: 'to copy', of: ({ missing }) => missing, right: true },
-  { title: 'in the inbox', of: ({ inInbox }) => inInbox, right: true },
+  { title: 'already received', of: ({ inInbox }) => inInbox, right: true },
 ]
 
 const givesHistory = 'If no program has applied such events to its tables, --published-from copies them.'
 const reasons: Readonly<Record<NotCopied, string>> = {
   beforeStart: `from before the consumer began. ${givesHistory}`,
-  unknown: `from a time of which the inbox has no record. ${givesHistory}`,
+  unknown: `from a time of which the inbox has no record, for example because it was restored from a backup that is older than its first start or a handler. ${givesHistory}`,
   purged: 'that may have taken effect, because the inbox has purged events of that age.',
   discarded: 'that an operator discarded.',
   erased: 'whose content is erased.',
@@ -161,12 +195,12 @@ function previewLines(consumer: string, report: RepairReport, flags: RepairFlags
     copied > 0 && overtaken === 0 && `Order: ${consumer} has handled no later event of these keys so far.`,
     overtaken > 0 && overtakenLine(consumer, overtaken),
     afterGap > 0 &&
-      `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If that event may still wait at the broker, let ${consumer} receive it first.`,
+      `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If your filters leave that event out, repair without them. If that event may still wait at the broker, let ${consumer} receive it first.`,
     history > 0 &&
       `History: this includes ${events(history)} from before ${consumer} is known to have begun. If another program has applied them to the same tables, they take effect twice.`,
     history === 0 &&
       kinds.some(({ inInbox }) => inInbox === 0) &&
-      `The inbox has no event of some of these types. If the broker keeps them from ${consumer} on purpose, name the events that it should get with --topic and --type.`,
+      `For some of these types, ${consumer} has received none of the events in this outbox. If a routing key or a filter at the broker excludes those types on purpose, list only the wanted events with --topic and --type.`,
     requeued > 0 &&
       `${plural(requeued, 'held event')} failed without an earlier event of the same key, and will be tried again after that event.`,
     ...Object.entries(notCopied).map(

@@ -3,6 +3,7 @@ import type { DeliveryReport, VerifyConsumerOptions, WatchedOutbox } from '@inor
 import type { Context } from '../command.ts'
 import { consumerOf, type NamedConsumer, noSuchInbox, withInboxes } from '../consumers.ts'
 import { showDeliveries } from '../delivery-lines.ts'
+import { isDenied } from '../explain-error.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import { createProgress } from '../progress.ts'
@@ -84,7 +85,10 @@ async function verifyOne(
       : `the database of the producer has no outbox "${schema}". Check its address, and --schema.`
     const message = code === 'SCHEMA_MISSING' ? absent : messageOf(error)
     output.object({ consumer, ok: false, error: { message, code } })
-    output.note(`${consumer} was not verified: ${message}`, 'alarm')
+    const advice = isDenied(error)
+      ? `. The roles need usage on the schemas "${schema}" and "${inbox.schema}", and select on all their tables.`
+      : ''
+    output.note(`${consumer} was not verified: ${message}${advice}`, 'alarm')
     if (code === 'OPTIONS_INVALID') return exitCodes.usage
     return code === 'DATABASE_UNREACHABLE' ? exitCodes.unreachable : exitCodes.finding
   }

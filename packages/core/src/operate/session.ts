@@ -73,7 +73,7 @@ export async function withSession<T>(
     if (sqlState(error) !== queryCanceled) throw error
     throw new OutboxError(
       'STATEMENT_TIMEOUT',
-      `A statement did not finish within ${String(statementTimeoutMs)} ms and was rolled back. ${afterOutage} Check what else the database is running, use smaller batches, or raise the statementTimeoutMs of the operator.`,
+      `A statement did not finish within ${String(statementTimeoutMs)} ms and was rolled back. ${afterOutage} Check what else the database is running, or raise statementTimeoutMs.`,
       { cause: error },
     )
   }

@@ -18,13 +18,18 @@ export interface RepairOptions {
    * topic. Default: all types for which the consumer has a handler.
    */
   readonly types?: readonly string[]
-  /** Looks only at the events that were published since this time. Default: all events in the outbox. */
+  /** Copies only events that were published since this time. Default: all events in the outbox. */
   readonly missingSince?: Date
   /**
    * Gives the consumer the history since this time, including events from before it began. If another program has already applied
    * those events to the same tables, they take effect a second time. Default: no event from before the consumer began.
    */
   readonly publishedFrom?: Date
+  /**
+   * A repair refuses to copy events of a topic if the inbox has events of that topic which never were in this outbox, because that
+   * suggests the wrong database. Set this if several producers write the topic, or if the outbox was restored. Default: `false`.
+   */
+  readonly trustOutbox?: boolean
   /** If true, the call only reports what it would do, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
   /** Why you repair the consumer, in up to 1,024 bytes. The audit log records it. Default: none. */
@@ -46,6 +51,7 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   types: verifyTable.topics,
   missingSince: verifyTable.publishedFrom,
   publishedFrom: verifyTable.publishedFrom,
+  trustOutbox: { ...flagOption(), default: false },
   dryRun: { ...flagOption(), default: false },
   reason: verbTable.reason,
   onProgress: verbTable.onProgress,
@@ -79,7 +85,7 @@ export interface RepairReport {
   readonly dryRun: boolean
   /** False if `signal` aborted first. */
   readonly finished: boolean
-  /** The events of the outbox that were looked up in the inbox. */
+  /** The events of the outbox that the filters select. */
   readonly compared: number
   /** The events that were copied. An event that the broker delivered in the meantime does not count. */
   readonly copied: number
@@ -88,11 +94,13 @@ export interface RepairReport {
   readonly overtaken: number
   /** Copies from before the consumer began, or from a time of which its inbox has no record. */
   readonly history: number
-  /** Copies whose key has an earlier event that was left out as `beforeStart`, `unknown` or `erased`. */
+  /** Copies whose key has an earlier event that was left out by a filter, or as `beforeStart`, `unknown` or `erased`. */
   readonly afterGap: number
   /** Held events that were requeued, because they had failed while an earlier event of their key was missing. */
   readonly requeued: number
   readonly notCopied: Readonly<Record<NotCopied, number>>
+  /** Events of the topics to copy that only the inbox has. If there are any, the repair needs `trustOutbox`. Only a dry run counts them. */
+  readonly unlisted?: number
   /** The topics of the outbox of which no event was compared. */
   readonly otherTopics: readonly string[]
   /** Sentences about what the repair could not see, such as events that have expired in the outbox. */

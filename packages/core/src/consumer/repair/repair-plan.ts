@@ -17,6 +17,8 @@ export interface PlanRules {
   /** When the repair began, in microseconds by the clock of the outbox. Events that were published later are left to the broker. */
   readonly beganAt: number
   readonly copiesHistory: boolean
+  /** Whether the filters select an event. The other events of a topic are never copied, but they still matter for the order. */
+  readonly isSelected: (sent: CandidateEvent) => boolean
   readonly held: HeldEvents
 }
 
@@ -42,6 +44,8 @@ export class RepairPlan {
   readonly #inOrder = new KeyCounts()
   readonly #gaps = new KeyCounts()
   readonly #unpublished = new KeyCounts()
+  /** For each topic, when its oldest event in the outbox was published, and whether that event is missing. */
+  readonly #oldest = new Map<string, { readonly at: number; readonly isMissing: boolean }>()
   /** Delayed events that were not due yet when the last event of the pages so far was written. */
   #delayed: PlannedCopy[] = []
 
@@ -51,6 +55,9 @@ export class RepairPlan {
 
   /** Returns the next events to copy. A delayed event comes where it would have been if it had been written when it was due. */
   next(page: readonly JudgedEvent[]): PlannedCopy[] {
+    for (const { sent, outcome } of page)
+      if (sent.isPublished && sent.at < this.keptFrom(sent.topic))
+        this.#oldest.set(sent.topic, { at: sent.at, isMissing: outcome === 'missing' })
     const missing = page.filter((each) => this.#isToCopy(each)).map(({ sent }) => sent)
     for (const { id, bytes, readyAt } of missing.filter(isDelayed)) this.#delayed.push({ id, bytes, readyAt })
     const due = this.#takeDue(Math.max(...page.map(({ sent }) => sent.createdAt))).reverse()
@@ -67,6 +74,14 @@ export class RepairPlan {
     return this.#takeDue(Infinity)
   }
 
+  keptFrom(topic: string): number {
+    return this.#oldest.get(topic)?.at ?? Infinity
+  }
+
+  topicsMissingTheirOldest(): string[] {
+    return [...this.#oldest].flatMap(([topic, { isMissing }]) => (isMissing ? topic : []))
+  }
+
   totals(): Pick<RepairReport, 'compared' | 'overtaken' | 'history' | 'afterGap' | 'notCopied' | 'kinds'> {
     const kinds = [...this.#kinds.values()].filter(({ missing }) => missing > 0)
     return { ...this.#counts, notCopied: this.#notCopied, kinds }
@@ -81,13 +96,23 @@ export class RepairPlan {
   #isToCopy(event: JudgedEvent): boolean {
     const { sent, received, outcome } = event
     const { hash } = sent
-    this.#counts.compared += 1
+    const isSelected = this.#rules.isSelected(sent)
+    if (isSelected) this.#counts.compared += 1
     if (received.state !== 'absent' && received.state !== 'discarded') {
       this.#kindOf(sent).inInbox += 1
       if (outcome === 'handled' && hash !== null) this.#counts.overtaken += this.#inOrder.take(hash)
       this.#rules.held.add(event)
       return false
     }
+    if (isSelected) return this.#planAbsent(event)
+    if (hash !== null && !['unwanted', 'purged', 'discarded'].includes(outcome)) this.#gaps.add(hash)
+    return false
+  }
+
+  /** Returns whether to copy a selected event that the inbox does not have. */
+  #planAbsent(event: JudgedEvent): boolean {
+    const { sent, outcome } = event
+    const { hash } = sent
     if (!sent.isPublished || sent.at > this.#rules.beganAt) {
       // This event will come through the broker, and copies of the later events of its key would overtake it.
       if (hash !== null && !sent.isFailed) this.#unpublished.add(hash)

@@ -1,11 +1,15 @@
 import { randomUUID } from 'node:crypto'
+import type { EventKind } from '../../contract/handler-set.ts'
 import { checkOptions, fillDefaults, refuseProblems, required, schemaOption } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
+import { noop } from '../../kit/waits.ts'
+import { named } from '../../kit/wording.ts'
 import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched-outbox.ts'
-import { openComparison } from '../../operate/verify/comparison.ts'
+import { type Comparison, openComparison } from '../../operate/verify/comparison.ts'
 import { sentRows } from '../../operate/verify/deliveries.sql.ts'
 import { askEnd, type End, onOneConnection } from '../../operate/verify/read-ends.ts'
 import { inBatches } from '../receive/message-size.ts'
+import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
@@ -51,7 +55,10 @@ export async function repairConsumer(
 
 /** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
 async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<RepairReport> {
-  const { actor, dryRun, statementTimeoutMs, signal, onProgress, ...filter } = fillDefaults(options, repairTable)
+  const { actor, dryRun, trustOutbox, statementTimeoutMs, signal, onProgress, ...filter } = fillDefaults(
+    options,
+    repairTable,
+  )
   const from = filter.publishedFrom ?? filter.missingSince
   const fromMicros = (from?.getTime() ?? -Infinity) * 1000
   await requireRepairable(outbox, inbox, { dryRun })
@@ -65,9 +72,24 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
     refuseProblems('repairConsumer', [{ path, message: `must not be in the future, but is ${from.toISOString()}` }])
   }
   const comparison = await openComparison(outbox, inbox, filter)
+  const search = { outbox, inbox: { ...inbox, signal }, history: comparison.history }
+  const ofAnyTime = (kind: EventKind): number => (comparison.isOfTopics(kind) ? 0 : Infinity)
+  // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
+  if (!dryRun && !trustOutbox && (await countOnlyInInbox(search, ofAnyTime)) > 0)
+    refuseDoubtfulOutbox(await repair(outbox, inbox, { ...options, dryRun: true, onProgress: noop }))
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
-  const plan = new RepairPlan({ beganAt: Number(beganAt), copiesHistory: filter.publishedFrom !== undefined, held })
-  const entry = { action: randomUUID(), actor, verb: 'repair', filter: JSON.stringify(filter) }
+  const plan = new RepairPlan({
+    beganAt: Number(beganAt),
+    copiesHistory: filter.publishedFrom !== undefined,
+    isSelected: (sent) => comparison.isCompared(sent) && sent.at >= fromMicros,
+    held,
+  })
+  const entry = {
+    action: randomUUID(),
+    actor,
+    verb: 'repair',
+    filter: JSON.stringify({ ...filter, ...(trustOutbox && { trustOutbox }) }),
+  }
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const progress = listener('onProgress', onProgress)
   const done = { copied: 0, requeued: 0 }
@@ -81,29 +103,43 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
 
   for await (const { page, share } of pagesOf(outbox, firstId, lastId)) {
     if (isAborted()) break
-    const ofConsumer = page.filter(comparison.isCompared)
+    const ofConsumer = page.filter(comparison.isOfTopics)
     for (const { topic } of page) allTopics.add(topic)
     for (const { topic } of ofConsumer) comparedTopics.add(topic)
-    const compared = ofConsumer.filter((sent) => sent.at >= fromMicros)
-    const judged = await comparison.judge(compared)
-    await copy(plan.next(judged.map((each, index) => ({ ...each, sent: compared[index] as CandidateEvent }))))
+    const judged = await comparison.judge(ofConsumer)
+    await copy(plan.next(judged.map((each, index) => ({ ...each, sent: ofConsumer[index] as CandidateEvent }))))
     progress({ share, copied: done.copied })
   }
   await copy(plan.rest())
   // Held events are released last. Until all copies have their places, they keep the later events of their keys waiting.
-  for (const ids of inBatches(held.toMove, sentRows, () => 0)) if (!dryRun && !isAborted()) await changes.move(ids)
+  for (const ids of inBatches([...held.toMove], sentRows, () => 0)) if (!dryRun && !isAborted()) await changes.move(ids)
   for (const ids of inBatches(held.toRequeue, sentRows, () => 0))
     if (!isAborted()) done.requeued += dryRun ? ids.length : await changes.requeue(ids)
 
+  const totals = plan.totals()
+  const copiedTopics = new Set(totals.kinds.map(({ topic }) => topic))
+  const keptFrom = ({ topic }: EventKind): number => (copiedTopics.has(topic) ? plan.keptFrom(topic) : Infinity)
+  const unlisted = dryRun && copiedTopics.size > 0 ? await countOnlyInInbox(search, keptFrom) : 0
   return {
     action: entry.action,
     dryRun,
     finished: !isAborted(),
     ...done,
-    ...plan.totals(),
+    ...totals,
+    ...(dryRun && { unlisted }),
     otherTopics: [...allTopics].filter((topic) => !comparedTopics.has(topic)).sort(),
-    unseen: await comparison.unseen(from),
+    unseen: await unseenBy(comparison, plan, from),
   }
+}
+
+async function unseenBy(comparison: Comparison, plan: RepairPlan, from: Date | undefined): Promise<string[]> {
+  const { unseen, hasExpired } = await comparison.unseen(from)
+  const topics = plan.topicsMissingTheirOldest()
+  if (!hasExpired || topics.length === 0) return unseen
+  return [
+    ...unseen,
+    `Even the oldest event of ${named('topic', topics)} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
+  ]
 }
 
 /** Reads the outbox from the oldest event to the newest. `share` is the part that has been read. */

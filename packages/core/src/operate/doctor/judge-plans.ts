@@ -25,7 +25,7 @@ export function judgePlans(names: Names, plans: readonly HotPlan[], settings: re
   return [
     {
       severity: 'error',
-      what: `${bad.map(({ statement }) => statement).join(', ')} would read the whole event table each time.`,
+      what: `PostgreSQL would read the whole event table each time it runs these statements of Inorder: ${bad.map(({ statement }) => statement).join(', ')}.`,
       evidence: {
         statements: bad.map(({ statement }) => statement),
         indexes: [...new Set(bad.flatMap(({ plan }) => plan.indexes))],

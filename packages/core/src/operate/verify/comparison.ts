@@ -1,4 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
+import { named } from '../../kit/wording.ts'
 import { expiredSentence } from '../inspect/expired.ts'
 import { queryFacts, readFacts } from '../inspect/event-facts.sql.ts'
 import { type Arrivals, arrivalsStatement } from '../inspect/record.sql.ts'
@@ -33,11 +34,13 @@ export interface JudgedDelivery extends Delivery {
 /** Compares events of an outbox with one inbox. `verify`, `why` and `repair` all use it, so that they agree. */
 export interface Comparison {
   readonly history: InboxHistory
+  /** Like `isCompared`, but without the filter of types. */
+  readonly isOfTopics: (kind: EventKind) => boolean
   readonly isCompared: (kind: EventKind) => boolean
   /** Returns the outcome of every given event, in the same order. */
   readonly judge: (page: readonly SentRow[]) => Promise<JudgedDelivery[]>
-  /** Returns sentences about what a comparison of the events since `from` cannot see. */
-  readonly unseen: (from?: Date) => Promise<string[]>
+  /** Says what a comparison of the events since `from` could not see. Call it after `isCompared` has seen those events. */
+  readonly unseen: (from?: Date) => Promise<{ unseen: string[]; hasExpired: boolean }>
 }
 
 export async function openComparison(
@@ -47,12 +50,15 @@ export async function openComparison(
   { dueAt = Infinity, onProgress }: ComparisonOptions = {},
 ): Promise<Comparison> {
   const history = await readHistory(inbox, onProgress)
+  const isOfTopics = oncePerKind((kind) => topics?.includes(kind.topic) ?? isRead(history, kind))
+  const unseenTypes = new Set(types)
   return {
     history,
-    isCompared: oncePerKind(
-      (kind) =>
-        (topics?.includes(kind.topic) ?? isRead(history, kind)) && (types?.some((type) => type === kind.type) ?? true),
-    ),
+    isOfTopics,
+    isCompared(kind) {
+      if (kind.type !== null) unseenTypes.delete(kind.type)
+      return isOfTopics(kind) && (types?.some((type) => type === kind.type) ?? true)
+    },
     async judge(events) {
       if (events.length === 0) return []
       const rows = await askEnd(inbox, receivedStatement(inbox.names, events, history))
@@ -69,12 +75,16 @@ export async function openComparison(
       const expired = await withReading(outbox, outbox, (session) =>
         expiredSentence(session, outbox.names, { isInbox: false, from }),
       )
-      return [
+      const unseen = [
         ...(expired === undefined ? [] : [`${expired} Deleted events cannot be compared or repaired.`]),
         ...(history.deployments.length === 0
           ? ['The inbox has no record of its handlers, so every type of event counts as wanted.']
           : []),
+        ...(unseenTypes.size > 0
+          ? [`No event of ${named('type', [...unseenTypes])} was found. Check the spelling.`]
+          : []),
       ]
+      return { unseen, hasExpired: expired !== undefined }
     },
   }
 }

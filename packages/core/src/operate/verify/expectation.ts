@@ -45,6 +45,7 @@ export function expectationOf(history: InboxHistory, sent: SentRow): Expectation
   if (isAfterLastRead(history, sent, sources, arrivals)) return mayReadAnyTopic(history) ? 'unknown' : 'unwanted'
   const answers = new Set(sources.map((source) => bySource(source, sent)))
   const [agreed = 'unknown'] = answers.size === 1 ? answers : []
+  if (agreed === 'beforeStart' && mayHaveReadBefore(history, sent, sources)) return 'unknown'
   const answer = agreed === 'unknown' ? byEvidence(history, sent, sources, arrivals[0]) : agreed
   return answer === 'missing' ? byFirstHandler(history, sent, arrivals) : answer
 }
@@ -92,6 +93,14 @@ function firstSources(record: InboxRecord, topic: string, first: Arrivals | unde
 function bySource({ began, beganAt }: KnownSource, sent: SentRow): Expectation {
   if (began === 'unknown') return 'unknown'
   return began === 'oldest' ? 'missing' : byStart(beganAt, sent)
+}
+
+/**
+ * An inbox that finds a used group or a queue takes the earlier reader for another program. But if the inbox existed when the event
+ * was published, it may have been that reader itself, and was then restored from a backup that is older than its first start.
+ */
+function mayHaveReadBefore({ since }: InboxRecord, sent: SentRow, sources: readonly KnownSource[]): boolean {
+  return sent.at >= (since ?? Infinity) && sources.some(({ began }) => began === 'position')
 }
 
 /** Without a known start, an event is missing only if the consumer was running by then, or has received an older event of its topic. */

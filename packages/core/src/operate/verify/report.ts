@@ -94,17 +94,25 @@ export interface DeliveryReport {
   readonly isComplete?: boolean
   /** Up to `maxProblems` of the events that are counted as `unknown`, the oldest first. */
   readonly unknownEvents?: readonly Omit<DeliveryFinding, 'kind'>[]
+  /**
+   * The narrowest filter that covers all `unknown` events: when the oldest was published, in ms since 1970, and their types. `types`
+   * is empty if an event has no type, or if there are more than 10 types. The field is null without such events.
+   */
+  readonly unknownRange?: { readonly fromMs: number; readonly types: readonly string[] } | null
+  /** Whether the outbox may have deleted events of the compared period, whose loss can then no longer be noticed. */
+  readonly hasExpired?: boolean
   /** Sentences for people about what the comparison could not see. */
   readonly unseen?: readonly string[]
-  /** Events since `fromMs` that only the inbox has. They come from another producer, or the outbox lost them in a restore. */
+  /** Events that only the inbox has, and that cannot have expired. They come from another outbox, or this outbox lost them in a restore. */
   readonly unlisted?: number
   /** Skipped events that have a handler now, had one when they arrived, or seem to have a mistyped one. */
   readonly doubtfulSkips?: number
   /**
    * Events that belong before a held event of their key, and have had no effect. They are absent, wait behind the held event,
-   * were skipped, or are history from before the consumer's known start. Only the newest 10,000 held keys are checked.
+   * were skipped, were removed by an operator, or are history from before the consumer's known start.
+   * Only the newest 10,000 held keys are checked.
    */
-  readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'history', number>>
+  readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'removed' | 'history', number>>
   /** Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer starts. */
   readonly needsRepair?: boolean
   /** Whether the inbox has the migration `inbox-0004`, which a repair needs. */

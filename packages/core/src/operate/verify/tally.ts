@@ -5,6 +5,7 @@ import type { DeliveryFinding, ComparedOutcome, DeliveryReport } from './report.
 type TalliedKind = DeliveryFinding['kind'] | ComparedOutcome
 
 const mostReplayed = 100_000
+const mostTypes = 10
 const unlisted: readonly TalliedKind[] = ['handled', 'inFlight', 'unwanted', 'purged']
 
 /** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
@@ -34,6 +35,8 @@ export class DeliveryTally {
   readonly #missing = new BigInt64Array(mostReplayed)
   readonly #topics = new Map<string, Set<ComparedOutcome>>()
   readonly #keptFrom = new Map<string, number>()
+  readonly #unknownTypes = new Set<string | null>()
+  #unknownFrom = Infinity
   #events = 0
   #from = Infinity
 
@@ -47,6 +50,10 @@ export class DeliveryTally {
     this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<ComparedOutcome>()).add(outcome))
     if (sent.isPublished) this.#keptFrom.set(sent.topic, Math.min(this.#keptFrom.get(sent.topic) ?? Infinity, sent.at))
     if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
+    if (outcome === 'unknown') {
+      this.#unknownFrom = Math.min(this.#unknownFrom, sent.at)
+      if (this.#unknownTypes.size <= mostTypes) this.#unknownTypes.add(sent.type)
+    }
     this.note(outcome, sent)
   }
 
@@ -65,9 +72,19 @@ export class DeliveryTally {
 
   totals(): Pick<
     DeliveryReport,
-    'events' | 'counts' | 'fromMs' | 'topics' | 'silentTopics' | 'findings' | 'unknownEvents' | 'replayIds'
+    | 'events'
+    | 'counts'
+    | 'fromMs'
+    | 'topics'
+    | 'silentTopics'
+    | 'findings'
+    | 'unknownEvents'
+    | 'unknownRange'
+    | 'replayIds'
   > {
-    const { missing } = this.counts
+    const { missing, unknown } = this.counts
+    const found = [...this.#unknownTypes].sort()
+    const types = found.length <= mostTypes && found.every((type) => type !== null) ? found : []
     return {
       events: this.#events,
       counts: this.counts,
@@ -78,6 +95,7 @@ export class DeliveryTally {
       ),
       findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
       unknownEvents: this.#unknown.toReversed(),
+      unknownRange: unknown === 0 ? null : { fromMs: Math.floor(this.#unknownFrom / 1000), types },
       replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),
       ),

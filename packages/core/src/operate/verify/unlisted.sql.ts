@@ -2,18 +2,19 @@ import { wireNames } from '../../contract/event.ts'
 import type { Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEventSql } from '../../postgres/schema/rows.sql.ts'
-import { microsSql } from '../inspect/record.sql.ts'
+import { type InboxRecord, microsSql } from '../inspect/record.sql.ts'
 
 export const storedRows = 5000
 
 /**
- * Lists the events of an inbox from the id $1 downwards: row id, topic, type, time of creation, and event id in the outbox.
+ * Lists the events of an inbox from the id $1 downwards: row id, topic, type, time of creation, and the event id and row id in the outbox.
  *
  * Index: primary key, backwards. Locks: none. The event id is null for a row that is not an event.
  */
-export function storedEventsStatement(names: Names, top: string): Statement {
+export function storedEventsStatement(names: Names, top: string, { since }: InboxRecord): Statement {
   const firstId = `substring(headers ->> '${wireNames.eventId}' from '^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$')`
-  const text = `select id, topic, type, ${microsSql('created_at')}, case when ${isEventSql} then coalesce(${firstId}::uuid, event_id) end
+  const text = `select id, topic, type, ${microsSql('created_at')}, case when ${isEventSql} then coalesce(${firstId}::uuid, event_id) end,
+  ${since === null ? 'null' : 'outbox_id'}
 from ${names.table('events')} where id <= $1::bigint order by id desc limit ${storedRows}`
   return { text, values: [top] }
 }
@@ -21,12 +22,21 @@ from ${names.table('events')} where id <= $1::bigint order by id desc limit ${st
 /**
  * Counts the events that an outbox does not have, without those that a purge may have deleted since the comparison began.
  *
- * Parameters: $1 event ids, $2 their times of creation. Indexes: the one on `event_id`, and the first entry of `published`. Locks: none.
+ * An event of any age counts if another event has its row id, because one outbox never uses a row id twice.
+ *
+ * Parameters: $1 event ids, $2 their times of creation or null, $3 their row ids or null.
+ * Indexes: primary key, the one on `event_id`, and the first entry of `published`. Locks: none.
  */
-export function countAbsentStatement(names: Names, eventIds: readonly unknown[], times: readonly unknown[]): Statement {
+export function countAbsentStatement(
+  names: Names,
+  eventIds: readonly unknown[],
+  times: readonly unknown[],
+  ids: readonly unknown[],
+): Statement {
   const events = names.table('events')
-  const text = `select count(*) from unnest($1::uuid[], $2::bigint[]) given(event_id, created_at)
-where given.created_at >= (select ${microsSql('min(published_at)')} from ${events} where status = 'published')
+  const text = `select count(*) from unnest($1::uuid[], $2::bigint[], $3::bigint[]) given(event_id, created_at, id)
+where (given.created_at >= (select ${microsSql('min(published_at)')} from ${events} where status = 'published')
+    or exists (select from ${events} e where e.id = given.id offset 0))
   and not exists (select from ${events} e where e.event_id = given.event_id offset 0)`
-  return { text, values: [eventIds, times] }
+  return { text, values: [eventIds, times, ids] }
 }

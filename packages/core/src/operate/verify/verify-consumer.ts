@@ -139,7 +139,7 @@ async function compareEnds(
     return isBlindSpot(opened.history, kind, isFiltered ? 'filter' : 'record')
   })
   function onLeftOut(kind: EventKind): void {
-    leftOut.add(kind.topic)
+    if (!opened.isOfTopics(kind)) leftOut.add(kind.topic)
     if (isOverlooked(kind)) blindSpots.add(kind.topic)
   }
   const found = await findAll(
@@ -148,6 +148,7 @@ async function compareEnds(
     atBroker,
   )
   const gaps = gapsOf([...blindSpots].sort(), verdict.problems)
+  const { unseen, hasExpired } = await opened.unseen(from)
   const report = {
     ...found,
     otherTopics: [...leftOut].filter((topic) => !found.topics.includes(topic)).sort(),
@@ -155,7 +156,8 @@ async function compareEnds(
     problems: verdict.problems.filter((each) => leavesAtBroker(each) || lacksEffect(each)),
     atBroker,
     isComplete: gaps.length === 0 && isDecided(found),
-    unseen: [...gaps, ...(await opened.unseen(from))],
+    unseen: [...gaps, ...unseen],
+    hasExpired,
     hasRecord: opened.history.since !== null,
   }
   // A period may have no events.
@@ -251,7 +253,7 @@ async function findOutcomes(comparison: Verification, reach: number): Promise<Ou
     sieve,
     awaited: 0,
     doubtfulSkips: 0,
-    beforeHeld: { absent: 0, behindHeld: 0, skipped: 0, history: 0 },
+    beforeHeld: { absent: 0, behindHeld: 0, skipped: 0, removed: 0, history: 0 },
   }
   await compare(comparison, undefined, (page) => {
     for (const delivery of page) {
