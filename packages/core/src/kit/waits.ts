@@ -1,5 +1,5 @@
 /* eslint-disable no-restricted-globals, no-restricted-imports -- This file owns the timers behind the waits that other files use. */
-import { setTimeout as delay } from 'node:timers/promises'
+import { setTimeout as delay, setImmediate as immediate } from 'node:timers/promises'
 
 /** Longest wait of one timer: a larger number of milliseconds overflows and fires immediately. */
 export const longestTimerMs: number = 2 ** 31 - 1
@@ -10,6 +10,11 @@ export function noop(): undefined {}
 /** Resolves with true after `ms`, or with false as soon as the signal aborts. */
 export function sleep(ms: number, signal: AbortSignal): Promise<boolean> {
   return delay(Math.min(ms, longestTimerMs), true, { signal }).catch(() => false)
+}
+
+/** Resolves when all promises that wait for no I/O and no timer have settled. */
+export function afterThisTurn(): Promise<void> {
+  return immediate()
 }
 
 /** Calls back after `ms`, unless the process has ended: the timer does not keep it alive. */

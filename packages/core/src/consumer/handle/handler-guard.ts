@@ -1,5 +1,5 @@
 import { withCauses } from '../../kit/reason-of.ts'
-import type { SqlClient, SqlSession, Statement } from '../../contract/sql-client.ts'
+import type { SqlClient, Statement } from '../../contract/sql-client.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { permanent } from './handler-answer.ts'
 import {
@@ -9,6 +9,7 @@ import {
   forbidCommitStatement,
   probeStatement,
 } from './claim-for-handler.sql.ts'
+import type { GuardedSession } from '../../postgres/clients/guarded-session.ts'
 import { unmarkedState } from '../../postgres/clients/guarded-statement.sql.ts'
 
 /** Keeps handlers from ending their transaction, and from using it after they have ended. */
@@ -29,7 +30,7 @@ export const failedBefore = '25P02'
 export async function guardHandlers(
   client: SqlClient<unknown, unknown>,
   tx: unknown,
-  claimedIn: SqlSession,
+  claimedIn: GuardedSession,
 ): Promise<HandlerGuard> {
   async function requireOpen(ended: () => Error, check: Statement | undefined): Promise<void> {
     try {
@@ -65,9 +66,10 @@ export async function guardHandlers(
       () => isOver,
       () => failure.signal,
     ),
-    beforeCommit() {
+    async beforeCommit() {
       isOver = true
-      return requireOpen(unusable, client.checksCommit ? undefined : probeStatement)
+      const isKnown = client.checksCommit ?? (claimedIn.isKnownToBeIntact && (await claimedIn.isKnownToBeIntact()))
+      return requireOpen(unusable, isKnown === true ? undefined : probeStatement)
     },
     revoke() {
       isOver = true

@@ -1,3 +1,4 @@
+import { justChecked } from '../../postgres/clients/library-transaction.ts'
 import { holdOpen } from '../../postgres/connection/open-transactions.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import { orAbort, within } from '../../kit/waits.ts'
@@ -66,7 +67,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
     (async () => (await client.session(tx)).run(statement))().then(() => false, isConnectionLost)
 
-  async function work(tx: unknown): Promise<void> {
+  async function work(tx: unknown): Promise<unknown> {
     signal.throwIfAborted()
     step = 'claiming'
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
@@ -95,6 +96,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
       throw error
     }
     step = 'committing'
+    return justChecked
   }
 
   async function handleAll(tx: unknown): Promise<void> {

@@ -59,10 +59,9 @@ export function fromDrizzle<D extends DrizzleDb>(
       if (typeof (tx as Partial<DrizzleTransaction>).rollback !== 'function')
         throw notATransaction(calls, 'db itself, whose statements run on any connection')
       refuseEnded(tx)
-      return guardedSession(textQuery(tx), calls)
+      return guardedSession(textQuery(tx), calls, driver(tx))
     },
-    transaction: (given, work) =>
-      libraryTransaction(beginOn(given), { calls, work, guard, check, driver: (tx) => (tx as Parts).session?.client }),
+    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',
@@ -77,6 +76,11 @@ interface Parts {
   /** The builders of relational queries, by table. */
   readonly query?: Record<string, object>
 }
+
+const driver = (tx: object): unknown => (tx as Parts).session?.client
+
+/** The driver is a function if it is postgres.js. */
+const isSealed = (tx: object): boolean => typeof driver(tx) === 'function'
 
 const changed = (original: object, members: object): object => Object.assign(Object.create(original) as object, members)
 
@@ -116,9 +120,9 @@ function beginOn<Tx>(given: object): Begin<Tx> {
 /** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
 const guard: Guard = (tx, scope) => {
   const { session: real, _: inner, query: builders = {} }: Parts = tx
-  const driver = real?.client ?? {}
-  if (real === undefined || !('query' in driver || 'unsafe' in driver)) return handleOf(tx, scope, {})
-  const session = changed(real, { client: (typeof driver === 'function' ? guardPostgresJs : guardPg)(driver, scope) })
+  const client = real?.client ?? {}
+  if (real === undefined || !('query' in client || 'unsafe' in client)) return handleOf(tx, scope, {})
+  const session = changed(real, { client: (typeof client === 'function' ? guardPostgresJs : guardPg)(client, scope) })
   const query = Object.fromEntries(Object.entries(builders).map(([table, each]) => [table, changed(each, { session })]))
   const transaction = (work: (tx: object) => unknown, ...rest: unknown[]): unknown =>
     Reflect.apply((tx as { transaction: Begin<object> }).transaction, handle, [

@@ -51,7 +51,8 @@ export function fromKysely<K extends KyselyDb>(
       if (isTransaction !== true) throw notATransaction(calls, 'something that is not a transaction')
       return guardedSession(kyselyQuery(tx), calls)
     },
-    transaction: (db, work) => libraryTransaction(beginner(db.transaction(), 'execute'), { calls, work, guard, check }),
+    transaction: (db, work) =>
+      libraryTransaction(beginner(db.transaction(), 'execute'), { calls, work, guard, check, isSealed: () => true }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
   }
 }

@@ -97,7 +97,7 @@ function sessionOn(tx: PgClient): SqlSession {
   const status = knownStatus(behindHandle(tx))
   if (status === 'E') throw failedTransaction()
   if (status === 'I') throw notInTransaction(calls)
-  const guarded = guardedSession(textQuery(tx), calls)
+  const guarded = guardedSession(textQuery(tx), calls, tx)
   let prompt = status === 'T'
   queueMicrotask(() => {
     prompt = false

@@ -59,7 +59,13 @@ export function fromPostgresJs<S extends PostgresJs>(
     saysConnectionLost,
     transaction: (db, work) =>
       // A savepoint, inside a transaction of the caller.
-      libraryTransaction(beginner(db, 'savepoint' in db ? 'savepoint' : 'begin'), { calls, work, guard, check }),
+      libraryTransaction(beginner(db, 'savepoint' in db ? 'savepoint' : 'begin'), {
+        calls,
+        work,
+        guard,
+        check,
+        isSealed: () => true,
+      }),
     ...(typeof postgres === 'function'
       ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),

@@ -1,7 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { behindHandle, refuseEnded } from '../connection/handle.ts'
 import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
-import { withPrismaHandle } from './guard-prisma.ts'
+import { type StartedQueries, withPrismaHandle } from './guard-prisma.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
@@ -71,14 +71,18 @@ const olderTransactions: Pick<SqlClient<PrismaTransaction, PrismaDb>, 'session' 
   },
   async transaction(db, work) {
     let isClosed = false
+    const inFlight: StartedQueries = new Map()
     const isOutermost = (db as { readonly $connect?: unknown }).$connect !== undefined
     try {
       return await libraryTransaction(beginner(db, '$transaction'), {
         calls,
         // The savepoint of one of our handles is guarded already.
         work: (tx: PrismaTransaction) =>
-          behindHandle(tx) === tx ? withPrismaHandle(tx, { calls }, work, { isClosed: () => isClosed }) : work(tx),
+          behindHandle(tx) === tx
+            ? withPrismaHandle(tx, { calls }, work, { inFlight, isClosed: () => isClosed })
+            : work(tx),
         check,
+        isSealed: () => isOutermost && inFlight.mayHaveOverlapped === undefined,
       })
     } finally {
       isClosed = isOutermost

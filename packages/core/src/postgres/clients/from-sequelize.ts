@@ -74,7 +74,7 @@ export function fromSequelize<S extends SequelizeDb>(
     session(tx) {
       if (!isTransaction(tx)) throw notATransaction(calls, 'something that is not a transaction')
       if (isFinished(tx)) throw notInTransaction(calls)
-      return guardedSession(textQuery(tx), calls)
+      return guardedSession(textQuery(tx), calls, driver(tx))
     },
     async transaction(db, work) {
       if (isTransaction(db) && isFinished(db)) throw notInTransaction(calls)
@@ -87,7 +87,7 @@ export function fromSequelize<S extends SequelizeDb>(
         work,
         guard,
         check,
-        driver: (tx) => (tx as { readonly connection?: unknown }).connection,
+        driver,
       })
     },
     async connect() {
@@ -100,6 +100,8 @@ export function fromSequelize<S extends SequelizeDb>(
     },
   }
 }
+
+const driver = (transaction: object): unknown => (transaction as { readonly connection?: unknown }).connection
 
 function isTransaction(value: unknown): value is SequelizeTransaction {
   const { commit, rollback, afterCommit } = (value as Partial<SequelizeTransaction> | null | undefined) ?? {}

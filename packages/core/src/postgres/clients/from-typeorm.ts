@@ -69,7 +69,7 @@ export function fromTypeOrm<D extends TypeOrmDataSource>(
       refuseEnded(tx)
       // A runner also releases itself when its connection breaks. Its first statement then fails with the cause.
       if (!runner.isTransactionActive) throw notInTransaction(calls)
-      return guardedSession(textQuery(tx), calls)
+      return guardedSession(textQuery(tx), calls, driver(tx))
     },
     transaction: (db, work) => transaction(db, (tx) => work(tx as TypeOrmManagerOf<D>)),
     async connect() {
@@ -117,7 +117,7 @@ async function transaction<T>(db: TypeOrmDb, work: (tx: TypeOrmEntityManager) =>
       work: holding,
       guard: (tx, scope) => (isNew(tx) ? guardNewRunner(tx, scope) : guard(tx, scope)),
       check,
-      driver: (tx) => (runnerOf(tx) as { readonly databaseConnection?: unknown }).databaseConnection,
+      driver,
     })
     if ((held.runner?.transactionDepth ?? 0) === 0) return result
     throw new OutboxError(
@@ -188,9 +188,13 @@ function runnerOf(tx: unknown): TypeOrmQueryRunner | undefined {
     : undefined
 }
 
+function driver(tx: unknown): unknown {
+  return (runnerOf(tx) as { readonly databaseConnection?: unknown }).databaseConnection
+}
+
 /** The driver names its pool `master`, with and without replicas. */
-function poolOf({ driver }: TypeOrmDataSource): PgPool | undefined {
-  const { master } = driver as { readonly master?: unknown }
+function poolOf(dataSource: TypeOrmDataSource): PgPool | undefined {
+  const { master } = dataSource.driver as { readonly master?: unknown }
   return isPgPool(master) ? master : undefined
 }
 

@@ -6,7 +6,10 @@ import { type Call, handleOf, inScope, type Scope, sendGuarded } from './scope.t
  * The queries of one transaction that have started and not ended, each with a function that reports it in the context of its
  * caller. Prisma sends a query some time after its start, and may need many statements for it.
  */
-type StartedQueries = Map<Promise<unknown>, () => void>
+export type StartedQueries = Map<Promise<unknown>, () => void> & {
+  /** This is set once a query may have run next to another, or after the work. Their order on the server is then unknown. */
+  mayHaveOverlapped?: true
+}
 
 /**
  * Runs `work` with a handle for `tx`, and then waits for the queries that it has started. Prisma would send their remaining
@@ -28,6 +31,7 @@ export async function withPrismaHandle<Tx extends object, T>(
       return resultOf(work(guardQueries(handle, (query) => start(query, ofQueries, inFlight))))
     })
   } finally {
+    if (inFlight.size > 0) inFlight.mayHaveOverlapped = true
     await Promise.allSettled([...inFlight.keys()].filter((query) => !earlier.has(query)))
   }
 }
@@ -39,6 +43,7 @@ function savepointsOf(tx: { $transaction?: Call }, scope: Scope, inFlight: Start
   return {
     $transaction: (work: unknown, ...rest: unknown[]) =>
       sendGuarded(undefined, scope, () => {
+        inFlight.mayHaveOverlapped = true
         for (const report of inFlight.values()) report()
         if (typeof work === 'function') return begin(work as Call, ...rest)
         // Prisma would run an array in a separate transaction, on another connection.
@@ -54,6 +59,7 @@ async function inTurn(queries: readonly PromiseLike<unknown>[]): Promise<unknown
 }
 
 function start(query: PromiseLike<unknown>, scope: Scope, inFlight: StartedQueries): Promise<unknown> {
+  if (inFlight.size > 0) inFlight.mayHaveOverlapped = true
   const started = Promise.resolve(sendGuarded(undefined, scope, () => query.then((result) => result)))
   const forget = (): boolean => inFlight.delete(started)
   inFlight.set(

@@ -1,45 +1,65 @@
 import { OutboxError } from '../../contract/errors.ts'
-import type { SqlSession } from '../../contract/sql-client.ts'
+import type { RowSet, SqlSession, Statement } from '../../contract/sql-client.ts'
+import { noop } from '../../kit/waits.ts'
+import { behindHandle } from '../connection/handle.ts'
 import { sqlState } from '../connection/sql-state.ts'
-import { guardedStatement, markStatement, readRecord } from './guarded-statement.sql.ts'
+import { guardedStatement, markingStatement, markStatement, readRecord } from './guarded-statement.sql.ts'
 import { asParameter } from './array-literal.ts'
+import { asPgDriver, countBoundaries, isKnownToBeSound, stateParameter } from './pg-driver.ts'
 import { type Calls, explainStatement, hasCode, notInTransaction, swallowedFailure } from './refusals.ts'
 
 /** Runs a statement in the user's transaction and returns the only column of its rows, which is text. */
 export type TextQuery = (text: string, values: readonly unknown[], directName?: string) => Promise<readonly unknown[]>
 
+export interface GuardedSession extends SqlSession {
+  /** Resolves with true if the driver knows that the transaction in which this session began is still open, and can commit. */
+  isKnownToBeIntact?(): Promise<boolean>
+}
+
 /**
  * A session in a transaction of a library that cannot report whether the transaction is still open, or that returns
  * rows only in its own form. Every statement contains a guard and returns text.
+ *
+ * @param client is the client of pg beneath the library, if there is one. With it, the guard costs no round trip.
  */
-export function guardedSession(query: TextQuery, calls: Calls): SqlSession {
+export function guardedSession(query: TextQuery, calls: Calls, client?: unknown): GuardedSession {
+  const driver = asPgDriver(behindHandle(client))
+  const boundaries = driver && countBoundaries(driver)
   let marked: Promise<unknown> | undefined
 
-  async function mark(): Promise<void> {
-    try {
-      await query(markStatement.text, markStatement.values)
-    } catch (error) {
-      if (error instanceof OutboxError) throw error
-      // postgres.js refuses statements during a COPY, although the transaction is open.
-      if (hasCode(error, 'COPY_IN_PROGRESS')) throw error
-      // Not an error of the server: the library knows that the transaction or its connection has ended.
-      throw sqlState(error) === undefined ? notInTransaction(calls, error) : explainStatement(error, calls)
-    }
+  async function send({ text, values, directName }: Statement): Promise<RowSet> {
+    const records = await query(text, values.map(asParameter), directName)
+    return { rows: records.map((record) => readRecord(String(record))), affected: records.length }
+  }
+
+  function refuse(error: unknown): never {
+    throw explainStatement(error, calls)
+  }
+
+  function refuseUnmarked(error: unknown): never {
+    // postgres.js refuses statements during a COPY, although the transaction is open.
+    if (error instanceof OutboxError || hasCode(error, 'COPY_IN_PROGRESS') || sqlState(error) !== undefined)
+      refuse(error)
+    // Not an error of the server: the library knows that the transaction or its connection has ended.
+    throw notInTransaction(calls, error)
   }
 
   return {
     async run(statement) {
       if (statement.guardsItself) return query(statement.text, []).then(() => ({ rows: [], affected: 0 }))
-      marked ??= mark()
-      await marked
-      const { text, values, directName } = guardedStatement(statement)
-      try {
-        const records = await query(text, values.map(asParameter), directName)
-        return { rows: records.map((record) => readRecord(String(record))), affected: records.length }
-      } catch (error) {
-        throw explainStatement(error, calls)
+      if (marked === undefined && driver !== undefined) {
+        const state = stateParameter(driver)
+        const answer = send(markingStatement(statement, state))
+        marked = answer.catch(noop)
+        return answer.catch((error: unknown) => (state.wasSent ? refuse(error) : refuseUnmarked(error)))
       }
+      marked ??= query(markStatement.text, markStatement.values).catch(refuseUnmarked)
+      await marked
+      return send(guardedStatement(statement)).catch(refuse)
     },
+    ...(driver && {
+      isKnownToBeIntact: async () => (await isKnownToBeSound(driver)) && countBoundaries(driver) === boundaries,
+    }),
   }
 }
 

@@ -23,14 +23,28 @@ export const unmarkedState = '2201E'
  * - To compare `now()` with `statement_timestamp()` does not help: under the extended protocol they differ outside a
  *   transaction too.
  */
-export function guardedStatement({ text, values, directName }: Statement): Statement {
+export function guardedStatement(statement: Statement): Statement {
+  return withGuard(statement, "current_setting('inorder.transaction', true)", 'guarded')
+}
+
+/**
+ * Does the work of `markStatement` and `guardedStatement` in one round trip. `state` is the driver's word on whether a transaction
+ * is open. The subquery makes the server set and check the mark first, even if the statement returns no rows.
+ */
+export function markingStatement(statement: Statement, state: unknown): Statement {
+  const values = [...statement.values, state]
+  const mark = `(select set_config('inorder.transaction', $${String(values.length)}::text, true))`
+  return withGuard({ ...statement, values }, mark, 'marking')
+}
+
+function withGuard({ text, values, directName }: Statement, mark: string, suffix: string): Statement {
   const rows = /^\s*(insert|update|delete)\s/i.test(text) && !/\sreturning\s/i.test(text) ? `${text} returning 1` : text
   return {
     text: `with returned as (${rows})
 select returned::text${directName === undefined ? '' : ', pg_backend_pid()'} from returned
-where ln(case current_setting('inorder.transaction', true) when 'open' then 1::float8 else 0 end) = 0`,
+where ln(case ${mark} when 'open' then 1::float8 else 0 end) = 0`,
     values,
-    ...(directName === undefined ? {} : { directName: `${directName}_guarded` }),
+    ...(directName === undefined ? {} : { directName: `${directName}_${suffix}` }),
   }
 }
 

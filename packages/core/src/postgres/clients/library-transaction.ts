@@ -3,6 +3,7 @@ import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
 import { addCursor, cursorsOf } from '../connection/handle.ts'
 import { LateFailure } from './late-failure.ts'
 import { pgCursors } from './pg-cursors.ts'
+import { isKnownToBeSound } from './pg-driver.ts'
 import type { Calls } from './refusals.ts'
 import { inScope, type Scope } from './scope.ts'
 import { watchDriver } from './watch-driver.ts'
@@ -33,7 +34,12 @@ export interface LibraryTransaction<Tx extends object, T> {
   readonly check: (tx: Tx) => Promise<void>
   /** The client of pg on which the transaction runs, or a promise of it. */
   readonly driver?: (tx: Tx) => unknown
+  /** Whether no statement of a handler can have run after the consumer's own check. Only then does `justChecked` count. */
+  readonly isSealed?: (tx: Tx) => boolean
 }
+
+/** The consumer's work returns this, because its last step has made sure that the transaction can commit. */
+export const justChecked: unique symbol = Symbol('just checked')
 
 /**
  * Runs `work` in a transaction that a library opens and ends, and allows a commit only when it can succeed.
@@ -44,7 +50,7 @@ export interface LibraryTransaction<Tx extends object, T> {
  */
 export async function libraryTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  { calls, work, guard, check, driver }: LibraryTransaction<Tx, T>,
+  { calls, work, guard, check, driver, isSealed }: LibraryTransaction<Tx, T>,
 ): Promise<T> {
   let over = false
   let failure: { readonly error: unknown } | undefined
@@ -61,7 +67,10 @@ export async function libraryTransaction<Tx extends object, T>(
         for (const { ended } of cursorsOf(scope.watched))
           if (ended !== undefined) await unlessCursorBlocks(scope.watched, ended)
         if (!over) late.watch(await driver?.(tx))
-        if (!over) await unlessCursorBlocks(scope.watched, check(handle))
+        // With postgres.js, the consumer's check can pass a cursor that fails afterwards.
+        const isChecked = result === justChecked && scope.watched.cursors === undefined && isSealed?.(tx) === true
+        const isSound = isChecked || (client !== undefined && (await isKnownToBeSound(client)))
+        if (!over && !isSound) await unlessCursorBlocks(scope.watched, check(handle))
         return result
       })
       return new Promise((resolve, reject) => {
