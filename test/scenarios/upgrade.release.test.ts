@@ -256,7 +256,7 @@ describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the releas
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
     expect(await newOwner.migrate()).toEqual({
-      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003', 'inbox-0004'],
+      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003', 'inbox-0004', 'inbox-0005'],
     })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))

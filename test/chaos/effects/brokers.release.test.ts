@@ -1,3 +1,4 @@
+import { available } from '@inorder/harness'
 import { canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
 import { patience, play } from '../play.ts'
@@ -15,3 +16,13 @@ describe.each(['rabbitmq-quorum', 'rabbitmq-classic', 'kafka', 'sqs'] as const)(
     },
   )
 })
+
+test.skipIf(!available('redis', { own: true }) || !available('pgbouncer'))(
+  'each event takes effect once and in order through the same faults, with Drizzle behind PgBouncer',
+  { timeout: patience },
+  async () => {
+    const verdict = await play(0, 'effects', 'redis', '--short', '--pooled')
+    expect(verdict).toMatchObject({ applied: verdict.events, lost: 0, doubled: 0, outOfOrder: 0 })
+    expect(verdict).toMatchObject({ consumers: { chained: expect.toSatisfy((count: number) => count > 0) as unknown } })
+  },
+)

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { createOutbox, fromPg } from '@inorder/core'
-import { startPostgres } from '@inorder/harness'
+import { startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { defaultFixture, type FixtureOptions } from '../fixture-options.ts'
 import { openFixture, serverSettings } from '../fixture.ts'
@@ -21,6 +21,8 @@ export interface EffectsPlan extends Durations {
   /** How long the campaign waits without progress. Then it judges what it has. */
   readonly standstillMs: number
   readonly seed: number
+  /** Whether the consumers use Drizzle behind PgBouncer, instead of pg on a direct connection. */
+  readonly pooled: boolean
 }
 
 export interface EffectsRun {
@@ -51,7 +53,11 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
   db.on('error', () => undefined)
   await using _db = { [Symbol.asyncDispose]: () => db.end() }
   await createTables(db)
-  const orders = { databaseUrl, broker: realBroker.address, seed, ...timing }
+  await using pooler = plan.pooled ? await startPgBouncer({ port: consumerPostgres.port }) : undefined
+  const database = pooler
+    ? ({ databaseUrl: pooler.url(new URL(databaseUrl).pathname.slice(1)), library: 'drizzle' } as const)
+    : { databaseUrl }
+  const orders = { ...database, broker: realBroker.address, seed, ...timing }
   await using consumers = await createConsumers(orders, say)
   const { until, noting, unexpected } = createSteps(standstillMs, { say, signal })
 

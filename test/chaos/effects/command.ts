@@ -17,6 +17,7 @@ const sizes = {
 
 interface Options {
   readonly short: boolean
+  readonly pooled: boolean
   readonly events?: number
   readonly timeout: number
   readonly seed: number
@@ -29,6 +30,7 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
     .description('Runs writers, relays and consumers as processes, injects faults, and compares commits with effects.')
     .addArgument(new Argument('[broker]', 'the broker (default: each in turn)').choices(brokers))
     .option('--short', 'inject each fault once, with outages of seconds', false)
+    .option('--pooled', 'let the consumers use Drizzle behind PgBouncer', false)
     .option('--events <n>', 'continue until this number of events is committed (default: 20000)', whole(1))
     .option('--timeout <s>', 'seconds without any progress until missing effects count as lost', whole(1), 120)
     .option(
@@ -50,16 +52,23 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
 }
 
 async function play(broker: EffectsPlan['broker'], options: Options, program: Program): Promise<boolean> {
-  const { seed } = options
+  const { seed, pooled } = options
   const size = options.short ? sizes.short : sizes.full
-  const plan = { ...size, events: options.events ?? size.events, broker, seed, standstillMs: options.timeout * 1000 }
+  const plan = {
+    ...size,
+    events: options.events ?? size.events,
+    broker,
+    seed,
+    pooled,
+    standstillMs: options.timeout * 1000,
+  }
   program.say(`effects: from commit to effect on ${brokerPlans[broker].title}. Seed ${seed}`)
   const began = performance.now()
   const { evidence, faults, consumers, unexpected } = await runEffects(plan, program)
   const judged = judgeEffects(evidence)
   const broken = [...judged.broken, ...unexpected]
   const verdict = {
-    campaign: `effects-${broker}`,
+    campaign: `effects-${broker}${pooled ? '-pooled' : ''}`,
     seed,
     seconds: Math.round((performance.now() - began) / 1000),
     ok: broken.length === 0,
@@ -77,6 +86,7 @@ async function play(broker: EffectsPlan['broker'], options: Options, program: Pr
       ['received', `${consumers.received} messages, ${consumers.duplicates} of them duplicates`],
       ['behind the poison event', `${judged.poison.waited}, of other keys ${zero(judged.poison.otherKeysWaited)}`],
       ['applied', String(judged.applied)],
+      ['claimed with a COMMIT', String(consumers.chained)],
       ['lost', zero(judged.lost)],
       ['doubled', zero(judged.doubled)],
       ['out of order', zero(judged.outOfOrder)],

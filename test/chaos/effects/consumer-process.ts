@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { fromPg, type Receiver } from '@inorder/core'
+import { fromDrizzle, fromPg, type Receiver, type SqlClient } from '@inorder/core'
 import { type ConsumerHandler, type ConsumerSignal, createConsumer } from '@inorder/core/consumer'
 import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import { receiverFor } from '@inorder/harness-brokers'
@@ -51,12 +51,37 @@ function report(signal: ConsumerSignal): void {
     tell({ kind: 'note', what: `is ${signal.status}: ${signal.cause.message}` })
 }
 
-const handle: ConsumerHandler<pg.ClientBase> = async ({ eventId, headers }, { tx }) => {
+interface HandlerLibrary {
+  readonly client: SqlClient<unknown, unknown>
+  insertEffect(tx: unknown, eventId: string): Promise<unknown>
+  readFixes(tx: unknown): Promise<pg.QueryResult>
+}
+
+function withPg(): HandlerLibrary {
+  return {
+    client: fromPg(pool),
+    insertEffect: (tx: pg.ClientBase, eventId) =>
+      tx.query('insert into effects (event_id, replica) values ($1, $2)', [eventId, orders.name]),
+    readFixes: (tx: pg.ClientBase) => tx.query('select from fixes'),
+  }
+}
+
+async function withDrizzle(): Promise<HandlerLibrary> {
+  const [{ sql }, { drizzle }] = await Promise.all([import('drizzle-orm'), import('drizzle-orm/node-postgres')])
+  const db = drizzle(pool)
+  return {
+    client: fromDrizzle(db),
+    insertEffect: (tx: typeof db, eventId) =>
+      tx.execute(sql`insert into effects (event_id, replica) values (${eventId}, ${orders.name})`),
+    readFixes: (tx: typeof db) => tx.execute(sql`select from fixes`),
+  }
+}
+
+const handle: ConsumerHandler<unknown> = async ({ eventId, headers }, { tx }) => {
   // The effect comes first, so that every failure has something to roll back.
-  await tx.query('insert into effects (event_id, replica) values ($1, $2)', [eventId, orders.name])
+  await library.insertEffect(tx, eventId)
   await reach('in a handler')
-  if (poisonHeader in headers && (await tx.query('select from fixes')).rows.length === 0)
-    throw new Error('poison on purpose')
+  if (poisonHeader in headers && (await library.readFixes(tx)).rows.length === 0) throw new Error('poison on purpose')
   const drawn = chance(orders.seed, orders.name, ++calls)
   if (drawn < 0.01) throw new Error('failed on purpose')
   // A slow handler lets the next event of its key overtake it, if anything does.
@@ -65,10 +90,19 @@ const handle: ConsumerHandler<pg.ClientBase> = async ({ eventId, headers }, { tx
 
 const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 16, application_name: orders.name })
 pool.on('error', () => undefined)
+pool.on('connect', (client) => {
+  // A wrapper of the client's own `query` would turn off the path that this counts.
+  const { connection } = client as unknown as pg.Client
+  const send = connection.query.bind(connection)
+  connection.query = (text) => {
+    if (text.startsWith('commit; begin')) tell({ kind: 'chained' })
+    send(text)
+  }
+})
+const library = orders.library === 'drizzle' ? await withDrizzle() : withPg()
 const consumer = createConsumer({
   name: consumerName,
-  client: fromPg(pool),
-  db: pool,
+  client: library.client,
   receiver: watched(await receiverFor(orders.broker, orders.topics)),
   handlers: Object.fromEntries(orders.handlers.map((name) => [name, handle])),
   ...(orders.decode && { decode: orders.decode }),

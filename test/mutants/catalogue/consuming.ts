@@ -9,6 +9,20 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     test: 'runs no handler for an event that another replica has handled since it was read',
   },
   {
+    name: 'function-claims-a-handled-event',
+    breaks: 'The function of the claim lets an event that another replica has handled take effect again.',
+    text: "and e.status in ('pending', '')\n    and (e.event_id",
+    becomes: 'and (e.event_id',
+    test: 'runs no handler for an event that another replica has handled since it was read',
+  },
+  {
+    name: 'failed-commit-taken-for-a-failed-claim',
+    breaks: 'An event whose COMMIT has failed counts as handled, and the next event of its key overtakes it.',
+    text: "if (first.text !== 'COMMIT') throw error",
+    becomes: '',
+    test: 'charges a COMMIT that fails at',
+  },
+  {
     name: 'handler-without-its-claim',
     breaks: 'A handler runs although its claim has failed.',
     text: 'rows.length < handlers.length',

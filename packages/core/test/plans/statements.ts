@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { claimStatement } from '../../src/consumer/handle/claim-for-handler.sql.ts'
+import { inboxClaim } from '../../src/postgres/migrations/inbox-0005-claim.ts'
 import { storeEventsStatement } from '../../src/consumer/receive/store-and-drop-duplicates.sql.ts'
 import type { Statement } from '../../src/index.ts'
 import { firstLane, lastLane, slotCount } from '../../src/postgres/schema/lane.ts'
@@ -60,6 +61,7 @@ export const hotStatements = [
   'load',
   'insert',
   'claim',
+  'claim_function',
   'claim_several',
   'store',
 ] as const
@@ -84,6 +86,9 @@ function shortPollFrom(situation: Situation, unreadFrom: string): Statement {
   if (statement === undefined) throw new Error('one position is too much for a short poll')
   return statement
 }
+
+/** EXPLAIN does not look into a function, so this is the statement of its body. */
+const claimFunctionSql = /update [^;]*/.exec(inboxClaim.statements(names).join())?.[0] ?? ''
 
 /** Each hot statement with the parameters of a relay in that situation. */
 export function statementsFor(situation: Situation): Record<HotStatement, Statement> {
@@ -131,6 +136,7 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
       })),
     }),
     claim: claim(events.slice(0, 1)),
+    claim_function: { text: claimFunctionSql, values: claim(events.slice(0, 1)).values.slice(0, 4) },
     claim_several: claim([...events, ...events.slice(-1)]),
     store: storeEventsStatement(names, { hasSpans: true })(
       events.map(({ eventId }, at) => ({ ...received, eventId, key: heads[at]?.key ?? 'k' })),

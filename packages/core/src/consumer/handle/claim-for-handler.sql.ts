@@ -1,18 +1,20 @@
 import type { OutboxEvent } from '../../contract/event.ts'
-import type { Statement } from '../../contract/sql-client.ts'
+import type { Row, Statement } from '../../contract/sql-client.ts'
 import { refusedEnd } from '../../postgres/clients/guarded-statement.sql.ts'
-import { type Names, statementName } from '../../postgres/schema/names.ts'
+import { type Names, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
 import { keepAsPublished } from '../../relay/settle/settle.sql.ts'
 import { hasHandlerSql } from '../../postgres/schema/events.sql.ts'
 
-type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
+export type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues'>
 
 /**
  * Marks events as published in the transaction of their handler, so that the marks commit with the effects.
  *
- * Parameters: $1 ids, $2 event ids, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms. For one event
- * they are single values, which is cheaper. Index: primary key. Locks: the rows, unless another session has locked them. The
- * answer has no row for an event that is locked or has changed. A row ends with the ids of the transaction and the session.
+ * Parameters: $1 ids, $2 event ids, $3 attempts and $4 requeues as the relay read them, $5 the timeout in ms, $6 the
+ * signature of `claim_event`. For one event, $1 to $4 are single values, which is cheaper. Index: primary key. Locks: the rows,
+ * unless another session has locked them.
+ *
+ * The answer has no row for an event that is locked or has changed. A row ends with the ids of the transaction and the session.
  *
  * - It does not wait for a lock: a frozen replica may hold it, and the wait would take the place of another key's handler.
  * - The timeouts make the server end the transaction of a process that hangs or is frozen. They end with the transaction, so
@@ -33,7 +35,7 @@ export function claimStatement(
   function statement(rows: string, expected: string): Omit<Statement, 'values'> {
     const text = `${keepAsPublished(names).change}
 where e.id = ${rows} and e.status in ('pending', '') and ((e.id, e.event_id, greatest(e.attempts, 0), e.requeues) ${expected}) is true${isMine}
-returning set_config('idle_in_transaction_session_timeout', $5::text, true), set_config('statement_timeout', $5::text, true), txid_current() % 4294967296, pg_backend_pid()`
+returning has_function_privilege(to_regprocedure($6::text)::oid, 'execute'), ${afterClaimSql('$5::text')}`
     return { text, directName: statementName('claim', text) }
   }
   const one = statement(`(${locked('$1::bigint')})`, '= ($1::bigint, $2::uuid, $3::int, $4::int)')
@@ -42,6 +44,7 @@ returning set_config('idle_in_transaction_session_timeout', $5::text, true), set
     'in (select * from unnest($1::bigint[], $2::uuid[], $3::int[], $4::int[]))',
   )
   const timeout = String(Math.ceil(timeoutMs))
+  const signature = `${names.quotedSchema}.claim_event(bigint, uuid, int, int)`
   return (events) => {
     const lists = [
       events.map(({ id }) => id),
@@ -50,9 +53,37 @@ returning set_config('idle_in_transaction_session_timeout', $5::text, true), set
       events.map(({ requeues }) => requeues),
     ]
     return events.length === 1
-      ? { ...one, values: [...lists.flat(), timeout] }
-      : { ...several, values: [...lists, timeout] }
+      ? { ...one, values: [...lists.flat(), timeout, signature] }
+      : { ...several, values: [...lists, timeout, signature] }
   }
+}
+
+/** Reads from a row of `claimStatement` whether the inbox has the function `claim_event`, and the role may call it. */
+export function readHasFunction([mayCall]: Row): boolean {
+  return mayCall === 't'
+}
+
+/**
+ * Does what `claimStatement` does for one event of a named handler, through the function of the migration `inbox-0005`.
+ *
+ * It has no parameters, because only then can it share a message with BEGIN and COMMIT. Its literals are numbers and a UUID that the
+ * server has sent, and never a text from a message.
+ */
+export function claimByFunctionStatement(names: Names, timeoutMs: number): (event: Claimed) => Statement {
+  const columns = afterClaimSql(quoteLiteral(String(Math.ceil(timeoutMs))))
+  return ({ id, eventId, attempt, requeues }) => {
+    const given = [id, eventId, attempt - 1, requeues].map((value) => quoteLiteral(String(value)))
+    return { text: `select ${columns} where ${names.quotedSchema}.claim_event(${given.join(', ')})`, values: [] }
+  }
+}
+
+function afterClaimSql(timeout: string): string {
+  return `set_config('idle_in_transaction_session_timeout', ${timeout}, true), set_config('statement_timeout', ${timeout}, true), txid_current() % 4294967296, pg_backend_pid()`
+}
+
+/** BEGIN and a claim without parameters, as one message. */
+export function openingSql(claim: Statement, level: string | undefined): string {
+  return `${level === undefined ? 'begin' : `begin isolation level ${level}`}; ${claim.text}`
 }
 
 /** Must be the first statement of its transaction, so it can have no guard. The claim that follows has one. */

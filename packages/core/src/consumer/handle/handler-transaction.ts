@@ -5,18 +5,31 @@ import { orAbort, within } from '../../kit/waits.ts'
 import { isBuilder } from '../../postgres/connection/handle.ts'
 import type { Failure } from '../../contract/publisher.ts'
 import { withCauses } from '../../kit/reason-of.ts'
-import type { SqlClient, Statement } from '../../contract/sql-client.ts'
+import type { Row, SqlClient, Statement } from '../../contract/sql-client.ts'
 import { sqlFault, sqlState } from '../../postgres/connection/sql-state.ts'
 import { answerOf, failureOf } from './handler-answer.ts'
 import { DeadlineError } from '../../relay/index.ts'
 import { isolationStatement, probeStatement } from './claim-for-handler.sql.ts'
 import { failedBefore, guardHandlers, type HandlerGuard, unusable } from './handler-guard.ts'
 
+/** `claimedRows` is the answer to the claim, if the claim was sent together with BEGIN. */
+export type HandlerWork = (tx: unknown, claimedRows?: readonly Row[]) => Promise<unknown>
+
+/** One way to begin a transaction and to claim its events. `claims.ts` lists the ways. */
+export interface HandlerClaim {
+  readonly statement: Statement
+  readonly transaction: (db: unknown, work: HandlerWork) => Promise<unknown>
+  /** Gets the first row of the statement's answer. */
+  readonly onRow?: (row: Row) => void
+  /** Returns another way to try at once, if this way has failed before a handler ran. */
+  readonly insteadAfter?: (error: unknown) => HandlerClaim | undefined
+}
+
 export interface HandlerTransaction {
   readonly client: SqlClient<unknown, unknown>
   readonly db: unknown
   readonly isolationLevel: string | undefined
-  readonly claim: Statement
+  readonly claim: HandlerClaim
   /** How many rows the claim must return. */
   readonly events: number
   /** There is one call for each event, or a single call of a batch handler. */
@@ -31,7 +44,7 @@ export interface HandlerTransaction {
 }
 
 /**
- * - `beginning`: it waits for a connection, or for the answer to its BEGIN.
+ * - `beginning`: it waits for a connection, or for the answer to its BEGIN. A claim that goes with BEGIN does not wait for locks.
  * - `claiming`: no handler has run, so a failure is not a fault of the event.
  * - `handling`: the handler runs. A library may abandon it when the connection breaks.
  * - `failed`: the handler has failed, and its connection has not.
@@ -58,24 +71,36 @@ const idleTooLong = '25P03'
  * once it can lock it, and every retry must win the claim.
  */
 export async function runHandlers(transaction: HandlerTransaction): Promise<Failure | undefined> {
-  const { client, db, isolationLevel, claim, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
+  const { client, db, isolationLevel, handlers, timeoutMs, signal, isDatabaseAnswering, endStuck } = transaction
   const began = performance.now()
   let waitedMs = 0
   let step = 'beginning' as HandlerStep
   let guard: HandlerGuard | undefined
-  let claimed: readonly unknown[] | undefined
+  let claimed: Row | undefined
   const endsSession = (tx: unknown, statement: Statement): Promise<boolean> =>
     (async () => (await client.session(tx)).run(statement))().then(() => false, isConnectionLost)
 
-  async function work(tx: unknown): Promise<unknown> {
+  async function run(claim: HandlerClaim): Promise<unknown> {
+    try {
+      return await claim.transaction(client.isolate?.(db) ?? db, (tx, rows) => work(tx, claim, rows))
+    } catch (error) {
+      const instead = step === 'beginning' || step === 'claiming' ? claim.insteadAfter?.(error) : undefined
+      if (instead === undefined || signal.aborted) throw error
+      step = 'beginning'
+      return run(instead)
+    }
+  }
+
+  async function work(tx: unknown, claim: HandlerClaim, claimedRows: readonly Row[] | undefined): Promise<unknown> {
     signal.throwIfAborted()
     step = 'claiming'
     // Without waiting if the client can: a statement of the same tick needs no guard, which costs a round trip.
     const opened = client.session(tx)
     const session = opened instanceof Promise ? await opened : opened
-    if (isolationLevel !== undefined) await session.run(isolationStatement(isolationLevel))
-    const { rows } = await session.run(claim)
+    if (isolationLevel !== undefined && claimedRows === undefined) await session.run(isolationStatement(isolationLevel))
+    const rows = claimedRows ?? (await session.run(claim.statement)).rows
     claimed = rows[0]
+    if (claimed !== undefined) claim.onRow?.(claimed)
     // Not a success: the next event of the key may not start before the relay has read the key again.
     if (rows.length < transaction.events)
       throw new Error('Another replica or an operator has locked or changed the event')
@@ -140,7 +165,7 @@ export async function runHandlers(transaction: HandlerTransaction): Promise<Fail
   }
 
   // Some libraries resolve as soon as a handler calls `rollback()`.
-  const ended = (async () => client.transaction(client.isolate?.(db) ?? db, work))().then(
+  const ended = run(transaction.claim).then(
     () => (step === 'committing' ? undefined : failureOf(unusable())),
     failureAfter,
   )

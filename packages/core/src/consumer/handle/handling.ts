@@ -6,7 +6,6 @@ import { errorText } from '../../kit/error-text.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
 import { noop, orAbort } from '../../kit/waits.ts'
 import { Session } from '../../postgres/connection/session.ts'
-import type { Names } from '../../postgres/schema/names.ts'
 import type { ConsumerContext, ConsumerSettings, HandlerCall } from '../consumer-options.ts'
 import type { Notices } from '../observer.ts'
 import { reasonToHold } from '../receive/held-row.ts'
@@ -18,7 +17,8 @@ import {
   type HandlerChoices,
   type Undecoded,
 } from './choose-handler.ts'
-import { claimStatement, endClaimStatement } from './claim-for-handler.sql.ts'
+import { endClaimStatement } from './claim-for-handler.sql.ts'
+import type { Claims } from './claims.ts'
 import type { HandlerConnections } from './handler-connections.ts'
 import { runHandlers } from './handler-transaction.ts'
 import type { OtherReplicas } from './other-replicas.ts'
@@ -32,7 +32,7 @@ export type HandlingResult =
 
 export interface HandlingOptions {
   readonly settings: ConsumerSettings
-  readonly names: Names
+  readonly claims: Claims
   readonly handlers: HandlerChoices<ConsumerContext<unknown>>
   readonly others: OtherReplicas
   readonly connections: HandlerConnections
@@ -44,9 +44,6 @@ interface Choice {
   readonly chosen: ChosenHandler<ConsumerContext<unknown>>
   readonly traced: HandlerCall
 }
-
-/** The server's timeouts are meant for a frozen process. They come this much later, so that a running process acts first. */
-const serverTimeoutMarginMs = 1000
 
 /** At most this many events are remembered as having to run alone. A forgotten event only shares a transaction once more. */
 const mostAlone = 100_000
@@ -66,20 +63,14 @@ const mostAlone = 100_000
  */
 export class Handling {
   readonly #options: HandlingOptions
-  readonly #claims: Record<'named' | 'otherwise', ReturnType<typeof claimStatement>>
   readonly #trace: Tracer
   readonly #shared: SharedTransactions | undefined
   /** The ids of events that were in a failed transaction with others. Only an event that fails alone spends an attempt. */
   readonly #mustRunAlone = new Set<string>()
 
   constructor(options: HandlingOptions) {
-    const { settings, names, handlers, connections, notices } = options
-    const serverTimeoutMs = settings.handlerTimeoutMs + serverTimeoutMarginMs
+    const { settings, handlers, connections, notices } = options
     this.#options = options
-    this.#claims = {
-      named: claimStatement(names, serverTimeoutMs),
-      otherwise: claimStatement(names, serverTimeoutMs, 'otherwise'),
-    }
     this.#trace = createTracer(settings.traceHandler)
     const hasBatchHandler = [...handlers.named.values(), handlers.otherwise].some(batchHandlerOf)
     if (hasBatchHandler && settings.eventsPerTransaction * settings.keysPerTransaction === 1)
@@ -125,7 +116,7 @@ export class Handling {
 
   /** Resolves with undefined if the transaction has committed. It never rejects. */
   async #runTransaction(events: readonly OutboxEvent[], signal: AbortSignal): Promise<Failure | undefined> {
-    const { settings, handlers, connections, isDatabaseAnswering } = this.#options
+    const { settings, handlers, claims, connections, isDatabaseAnswering } = this.#options
     const choices: Choice[] = []
     for (const event of events) {
       const choice = chooseHandler(handlers, event)
@@ -133,12 +124,11 @@ export class Handling {
       if ('problems' in chosen) return decodingFailure(chosen)
       choices.push({ chosen, traced: { consumer: settings.name, handler: chosen.name ?? event.topic, event } })
     }
-    const claim = this.#claims[choices[0]?.chosen.name === undefined ? 'otherwise' : 'named']
     const outcome: Promise<Failure | undefined> = runHandlers({
       client: settings.client,
       db: settings.db,
       isolationLevel: settings.isolationLevel,
-      claim: claim(events),
+      claim: claims.of(events, choices[0]?.chosen.name === undefined ? 'otherwise' : 'named', signal),
       events: events.length,
       handlers: this.#callsOf(choices, signal, () => outcome),
       timeoutMs: settings.handlerTimeoutMs,

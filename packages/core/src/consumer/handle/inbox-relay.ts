@@ -4,9 +4,11 @@ import type { Publisher, PublisherCapabilities, RunResult } from '../../contract
 import type { ReceiverState, RelayState } from '../../contract/relay-state.ts'
 import { publishMany } from '../../kit/adapter/publish-many.ts'
 import { stackOf } from '../../kit/stack.ts'
+import type { Names } from '../../postgres/schema/names.ts'
 import { createRelay, type Relay, type RelayParts, type RelayRules } from '../../relay/index.ts'
 import { readRelayOptions, type RelayOptions, type RelaySettings } from '../../relay/relay-options.ts'
 import { type ConsumerSettings, relayOptionNames } from '../consumer-options.ts'
+import { Claims } from './claims.ts'
 import { HandlerConnections, type HandlerConnectionsOptions } from './handler-connections.ts'
 import { Handling, type HandlingOptions } from './handling.ts'
 import { OtherReplicas } from './other-replicas.ts'
@@ -14,9 +16,10 @@ import { batchTimeoutMs } from './shared-transactions.ts'
 import { markAsSkipped } from './skip-events.sql.ts'
 
 export interface InboxRelayOptions
-  extends Pick<HandlingOptions, 'settings' | 'names' | 'handlers' | 'notices'>,
+  extends Pick<HandlingOptions, 'settings' | 'handlers' | 'notices'>,
     Pick<HandlerConnectionsOptions, 'share'>,
     Pick<Required<RelayParts>, 'sender' | 'log' | 'onRunning'> {
+  readonly names: Names
   /** Returns the state of the receivers, which the relay's heartbeats show to operators. */
   readonly receiverState: () => ReceiverState
   /** Returns what the inbox's record and the other replicas need to know about the receivers. */
@@ -49,6 +52,7 @@ export class InboxRelay {
   readonly #options: InboxRelayOptions
   readonly #others: OtherReplicas
   readonly #connections: HandlerConnections
+  readonly #claims: Claims
   readonly #handling: Handling
   readonly #skipAdvice: string
 
@@ -69,8 +73,10 @@ export class InboxRelay {
         ),
       onFreed: () => this.relay.wake(),
     })
+    this.#claims = new Claims(settings, names, handlers.set)
     this.#handling = new Handling({
       ...options,
+      claims: this.#claims,
       others: this.#others,
       connections: this.#connections,
       isDatabaseAnswering: () => (this.relay.health().sinceLastFindMs ?? 0) < this.relaySettings.pollMaxMs + silentMs,
@@ -98,7 +104,7 @@ export class InboxRelay {
       notices: notices.latest,
       connect: () => Promise.resolve(),
       check: () => Promise.resolve({ ok: true, findings: [] }),
-      close: () => Promise.resolve(),
+      close: () => this.#claims.settled(),
     }
   }
 
@@ -138,6 +144,7 @@ export class InboxRelay {
         countsCalls: true,
         cap: () => this.#connections.limit * settings.keysPerTransaction,
         ceiling: () => this.#connections.ceiling * settings.keysPerTransaction,
+        onStart: (reserveTurn) => void (this.#claims.reserveTurn = reserveTurn),
       },
       publish: { callsShareConnection: false },
       settle: {

@@ -1,13 +1,15 @@
 import { refuseEnded, resultOf } from '../connection/handle.ts'
 import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
+import { allowAdoption } from './adopted-transaction.ts'
+import { beginOn, beginWith, changed, type Parts } from './drizzle-begin.ts'
 import { fromPg } from './from-pg.ts'
 import { guardPg } from './guard-pg.ts'
 import { guardPostgresJs } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { lentSessions } from './lent-sessions.ts'
-import { type Begin, beginner, libraryTransaction } from './library-transaction.ts'
+import { type Begin, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
-import { isPgPool, type PgPool } from './pg-pool.ts'
+import { isPgPool } from './pg-pool.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
 
@@ -47,7 +49,7 @@ export function fromDrizzle<D extends DrizzleDb>(
   const { $client: client } = db as { readonly $client?: unknown }
   const own = isPgPool(client) ? fromPg(client) : undefined
 
-  return {
+  const made: ReturnType<typeof fromDrizzle<D>> = {
     name: 'drizzle',
     db,
     revocable: revocableBy(guard, calls),
@@ -68,54 +70,16 @@ export function fromDrizzle<D extends DrizzleDb>(
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),
   }
-}
-
-interface Parts {
-  readonly session?: { readonly client?: object }
-  readonly _?: object
-  /** The builders of relational queries, by table. */
-  readonly query?: Record<string, object>
+  allowAdoption<Parts, DrizzleTransaction>(made, (given, work, open) =>
+    libraryTransaction(beginWith(given, open), { calls, work, guard, check, driver, isSealed }),
+  )
+  return made
 }
 
 const driver = (tx: object): unknown => (tx as Parts).session?.client
 
 /** The driver is a function if it is postgres.js. */
 const isSealed = (tx: object): boolean => typeof driver(tx) === 'function'
-
-const changed = (original: object, members: object): object => Object.assign(Object.create(original) as object, members)
-
-/** Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. */
-function beginOn<Tx>(given: object): Begin<Tx> {
-  // The result of `withReplicas` passes its transactions on.
-  const db: Parts = (given as { readonly $primary?: object }).$primary ?? given
-  const { session } = db
-  const pool = session?.client
-  if (session === undefined || !isPgPool(pool)) return beginner(given, 'transaction')
-  return async (work) => {
-    const held: { release?: (destroy: true) => void } = {}
-    async function connect(): Promise<object> {
-      const client = await (pool as PgPool).connect()
-      held.release = client.release.bind(client)
-      return client
-    }
-    const lending = changed(db, { session: changed(session, { client: changed(pool, { connect }) }) })
-    try {
-      return await beginner<Tx>(
-        lending,
-        'transaction',
-      )((tx) => {
-        delete held.release
-        return work(tx)
-      })
-    } finally {
-      try {
-        held.release?.(true)
-      } catch {
-        // This version of Drizzle has released it.
-      }
-    }
-  }
-}
 
 /** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
 const guard: Guard = (tx, scope) => {

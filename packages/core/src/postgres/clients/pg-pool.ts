@@ -76,15 +76,36 @@ function reclaim(this: PgPoolClient): void {
  */
 export function tolerateBreaks(given: PgPool): () => void {
   const pool = given as Partial<Pick<EventEmitter, 'on' | 'removeListener'>>
-  function listen(client: PgPoolClient): void {
-    client.removeListener('error', tolerate)
-    client.on('error', tolerate)
-  }
-  pool.on?.('error', tolerate).on('acquire', listen)
-  return () => void pool.removeListener?.('error', tolerate).removeListener('acquire', listen)
+  pool.on?.('error', tolerate).on('acquire', tolerateOn)
+  return () => void pool.removeListener?.('error', tolerate).removeListener('acquire', tolerateOn)
 }
 
 function tolerate(): void {}
+
+function tolerateOn(client: PgPoolClient): void {
+  client.removeListener('error', tolerate)
+  client.on('error', tolerate)
+}
+
+/**
+ * Whether a client may serve another transaction without going back to the pool. It may not if somebody waits for it, or if the
+ * application acts on each checkout, for example to reset a setting of the session.
+ */
+export function mayKeepClient(
+  pool: PgPool & Partial<Pick<EventEmitter, 'listeners'>> & { waitingCount?: number },
+): boolean {
+  if (pool.waitingCount !== 0 || pool.ending === true || pool.listeners === undefined) return false
+  const { maxUses = Infinity } = pool.options as { readonly maxUses?: number }
+  const hooks = [...pool.listeners('acquire'), ...pool.listeners('release')]
+  return maxUses === Infinity && hooks.every((hook) => hook === tolerateOn || hook === watchEnd) && hasConnectOfPg(pool)
+}
+
+/** The pool class of pg is recognised by another of its methods, because core does not import pg. */
+function hasConnectOfPg(pool: object | null): boolean {
+  if (pool === null) return false
+  if (Object.hasOwn(pool, 'connect')) return Object.hasOwn(pool, 'newClient')
+  return hasConnectOfPg(Object.getPrototypeOf(pool) as object | null)
+}
 
 type TakeClient = (error: Error | undefined, client: PgPoolClient | undefined) => void
 

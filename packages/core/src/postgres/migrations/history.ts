@@ -9,6 +9,7 @@ import { inbox } from './inbox.ts'
 import { inboxSkips } from './inbox-0002-skips.ts'
 import { inboxKinds } from './inbox-0003-kinds.ts'
 import { inboxRecord } from './inbox-0004-record.ts'
+import { inboxClaim } from './inbox-0005-claim.ts'
 import type { Migration } from './migration.ts'
 
 /** Every step, in the order in which they run. */
@@ -23,4 +24,4 @@ export const history: readonly Migration[] = [
 ]
 
 /** The steps of a consumer's inbox. */
-export const inboxHistory: readonly Migration[] = [...history, inbox, inboxSkips, inboxKinds, inboxRecord]
+export const inboxHistory: readonly Migration[] = [...history, inbox, inboxSkips, inboxKinds, inboxRecord, inboxClaim]

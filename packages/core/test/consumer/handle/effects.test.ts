@@ -340,17 +340,21 @@ describe('the claim of an event', () => {
     expect(consumer.counts().failedAttempts).toBe(0)
   })
 
-  it('runs no handler for an event that another replica has handled since it was read', async () => {
-    await using fixture = await consumerFixture()
-    const sql = `update inbox_billing.events set status = 'published', published_at = now() where id = 2`
-    const consumer = await fixture.started({
-      handlers: { orders: thenForA1(() => fixture.pool.query(sql)) },
-      backoffMinMs: 1,
-    })
-    await consumer.store([message('a1'), message('a2'), message('a3')])
-    await expect.poll(() => fixture.effects()).toContain('a3')
-    expect(await fixture.effects()).toEqual(['a1', 'a3'])
-  })
+  it.each(['with', 'without'])(
+    'runs no handler for an event that another replica has handled since it was read, %s the function',
+    async (how) => {
+      await using fixture = await consumerFixture()
+      if (how === 'without') await fixture.pool.query('drop function inbox_billing.claim_event')
+      const sql = `update inbox_billing.events set status = 'published', published_at = now() where id = 2`
+      const consumer = await fixture.started({
+        handlers: { orders: thenForA1(() => fixture.pool.query(sql)) },
+        backoffMinMs: 1,
+      })
+      await consumer.store([message('a1'), message('a2'), message('a3')])
+      await expect.poll(() => fixture.effects()).toContain('a3')
+      expect(await fixture.effects()).toEqual(['a1', 'a3'])
+    },
+  )
 
   it('lets no statement of a handler take effect after its timeout', async () => {
     await using fixture = await consumerFixture()

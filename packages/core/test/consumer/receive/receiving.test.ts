@@ -139,7 +139,9 @@ describe('the inbox of a consumer', () => {
       code: 'SCHEMA_BEHIND',
       message: expect.stringContaining('`inorder migrate sql --missing --schema inbox_mail-2`') as string,
     })
-    expect(await consumer.migrate()).toEqual({ applied: ['inbox-0001', 'inbox-0002', 'inbox-0003', 'inbox-0004'] })
+    expect(await consumer.migrate()).toEqual({
+      applied: ['inbox-0001', 'inbox-0002', 'inbox-0003', 'inbox-0004', 'inbox-0005'],
+    })
     expect(await consumer.migrate()).toEqual({ applied: [] })
     await consumer.start()
   })

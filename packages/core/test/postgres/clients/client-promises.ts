@@ -1,4 +1,5 @@
 import { describe } from 'vitest'
+import { roundTripBudget } from '../../cost/round-trip-budget.ts'
 import { consumePromises } from './consume-promises.ts'
 import { contentPromises } from './content-promises.ts'
 import { cursorPromises } from './cursor-promises.ts'
@@ -33,6 +34,9 @@ export function clientPromises(name: string, features: Features, open: OpenLibra
   })
   describe(`${name}: the handler of a consumer`, () => {
     handlerPromises(open, features)
+  })
+  describe(`${name}: with one statement of the application`, () => {
+    roundTripBudget(name, open)
   })
   describe(`${name}: the connections of migrate and relays`, () => {
     sessionPromises(open, features)

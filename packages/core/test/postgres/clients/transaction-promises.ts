@@ -5,7 +5,7 @@ import { event, type Features, type OpenLibrary, openShop, type Shop } from './l
 const reason = new Error('no stock')
 
 /** Whether an event exists follows its transaction, whatever the application does or forgets. */
-export function transactionPromises(open: OpenLibrary, { savepoints }: Features): void {
+export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded }: Features): void {
   let shop: Shop
   beforeAll(async () => {
     shop = await openShop(open)
@@ -48,6 +48,27 @@ export function transactionPromises(open: OpenLibrary, { savepoints }: Features)
     })
     expect(await shop.take()).toMatchObject({ events: 20 })
   })
+
+  it('a statement that has started and is not awaited is part of outbox.transaction', async () => {
+    await shop.outbox.transaction(shop.library.db, async (tx) => {
+      await enqueue(tx)
+      shop.library.run(tx, 'insert into orders values (1)').catch(() => undefined)
+    })
+    expect(await shop.take()).toEqual({ orders: 1, events: 1 })
+  })
+
+  if (isUnguarded !== true)
+    it('an enqueue that waits behind a ROLLBACK in SQL writes nothing', async () => {
+      let refusal: unknown
+      const work = shop.library.begin(async (tx) => {
+        const ending = shop.library.run(tx, 'rollback').then(() => undefined)
+        refusal = await enqueue(tx).catch((error: unknown) => error)
+        await ending
+      })
+      await work.catch(() => undefined)
+      expect(refusal).toMatchObject({ code: 'NOT_IN_TRANSACTION' })
+      expect(await shop.take()).toMatchObject({ events: 0 })
+    })
 
   it('a pool with a single connection is enough', async () => {
     await using narrow = await openShop(open, 1)
