@@ -13,7 +13,7 @@ export interface Request {
 /**
  * - `entries`: the oldest entries that the group has not acknowledged. Fields are null if the entry was removed. They follow
  *   `id`, which is empty if they were already pending and the group has no note about them.
- * - `taken`: another replica has the entries from `id`. If it still has them next time, this replica gets them too.
+ * - `taken`: another replica has the entries from `id`. If it still has them next time, the first replica that asks gets them too.
  * - `gap`: entries after `id` were removed unread. The group stays there until the replica has stored that fact.
  * - `idle`: the group has acknowledged everything up to the end, `id`.
  * - `later`: the batch is full. Pending entries from `id`, if any, are left for this replica.
@@ -51,7 +51,9 @@ end
  * a gap and the read. XPENDING and XRANGE replace XAUTOCLAIM, which forgets pending entries that were trimmed.
  *
  * Redis does not keep where a group stood before its pending entries, and after a trim the stream does not show that either. So
- * the script notes it in the name of an idle member, `inorder-batch:FIRST:PREVIOUS`. Reading continues if Redis refuses the note.
+ * the script notes it in the name of an idle member, `inorder-batch:FIRST:PREVIOUS:STATE`. Reading continues if Redis refuses the note.
+ * The state becomes `shared` when a replica takes the batch over. The next replica then waits until the note is 3 seconds old, so that
+ * a slow database does not get the same batch from every replica.
  *
  * A batch ends at 500 entries or after 1 MiB. Redis limits only the number, so the script reads ten at a time.
  */
@@ -71,17 +73,30 @@ end
 local function readNote(stream)
   local members = redis.pcall('XINFO', 'CONSUMERS', stream, group)
   for _, flat in ipairs(members) do
-    local first, previous = string.match(flat[2], '^inorder%-batch:(.+):(.+)')
-    if first then return {name = flat[2], first = first, previous = previous} end
+    local first, previous, state = string.match(flat[2], '^inorder%-batch:(.+):(.*):(.+)')
+    if first then
+      return {name = flat[2], first = first, previous = previous, isReserved = state == 'shared' and named(flat).idle < 3000}
+    end
   end
   return {isRefused = members.err}
 end
 
-local function writeNote(stream, first, previous)
+local function writeNote(stream, first, previous, state)
   local old = readNote(stream)
   -- Notes would pile up if the old note could not be found or deleted.
   if old.isRefused or old.name and type(redis.pcall('XGROUP', 'DELCONSUMER', stream, group, old.name)) ~= 'number' then return end
-  redis.pcall('XGROUP', 'CREATECONSUMER', stream, group, 'inorder-batch:' .. first .. ':' .. previous)
+  redis.pcall('XGROUP', 'CREATECONSUMER', stream, group, table.concat({'inorder-batch', first, previous, state}, ':'))
+end
+
+local function noteAbout(stream, first)
+  local note = readNote(stream)
+  return note.first == first and note or {previous = ''}
+end
+
+local function takeOver(stream, first)
+  local note = noteAbout(stream, first)
+  if not note.isReserved then writeNote(stream, first, note.previous, 'shared') end
+  return not note.isReserved
 end
 
 local function takePending(stream)
@@ -91,8 +106,7 @@ local function takePending(stream)
     local entry = redis.call('XRANGE', stream, pending[1], pending[1])[1]
     add(entries, pending[1], entry and entry[2] or false)
   end
-  local note = readNote(stream)
-  return {'entries', note.first == entries[1][1] and note.previous or '', entries}
+  return {'entries', noteAbout(stream, entries[1][1]).previous, entries}
 end
 
 local function takeNew(stream, last)
@@ -106,7 +120,7 @@ local function takeNew(stream, last)
     end
   until #page < count or isFull()
   if #entries == 0 then return {'idle', last} end
-  writeNote(stream, entries[1][1], last)
+  writeNote(stream, entries[1][1], last, 'new')
   return {'entries', last, entries}
 end
 
@@ -117,9 +131,9 @@ local function take(stream, mark, stored)
   end
   local oldest = redis.call('XPENDING', stream, group, '-', '+', 1)[1]
   if oldest then
-    if lastAcknowledged then writeNote(stream, oldest[1], lastAcknowledged) end
+    if lastAcknowledged then writeNote(stream, oldest[1], lastAcknowledged, 'new') end
     -- Of replicas with the same batch, the first to acknowledge it continues.
-    local isOwn = lastAcknowledged or mark == 'taken ' .. oldest[1] or mark == 'later ' .. oldest[1]
+    local isOwn = lastAcknowledged or mark == 'later ' .. oldest[1] or mark == 'taken ' .. oldest[1] and takeOver(stream, oldest[1])
     if not isOwn then return {'taken', oldest[1]} end
     return isFull() and {'later', oldest[1]} or takePending(stream)
   end

@@ -1,6 +1,9 @@
 import type { OutboxEvent } from '@inorder/core'
 import { startClusterNode, startProxy, startRedis, startSentinel } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { openLink } from '../src/link.ts'
+import { receiverSettingsOf } from '../src/receiver-options.ts'
+import { take } from '../src/take.ts'
 import { expectCount } from '../../core/test/support/broker-count.ts'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
 import { redisStreamsReceiver, type RedisStreamsOptions, type RedisStreamsReceiverOptions } from '../src/index.ts'
@@ -88,6 +91,20 @@ test.each([
     expect([before.stored, await after.until(3)]).toEqual(sent)
   },
 )
+
+test('of several replicas that have waited for a slow batch, only one takes it over', async () => {
+  await send(1)
+  await redis.xgroup('CREATE', stream, 'billing', '0')
+  const link = await openLink(receiverSettingsOf({ url, stream }), undefined, new AbortController().signal)
+  onTestFinished(() => link.close())
+  const ask = async (mark = '') => (await take(link, 'billing', [{ stream, stored: [], mark }]))[0]
+  await ask()
+  const waited = (await ask())?.mark
+  const answers = await Promise.all([ask(waited), ask(waited), ask(waited)])
+  expect(answers.map((answer) => answer?.state)).toEqual(['entries', 'taken', 'taken'])
+  // The second replica may have crashed too.
+  await expect.poll(() => ask(waited)).toMatchObject({ state: 'entries', id: '0-0' })
+})
 
 test('trimRead keeps what any group has not read or not acknowledged, and causes no report', async () => {
   const sent = await send(450)

@@ -6,6 +6,7 @@ import { notify, warnOnce } from '../kit/user-functions.ts'
 import { noop, orAbort, within } from '../kit/waits.ts'
 import { type HandlerReservation, reserveHandlers } from '../postgres/connection/pool-budget.ts'
 import { Session } from '../postgres/connection/session.ts'
+import { slotOf } from '../postgres/schema/lane.ts'
 import type { Names } from '../postgres/schema/names.ts'
 import { forgottenError } from '../postgres/schema/rows.sql.ts'
 import {
@@ -26,7 +27,7 @@ import { firstStartStatement, readNumber } from './receive/inbox-state.sql.ts'
 import { InboxWriter } from './receive/inbox-writer.ts'
 import { MemberWatch } from './receive/members/member-watch.ts'
 import type { ReceiverHealth } from './receive/receiving.ts'
-import { RecordKeeper, sourcesOf } from './receive/record/record-keeper.ts'
+import { RecordKeeper, sourcesOf } from './receive/positions/record-keeper.ts'
 import type { StoredEvents } from './receive/store-and-drop-duplicates.sql.ts'
 import { consumerChannel, type ConsumerSignal, type ReceiverSignal } from './signals.ts'
 
@@ -91,6 +92,7 @@ export class Replica {
   /** These events became dead letters when they were stored, so the relay has not counted them. */
   #possibleDuplicates = 0
   #run: Run | undefined
+  #announce: ((slots: readonly number[]) => boolean) | undefined
   #drains = 0
   #stopping: Promise<void> | undefined
   #stoppedAt = performance.now()
@@ -120,7 +122,10 @@ export class Replica {
         keepsPositions: this.#run?.record.keepsPositions ?? true,
       }),
       receiverState: () => receiverStateOf(settings.receivers, this.#receiverHealth(), this.#run?.members.sharedGroup),
-      onRunning: () => void (this.#stopToleratingBreaks ??= settings.client.tolerateBreaks?.()),
+      onRunning: (_, announce) => {
+        this.#announce = announce
+        this.#stopToleratingBreaks ??= settings.client.tolerateBreaks?.()
+      },
     })
   }
 
@@ -260,9 +265,15 @@ export class Replica {
       consumerChannel.publish({ consumer: this.#settings.name, schema: this.#names.schema, signal })
   }
 
-  #reportStored({ added, renamed, forgotten }: StoredEvents): void {
+  #wakeOwners(slots: readonly number[]): void {
+    const ownsAll = this.#announce?.(slots) === true
+    if (ownsAll) this.#inbox.relay.wake()
+    else this.#run?.waker.wake(slots)
+  }
+
+  #reportStored({ lanes, renamed, forgotten }: StoredEvents): void {
     const settings = this.#settings
-    if (added > 0) this.wake()
+    if (lanes.length > 0) this.#wakeOwners([...new Set(lanes.map(slotOf))])
     for (const { topic, eventId, secondId } of renamed)
       this.#notices.inform(
         `An event of the topic ${topic} has the id of another event. The consumer ${settings.name} handles both, and gives the second a new id.`,

@@ -96,13 +96,14 @@ export class Engine {
     this.#loop = this.#readForever()
   }
 
-  /** Events were committed in these slots, or in any. */
-  announce(named: WakeUp['slots']): void {
+  /** Events were committed in these slots, or in any. Returns whether this relay owns all of those slots. */
+  announce(named: WakeUp['slots']): boolean {
     const { reader, slots, lease } = this.stages
     const own = reader.ordersByKey ? named?.filter((slot) => slots.epoch(slot) !== undefined) : undefined
     if (own?.length !== 0) this.#timer.announced(own)
     const isAllOwn = own !== undefined && own.length === named?.length
     if (!isAllOwn && this.#options.demand?.note() === true) lease.hurry()
+    return isAllOwn
   }
 
   wake(): void {

@@ -55,8 +55,11 @@ export interface RelayParts {
   readonly client: SqlConnector
   readonly names: Names
   readonly settings: RelaySettings
-  /** Called when the relay starts and stops. While it runs, its outbox passes the slots of new events to `announce`. */
-  readonly onRunning?: (running: boolean, announce: (slots: WakeUp['slots']) => void) => void
+  /**
+   * Called when the relay starts and stops. While it runs, its outbox passes the slots of new events to `announce`, which returns
+   * whether the relay owns all of them.
+   */
+  readonly onRunning?: (running: boolean, announce: (slots: WakeUp['slots']) => boolean) => void
   /** The name in the wake-ups of that outbox. */
   readonly sender?: string
   /** Receives every signal before `onSignal` does. It must not throw. */
@@ -100,7 +103,7 @@ export function createRelay(parts: RelayParts): Relay {
   let observerFault: unknown
 
   const running = (): Engine | undefined => (state === 'running' || state === 'stopping' ? engine : undefined)
-  const announce = (slots: WakeUp['slots']): void => running()?.announce(slots)
+  const announce = (slots: WakeUp['slots']): boolean => running()?.announce(slots) ?? false
 
   function emit(signal: RelaySignal): void {
     if (signal.kind === 'settled') {

@@ -14,11 +14,11 @@ import { judgeDuplicate } from './false-duplicates.ts'
 import { asDamage, asUnreadable } from './held-row.ts'
 import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
-import { inBatches } from './message-size.ts'
+import { splitBySize } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
-import { startsOf } from './record/batch-positions.ts'
-import { advanceStatement, type GroupSpans, readSpanCheck, type SpanCheck } from './record/positions.sql.ts'
-import type { RecordKeeper } from './record/record-keeper.ts'
+import { startsOf } from './positions/batch-positions.ts'
+import { advanceStatement, type GroupSpans, readSpanCheck, type SpanCheck } from './positions/positions.sql.ts'
+import type { RecordKeeper } from './positions/record-keeper.ts'
 import {
   idleMs,
   otherPayloadsStatement,
@@ -120,7 +120,7 @@ export class InboxWriter {
     const problem = problems.includes(undefined) ? undefined : problems[0]
     let added = 0
     const progress: WriteProgress = { spans, messages: messages.length }
-    for (const batch of inBatches(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
+    for (const batch of splitBySize(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
       if (problem !== undefined) await this.#unreadable.requireRoom(problem)
       added += await this.#insertOrHalve(batch, progress)
     }
@@ -150,7 +150,7 @@ export class InboxWriter {
     await this.#unreadable.readAgain(async (messages) => {
       const entries = messages.map((message) => ({ message }))
       const readable = entries.filter(({ message }) => message.kind !== 'unreadable')
-      await this.#insertEach(inBatches(readable, mostRows, sizeOf))
+      await this.#insertEach(splitBySize(readable, mostRows, sizeOf))
       return entries.map(problemOf)
     })
   }
@@ -275,7 +275,7 @@ export class InboxWriter {
       entry.message = held
       toHold.push(entry)
     }
-    return this.#insertEach(inBatches(toHold, mostRows, sizeOf), progress)
+    return this.#insertEach(splitBySize(toHold, mostRows, sizeOf), progress)
   }
 }
 

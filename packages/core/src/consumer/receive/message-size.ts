@@ -33,7 +33,7 @@ export function payloadProblem(bytes: number): string | undefined {
 const mostBatchBytes = 8 * mebibyte
 
 /** Splits a list into batches for one statement each, and keeps its order. */
-export function inBatches<T>(
+export function splitBySize<T>(
   items: readonly T[],
   mostItems: number,
   sizeOf: (item: T) => number,

@@ -16,8 +16,8 @@ import { reconnectPauseMs } from '../../kit/reconnect.ts'
 import type { BrokerBacklog, ReceiverStatus } from '../../contract/relay-state.ts'
 import { BacklogCounts } from './backlog-counts.ts'
 import { GapError, type InboxWriter } from './inbox-writer.ts'
-import { type PositionedBatches, positionsOf } from './record/batch-positions.ts'
-import type { RecordKeeper } from './record/record-keeper.ts'
+import { type PositionedBatches, positionsOf } from './positions/batch-positions.ts'
+import type { RecordKeeper } from './positions/record-keeper.ts'
 import type { ReceiverSignal } from '../signals.ts'
 
 export interface ReceiverHealth {

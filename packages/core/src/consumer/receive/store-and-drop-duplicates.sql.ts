@@ -5,7 +5,7 @@ import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
 import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
-import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
+import { type Names, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
 import { secondIdSql } from '../../postgres/schema/schemas.sql.ts'
 import {
   findGapsSql,
@@ -14,7 +14,7 @@ import {
   type SpanCheck,
   spanCheckSql,
   spansValue,
-} from './record/positions.sql.ts'
+} from './positions/positions.sql.ts'
 
 /** An event as the inbox stores it. */
 export interface ReceivedEvent {
@@ -44,6 +44,8 @@ export const idleMs = 10_000
 /** What a batch added to the inbox. */
 export interface StoredEvents {
   readonly added: number
+  /** The lanes of the new rows. */
+  readonly lanes: readonly string[]
   /** Events that got their second id: one of each topic. */
   readonly renamed: readonly { readonly topic: string; readonly eventId: string; readonly secondId: string }[]
   /** Events that are held or failed, because they may be duplicates of purged ones. */
@@ -82,6 +84,7 @@ export interface StoreRules {
  * - One statement and no BEGIN, so that a process that freezes here holds no lock.
  * - The snapshot has a discarded event in one of the two tables.
  * - `offset 0` and the subqueries keep the lookups in the indexes. A join may read a week of history.
+ * - The subquery around $1 hides how short a batch is. Otherwise a new plan for each batch could look cheaper than the kept plan.
  * - A single payload is sent as plain hex, which Node.js keeps outside the heap. The text of a list is on the heap, at twice the size.
  * - The broker forgets a message after this commit, so the commit must be on disk whatever the role's default is.
  */
@@ -103,7 +106,7 @@ export function storeEventsStatement(
     : ['', '', '', '']
   const textWith = (payloads: string): string => `with ${findGaps}given as materialized (
   select distinct on (second_id) * from (select *, ${secondIdSql} second_id
-    from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[], $13::bigint[], $14::text[]) with ordinality
+    from unnest((select $1::uuid[]), $2::text[], $3::text[], $4::text[], ${payloads}, $6::text[], $7::text[], $8::timestamptz[], $9::timestamptz[], $12::uuid[], $13::bigint[], $14::text[]) with ordinality
       listed(event_id, topic, key, type, payload, content_type, headers, created_at, offered_at, held_as, outbox_id, came_by, position)) listed
   where held_as is null or not (exists (select from ${discarded} p where p.consumer = $10::text and p.event_id = held_as offset 0)
     or exists (select from ${events} e where e.event_id = held_as and ${isErasedSql} offset 0))
@@ -126,20 +129,22 @@ stored as (
     case when is_forgotten then $11::text else 'pending' end, is_forgotten::int,
     case when is_forgotten then now() end, case when is_forgotten then ${quoteLiteral(forgottenError)} end${origin}
   from fresh${hasNoGap} order by topic collate "C", case when ${isEventSql} then coalesce(key, event_id::text) end collate "C", position
-  returning id, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)${movePositions}
+  returning id, lane, event_id, topic, key, attempts, ${hasRecord ? 'came_by is not null' : 'false'} is_late)${movePositions}
 select jsonb_build_object(${check}'added', count(*), 'renamed', (select coalesce(jsonb_agg(renamed), '[]') from (
       select distinct on (topic) topic, event_id "eventId", second_id "secondId" from fresh where is_renamed) renamed),
-    'lateIds', coalesce(jsonb_agg(id::text) filter (where is_late), '[]'),
+    'lanes', coalesce(jsonb_agg(lane::text), '[]'), 'lateIds', coalesce(jsonb_agg(id::text) filter (where is_late), '[]'),
     'forgotten', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'eventId', event_id, 'topic', topic, 'key', key, 'attempts', attempts,
       'readyAtMs', floor(extract(epoch from now()) * 1000))) filter (where attempts > 0), '[]')),
   set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true),
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end
 from stored`
-  const [ofOne, ofMany] = [textWith("array[decode($5::text, 'hex')]"), textWith('$5::bytea[]')]
+  const named = (text: string) => ({ name: statementName('store', text), text })
+  const ofOne = named(textWith("array[decode($5::text, 'hex')]"))
+  const ofMany = named(textWith('$5::bytea[]'))
   return (given, spans) => {
     const single = given.length === 1 ? given[0]?.payload : undefined
     return {
-      text: single ? ofOne : ofMany,
+      ...(single ? ofOne : ofMany),
       values: [
         ...listsOf(given, ['eventId', 'topic', 'key', 'type']),
         single ? asBuffer(single).toString('hex') : given.map(({ payload }) => payload),

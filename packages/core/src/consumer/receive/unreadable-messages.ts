@@ -12,7 +12,7 @@ import {
   unreadableRowsStatement,
 } from './unreadable-rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { heapProblem, inBatches } from './message-size.ts'
+import { heapProblem, splitBySize } from './message-size.ts'
 import type { MessageReader, ReadMessage } from './read-message.ts'
 
 /** An inbox that has never had an event takes this many unreadable messages. More suggest a wrong queue or a wrong `decode`. */
@@ -64,7 +64,7 @@ export class UnreadableMessages {
     this.#reading = this.#reading.catch(noop).then(async () => {
       const { rows } = await this.#session.run(newUnreadableStatement(this.#names, this.#lastLook))
       const look = readUnreadableLook(rows)
-      for (const batch of inBatches(look.found, mostUnreadable, ({ bytes }) => bytes)) {
+      for (const batch of splitBySize(look.found, mostUnreadable, ({ bytes }) => bytes)) {
         const ids = batch.map(({ id }) => id)
         // A large message is alone in its batch.
         const tooLarge = heapProblem('A held message', batch[0]?.bytes ?? 0)

@@ -8,7 +8,7 @@ import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched
 import { type Comparison, openComparison } from '../../operate/verify/comparison.ts'
 import { sentRows } from '../../operate/verify/deliveries.sql.ts'
 import { askEnd, type End, onOneConnection } from '../../operate/verify/read-ends.ts'
-import { inBatches } from '../receive/message-size.ts'
+import { splitBySize } from '../receive/message-size.ts'
 import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
@@ -97,7 +97,7 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
   const isAborted = (): boolean => signal?.aborted === true
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
-    for (const batch of inBatches(copies, sentRows, ({ bytes }) => bytes, batchBytes))
+    for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
       if (!isAborted()) done.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
   }
 
@@ -112,8 +112,9 @@ async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<
   }
   await copy(plan.rest())
   // Held events are released last. Until all copies have their places, they keep the later events of their keys waiting.
-  for (const ids of inBatches([...held.toMove], sentRows, () => 0)) if (!dryRun && !isAborted()) await changes.move(ids)
-  for (const ids of inBatches(held.toRequeue, sentRows, () => 0))
+  for (const ids of splitBySize([...held.toMove], sentRows, () => 0))
+    if (!dryRun && !isAborted()) await changes.move(ids)
+  for (const ids of splitBySize(held.toRequeue, sentRows, () => 0))
     if (!isAborted()) done.requeued += dryRun ? ids.length : await changes.requeue(ids)
 
   const totals = plan.totals()
