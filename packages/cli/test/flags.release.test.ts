@@ -20,6 +20,7 @@ const uses: Readonly<Record<string, readonly string[]>> = {
   discard: ['--topic orders', '1 2'],
   erase: ['--topic orders', '1 2'],
   replay: ['--topic orders', '3'],
+  repair: ['--consumer billing'],
   reschedule: ['--topic orders --at now', '4 --at now'],
   'failed requeue': ['--topic orders'],
   'failed discard': ['--topic orders'],
@@ -49,6 +50,9 @@ const unseen: Readonly<Record<string, string>> = {
   '--wait-ms': 'needs a locked table',
   'purge --actor': 'is sent after a write, which the database refuses here',
   'ordering set --actor': 'the same',
+  'repair --actor': 'the same',
+  'repair --reason': 'the same',
+  'repair --trust-outbox': 'needs an event that only the inbox has, as in repair.test.ts',
   'backoff --schema': 'matters only for an inbox, as in inbox.test.ts',
   'migrate sql --statement-timeout': 'limits the wait in the client, so the database does not see it',
   'verify --limit': 'needs more keys with faults than its limit',
@@ -89,6 +93,10 @@ beforeAll(async () => {
     `insert into outbox.relays (id, relay_group, host, pid, version, expires_at) values ('relay-1', 'default', 'host', 1, '1.0.0', now() + interval '1 hour')`,
   )
   await fixture.cli('pause', '--topic', 'bills', '--reason', 'repair', '--yes')
+  await fixture.cli('migrate', 'up', '--schema', 'inbox_billing', '--yes')
+  await fixture.pool.query(
+    `insert into inbox_billing.sources (broker, name, began) values ('redis', 'orders', 'oldest')`,
+  )
   group = String(objects(await fixture.cli('failed', 'groups', '--json'))[0]?.fingerprint)
   const url = new URL(fixture.url)
   const { port, hostname } = url
