@@ -10,6 +10,7 @@ import { neighbours } from './neighbours.ts'
 import { operate } from './operate.ts'
 import { peers } from './peers.ts'
 import { pipeline } from './pipeline.ts'
+import { production } from './production.ts'
 import { save as writeResult } from './save.ts'
 import { formatTable } from './table.ts'
 import { repair } from './repair.ts'
@@ -20,6 +21,7 @@ import { webhooks } from './webhooks.ts'
 // 0 every target was reached or nearly, 1 a target was missed or a promise broken, 2 invalid options.
 
 const benchmarks: readonly Benchmark[] = [
+  production,
   pipeline,
   operate,
   verify,
@@ -43,11 +45,11 @@ const command = new Command('npm run bench --')
   .argument('[name]', benchmarks.map(({ name }) => name).join(', '))
   .option('--rows <n>', 'size of the benchmark; each has its own default', whole)
   .option('--keys <n>', 'keys of the events of pipeline', whole)
-  .option('--also <folder>', 'another built checkout, which plays in the same rounds of pipeline')
+  .option('--also <folder>', 'another built checkout, which plays in the same rounds of production or pipeline')
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
   .option(
     '--seconds <n>',
-    'length of each timed phase; 20, or 10 for everyday, 40 for webhooks and 60 for pipeline',
+    'length of each timed phase; 20, or 5 for production, 10 for everyday, 40 for webhooks and 60 for pipeline',
     whole,
   )
   .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)

@@ -16,6 +16,11 @@ export interface Target {
   readonly tolerance: number
 }
 
+/** A share may miss its target by the error of its measurement. */
+export function shareTarget(atLeast: number, error: number): Target {
+  return { atLeast, tolerance: error / atLeast }
+}
+
 /** `reached`, `near` (missed within the tolerance) or `missed`; undefined without a target. */
 export type Verdict = 'reached' | 'near' | 'missed'
 

@@ -10,8 +10,6 @@ import type * as RabbitMq from '@inorder/relay-rabbitmq'
 import type * as Redis from '@inorder/relay-redis-streams'
 import type * as Sqs from '@inorder/relay-sqs-fifo'
 import type * as Telemetry from '@inorder/telemetry'
-import type * as Prometheus from '@inorder/telemetry/prometheus'
-import type { Turn } from './orders.ts'
 
 // The built packages of the checkout that this process measures.
 
@@ -28,8 +26,9 @@ async function load<Module>(name: string, entry = '.'): Promise<Module> {
   return (await import(pathToFileURL(join(folder, file)).href)) as Module
 }
 
-export const { createOutbox, fromPg } = await load<typeof Core>('core')
-export const { createConsumer } = await load<typeof Consumer>('core', './consumer')
+export const { createOutbox, fromDrizzle, fromPg } = await load<typeof Core>('core')
+export const { createConsumer, inBatches } = await load<typeof Consumer>('core', './consumer')
+export const { createTelemetry, traceContext } = await load<typeof Telemetry>('telemetry')
 
 export async function publisherTo(address: BrokerAddress, destination: string): Promise<Core.Publisher> {
   const to = (): string => destination
@@ -53,16 +52,6 @@ export async function publisherTo(address: BrokerAddress, destination: string): 
     connection: address.url,
     stream: to,
   })
-}
-
-/** Creates the same telemetry as `inorder relay run`. */
-export async function telemetryOf(
-  { wrapper }: Turn,
-  client: Core.SqlConnector,
-): Promise<Telemetry.Telemetry | undefined> {
-  if (wrapper === undefined) return undefined
-  if (wrapper === 'without metrics') return (await load<typeof Telemetry>('telemetry')).createTelemetry()
-  return (await load<typeof Prometheus>('telemetry', './prometheus')).createMetrics({ client })
 }
 
 export async function receiverOf(address: BrokerAddress, destination: string): Promise<Core.Receiver> {

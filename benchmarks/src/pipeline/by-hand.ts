@@ -1,11 +1,10 @@
-import { setTimeout as pause } from 'node:timers/promises'
 import { anybody } from '@inorder/harness-brokers'
 import { connect } from 'amqplib'
 import { Redis } from 'ioredis'
 import kafkajs from 'kafkajs'
 import type pg from 'pg'
-import { type Measured, stepOf, type Turn } from './orders.ts'
-import { brokerOf, inTransaction, kept, keptPool, measured, warmPool } from './turn.ts'
+import type { Measured, Turn } from './orders.ts'
+import { brokerOf, kept, measured, warmPool } from './turn.ts'
 
 // The limit: the same tables, brokers and fields, without retries, slots, timeouts or late commits.
 
@@ -125,58 +124,6 @@ export async function relayByHand(turn: Turn): Promise<Measured> {
     }
     await marking
   }).finally(() => pool.end())
-}
-
-export function applyEffect(
-  tx: Pick<pg.ClientBase, 'query'>,
-  payload: Uint8Array | null | undefined,
-  { handlerMs }: Turn,
-): Promise<unknown> {
-  const { key, step } = stepOf(payload)
-  const insert = (): Promise<unknown> => tx.query('insert into effects (key, step) values ($1, $2)', [key, step])
-  return handlerMs === undefined ? insert() : pause(handlerMs).then(insert)
-}
-
-const readerOf = kept(async (turn) => {
-  const address = brokerOf(turn)
-  if (address.kind !== 'redis') throw new TypeError('The hand-written consumer reads only from Redis.')
-  const redis = new Redis(address.url)
-  await redis.xgroup('CREATE', turn.destination, turn.group, '0')
-  return redis
-})
-
-const claimSql = `insert into outbox.processed_events (consumer, event_id) select 'by hand', unnest($1::uuid[])
-on conflict do nothing returning event_id`
-
-/** It applies 500 entries in ten transactions, divided by key, and drops duplicates. One failure would stop it. */
-export async function consumeByHand(turn: Turn): Promise<Measured> {
-  const { destination, group } = turn
-  const [pool, redis] = await Promise.all([keptPool(turn), readerOf(turn)])
-  const apply = (entries: readonly Buffer[][]): Promise<void> =>
-    inTransaction(pool, async (tx) => {
-      const ids = entries.map((fields) => String(fields[1]))
-      const { rows } = await tx.query<{ event_id: string }>({
-        name: 'claim',
-        text: claimSql,
-        values: [`{${ids.join()}}`],
-      })
-      const fresh = new Set(rows.map(({ event_id }) => event_id))
-      for (const [index, id] of ids.entries()) if (fresh.has(id)) await applyEffect(tx, entries[index]?.at(-1), turn)
-    })
-  return measured(turn, async () => {
-    for (let left = turn.events; left > 0; ) {
-      const entries = (
-        await redis.xreadgroupBuffer('GROUP', group, 'only', 'COUNT', 500, 'STREAMS', destination, '>')
-      )?.[0]?.[1]
-      if (entries === undefined) throw new Error(`The stream ${destination} lacks ${left} events.`)
-      const parts = Array.from({ length: 10 }, (): Buffer[][] => [])
-      // By the last digit of the key.
-      for (const [, fields] of entries) parts[(fields?.[7]?.at(-1) ?? 0) % 10]?.push(fields ?? [])
-      await Promise.all(parts.map(apply))
-      await redis.xack(destination, group, ...entries.map(([id]) => id))
-      left -= entries.length
-    }
-  })
 }
 
 export function enqueueByHand(

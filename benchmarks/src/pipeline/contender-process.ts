@@ -1,12 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { liveWithParent, tellParent } from '@inorder/harness'
 import type pg from 'pg'
-import { createConsumer, createOutbox, fromPg, publisherTo, receiverOf, telemetryOf } from './built.ts'
-import { applyEffect, consumeByHand, enqueueByHand, relayByHand } from './by-hand.ts'
-import { type Measured, type Order, payloadOf, type Task, type Turn } from './orders.ts'
+import { createConsumer, createOutbox, createTelemetry, fromPg, publisherTo, receiverOf } from './built.ts'
+import { enqueueByHand, relayByHand } from './by-hand.ts'
+import { type Measured, type Order, payloadOf, stepOf, type Task, type Turn } from './orders.ts'
+import { startTelemetrySdk } from './telemetry-sdk.ts'
 import { brokerOf, inTransaction, kept, keptPool, measured, until, warmPool } from './turn.ts'
 
 const writers = 8
+
+const startSdkOnce = kept(startTelemetrySdk)
 
 const outboxOf = kept(async (turn) => createOutbox({ client: fromPg(await keptPool(turn)) }))
 
@@ -17,8 +20,12 @@ const consumerOf = kept(async (turn) => {
     client: fromPg(pool),
     db: pool,
     receiver: await receiverOf(brokerOf(turn), turn.destination),
-    handlers: { orders: ({ payload }, { tx }) => applyEffect(tx, payload, turn) },
-    ...turn.options,
+    handlers: {
+      async orders({ payload }, { tx }) {
+        const { key, step } = stepOf(payload)
+        await tx.query('insert into effects (key, step) values ($1, $2)', [key, step])
+      },
+    },
   })
   await consumer.migrate()
   return consumer
@@ -27,10 +34,11 @@ const consumerOf = kept(async (turn) => {
 /** The clock runs from the end of `start` until the last outcome is stored. */
 async function relay(turn: Turn): Promise<Measured> {
   const [pool, bare] = await Promise.all([warmPool(turn.url, 4), publisherTo(brokerOf(turn), turn.destination)])
-  const telemetry = await telemetryOf(turn, fromPg(pool))
+  if (turn.hasTelemetry) startSdkOnce(turn)
+  const telemetry = turn.hasTelemetry ? createTelemetry({ client: fromPg(pool) }) : undefined
   const publisher = telemetry?.publisher(bare) ?? bare
   await publisher.connect(AbortSignal.timeout(30_000))
-  const running = createOutbox({ client: fromPg(pool) }).relay({ publisher, ...turn.options })
+  const running = createOutbox({ client: fromPg(pool) }).relay({ publisher })
   await running.start()
   const result = await measured(turn, () => until('the relay', () => running.counts().published >= turn.events))
   await running.stop()
@@ -80,7 +88,6 @@ const tasks: Record<Task, (turn: Turn) => Promise<unknown>> = {
   relay,
   'relay by hand': relayByHand,
   consume,
-  'consume by hand': consumeByHand,
   async write(turn) {
     const [pool, outbox] = await Promise.all([keptPool(turn), outboxOf(turn)])
     return write(turn, (order, event) =>

@@ -6,7 +6,7 @@ import { type Measured, type Order, type Step, tablesSql, type Task, type Turn }
 const program = new URL('contender-process.ts', import.meta.url)
 
 /** Otherwise a built adapter would import the sources of core. */
-const withoutSources = process.execArgv.filter((option) => !option.startsWith('--conditions'))
+export const withoutSources = process.execArgv.filter((option) => !option.startsWith('--conditions'))
 
 /** A process with the built packages of a checkout, and a database of its own with their schema. */
 export interface Contender extends AsyncDisposable {
@@ -29,7 +29,6 @@ export async function openContender(
     first: 0,
     events: 0,
     keys: 1000,
-    options: {},
   }
   const contender: Contender = {
     url,

@@ -14,19 +14,15 @@ export interface Turn {
   readonly first: number
   readonly events: number
   readonly keys: number
-  /** More options of the relay or consumer. */
-  readonly options: object
-  /** Whether the relay's publisher is wrapped as in `inorder relay run`, and whether that process serves metrics. */
-  readonly wrapper?: 'without metrics' | 'with metrics' | undefined
-  /** How long a handler waits before it writes, as if it called another service. */
-  readonly handlerMs?: number
+  /** Whether the relay records spans and metrics. */
+  readonly hasTelemetry?: boolean | undefined
   /** Whether to measure the memory. That forces garbage collections, so the rate of such a turn means nothing. */
   readonly samplesMemory?: true
   /** Writers follow the clock, and not each other. */
   readonly perSecond?: number
 }
 
-export type Task = 'migrate' | `${'relay' | 'consume' | 'write'}${'' | ' by hand'}` | 'start relay' | 'start consumer'
+export type Task = 'migrate' | 'consume' | `${'relay' | 'write'}${'' | ' by hand'}` | 'start relay' | 'start consumer'
 
 export interface Order extends Turn {
   readonly task: Task
@@ -53,6 +49,10 @@ export const payloadBytes = 200
 
 export function payloadOf(number: number, keys: number): Step & { readonly pad: string } {
   return { key: number % keys, step: Math.floor(number / keys), pad: 'x'.repeat(payloadBytes - 30) }
+}
+
+export function payloadsOf(first: number, { events, keys }: Pick<Turn, 'events' | 'keys'>): Step[] {
+  return Array.from({ length: events }, (_, index) => payloadOf(first + index, keys))
 }
 
 export function stepOf(payload: Uint8Array | null | undefined): Step {

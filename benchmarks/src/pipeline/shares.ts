@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import { type Broker, type BrokerAddress, startBroker } from '@inorder/harness-brokers'
-import { Redis } from 'ioredis'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { rounded } from '../figure.ts'
 import { fill } from '../fill.ts'
 import { type BenchmarkServer, openClient } from '../server.ts'
 import { type Contender, faultsOf, openContender } from './contender.ts'
-import { type Measured, payloadBytes, payloadOf, type Step, stepOf, type Turn } from './orders.ts'
+import { fillStream } from './fill-stream.ts'
+import { type Measured, payloadBytes, payloadsOf, type Step, stepOf, type Turn } from './orders.ts'
 
 /** One stage of the path, which Inorder and hand-written code run in turns. */
-export interface Part extends Pick<Turn, 'handlerMs' | 'samplesMemory'> {
+export interface Part extends Pick<Turn, 'samplesMemory'> {
   readonly task: 'relay' | 'consume' | 'write'
   readonly broker?: BrokerAddress['kind']
   readonly events: number
@@ -18,11 +18,10 @@ export interface Part extends Pick<Turn, 'handlerMs' | 'samplesMemory'> {
   readonly warmUps: number
 }
 
-export interface Entry extends Pick<Turn, 'wrapper'> {
+export interface Entry extends Pick<Turn, 'hasTelemetry'> {
   readonly name: string
   readonly checkout: string
   readonly isByHand?: true
-  readonly options?: object
 }
 
 interface Player extends Entry {
@@ -30,14 +29,23 @@ interface Player extends Entry {
   readonly rounds: Measured[]
 }
 
-const leastRounds = 3
+export const relayBacklog = { task: 'relay', events: 20_000, keys: 10_000, warmUps: 2 } as const
+
+/** Disks and background work would hide the difference between two programs in noise. */
+export const quietServer = {
+  fsync: 'off',
+  full_page_writes: 'off',
+  autovacuum: 'off',
+  max_wal_size: '8GB',
+  checkpoint_timeout: '1h',
+}
 
 /** The rounds of each entry. The order of the turns is reversed in every round. */
 export async function playRounds(
   server: BenchmarkServer,
   part: Part,
   entries: readonly Entry[],
-  { seconds, say }: BenchmarkContext,
+  { seconds, repetitions, say }: BenchmarkContext,
   broken: string[],
 ): Promise<Measured[][]> {
   const { task, broker: kind, warmUps, ...load } = part
@@ -46,8 +54,7 @@ export async function playRounds(
   const players: Player[] = []
   try {
     for (const [index, entry] of entries.entries()) {
-      const { options = {}, wrapper } = entry
-      const turn = { ...load, broker: broker?.address, group: `group${index}`, options, wrapper }
+      const turn = { ...load, broker: broker?.address, group: `group${index}`, hasTelemetry: entry.hasTelemetry }
       const contender = await openContender(server, entry.checkout, turn)
       players.push({ ...entry, contender, rounds: [] })
       if (task === 'relay') await fillOutbox(contender, part)
@@ -55,12 +62,12 @@ export async function playRounds(
     const endsAt = performance.now() + seconds * 1000
     let round = 0
     const goesOn = (): boolean =>
-      part.samplesMemory ? round === 0 : round < warmUps + leastRounds || performance.now() < endsAt
+      part.samplesMemory ? round === 0 : round < warmUps + repetitions || performance.now() < endsAt
     for (; goesOn(); round++) {
       const first = round * events
-      if (task === 'consume' && broker) await fillStream(broker, first, part)
+      if (task === 'consume' && broker) await fillStream(broker.server.port, 'orders', first, payloadsOf(first, part))
       for (const player of round % 2 === 0 ? players : players.toReversed()) {
-        const own = player.isByHand ? (`${task} by hand` as const) : task
+        const own = player.isByHand && task !== 'consume' ? (`${task} by hand` as const) : task
         const play = (turn: object): Promise<Measured> => player.contender.ask(own, turn)
         const result = await (task === 'relay' && broker
           ? drain(server, broker, player, play, events, broken)
@@ -119,27 +126,4 @@ async function fillOutbox({ url }: Contender, { events, keys }: Part): Promise<v
     payload: `rpad(${start}, ${payloadBytes - 2}, 'x') || '"}'`,
   })
   await client.query('vacuum analyze')
-}
-
-/** With the fields that a relay writes. */
-async function fillStream({ server }: Broker, first: number, { events, keys }: Part): Promise<void> {
-  const redis = new Redis(server.port, '127.0.0.1')
-  const pipeline = redis.pipeline()
-  for (let number = first; number < first + events; number++) {
-    const fields = {
-      'outbox-event-id': `01900000-0000-7000-8000-${number.toString(16).padStart(12, '0')}`,
-      'outbox-id': number + 1,
-      'outbox-topic': 'orders',
-      'outbox-key': `key-${number % keys}`,
-      'outbox-attempt': 1,
-      'outbox-requeues': 0,
-      'outbox-created-at': new Date().toISOString(),
-      'content-type': 'application/json',
-      headers: '{}',
-      payload: JSON.stringify(payloadOf(number, keys)),
-    }
-    pipeline.xadd('orders', '*', ...Object.entries(fields).flat())
-  }
-  await pipeline.exec()
-  redis.disconnect()
 }

@@ -1,0 +1,52 @@
+import { createDisposal } from '@inorder/harness'
+import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
+import { buildPackages, repository } from './build-packages.ts'
+import { rounded } from './figure.ts'
+import { playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
+import { leastShareWithTelemetry, loadsOf, setups } from './production/plan.ts'
+import { rateRow, type Section, sectionOf, sectionsOf } from './production/report.ts'
+import { playSetup, type Series } from './production/rounds.ts'
+import { startBenchmarkServer } from './server.ts'
+import { median } from './statistics.ts'
+
+export const production: Benchmark = {
+  name: 'production',
+  about: 'rate, latency and cost with a network, telemetry, an ORM and a pooler, compared with hand-written code',
+  seconds: 5,
+  async run(context) {
+    buildPackages(context)
+    const [all, broken]: [Series[], string[]] = [[], []]
+    const environment: Record<string, string> = {}
+    for (const setup of setups) {
+      const loads = loadsOf(context.seconds).filter(({ name }) => wanted(context.only, `${setup} ${name}`))
+      if (loads.length === 0) continue
+      const open = createDisposal()
+      const played = await playSetup(open, setup, loads, context, broken).finally(() => open.run())
+      all.push(...played.series)
+      const times = played.series.flatMap(({ turns }) => turns.map(({ consumer }) => consumer.roundTripMs))
+      Object.assign(environment, played.environment, { [`round trip of ${setup}`]: `${rounded(median(times))} ms` })
+    }
+    const sections = sectionsOf(all)
+    if (wanted(context.only, 'relay')) sections.push(await measureRelay(context, broken))
+    return {
+      tables: sections.map(({ table }) => table).filter(({ rows }) => rows.length > 0),
+      figures: sections.flatMap(({ figures }) => figures),
+      environment,
+      broken,
+    }
+  },
+}
+
+/** Telemetry costs CPU time, so its price is highest where the relay waits for neither a network nor a disk. */
+async function measureRelay(context: BenchmarkContext, broken: string[]): Promise<Section> {
+  await using server = await startBenchmarkServer(quietServer)
+  const part = { ...relayBacklog, broker: 'redis', events: context.rows ?? relayBacklog.events } as const
+  const bare = { name: 'relay without telemetry', checkout: repository }
+  const observed = { name: 'relay with telemetry', checkout: repository, hasTelemetry: true }
+  const played = await playRounds(server, part, [bare, observed], context, broken)
+  const [bareRates = [], observedRates = []] = played.map((rounds) => rounds.map(({ rate }) => rate))
+  return sectionOf('The relay alone publishes a backlog to Redis, without a network delay and without fsync', [
+    rateRow(bare.name, bareRates, bareRates),
+    rateRow(observed.name, observedRates, bareRates, leastShareWithTelemetry),
+  ])
+}

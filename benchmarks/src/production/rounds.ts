@@ -1,0 +1,116 @@
+import { type Disposal, type RedisServer, startRedis } from '@inorder/harness'
+import type { BenchmarkContext } from '../benchmark.ts'
+import { otherCheckout, repository } from '../build-packages.ts'
+import { rounded } from '../figure.ts'
+import { faultsOf } from '../pipeline/contender.ts'
+import { fillStream } from '../pipeline/fill-stream.ts'
+import { payloadsOf } from '../pipeline/orders.ts'
+import { type Load, type LoadName, type Setup, type Variant, variants, warmUpEvents } from './plan.ts'
+import { type Committed, type Cost, openSide, type Side, startHost } from './side.ts'
+
+/** The result of one turn. A backlog has no producer, and therefore no latencies. */
+export interface TurnResult {
+  readonly events: number
+  readonly rate: number
+  readonly latencies: readonly number[]
+  readonly producer: Cost | undefined
+  readonly consumer: Cost
+}
+
+/** All turns of one variant under one load. */
+export interface Series {
+  readonly setup: Setup
+  readonly load: LoadName
+  readonly name: string
+  readonly turns: TurnResult[]
+}
+
+interface Player {
+  readonly name: string
+  readonly loads: readonly Load[]
+  readonly stream: string
+  readonly producer: Side | undefined
+  readonly consumer: Side
+  sent: number
+}
+
+/** Lets the variants take turns under each load. Their order is reversed in every round. */
+export async function playSetup(
+  open: Disposal,
+  setup: Setup,
+  loads: readonly (Load & { readonly name: LoadName })[],
+  context: BenchmarkContext,
+  broken: string[],
+): Promise<{ series: Series[]; environment: Readonly<Record<string, string>> }> {
+  // With a PostgreSQL for each side, the WAL and the CPU time of outbox and inbox can be told apart.
+  const [producers, consumers] = [await startHost(open, setup), await startHost(open, setup)]
+  const redis = open.use(await startRedis({ appendOnly: true, config: { appendfsync: 'everysec' } }))
+  const play = (player: Player, load: Load): Promise<TurnResult> =>
+    playTurn(redis, player, { ...load, events: context.rows ?? load.events }, `${setup}, ${player.name}`, broken)
+
+  const players: Player[] = []
+  for (const { name, variant, checkout } of entriesOf(context)) {
+    const own = loads.filter((load) => variants[variant].some((each) => each === load.name))
+    if (own.length === 0) continue
+    context.say(`${setup}, ${name}: warming up`)
+    const stream = `orders_${players.length}`
+    const orders = { setup, variant, checkout, stream, redisUrl: redis.url }
+    const writes = own.some(({ arrival }) => arrival !== 'backlog')
+    const producer = writes ? await openSide(open, producers, { ...orders, role: 'producer' }) : undefined
+    const consumer = await openSide(open, consumers, { ...orders, role: 'consumer' })
+    const player = { name, loads: own, stream, producer, consumer, sent: 0 }
+    await play(player, { arrival: writes ? 'burst' : 'backlog', events: warmUpEvents, keys: 1000 })
+    players.push(player)
+  }
+
+  const series: Series[] = []
+  for (const load of loads) {
+    const playing = players
+      .filter((each) => each.loads.includes(load))
+      .map((each): [Player, TurnResult[]] => [each, []])
+    for (let round = 0; round < context.repetitions; round++)
+      for (const [player, turns] of round % 2 === 0 ? playing : playing.toReversed()) {
+        const turn = await play(player, load)
+        turns.push(turn)
+        context.say(`${setup} ${load.name}, ${player.name}: ${rounded(turn.rate)}/s`)
+      }
+    series.push(...playing.map(([{ name }, turns]) => ({ setup, load: load.name, name, turns })))
+  }
+  // A duplicate could have taken effect after the last turn.
+  for (const { name, consumer } of players)
+    broken.push(...faultsOf(`${setup}, ${name}`, await consumer.takeRows(0), 0, 'once'))
+  return { series, environment: consumers.server.environment }
+}
+
+function entriesOf(context: BenchmarkContext): { name: string; variant: Variant; checkout: string }[] {
+  const own = (Object.keys(variants) as Variant[]).map((variant) => ({ name: variant, variant, checkout: repository }))
+  const checkout = otherCheckout(context)
+  return checkout === undefined ? own : [...own, { name: 'Inorder of --also', variant: 'Inorder', checkout }]
+}
+
+async function playTurn(
+  redis: RedisServer,
+  player: Player,
+  load: Load,
+  who: string,
+  broken: string[],
+): Promise<TurnResult> {
+  const { events } = load
+  const producer = load.arrival === 'backlog' ? undefined : player.producer
+  const [producerCost, consumerCost] = [await producer?.measure(), await player.consumer.measure()]
+  await (producer ? producer.write(load) : fillStream(redis.port, player.stream, player.sent, payloadsOf(0, load)))
+  const sentAt = Date.now()
+  player.sent += events
+  const effects = await player.consumer.takeRows(events)
+  const costs = { producer: await producerCost?.(), consumer: await consumerCost() }
+  const orders = (await producer?.takeRows(events)) ?? []
+  broken.push(...faultsOf(who, effects, events, 'once'))
+  const began = orders.reduce((first, { at }) => Math.min(first, at), sentAt)
+  const ended = effects.reduce((last, { at }) => Math.max(last, at), 0)
+  return { events, rate: (events * 1000) / (ended - began), latencies: latenciesOf(orders, effects), ...costs }
+}
+
+function latenciesOf(orders: readonly Committed[], effects: readonly Committed[]): number[] {
+  const appliedAt = new Map(effects.map(({ key, step, at }) => [`${key} ${step}`, at]))
+  return orders.map(({ key, step, at }) => (appliedAt.get(`${key} ${step}`) ?? Infinity) - at)
+}

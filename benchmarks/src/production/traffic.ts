@@ -1,0 +1,36 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { createRandom } from '@inorder/harness'
+import { payloadsOf, type Step } from '../pipeline/orders.ts'
+import { inSpan } from '../pipeline/telemetry-sdk.ts'
+import type { Commit } from './orders.ts'
+import { type Load, steadyPerSecond, writers } from './plan.ts'
+
+/** Commits the events of a turn. Each transaction runs in its own span, like a request to a web server. */
+export function writeLoad(load: Load, commit: Commit): Promise<void> {
+  const write = load.arrival === 'steady' ? writeSteadily : writeBurst
+  return write(payloadsOf(0, load), (payload) => inSpan('request', () => commit(payload)))
+}
+
+/** Each key has one writer, so that its events commit in the order of their steps. */
+async function writeBurst(payloads: readonly Step[], commit: Commit): Promise<void> {
+  await Promise.all(
+    Array.from({ length: writers }, async (_, writer) => {
+      for (const payload of payloads) if (payload.key % writers === writer) await commit(payload)
+    }),
+  )
+}
+
+/** Every variant gets the same random times. A slow commit delays only the next event of its own key. */
+async function writeSteadily(payloads: readonly Step[], commit: Commit): Promise<void> {
+  const random = createRandom(1)
+  const [began, lengthMs] = [performance.now(), (payloads.length * 1000) / steadyPerSecond]
+  const times = payloads.map(() => began + random.next() * lengthMs).toSorted((one, other) => one - other)
+  const lastOfKey = new Map<number, Promise<unknown>>()
+  for (const [index, payload] of payloads.entries()) {
+    const earlyMs = (times[index] ?? 0) - performance.now()
+    if (earlyMs > 0) await pause(earlyMs)
+    const committed = Promise.resolve(lastOfKey.get(payload.key)).then(() => commit(payload))
+    lastOfKey.set(payload.key, committed)
+  }
+  await Promise.all(lastOfKey.values())
+}
