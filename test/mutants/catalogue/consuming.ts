@@ -25,14 +25,14 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'handler-without-its-claim',
     breaks: 'A handler runs although its claim has failed.',
-    text: 'rows.length < handlers.length',
+    text: 'rows.length < transaction.events',
     becomes: 'rows.length < 0',
     test: 'runs no handler for an event that another replica has handled since it was read',
   },
   {
     name: 'no-timeout-at-the-server',
     breaks: 'A frozen replica keeps the locks of its handlers.',
-    text: "set_config('idle_in_transaction_session_timeout', $5::text, true), ",
+    text: "set_config('idle_in_transaction_session_timeout', ${timeout}, true), ",
     becomes: '',
     test: 'gives the server timeouts that end with the transaction',
   },

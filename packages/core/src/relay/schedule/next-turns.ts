@@ -113,7 +113,7 @@ export class NextTurns {
     return route.destination === destination || roomFor(route.destination) > 0 ? key : undefined
   }
 
-  /** A topic with a rate limit has its own line, which competes for the room of the same destination. */
+  /** Whether a line needs the room of the destination `by`. A topic with a rate limit has its own line at that destination. */
   #isStarved({ destination, loaded }: Line, by: string): boolean {
     if (loaded.size === 0) return false
     return destination === by || ![...this.#running.values()].some((batch) => batch.destination === destination)

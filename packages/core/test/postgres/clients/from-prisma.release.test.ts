@@ -30,6 +30,11 @@ function libraryOf(db: PrismaClient, pool: pg.Pool): Library {
   }
 }
 
+function open(url: string, max: number): Promise<Library> {
+  const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) })
+  return Promise.resolve(libraryOf(db, patientPool(url, max)))
+}
+
 clientPromises(
   'Prisma',
   {
@@ -42,21 +47,14 @@ clientPromises(
       /nested transaction is still active/,
     ],
   },
-  (url, max) => {
-    const db = prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) })
-    return Promise.resolve(libraryOf(db, patientPool(url, max)))
-  },
+  open,
 )
 
 describe('Prisma: the queries of a transaction', () => {
   const reason = new Error('no stock')
   let shop: Shop
   beforeAll(async () => {
-    shop = await openShop((url, max) =>
-      Promise.resolve(
-        libraryOf(prisma.open({ adapter: new PrismaPg({ connectionString: url, max }) }), patientPool(url, max)),
-      ),
-    )
+    shop = await openShop(open)
     await shop.admin.query('create table lines (id int primary key, "orderId" bigint)')
   })
   afterAll(() => shop[Symbol.asyncDispose]())
@@ -193,4 +191,18 @@ describe('Prisma: a transaction that has expired', () => {
       expect(await shop.take()).toEqual({ orders: 0, events: 0 })
     },
   )
+})
+
+it("Prisma: an event does not count as handled if a query that its handler did not await fails after the consumer's check", async () => {
+  await using shop = await openShop(open, 8)
+  const { library } = shop
+  async function failLater(tx: unknown): Promise<void> {
+    await library.run(tx, 'select 1')
+    await library.run(tx, 'select 1 / 0')
+  }
+  const options = { maxAttempts: 1, onSignal: () => undefined }
+  await using consumer = await consume(shop, ['a1'], (_, { tx }) => void failLater(tx).catch(() => undefined), options)
+  await expect.poll(() => consumer.counts().handled + consumer.counts().failed).toBeGreaterThan(0)
+  const { rowCount } = await shop.admin.query(`select from inbox_billing.events where status = 'published'`)
+  expect(consumer.counts().handled).toBe(rowCount)
 })
