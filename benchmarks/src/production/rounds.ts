@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { type Disposal, type RedisServer, startRedis } from '@inorder/harness'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { otherCheckout, repository } from '../build-packages.ts'
@@ -33,6 +34,9 @@ interface Player {
   readonly consumer: Side
   sent: number
 }
+
+/** A relay waits up to a second before it marks events as published, and that update belongs to the cost of their turn. */
+const settleMs = 1100
 
 /** Lets the variants take turns under each load. Their order is reversed in every round. */
 export async function playSetup(
@@ -102,7 +106,7 @@ async function playTurn(
   const sentAt = Date.now()
   player.sent += events
   const effects = await player.consumer.takeRows(events)
-  const costs = { producer: await producerCost?.(), consumer: await consumerCost() }
+  const costs = { consumer: await consumerCost(), producer: producerCost && (await pause(settleMs).then(producerCost)) }
   const orders = (await producer?.takeRows(events)) ?? []
   broken.push(...faultsOf(who, effects, events, 'once'))
   const began = orders.reduce((first, { at }) => Math.min(first, at), sentAt)
