@@ -20,6 +20,11 @@ export function progressLines(): Reporter {
     onTestModuleEnd(module) {
       files.ended++
       if (!module.ok()) files.failed++
+      // Vitest shows errors only at the end, which in the release run can be more than an hour away.
+      const [test] = module.children.allTests('failed')
+      const error = test?.result().errors?.[0] ?? module.errors()[0]
+      if (error !== undefined && process.env.INORDER_RELEASE_RUN !== undefined)
+        console.log(`The first error of ${module.moduleId}: ${error.message.slice(0, 1000)}`)
       if (files.ended % Math.ceil(files.all / mostLines) !== 0) return
       const outcome = files.failed === 0 ? 'without a failure' : `and ${files.failed} failed`
       console.log(`${files.ended} of ${files.all} test files have run, ${outcome}.`)
