@@ -2,6 +2,7 @@ import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { ServerSettings } from '../../postgres/connection/session.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 import { entriesReadSql } from '../read/read-keys.sql.ts'
+import { databaseSql } from '../read/server-name.sql.ts'
 
 /** The part of an outbox that a search reads. */
 export interface SearchRange {
@@ -15,6 +16,8 @@ export interface SearchRange {
 
 /** What a search found in one outbox. */
 export interface FoundWork {
+  /** This name changes with a failover or a crash of the server. */
+  readonly database: string | undefined
   /** The `xmax` and the running transactions of the search's snapshot. */
   readonly xmax: string
   readonly running: readonly string[]
@@ -70,7 +73,7 @@ bounds as materialized (select ${ofEach('least(first, (select xid from first_com
     ${ofEach(`coalesce(now() - within_ms * interval '1 ms', '-infinity')`)} due_from
   from unnest($1::text[]::xid8[], $3::float8[]) with ordinality ranges(first, within_ms, place))
 select facts.* from bounds cross join lateral (
-${[`select 'snapshot'::text, pg_current_snapshot()::text`, ...parts].join('\nunion all ')}) facts`
+${[`select 'snapshot'::text, pg_current_snapshot()::text`, `select 'database', ${databaseSql}`, ...parts].join('\nunion all ')}) facts`
   const name = statementName('work', text)
   return (ranges) => ({
     name,
@@ -91,6 +94,7 @@ export function readFoundWork(rows: readonly Row[]): (index: number) => FoundWor
   return (index) => {
     const fact = (name: string): string | undefined => facts.get(`${name} ${String(index + 1)}`)
     return {
+      database: facts.get('database'),
       xmax,
       running,
       firstPending: fact('pending'),

@@ -1,13 +1,13 @@
 import type { Row } from '../../contract/sql-client.ts'
 import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 
-/**
- * Tells one table of events from another behind the same address: by the start of the server and of its statistics, which it
- * loses in a crash, by the database, and by the number of the table, which a restore changes.
- */
+/** Tells one database from another behind the same address. A server loses its statistics in a crash, so their start counts too. */
+export const databaseSql = `concat_ws(' ', extract(epoch from pg_postmaster_start_time()), extract(epoch from pg_stat_get_bgwriter_stat_reset_time()),
+    current_database())`
+
+/** Tells one table of events from another behind the same address: by its database, and by its number, which a restore changes. */
 export function serverSql(names: Names): string {
-  return `concat_ws(' ', extract(epoch from pg_postmaster_start_time()), extract(epoch from pg_stat_get_bgwriter_stat_reset_time()),
-    current_database(), ${quoteLiteral(names.table('events'))}::regclass::oid)`
+  return `concat_ws(' ', ${databaseSql}, ${quoteLiteral(names.table('events'))}::regclass::oid)`
 }
 
 /** Adds a row of nulls to an answer that comes from another server than the expected one. */

@@ -13,6 +13,8 @@ if (!(minutes >= 0) || !/^\d+$/.test(givenSeed ?? '0'))
   throw new Error('INORDER_SCRIPTS_MINUTES must be a number, and INORDER_SCRIPTS_SEED a whole number.')
 
 const usualSeeds = 26
+/** In this script, a failover loses commits while the outbox of a `relayMany` is idle. None of the usual seeds does that. */
+const idleFailoverSeed = 493_945_380
 const required: readonly Counted[] = [...limitNames, ...operatorMethods, ...situations]
 
 function* seeds(): Generator<number> {
@@ -23,6 +25,7 @@ function* seeds(): Generator<number> {
     return
   }
   for (let seed = 1; seed <= usualSeeds; seed++) yield seed
+  yield idleFailoverSeed
   for (let seed = randomInt(1000, 1e9); performance.now() < end; seed++) yield seed
 }
 

@@ -1,6 +1,7 @@
 import type { PositionSpan } from '../../../contract/receiver.ts'
 import type { Row, Statement } from '../../../contract/sql-client.ts'
 import type { Names } from '../../../postgres/schema/names.ts'
+import { databaseSql } from '../../../relay/index.ts'
 
 /** What a group has read with one batch. */
 export interface GroupSpans {
@@ -29,9 +30,6 @@ export interface SpanCheck {
   readonly mismatches: readonly SpanMismatch[]
 }
 
-/** The time of its start tells a promoted or restored server from its predecessor, even behind a pooler. */
-const serverSql = 'extract(epoch from pg_postmaster_start_time())::text'
-
 /**
  * Defines the queries `spans`, `mismatches` and `gaps`. The parameter has the value of `spansValue`. Index: the primary key of `positions`.
  *
@@ -54,7 +52,7 @@ export function findGapsSql(names: Names, parameter: string): string {
     where (broker, source, part, origin, consumer_group) = (s.broker, s.source, s.part, s.origin, s."group") offset 0) p on true),
 mismatches as materialized (
   select index, least(case when was_certain and is_certain then position end, "from")::text "position", case
-    when server <> ${serverSql} then 'gap'
+    when server <> ${databaseSql} then 'gap'
     when is_reset and position <> "to" then 'replaced'
     when position < "from" then case when was_certain and is_certain then 'gap' else 'uncertain' end
     when position is null and (exists (select from ${positions} p where (p.broker, p.source, p.part) = (s.broker, s.source, s.part))
@@ -81,7 +79,7 @@ export function movePositionsSql(names: Names, condition: string): string {
 }
 
 /** A `SpanCheck` as JSON. */
-export const spanCheckSql: string = `jsonb_build_object('server', ${serverSql},
+export const spanCheckSql: string = `jsonb_build_object('server', ${databaseSql},
   'mismatches', (select coalesce(jsonb_agg(mismatches), '[]') from mismatches where kind is not null))`
 
 export function spansValue({ group, spans, server }: GroupSpans): string {
