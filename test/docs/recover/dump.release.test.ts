@@ -13,7 +13,7 @@ test.skipIf(!available('pg_dump') || !available('postgres-14') || !canStartBroke
   'a consumer that is restored from a dump to a new server reads its gap without a repair',
   { timeout: 300_000 },
   async () => {
-    const route = await fanOut(forThisTest(await startBroker('redis', { destinations: ['orders'], durable: false })))
+    const route = fanOut(forThisTest(await startBroker('redis', { destinations: ['orders'], durable: false })))
     const shop = await new ShopFixture(createRandom(1)).start(await freshDatabase(), route)
     // pg_dump refuses a server that is newer than itself, and its output may not suit a server that is older.
     const original = forThisTest(await startPostgres({ major: 14 }))

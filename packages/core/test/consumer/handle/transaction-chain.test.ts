@@ -42,9 +42,11 @@ async function openBacklog(library: 'pg' | 'Drizzle', keys = ['a', 'b', 'c']) {
     const send = connection.query.bind(connection)
     connection.query = (text) => {
       sent.push(text)
-      if (awaited === undefined || !points[awaited.point].test(text)) return send(text)
-      awaited.hold(() => send(text))
-      awaited = undefined
+      if (awaited === undefined || !points[awaited.point].test(text)) send(text)
+      else {
+        awaited.hold(() => send(text))
+        awaited = undefined
+      }
     }
   })
 

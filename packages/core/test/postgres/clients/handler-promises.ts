@@ -75,7 +75,11 @@ export function handlerPromises(
         await shop.admin.query('drop function if exists inbox_billing.claim_event')
         await shop.library.insertOrder(tx, Number(labelOf(received).slice(1)))
       },
-      { onSignal: (signal) => void (signal.kind === 'published' && signal.failure && failures.push(signal.failure)) },
+      {
+        onSignal(signal) {
+          if (signal.kind === 'published' && signal.failure) failures.push(signal.failure)
+        },
+      },
     )
     await expect.poll(() => consumer.counts().handled).toBe(3)
     expect([await orderIds(shop), failures]).toEqual([[1, 2, 3], []])
