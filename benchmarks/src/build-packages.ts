@@ -6,7 +6,7 @@ import type { BenchmarkContext } from './benchmark.ts'
 
 export const repository: string = fileURLToPath(new URL('../..', import.meta.url))
 
-export function buildPackages({ say }: BenchmarkContext): void {
+export function buildPackages({ say }: Pick<BenchmarkContext, 'say'>): void {
   say('building the packages')
   execFileSync('npx', ['turbo', 'run', 'build', '--output-logs=errors-only'], {
     cwd: repository,

@@ -6,10 +6,6 @@ import { promisify } from 'node:util'
 export const cli: string = fileURLToPath(new URL('../../packages/cli/dist/main.js', import.meta.url))
 const reportMemory = "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))"
 
-export async function buildCommand(): Promise<void> {
-  await promisify(execFile)('npm', ['run', 'build'])
-}
-
 /** Runs the command with `--json`, and returns its last answer with the time and the peak memory of the whole process. */
 export async function inorder(
   url: string,

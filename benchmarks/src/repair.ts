@@ -4,7 +4,8 @@ import { createInterface } from 'node:readline'
 import type { RepairReport } from '@inorder/core/consumer'
 import type pg from 'pg'
 import type { Benchmark } from './benchmark.ts'
-import { buildCommand, cli, inorder } from './built-command.ts'
+import { buildPackages } from './build-packages.ts'
+import { cli, inorder } from './built-command.ts'
 import { rounded } from './figure.ts'
 import { openClient, startBenchmarkServer } from './server.ts'
 
@@ -14,7 +15,7 @@ export const repair: Benchmark = {
   name: 'repair',
   about: 'time and memory of a repair that copies a million events, and of one that continues after a kill',
   async run({ rows = 1_000_000, say }) {
-    await buildCommand()
+    buildPackages({ say })
     await using server = await startBenchmarkServer()
     const broken: string[] = []
     const runs = []

@@ -1,7 +1,8 @@
 import type { DeliveryReport, KeyPath } from '@inorder/core/watch'
 import type pg from 'pg'
 import type { Benchmark } from './benchmark.ts'
-import { buildCommand, inorder } from './built-command.ts'
+import { buildPackages } from './build-packages.ts'
+import { inorder } from './built-command.ts'
 import { rounded } from './figure.ts'
 import { largeOutboxRows } from './large-outbox.ts'
 import { openClient, startBenchmarkServer } from './server.ts'
@@ -13,7 +14,7 @@ export const verify: Benchmark = {
   name: 'verify',
   about: 'time and memory of verify and why with a consumer, on up to ten million events at each end',
   async run({ rows: most = largeOutboxRows, say }) {
-    await buildCommand()
+    buildPackages({ say })
     await using server = await startBenchmarkServer()
     const url = await server.emptyOutbox()
     await using client = await openClient(url)

@@ -220,7 +220,7 @@ describe.each([
   ['outbox', 'relay', 'relay'],
   ['inbox_billing', 'consumer', 'inbox_relay'],
 ] as const)('in %s a %s', (schema, use, listed) => {
-  test('that lacks rights prints those of SECURITY.md, without the optional rights', async () => {
+  test('that lacks permissions prints the required grants of SECURITY.md, and no optional grant', async () => {
     const role = await newRole()
     await as('postgres').query((await refusalOf(schema, role))?.message.split('run: ')[1] ?? '')
     expect(await rightsOf(role)).toEqual(

@@ -63,6 +63,10 @@ function consumerModule(options: Options, more: Partial<InorderConsumerOptions> 
   return InorderModule.forConsumer({ name: 'shop', migrate: true, useFactory: () => options, ...more })
 }
 
+function consumerWithShop(useFactory: (shop: Shop) => Options): DynamicModule {
+  return InorderModule.forConsumer({ name: 'shop', migrate: true, imports: [shopModule()], inject: [Shop], useFactory })
+}
+
 function secondPool({ options }: pg.Pool): pg.Pool {
   const pool = new pg.Pool({ connectionString: options.connectionString })
   onTestFinished(() => pool.end())
@@ -106,24 +110,18 @@ describe('the services of a handler', () => {
   test('commit and roll back with a batch handler, which gets its events in one call', async () => {
     const [pool, broker] = await Promise.all([shopPool(), brokerWith('good', 'bad')])
     const sizes: number[] = []
-    const consumer = InorderModule.forConsumer({
-      name: 'shop',
-      migrate: true,
-      imports: [shopModule()],
-      inject: [Shop],
-      useFactory: (shop: Shop): Options => ({
-        ...optionsOf(pool, memoryReceiver(broker)),
-        concurrency: 1,
-        keysPerTransaction: 2,
-        handlers: {
-          carts: inBatches(async (events) => {
-            sizes.push(events.length)
-            for (const { key } of events) await shop.place(String(key))
-            if (events.some(({ key }) => key === 'bad')) throw new Error('out of stock')
-          }),
-        },
-      }),
-    })
+    const consumer = consumerWithShop((shop) => ({
+      ...optionsOf(pool, memoryReceiver(broker)),
+      concurrency: 1,
+      keysPerTransaction: 2,
+      handlers: {
+        carts: inBatches(async (events) => {
+          sizes.push(events.length)
+          for (const { key } of events) await shop.place(String(key))
+          if (events.some(({ key }) => key === 'bad')) throw new Error('out of stock')
+        }),
+      },
+    }))
     const application = await startApplication([consumer, outboxModule(pool)], [])
     await expect
       .poll(() => application.get<Consumer>(consumerToken('shop')).counts())
@@ -133,21 +131,15 @@ describe('the services of a handler', () => {
 
   test('are part of its transaction although it forgot to await them', async () => {
     const [pool, broker] = await Promise.all([shopPool(), brokerWith('good', 'bad')])
-    const consumer = InorderModule.forConsumer({
-      name: 'shop',
-      migrate: true,
-      imports: [shopModule()],
-      inject: [Shop],
-      useFactory: (shop: Shop): Options => ({
-        ...optionsOf(pool, memoryReceiver(broker)),
-        handlers: {
-          carts({ key }) {
-            void shop.place(String(key))
-            if (key === 'bad') void shop.outbox.enqueue({ topic: '', key, payload: 1 })
-          },
+    const consumer = consumerWithShop((shop) => ({
+      ...optionsOf(pool, memoryReceiver(broker)),
+      handlers: {
+        carts({ key }) {
+          void shop.place(String(key))
+          if (key === 'bad') void shop.outbox.enqueue({ topic: '', key, payload: 1 })
         },
-      }),
-    })
+      },
+    }))
     const application = await startApplication([consumer, outboxModule(pool)], [])
     expect(await drained(application, broker)).toMatchObject({ handled: 1, failed: 1 })
     expect(await committed(pool)).toEqual({ orders: ['good'], events: ['good'] })
@@ -157,21 +149,15 @@ describe('the services of a handler', () => {
     const [pool, broker] = await Promise.all([shopPool(), brokerWith('late')])
     let resume = (): void => undefined
     let branch: Promise<unknown> = Promise.resolve()
-    const consumer = InorderModule.forConsumer({
-      name: 'shop',
-      migrate: true,
-      imports: [shopModule()],
-      inject: [Shop],
-      useFactory: (shop: Shop): Options => ({
-        ...optionsOf(pool, memoryReceiver(broker)),
-        handlers: {
-          carts() {
-            branch = new Promise<void>((resolve) => (resume = resolve)).then(() => shop.place('late'))
-            return Promise.all([branch, Promise.reject(new Error('out of stock'))])
-          },
+    const consumer = consumerWithShop((shop) => ({
+      ...optionsOf(pool, memoryReceiver(broker)),
+      handlers: {
+        carts() {
+          branch = new Promise<void>((resolve) => (resume = resolve)).then(() => shop.place('late'))
+          return Promise.all([branch, Promise.reject(new Error('out of stock'))])
         },
-      }),
-    })
+      },
+    }))
     const application = await startApplication([consumer, outboxModule(pool)], [])
     expect(await drained(application, broker)).toMatchObject({ failed: 1 })
     resume()

@@ -20,6 +20,7 @@ export interface HandlerChoices<Context> {
 export interface ChosenHandler<Context> {
   /** The name is undefined for the handler `otherwise`. */
   readonly name: string | undefined
+  readonly handler: AnyHandler<Context> | undefined
   /** The event as the handler gets it, which with a registry has a decoded payload. */
   readonly given: object
   readonly call: (context: Context) => unknown
@@ -43,6 +44,7 @@ export function chooseHandler<Context>(
   const handler = name === undefined ? otherwise : named.get(name)
   const callWith = (given: object): ChosenHandler<Context> => ({
     name,
+    handler,
     given,
     call: (context) => handler?.(given as never, context),
   })

@@ -146,9 +146,8 @@ export class Handling {
     signal: AbortSignal,
     outcome: () => Promise<Failure | undefined>,
   ): ((tx: unknown) => unknown)[] {
-    const { named, otherwise } = this.#options.handlers
     const first = choices[0] as Choice
-    const handleBatch = batchHandlerOf(first.chosen.name === undefined ? otherwise : named.get(first.chosen.name))
+    const handleBatch = batchHandlerOf(first.chosen.handler)
     if (handleBatch === undefined)
       return choices.map((each) => (tx) => this.#trace(each.traced, () => each.chosen.call({ tx, signal }), outcome))
     const events = choices.map(({ chosen }) => chosen.given as never)
