@@ -1,5 +1,5 @@
 import type { DeliveryFinding, DeliveryReport } from '@inorder/core/watch'
-import { named, plural } from '@inorder/core/wording'
+import { damageType, named, plural } from '@inorder/core/wording'
 import type { Context } from './command.ts'
 import { type Column, short, time } from './output.ts'
 import { historyLines, repairLines, type VerifiedConsumer, type VerifyFlags, type VerifyRun } from './repair-advice.ts'
@@ -109,7 +109,7 @@ function actionOf(
   const { needsRepair, counts, events } = report
   if (cause === 'no-relay' && needsRepair === true) return 'Start the consumer after the repair.'
   if (cause === 'damage' && needsRepair === false && events > 0 && counts.waiting === 0)
-    return `None of the compared events is missing. When you have checked any other findings, dismiss the report: \`inorder discard --type inorder.damage --schema inbox_${name}\`.`
+    return `None of the compared events is missing. When you have checked any other findings, dismiss the report: \`inorder discard --type ${damageType} --schema inbox_${name}\`.`
   return (cause === 'held' ? heldAction(report, flags) : undefined) ?? action
 }
 

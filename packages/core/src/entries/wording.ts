@@ -2,5 +2,5 @@
 // texts that its functions return may change.
 
 export { amount, fineSpan, named, plural, printable, span } from '../kit/wording.ts'
-export { isErased, isEvent, stateOfRow, unreadableTopic } from '../postgres/schema/rows.sql.ts'
+export { damageType, isErased, isEvent, stateOfRow, unreadableTopic } from '../postgres/schema/rows.sql.ts'
 export { stateName } from '../postgres/schema/vocabulary.ts'

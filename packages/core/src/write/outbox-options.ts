@@ -82,14 +82,14 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
 
 const mebibyte = 1024 * 1024
 
-export const outboxTable: TableOf<OutboxOptions<unknown, unknown>, 'serializeWrites'> = {
+export const outboxTable: TableOf<OutboxOptions<unknown, unknown>, 'serializeWrites' | 'lowLatency'> = {
   client: required(clientOption()),
   schema: { ...schemaOption(), default: 'outbox' },
   maxPayloadBytes: { ...numberOption({ min: 1, max: 64 * mebibyte }), default: mebibyte },
   serialize: syncFunctionOption(),
   events: objectOption('definitions', 'parse', 'decode'),
   serializeWrites: flagOption(),
-  lowLatency: { ...flagOption(), default: false },
+  lowLatency: flagOption(),
   traceContext: functionOption(),
   logger: loggerOption(),
 }
