@@ -194,7 +194,11 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
       const relay = createRelay({
         client,
         names,
-        settings: { ...own, logger: own.logger ?? settings.logger, lowLatency: own.lowLatency ?? settings.lowLatency },
+        settings: {
+          ...own,
+          logger: own.logger ?? settings.logger,
+          lowLatency: own.lowLatency ?? settings.lowLatency ?? false,
+        },
         sender,
         onRunning(running, toRelay) {
           if (running) relays.set(relay, toRelay)
