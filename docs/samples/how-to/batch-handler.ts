@@ -15,7 +15,8 @@ export const billing = createConsumer({
   client,
   events,
   receiver,
-  keysPerTransaction: 50,
+  eventsPerTransaction: 20,
+  keysPerTransaction: 20,
   handlers: {
     'order.placed': inBatches(async (batch, { tx }) => {
       await tx.query('insert into invoices (order_id, total) select * from unnest($1::int[], $2::int[])', [

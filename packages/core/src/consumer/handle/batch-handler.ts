@@ -20,18 +20,23 @@ export type BatchEvent<Event> = [Extract<Event, { name: string }>] extends [neve
 /**
  * Makes a consumer's handler that gets all events of one transaction in a single call, so that it can write them with one
  * statement. The list is never empty, and the events of each key are in order. The consumer's options `eventsPerTransaction` and
- * `keysPerTransaction` set how long the list can be.
+ * `keysPerTransaction` set how long the list can be: at most their product.
  *
  * If the call fails, its transaction rolls back, and each event is tried again in a list of its own. Only an event that then fails
  * alone spends an attempt.
  *
- * @throws OutboxError OPTIONS_INVALID if `handle` is not a function.
+ * @throws OutboxError OPTIONS_INVALID if `handle` is not a function, or if there is a second argument.
  */
 export function inBatches<Context, Event = OutboxEvent>(
   handle: (events: readonly BatchEvent<Event>[], context: Context) => unknown,
 ): BatchingHandler<Context, Event> {
   if (typeof handle !== 'function')
     throw new OutboxError('OPTIONS_INVALID', `inBatches needs a function, but got ${typeof handle}.`)
+  if (arguments.length > 1)
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      'inBatches takes no options. To set the size of a batch, give the consumer eventsPerTransaction and keysPerTransaction.',
+    )
   return Object.assign((event: Event, context: Context) => handle([event as BatchEvent<Event>], context), {
     [batchHandler]: handle,
   })

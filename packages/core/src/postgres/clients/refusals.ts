@@ -22,9 +22,11 @@ export function notATransaction({ handle, open, db }: Calls, got: string): Outbo
 
 /** @returns NOT_IN_TRANSACTION: none is open, or it has ended. */
 export function notInTransaction({ open, db }: Calls, cause?: unknown): OutboxError {
+  const isOfLibrary = cause !== undefined && sqlState(cause) === undefined
+  const why = isOfLibrary ? 'it has ended, or has lost its connection' : 'it was never begun, or has ended'
   return new OutboxError(
     'NOT_IN_TRANSACTION',
-    `There is no open transaction: it was never begun, or has ended. So this could not commit together with the business rows. Use ${open}, or outbox.transaction(${db}, (tx) => ...), and await the call in it.`,
+    `There is no open transaction: ${why}. So this could not commit together with the business rows. Await every call before your handler or your transaction returns. To begin a transaction, use ${open}, or outbox.transaction(${db}, (tx) => ...).`,
     cause === undefined ? {} : { cause },
   )
 }

@@ -46,21 +46,29 @@ it.each<[string, () => unknown]>([
   expect(consumer.counts().failedAttempts).toBe(1)
 })
 
+const [conflict, never] = [new Error('cannot affect a row twice'), new Promise(() => undefined)]
+
 it.each([
-  ['it fails only for several events', sharing, /cannot affect a row twice/],
-  ['no option lets events share a transaction', {}, /Raise eventsPerTransaction/],
-])('the log says why a batch handler gets single events, if %s', async (_, options, text) => {
+  ['it fails only for several events', sharing, conflict, /cannot affect a row twice/],
+  ['it is too slow for several events', { ...sharing, handlerTimeoutMs: 1000 }, never, /[lL]ower \w+PerTransaction/],
+  ['no option lets events share a transaction', {}, conflict, /Raise eventsPerTransaction/],
+])('the log says why a batch handler gets single events, if %s', async (_, options, resultOfSeveral, text) => {
   await using fixture = await consumerFixture()
   const lines: unknown[] = []
   const log = (...parts: unknown[]) => void lines.push(parts)
   const consumer = await fixture.started({
     ...options,
-    handlers: { orders: writing((batch) => batch.length > 1 && new Error('cannot affect a row twice')) },
+    handlers: { orders: writing((batch) => batch.length > 1 && resultOfSeveral) },
     logger: { info: log, warn: log, error: log },
   })
   await consumer.store(labels.map((label) => message(label)))
   await fixture.when(() => consumer.counts().handled === labels.length)
   expect(JSON.stringify(lines)).toMatch(text)
+})
+
+it('inBatches refuses options, and names the options of the consumer', () => {
+  // @ts-expect-error: a JavaScript program has no compiler that would refuse the second argument.
+  expect(() => inBatches(() => undefined, { size: 50 })).toThrow(/eventsPerTransaction/)
 })
 
 it('without a registry, a batch handler gets bytes', async () => {

@@ -101,7 +101,7 @@ describe('a handler that fails', () => {
 create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(3); raise no_data_found; end';
 create constraint trigger slow after insert on slow initially deferred for each row execute function slow();
 insert into slow values (1)`),
-      /within 1000 ms/,
+      /COMMIT did not end within 1000 ms/,
     ],
     ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 1000 ms/],
     ['never ends', () => never, /within 1000 ms/],
