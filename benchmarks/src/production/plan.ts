@@ -4,27 +4,29 @@
 export const setups = ['pg', 'drizzle'] as const
 export type Setup = (typeof setups)[number]
 
-export const steadyPerSecond = 100
+/** The loads that measure latency, with their events a second. The light load leaves CPU time free, even on two slow cores. */
+export const perSecond = { light: 40, steady: 100 }
 export const writers = 8
 
 /** The work of one turn. */
 export interface Load {
   /**
-   * How the events arrive. In a `burst`, the producer commits them as fast as it can. With `steady`, it commits them at random
-   * times. A `backlog` appears at the broker all at once, and needs no producer.
+   * How the events arrive. In a `burst`, the producer commits them as fast as it can. With `light` and `steady`, it commits them
+   * at random times. A `backlog` appears at the broker all at once, and needs no producer.
    */
-  readonly arrival: 'burst' | 'steady' | 'backlog'
+  readonly arrival: 'burst' | 'light' | 'steady' | 'backlog'
   readonly events: number
   readonly keys: number
 }
 
-export type LoadName = 'burst' | 'steady' | 'backlog' | 'one key'
+export type LoadName = 'burst' | 'light' | 'steady' | 'backlog' | 'one key'
 
 /** The backlogs come last, because their events take the ids that the outbox would assign next. */
 export function loadsOf(seconds: number): (Load & { readonly name: LoadName })[] {
   return [
     { name: 'burst', arrival: 'burst', events: 1000, keys: 1000 },
-    { name: 'steady', arrival: 'steady', events: steadyPerSecond * seconds, keys: 1000 },
+    { name: 'light', arrival: 'light', events: perSecond.light * seconds, keys: 1000 },
+    { name: 'steady', arrival: 'steady', events: perSecond.steady * seconds, keys: 1000 },
     { name: 'backlog', arrival: 'backlog', events: 2000, keys: 1000 },
     { name: 'one key', arrival: 'backlog', events: 200, keys: 1 },
   ]
@@ -35,9 +37,9 @@ export const warmUpEvents = 2000
 
 /** The loads that each variant plays. The hand-written code is first, because the other variants are compared with it. */
 export const variants = {
-  'by hand': ['burst', 'steady', 'backlog', 'one key'],
-  Inorder: ['burst', 'steady', 'backlog', 'one key'],
-  lowLatency: ['steady'],
+  'by hand': ['burst', 'light', 'steady', 'backlog', 'one key'],
+  Inorder: ['burst', 'light', 'steady', 'backlog', 'one key'],
+  lowLatency: ['light', 'steady'],
   inBatches: ['backlog', 'one key'],
 } satisfies Record<string, LoadName[]>
 export type Variant = keyof typeof variants

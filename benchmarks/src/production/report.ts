@@ -2,7 +2,7 @@ import { type Figure, rounded, shareTarget, type Target } from '../figure.ts'
 import { mean, meanRatio, percentile } from '../statistics.ts'
 import type { Table } from '../table.ts'
 import { type Role, roles } from './orders.ts'
-import { leastShares, steadyPerSecond, type Variant } from './plan.ts'
+import { leastShares, perSecond, type Variant } from './plan.ts'
 import type { Series } from './rounds.ts'
 import type { Cost } from './side.ts'
 
@@ -42,18 +42,18 @@ export function rateRow(name: string, rates: readonly number[], baseline: readon
 export function sectionsOf(all: readonly Series[]): Section[] {
   const rival = (series: Series, variant: Variant): Series =>
     all.find(({ setup, load, name }) => setup === series.setup && load === series.load && name === variant) ?? series
-  const steady = all.filter(({ load }) => load === 'steady')
+  const steady = all.filter(({ load }) => load in perSecond)
   return [
     sectionOf(
       'Highest rate, and its share of the hand-written rate. A burst runs from commit to effect, and the other loads run only the consumer',
       all
-        .filter(({ load }) => load !== 'steady')
+        .filter(({ load }) => !(load in perSecond))
         .map((each) =>
           rateRow(nameOf(each), ratesOf(each), ratesOf(rival(each, 'by hand')), leastShares[nameOf(each)]),
         ),
     ),
     sectionOf(
-      `Latency from commit to effect at ${steadyPerSecond} events a second`,
+      `Latency from commit to effect at ${perSecond.light} (light) and ${perSecond.steady} (steady) events a second`,
       steady.map((each) => latencyRow(each, rival(each, 'by hand'))),
     ),
     sectionOf(

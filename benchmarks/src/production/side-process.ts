@@ -18,13 +18,15 @@ let counts = { roundTrips: 0, connections: 0 }
 let cpuBefore = process.cpuUsage()
 
 startTelemetrySdk()
+// A listener on the pool would be simpler, but a consumer then sends each COMMIT alone, so that the listener sees every transaction.
+let connectionsInUse = (): number => 0
 simulateNetwork((port) => {
-  if (port === databasePort) counts.roundTrips += 1
+  if (port !== databasePort) return
+  counts.roundTrips += 1
+  counts.connections = Math.max(counts.connections, connectionsInUse())
 })
 const pool = await warmPool(orders.url, 16)
-pool.on('acquire', () => {
-  counts.connections = Math.max(counts.connections, pool.totalCount - pool.idleCount)
-})
+connectionsInUse = () => pool.totalCount - pool.idleCount
 const roundTripMs = await timeRoundTrip()
 
 const library = await openLibrary(orders.setup, pool)

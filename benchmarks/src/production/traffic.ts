@@ -3,12 +3,15 @@ import { createRandom } from '@inorder/harness'
 import { payloadsOf, type Step } from '../pipeline/orders.ts'
 import { inSpan } from '../pipeline/telemetry-sdk.ts'
 import type { Commit } from './orders.ts'
-import { type Load, steadyPerSecond, writers } from './plan.ts'
+import { type Load, perSecond, writers } from './plan.ts'
 
 /** Commits the events of a turn. Each transaction runs in its own span, like a request to a web server. */
 export function writeLoad(load: Load, commit: Commit): Promise<void> {
-  const write = load.arrival === 'steady' ? writeSteadily : writeBurst
-  return write(payloadsOf(0, load), (payload) => inSpan('request', () => commit(payload)))
+  const payloads = payloadsOf(0, load)
+  const request: Commit = (payload) => inSpan('request', () => commit(payload))
+  return load.arrival === 'light' || load.arrival === 'steady'
+    ? writeSteadily(payloads, request, perSecond[load.arrival])
+    : writeBurst(payloads, request)
 }
 
 /** Each key has one writer, so that its events commit in the order of their steps. */
@@ -21,9 +24,9 @@ async function writeBurst(payloads: readonly Step[], commit: Commit): Promise<vo
 }
 
 /** Every variant gets the same random times. A slow commit delays only the next event of its own key. */
-async function writeSteadily(payloads: readonly Step[], commit: Commit): Promise<void> {
+async function writeSteadily(payloads: readonly Step[], commit: Commit, rate: number): Promise<void> {
   const random = createRandom(1)
-  const [began, lengthMs] = [performance.now(), (payloads.length * 1000) / steadyPerSecond]
+  const [began, lengthMs] = [performance.now(), (payloads.length * 1000) / rate]
   const times = payloads.map(() => began + random.next() * lengthMs).toSorted((one, other) => one - other)
   const lastOfKey = new Map<number, Promise<unknown>>()
   for (const [index, payload] of payloads.entries()) {
