@@ -10,7 +10,7 @@ import { hasForeignWrapper } from './watch-driver.ts'
  * After this time, a connection goes back to its pool with its next COMMIT, in ms. A pooler such as PgBouncer can lend the server's
  * session to another client only then. A handler that takes longer would gain little from a saved round trip anyway.
  */
-const longestChainMs = 100
+const longestChainMs = 250
 
 /** How long the ROLLBACK of an unused transaction may take before its connection is closed, in ms. */
 const discardMs = 1000
