@@ -1,0 +1,80 @@
+import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
+import type { Overview } from './overview.ts'
+import type { VerdictCause, VerdictProblem } from './problem.ts'
+import type { Verdict } from './verdict.ts'
+
+/** One reason why a path is not known to be healthy. Its sentence begins with the name of its place. */
+export interface PathProblem extends Omit<VerdictProblem, 'cause' | 'severity'> {
+  /** `not-read`: the place gave no answer. `no-evidence`: the place has no problem, but nothing shows that it works. */
+  readonly cause: VerdictCause | 'not-read' | 'no-evidence'
+  readonly severity: Exclude<Verdict['level'], 'well'>
+  /** The consumer that has the problem. It is null for an outbox. */
+  readonly consumer: string | null
+  readonly schema: string
+  /** When the place was read, by the same clock as `sinceMs`. It is null if the place gave no answer. */
+  readonly atMs: number | null
+}
+
+/** How a whole path is doing. */
+export interface PathVerdict {
+  /** The worst severity of the problems. It is `well` only if every place was read, and is well. */
+  readonly level: Verdict['level']
+  readonly headline: string
+  /** The worst problems come first. Problems of the same severity keep the order of their places. */
+  readonly problems: readonly PathProblem[]
+}
+
+type JudgedPlace = PlaceReading<Pick<Overview, 'verdict' | 'atMs'>>
+
+/** Joins the overviews that `readPlaces` has read into one verdict. Pure. */
+export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
+  const found = readings.flatMap(problemsAt)
+  const problems = (['critical', 'warning', 'unknown'] as const).flatMap((level) =>
+    found.filter(({ severity }) => severity === level),
+  )
+  const [worst] = problems
+  return {
+    level: worst?.severity ?? 'well',
+    headline: worst?.sentence ?? 'Neither the outbox nor a consumer has a problem.',
+    problems,
+  }
+}
+
+function problemsAt(reading: JudgedPlace): PathProblem[] {
+  if (reading.error !== undefined) return [notReadProblem(reading.place, reading.error)]
+  const { place, value } = reading
+  const { level, headline, problems } = value.verdict
+  const own =
+    level === 'unknown'
+      ? [{ cause: 'no-evidence', severity: level, sentence: headline, action: '' } as const]
+      : problems
+  return own.map((problem) => ({
+    ...withoutDetails(place),
+    ...problem,
+    sentence: `${place.name}: ${problem.sentence}`,
+    atMs: value.atMs,
+  }))
+}
+
+/** Says that a place could not be read, and what to check. Pure. */
+export function notReadProblem(place: WatchedPlace, { code, message }: PlaceError): PathProblem {
+  // The error of a missing schema advises a migration, which would create a second inbox for a mistyped name or URL.
+  const isMissing = code === 'SCHEMA_MISSING'
+  return {
+    ...withoutDetails(place),
+    cause: 'not-read',
+    severity: 'critical',
+    sentence: `${place.name} cannot be read.`,
+    error: isMissing ? null : message,
+    action: isMissing
+      ? 'Its database does not have its schema. Check its name and its address.'
+      : 'Check its database. Until it can be read, nothing is known about its events.',
+  }
+}
+
+function withoutDetails({
+  consumer,
+  source,
+}: WatchedPlace): Omit<PathProblem, 'cause' | 'severity' | 'sentence' | 'action'> {
+  return { consumer, schema: source.schema, atMs: null, sinceMs: null, error: null, event: null, stoppedGroups: [] }
+}
