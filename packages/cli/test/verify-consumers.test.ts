@@ -23,6 +23,11 @@ describe('verify with a consumer', () => {
         counts,
       )
       expect(ended.code).toBe(code)
+      // A period is read through other indexes than the whole outbox, and must give the same answer.
+      const period = flags.includes('--published-from') ? [] : ['--published-from', '2000-01-01']
+      const [ofPeriod] = objects(await ends.verify('--json', ...period, ...flags))
+      for (const field of ['counts', 'findings', 'unlisted', 'isComplete'])
+        expect(ofPeriod?.[field]).toEqual(found?.[field])
       if (says !== undefined) expect((await ends.verify(...flags)).stdout).toMatch(says)
       if (deliver !== swapped.deliver) return
       const { stdout } = await ends.shop.cli('why', 'a', '--consumer', `billing=${ends.billing.url}`)

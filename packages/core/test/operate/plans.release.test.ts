@@ -4,9 +4,6 @@ import { purgeInboxStatement } from '../../src/consumer/processed-events.sql.ts'
 import type { Statement } from '../../src/index.ts'
 import {
   absentEventsStatement,
-  collectGivenStatement,
-  type CollectPath,
-  collectStatement,
   lanesOfEventsStatement,
   overtakenLanesStatement,
   overtakenRows,
@@ -27,7 +24,9 @@ import {
 import { orderingStateStatement } from '../../src/operate/actions/set-ordering.sql.ts'
 import { stampLanesStatement, type TakeParameters } from '../../src/operate/actions/take-events.sql.ts'
 import type { EventCriteria } from '../../src/operate/filter.sql.ts'
+import { collectGivenStatement, type CollectPath, collectStatement } from '../../src/operate/inspect/collect.sql.ts'
 import { countEventsStatement, estimatePublishedStatement } from '../../src/operate/inspect/count-events.sql.ts'
+import { createKeyIndexSql } from '../../src/operate/inspect/key-index.sql.ts'
 import { inboxKinds } from '../../src/postgres/migrations/inbox-0003-kinds.ts'
 import { countPurgeableStatement, maxPurge, purgeStatement } from '../../src/postgres/retention/purge.sql.ts'
 import { namesOf } from '../../src/postgres/schema/names.ts'
@@ -95,6 +94,18 @@ const cases: Readonly<Record<string, Case>> = {
   'collect pending': { statement: collect('in-line'), expected: stretch('lane') },
   'collect waiting': { statement: collect('waiting'), expected: stretch('waiting') },
   'collect published': { statement: collect('published'), expected: stretch('published') },
+  'collect held': { statement: collect('held'), expected: stretch('held') },
+  'collect arrived': { statement: collect('arrived'), expected: stretch('arrival') },
+  'collect due': { statement: collect('due'), expected: stretch('waiting') },
+  'collect published without a time': { statement: collect('published-undated'), expected: stretch('published') },
+  'collect a key': {
+    statement: () => collectStatement(names, 'key')({ ...all, key: 'failed-7' }, [null, null]),
+    expected: { indexes: { e: 'key_history' }, buffers: pages({ scans: 2, rows: 2 }) },
+  },
+  'count later published of a key': {
+    statement: ({ first, failed }) => countLaterPublishedStatement(names, 'failed-7')(first, failed),
+    expected: { indexes: { keyHistory: 'key_history' }, buffers: pages({ scans: 1, rows: 1 }) },
+  },
   'collect ids': {
     statement: ({ failed }) => collectGivenStatement(names, 'id')(all, failed),
     expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: 2 * batch, rows: batch }) },
@@ -225,6 +236,7 @@ function sequentialTables(plan: Plan): string[] {
 
 beforeAll(async () => {
   database = await planDatabase()
+  await database.outbox.pool.query(createKeyIndexSql(names))
   await openSession()
   const { pool } = database.outbox
   await fill(pool, backlog, "'published-' || n", { status: "'published'", published_at: "now() - n * interval '1 ms'" })

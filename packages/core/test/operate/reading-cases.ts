@@ -140,7 +140,8 @@ export function readingCases(all: EventCriteria): Readonly<Record<string, Readin
       expected: { indexes: { e: 'events_pkey' }, buffers: pages({ scans: looked, rows: looked }) },
     },
     'pending events of a key': {
-      statement: () => listEventsStatement(names)({ ...all, key: 'none', statuses: ['pending'] }, null, listed),
+      statement: () =>
+        listEventsStatement(names, 'unpublished')({ ...all, key: 'none', statuses: ['pending'] }, null, listed),
       expected: { indexes: { e: 'lane' }, buffers: pages({ scans: 1, rows: 1 }) },
     },
     'events by what a person knows of them': {

@@ -54,6 +54,21 @@ const cases: Readonly<Record<string, Case>> = {
     severity: 'error',
     evidence: { index: 'arrival', found: `(xid, id) where (status = 'pending'::text)` },
   },
+  'an index for keys whose build has failed': {
+    id: 'hot-statements',
+    breaks: [
+      `create index key_history on outbox.events (key, id) where status <> 'pending' and key is not null`,
+      `update pg_index set indisvalid = false where indexrelid = 'outbox.key_history'::regclass`,
+    ],
+    severity: 'warning',
+    evidence: { index: 'key_history', indexState: 'invalid' },
+  },
+  'an index for keys with another definition': {
+    id: 'hot-statements',
+    breaks: ['create index key_history on outbox.events (lane)'],
+    severity: 'warning',
+    evidence: { index: 'key_history', indexState: 'different' },
+  },
   'a check that was never applied': {
     id: 'schema-drift',
     breaks: [

@@ -1,5 +1,10 @@
+import { randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { innermostCause } from '../../../src/entries/adapter.ts'
+import { scanEvents } from '../../../src/entries/watch.ts'
+import type { ListFilter } from '../../../src/index.ts'
+import { createKeyIndexSql } from '../../../src/operate/inspect/key-index.sql.ts'
+import { namesOf } from '../../../src/postgres/schema/names.ts'
 import { failed, insertEvents, outboxFixture, published } from '../../support/outbox-fixture.ts'
 
 const rejected = { kind: 'rejected', cause: new Error('the broker says no') } as const
@@ -191,6 +196,41 @@ describe('events', () => {
     expect(first.rows).toEqual([])
     const { rows, nextBefore } = await fixture.operator.events({ type: 'rare' }, { before: first.nextBefore ?? '' })
     expect([rows.map(({ id }) => id), nextBefore]).toEqual([[rare], null])
+  })
+
+  it('are found completely through the indexes, in every state and ordering, and behind a backlog', async () => {
+    await using fixture = await outboxFixture()
+    const { pool, operator } = fixture
+    const key = randomBytes(768).toString('base64')
+    const scheduled = { status: `'scheduled'`, available_at: `'infinity'` }
+    const ofKey = { key: `'${key}'`, topic: `'t' || n % 2`, ordering: `(array['key', 'total', 'none'])[n]` }
+    for (const state of [{}, published, failed, { status: `'held'` }, { ...failed, status: `'held'` }, scheduled])
+      await insertEvents(pool, 3, { ...state, ...ofKey })
+    const filters: [ListFilter, where: string][] = [
+      [{ key }, 'true'],
+      [{ key, topic: 't1', status: 'published' }, `topic = 't1' and status = 'published'`],
+      [{ key, topic: 't1', status: ['pending', 'held'] }, `topic = 't1' and status in ('pending', 'held')`],
+      [{ status: 'held' }, `status = 'held'`],
+      [{ status: ['failed', 'scheduled'] }, `status in ('failed', 'scheduled')`],
+      [{ failedAfter: new Date(0) }, 'failed_at is not null'],
+      [{ publishedTo: new Date() }, 'published_at is not null'],
+    ]
+    async function expectAllPages(): Promise<void> {
+      for (const [filter, where] of filters) {
+        const { rows } = await pool.query(`select id from outbox.events where key <> 'k' and ${where} order by id desc`)
+        const first = await scanEvents(fixture.watched, filter, { limit: 1 })
+        const rest = await scanEvents(fixture.watched, filter, { before: first.nextBefore ?? '' })
+        expect([[...first.rows, ...rest.rows], rest.nextBefore], where).toMatchObject([rows, null])
+      }
+      expect(await operator.erase({ key }, { dryRun: true })).toMatchObject({ matched: 18 })
+    }
+    await expectAllPages()
+    await pool.query(createKeyIndexSql(namesOf('outbox')))
+    await expectAllPages()
+    await operator.setOrdering('none', { force: true })
+    await pool.query('alter sequence outbox.events_id_seq restart 1000000')
+    await insertEvents(pool, 10_005, {})
+    await expectAllPages()
   })
 
   it('that wait are found by their key, however many are newer', async () => {
