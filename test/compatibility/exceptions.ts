@@ -83,6 +83,18 @@ const exceptions: readonly Exception[] = [
     reason:
       'With only these rights, a role that is created after inbox-0004 skips the events that a restore loses. It still consumes, but the doctor warns and prints one more grant.',
   },
+  {
+    release: '04af1c61',
+    names: [
+      ...['status', 'top --once', 'doctor --all'].map((line) => `golden.test.ts: inorder ${line}`),
+      'of why describes the event with an id, and names the key that looks the same',
+      'shows findings as a table, worst first, each with its fix; an error exits with 1',
+      'a role without rights gets a pointer to the GRANT statements, and changes nothing',
+      'does not answer for another key when a number is only a row id',
+    ],
+    kind: 'corrected wrong result',
+    reason: 'A suggested command lacked the `--url` that the user had given, so it failed or went to another database.',
+  },
 ]
 
 export function exceptedIn(commit: string): string[] {

@@ -16,7 +16,7 @@ export interface InorderConfig {
   readonly relay?: Omit<RelayOptions, 'publisher'> & { readonly publisher: Made<Publisher> }
   /** Where `inorder relay run` answers `/livez`, `/readyz` and `/metrics`. Default: nowhere. */
   readonly http?: HttpAddress
-  /** The consumers into which `inorder why` follows a key: `billing=URL`, or `billing` for one in the same database. */
+  /** The consumers that commands read next to the outbox: `billing=URL`, or `billing` for one in the same database. */
   readonly consumers?: readonly string[]
   /** The destinations that `inorder verify` reads: one reader, or one for each broker. */
   readonly reader?: Made<DestinationReader | readonly DestinationReader[]>

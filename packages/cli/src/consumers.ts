@@ -1,10 +1,6 @@
 import { Option } from 'commander'
-import { withoutPassword } from './command-line.ts'
-import type { Context } from './command.ts'
-import { connect, type Connection } from './connection.ts'
-import { cleaned, environmentValue } from './environment.ts'
-import { saysSchemaMissing } from './explain-error.ts'
-import { isInbox } from './inboxes.ts'
+import type { SettingsContext } from './local-context.ts'
+import { environmentValue } from './environment.ts'
 import { CliError, exitCodes } from './io.ts'
 
 /** A consumer as people name it. */
@@ -31,47 +27,12 @@ export const consumerOf = (schema: string): string => schema.replace(/^inbox_/, 
 export const noSuchInbox = (schema: string): string =>
   `its database has no inbox "${schema}". Check the name of the consumer, and its address.`
 
-/**
- * The consumers of `--consumer`, else of `INORDER_CONSUMERS`, else of the configuration. The last two describe the outbox, so a
- * command for an inbox leaves them out.
- */
-export async function namedConsumers(context: Context, flags: readonly string[]): Promise<NamedConsumer[]> {
-  const { schema } = context
-  // An outbox that is down must leave the answer of its consumers.
-  if (await isInbox(context).catch(() => false)) {
-    if (flags.length === 0) return []
-    throw new CliError(
-      `--consumer follows the events of an outbox, and the schema "${schema}" is an inbox. Leave out --schema.`,
-      exitCodes.usage,
-    )
-  }
-  const readSettings = async (): Promise<NamedConsumer[]> =>
-    (await configuredConsumers(context)).map((each) => ({ ...each, isConfigured: true }))
-  if (flags.length === 0) return readSettings()
-  const given = parseConsumers('--consumer', flags.map(cleaned))
-  // The flag replaces the settings, so a mistake in the settings must not stop the command.
-  const configured = await readSettings().catch(() => [])
-  return Promise.all(given.map((each) => completed(context, each, configured)))
+/** The consumers of `INORDER_CONSUMERS`, or else of the configuration. */
+export async function configuredConsumers(context: SettingsContext): Promise<NamedConsumer[]> {
+  return (await readSettings(context)).map((each) => ({ ...each, isConfigured: true }))
 }
 
-/** The settings supply a password that an address lacks, or the address of a consumer that is not in the outbox's database. */
-async function completed(
-  { client, reading }: Context,
-  given: NamedConsumer,
-  configured: readonly NamedConsumer[],
-): Promise<NamedConsumer> {
-  const known = configured.find(({ name }) => name === given.name)
-  if (known?.url === undefined) return given
-  if (given.url !== undefined) return withoutPassword(known.url) === given.url ? known : given
-  const { overview } = await import('@inorder/core/watch')
-  const isElsewhere = await overview({ client, schema: `inbox_${given.name}` }, reading).then(
-    () => false,
-    saysSchemaMissing,
-  )
-  return isElsewhere ? known : given
-}
-
-async function configuredConsumers({ io, options, config }: Context): Promise<NamedConsumer[]> {
+async function readSettings({ io, options, config }: SettingsContext): Promise<NamedConsumer[]> {
   const listed = environmentValue(io.env, 'INORDER_CONSUMERS')
   if (listed !== undefined) return parseConsumers('INORDER_CONSUMERS', listed.split(/,?\s+|,(?=[\w-]+(?:=|,|$))/))
   // As in `connect`, the file is only run when it is needed.
@@ -80,7 +41,7 @@ async function configuredConsumers({ io, options, config }: Context): Promise<Na
 }
 
 /** Each is `NAME=URL` or `NAME`. An error shows no text that could be an address. */
-function parseConsumers(source: string, given: readonly string[]): NamedConsumer[] {
+export function parseConsumers(source: string, given: readonly string[]): NamedConsumer[] {
   const refuse = (problem: string): never => {
     throw new CliError(`${source} ${problem}`, exitCodes.usage)
   }
@@ -93,27 +54,4 @@ function parseConsumers(source: string, given: readonly string[]): NamedConsumer
   })
   const twice = consumers.find(({ name }, index) => consumers.findIndex((each) => each.name === name) !== index)
   return twice === undefined ? consumers : refuse(`names ${twice.name} twice. Name each consumer once.`)
-}
-
-/** Calls `work` with the inbox of each consumer, and closes their connections. */
-export async function withInboxes<T>(
-  context: Context,
-  consumers: readonly NamedConsumer[],
-  work: (inboxes: readonly Pick<Connection, 'client' | 'schema'>[]) => Promise<T>,
-): Promise<T> {
-  const opened: Connection[] = []
-  try {
-    const inboxes = []
-    for (const { name, url } of consumers) {
-      const schema = `inbox_${name}`
-      const options = { ...context.options, schema, urlSource: `the consumer ${name}` }
-      const own =
-        url === undefined ? undefined : await connect({ ...options, url }, context.io, context.config, 'looking')
-      if (own !== undefined) opened.push(own)
-      inboxes.push({ client: (own ?? context).client, schema })
-    }
-    return await work(inboxes)
-  } finally {
-    await Promise.all(opened.map((each) => each[Symbol.asyncDispose]()))
-  }
 }

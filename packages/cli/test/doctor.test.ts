@@ -43,7 +43,7 @@ describe('inorder doctor', () => {
     expect(lines[2]).toMatch(/^warning {3}relays +No relay is alive\.$/)
     expect(lines[3]).toMatch(/^warning {3}failed-events +2 events failed/)
     expect(stdout).toContain('alter table "outbox".events alter column id set cache 1 set increment by 1 set no cycle;')
-    expect(stdout).toMatch(/^failed-events +command +inorder failed groups$/m)
+    expect(stdout).toMatch(/^failed-events +command +inorder failed groups --url \S+$/m)
     expect(stdout).toMatch(/\n25 checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
   })
 

@@ -1,6 +1,5 @@
-import { vocabularyOf } from '@inorder/core/watch'
 import { describe, expect, test } from 'vitest'
-import { explainError, missingSchemaLines } from '../src/explain-error.ts'
+import { explainError } from '../src/explain-error.ts'
 
 const error = (message: string, code: string, cause?: Error): Error =>
   Object.assign(new Error(message, { cause }), { code })
@@ -23,15 +22,6 @@ describe('an error of the command line', () => {
       message: 'This server accepts no writes: it is a replica, or read-only. Use the address of the primary.',
       exitCode: 3,
     })
-  })
-
-  test('names the command that creates a missing outbox, and a schema whose name differs only in case', () => {
-    const missing = (schema: string): string => missingSchemaLines(vocabularyOf({ schema }), undefined).join()
-    expect(missing('outbox')).toBe(
-      'There is no outbox in schema "outbox" of this database. Create it: inorder migrate up',
-    )
-    expect(missing('Outbox')).toContain('case-sensitive')
-    expect(missing("it's mine")).toContain(String.raw`inorder migrate up --schema 'it'\''s mine'`)
   })
 
   test('exits with 2 for a wrong option, 3 for a lost connection, and 1 for any other error', () => {

@@ -63,7 +63,8 @@ test.each(commands.map((command) => [command.join(' '), command] as const))('ino
     const run = async (form: string, tty: boolean, ...more: string[]): Promise<string> => {
       // A command that runs until it is stopped is interrupted when it has shown everything.
       const interruptAt = command[0] === 'tail' ? 'the last' : undefined
-      const ended = await inorder(['--url', fixture.url, ...command, ...more], {
+      const ended = await inorder([...command, ...more], {
+        env: { DATABASE_URL: fixture.url },
         tty,
         ...(interruptAt === undefined ? {} : { interruptAt }),
       })

@@ -84,14 +84,14 @@ describe('the command line without a schema', () => {
     'names the inbox in %s if there is no outbox',
     async (line) => {
       const { code, stderr } = await run(line)
-      expect([code, stderr]).toEqual([1, expect.stringContaining('give --schema inbox_billing\n')])
+      expect([code, stderr]).toEqual([1, expect.stringContaining('give --consumer billing\n')])
     },
   )
 
   it('names the inbox next to the status of an outbox, unless the outbox was asked for', async () => {
     await using both = await consumerFixture()
     await createOutbox({ client: fromPg(both.pool) }).migrate()
-    expect((await run('status', both)).stderr).toContain('--schema inbox_billing')
+    expect((await run('status', both)).stderr).toContain('--consumer billing')
     expect((await run('status --schema outbox', both)).stderr).toBe('')
   })
 })

@@ -1,7 +1,8 @@
 import type { Command } from 'commander'
-import type { LocalContext, LocalRunner } from '../command.ts'
+import type { LocalRunner } from '../command.ts'
 import { type CommandNode, scriptOf, type Shell, shells, treeOf } from '../completion-script.ts'
 import { CliError, exitCodes } from '../io.ts'
+import type { LocalContext } from '../local-context.ts'
 
 export function addCompletionCommand(program: Command, runner: LocalRunner): void {
   runner(

@@ -7,10 +7,11 @@ import type { Dashboard, DashboardOptions } from '@inorder/dashboard'
 import { type Command, InvalidArgumentError } from 'commander'
 import type { Context, Runner } from '../command.ts'
 import { userName } from '../connection.ts'
-import { consumerOf, consumerOption, namedConsumers, withInboxes } from '../consumers.ts'
+import { consumerOption } from '../consumers.ts'
 import { environmentValue } from '../environment.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
+import { requireInboxes } from '../places.ts'
 
 const defaultPort = 7080
 const secretVariable = 'INORDER_DASHBOARD_SECRET'
@@ -48,14 +49,9 @@ async function run(context: Context, _: readonly string[], own: object): Promise
   } = own as ServedDashboard & { readonly consumer?: readonly string[] }
   const served = { port, host, readOnly }
   const many = consumer.length > 0 ? undefined : await schemasOf(context, flag)
-  const named = many === undefined ? await namedConsumers(context, consumer) : []
-  if (named.length > 0)
-    return withInboxes(context, named, (inboxes) =>
-      serveUntilStopped(context, {
-        ...served,
-        consumers: inboxes.map(({ client, schema }) => ({ name: consumerOf(schema), client })),
-      }),
-    )
+  const inboxes = many === undefined ? requireInboxes(context.places) : []
+  const consumers = inboxes.map(({ client, consumer: { name } }) => ({ name, client }))
+  if (consumers.length > 0) return serveUntilStopped(context, { ...served, consumers })
   const { schema, schemas } = await shownOf(context, many)
   return serveUntilStopped({ ...context, schema }, { ...served, schemas })
 }

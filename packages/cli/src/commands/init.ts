@@ -1,10 +1,11 @@
 import { writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { type Command, Option } from 'commander'
-import type { LocalContext, LocalRunner, Own } from '../command.ts'
+import type { LocalRunner, Own } from '../command.ts'
 import { configIn } from '../config.ts'
 import { type BrokerName, brokerNames, configFor, packagesFor } from '../config-template.ts'
 import { CliError, exitCodes, type Io } from '../io.ts'
+import type { LocalContext } from '../local-context.ts'
 
 export function addInitCommand(program: Command, runner: LocalRunner): void {
   runner(

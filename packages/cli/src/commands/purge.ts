@@ -40,13 +40,15 @@ export function addPurgeCommand(program: Command, runner: Runner): void {
 
 async function purge(context: Context, _: readonly string[], own: object): Promise<number> {
   const { operator, output, options, io } = context
-  const { retainDays, ...rest } = own as Own
-  if (rest.force === true && retainDays === undefined)
+  const { retainDays, force, maxRows, batchSize } = own as Own
+  if (force === true && retainDays === undefined)
     throw new CliError('--force needs --retain-days, the retention to force.', exitCodes.usage)
   // The configured relay belongs to an outbox.
-  const { relay } = rest.force === true || (await isInbox(context)) ? {} : await context.config()
+  const { relay } = force === true || (await isInbox(context)) ? {} : await context.config()
   const given: PurgeOptions = {
-    ...rest,
+    ...(force && { force }),
+    ...(maxRows !== undefined && { maxRows }),
+    ...(batchSize !== undefined && { batchSize }),
     ...(relay === undefined ? {} : { relay }),
     ...(retainDays === undefined ? {} : { retainPublishedMs: retainDays * dayMs }),
     signal: io.signal,

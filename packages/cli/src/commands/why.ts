@@ -1,24 +1,25 @@
 import type { EventFacts, Why } from '@inorder/core'
-import type { KeyPath, Vocabulary } from '@inorder/core/watch'
-import { isEvent, plural, stateName, stateOfRow } from '@inorder/core/wording'
+import type { KeyPath, PlaceError } from '@inorder/core/watch'
 import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
-import { commandLine } from '../command-line.ts'
-import { consumerOption, type NamedConsumer, namedConsumers, withInboxes } from '../consumers.ts'
+import { consumerOption } from '../consumers.ts'
+import { explainEvent, explainSighting } from '../event-lines.ts'
+import { saysSchemaMissing } from '../explain-error.ts'
 import { referenceOf } from '../ids.ts'
-import { noteInboxes } from '../inboxes.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { time } from '../output.ts'
-import { showPath } from '../path-lines.ts'
+import { noteInboxes } from '../missing-schema.ts'
+import { showPath, unreadLine } from '../path-lines.ts'
+import { requireInboxes } from '../places.ts'
 import { createProgress, searched } from '../progress.ts'
-import { loadShortError, type ShortError } from '../short-error.ts'
+import { noteUnread, readPath } from '../whole-path.ts'
 
 export function addWhyCommand(program: Command, runner: Runner): void {
   runner(
     program
       .command('why')
       .description('explain where an event is, why it waits, and what to do; for a key, follow the events of that key')
-      .argument('<event>', 'a row id such as 42, an event id (UUID), or a key such as order-7')
+      .argument('[event]', "an event id (UUID), a row id such as '#42', or a key such as order-7")
+      .option('--key <key>', 'follow this key, even if it looks like a row id or an event id')
       .option('--topic <topic>', 'search only in this topic')
       .addOption(consumerOption('also look in the inbox of this consumer')),
     why,
@@ -30,14 +31,30 @@ export async function showEvent(context: Context, [given = '']: readonly string[
   const answer = await lookUp(context, given, undefined)
   if (answer === undefined) return why(context, [given], {})
   await explainEvent(context, answer)
+  // An inbox has the event under the same event id, but under another row id.
+  const eventId = answer.event?.eventId
+  noteUnread(context, eventId === undefined ? undefined : (consumer) => context.command('why', { eventId, consumer }))
   return end(context, given, undefined, answer)
 }
 
-async function why(context: Context, [given = '']: readonly string[], own: Own): Promise<number> {
-  const { output } = context
-  const { topic, consumer = [] } = own as { topic?: string; consumer?: string[] }
-  const consumers = await namedConsumers(context, consumer)
-  const search: Search = { context, consumers, topic }
+async function why(context: Context, args: readonly string[], own: Own): Promise<number> {
+  const { output, places } = context
+  const { topic, key } = own as { topic?: string; key?: string }
+  const given = key ?? args[0]
+  if (given === undefined)
+    throw new CliError(
+      "error: missing required argument 'event'. Give an event id, a row id such as '#42', or --key order-7.",
+      exitCodes.usage,
+    )
+  if (key !== undefined && args.length > 0) throw new CliError('Give an event or --key, not both.', exitCodes.usage)
+  const consumers = requireInboxes(places)
+  const reference = key === undefined ? referenceOf(given) : undefined
+  const inbox = reference !== undefined && 'id' in reference ? undefined : await inboxWithoutOutbox(context)
+  if (inbox !== undefined) return why(inbox, args, own)
+  const search: Search = { context, topic }
+  if (key !== undefined) return aboutKey({ ...search, isOnlyKey: true }, key, undefined)
+  if (consumers.length > 0 && reference !== undefined && 'eventId' in reference)
+    return aboutEventId(search, given, reference.eventId)
   // The path reports the same failure, next to the answers of the consumers.
   const answer = await lookUp(context, given, topic).catch((error: unknown) => {
     if (consumers.length === 0) throw error
@@ -51,7 +68,7 @@ async function why(context: Context, [given = '']: readonly string[], own: Own):
   if (!isKey && !isOnlyId && (topic !== undefined || consumers.length > 0)) return aboutKey(search, given, answer)
   await explainEvent(context, answer)
   if (consumers.length > 0 && row.key === null)
-    output.note(`#${row.id} has no key. Ask a consumer by its event id: inorder why ${row.eventId} --schema inbox_NAME`)
+    noteUnread(context, (consumer) => context.command('why', { eventId: row.eventId, consumer }))
   // A script that asks about an event does not wait for a search of the whole table.
   if (consumers.length > 0 ? row.key === null : isOnlyId || output.json) return end(context, given, topic, answer)
   const path = await (isOnlyId ? searchKey({ ...search, topic: row.topic }, row.key ?? '') : searchKey(search, given))
@@ -63,28 +80,84 @@ async function why(context: Context, [given = '']: readonly string[], own: Own):
   return tell(search, path, answer)
 }
 
+/** A consumer's log prints `why … --consumer NAME`, which must also work where the database has only that inbox. */
+async function inboxWithoutOutbox(context: Context): Promise<Context | undefined> {
+  const { places, address, isSchemaNamed, operator, reading, output } = context
+  const [inbox, ...others] = places.inboxes
+  if (inbox?.address !== address || others.length > 0 || isSchemaNamed) return undefined
+  if (!(await operator.relays(reading).then(() => false, saysSchemaMissing))) return undefined
+  output.line(`This database has no outbox, so only the inbox of ${inbox.consumer.name} was read.`)
+  return { ...context.at(inbox), places: { ...places, outboxes: [], inboxes: [] } }
+}
+
+/** Asks every place, because the event may have no key, or the outbox may be down, have purged it, or never have had it. */
+async function aboutEventId(search: Search, given: string, eventId: string): Promise<number> {
+  const { context, topic } = search
+  const { output } = context
+  const readings = await readPath(context, async (there) => {
+    const answer = await there.operator.why({ eventId }, there.reading)
+    return { there, answer }
+  })
+  const ofOutbox = readings[0]?.value?.answer
+  const row = readings.map(({ value }) => value?.answer.event).find((event) => event !== undefined)
+  if (row === undefined || (topic ?? row.topic) !== row.topic)
+    return aboutKey(search, given, row ? undefined : ofOutbox)
+  if (row.key !== null) {
+    // Only the path gives advice, because one place alone cannot see that an earlier event is missing.
+    for (const { place, value } of readings)
+      if (value?.answer.event !== undefined) await explainSighting(value.there, place.name, value.answer)
+    return tell(search, await searchKey({ ...search, topic: row.topic }, row.key), ofOutbox)
+  }
+  for (const { place, value, error } of readings) {
+    output.line(
+      error === undefined ? place.name : unreadLine({ ...place.source, isInbox: place.consumer !== null }, error),
+    )
+    if (value !== undefined) await explainEvent(value.there, value.answer)
+    output.line('')
+  }
+  const consumers = readings
+    .slice(1)
+    .map(({ place, value, error }) => ({ consumer: place.name, ...value?.answer, error }))
+  output.object({ ...ofOutbox, consumers })
+  return exitCodeOf(readings)
+}
+
 interface Search {
   readonly context: Context
-  readonly consumers: readonly NamedConsumer[]
   readonly topic: string | undefined
+  /** Whether `--key` has ruled out that the text is an id. */
+  readonly isOnlyKey?: true
 }
 
 const rowName = ({ id, key }: EventFacts): string => `the row #${id}, of ${key === null ? 'no key' : `the key ${key}`}`
 const noSuchKey = (key: string): string => `No event with the key ${key} was found.`
+const whyAbsent =
+  'Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention.'
 const isFound = ({ events, places }: KeyPath): boolean =>
   events.length > 0 || places.some(({ stop, error }) => stop !== undefined || error !== undefined)
 
 /** Answers for a key. `byId` is the answer for the same text as an id. */
 async function aboutKey(search: Search, key: string, byId: Why | undefined): Promise<number> {
-  const { context, consumers, topic } = search
-  const { output, operator, reading, terms } = context
+  const { context, topic } = search
+  const {
+    output,
+    operator,
+    reading,
+    places: { inboxes },
+    command,
+  } = context
   const path = await searchKey(search, key)
   const row = byId?.event
-  const other = row && `${key} is also ${rowName(row)}: ${(await terms()).command(`inorder why '#${row.id}'`)}`
+  const other = row && `${key} is also ${rowName(row)}: ${command('why', { rowId: row.id })}`
   if (!isFound(path)) {
-    if (other !== undefined && consumers.length > 0) throw new CliError(`${noSuchKey(key)} ${other}`, exitCodes.finding)
+    if (other !== undefined && inboxes.length > 0) {
+      output.hint(`${noSuchKey(key)} ${other}`)
+      return exitCodes.finding
+    }
     if (byId !== undefined) await explainEvent(context, byId)
     if (row !== undefined) output.line(`That was ${rowName(row)}. ${noSuchKey(key)}`)
+    if (byId === undefined && search.isOnlyKey === true)
+      throw new CliError(`${noSuchKey(key)} ${whyAbsent}`, exitCodes.finding)
     return end(context, key, topic, byId)
   }
   if (other !== undefined) output.line(other)
@@ -95,24 +168,26 @@ async function aboutKey(search: Search, key: string, byId: Why | undefined): Pro
 }
 
 /** Shows a path, after the answer about one of its events. */
-function tell({ context: { output }, consumers }: Search, path: KeyPath, answer: Why | undefined): number {
-  const elsewhere = consumers.filter(({ url }) => url !== undefined).map(({ name }) => name)
-  if (output.json) output.object({ ...answer, path })
-  else showPath(output, path, { explained: answer?.event?.eventId, elsewhere })
-  const failures = path.places.flatMap(({ error }) => error ?? [])
+function tell({ context }: Search, path: KeyPath, answer: Why | undefined): number {
+  if (context.output.json) context.output.object({ ...answer, path })
+  else showPath(context, path, answer?.event?.eventId)
+  return exitCodeOf(path.places)
+}
+
+function exitCodeOf(places: readonly { readonly error?: PlaceError | undefined }[]): number {
+  const failures = places.flatMap(({ error }) => error ?? [])
   if (failures.some(({ code }) => code === 'DATABASE_UNREACHABLE')) return exitCodes.unreachable
   return failures.length > 0 ? exitCodes.finding : exitCodes.fine
 }
 
-async function searchKey({ context, consumers, topic }: Search, key: string): Promise<KeyPath> {
-  const { client, schema, reading, io, output } = context
+async function searchKey({ context, topic }: Search, key: string): Promise<KeyPath> {
+  const { places, reading, io, output } = context
   const { keyPath } = await import('@inorder/core/watch')
   const progress = createProgress(io, output.json)
   const options = { ...reading, signal: io.signal, onProgress: searched(progress, key) }
   try {
-    return await withInboxes(context, consumers, (inboxes) =>
-      keyPath([{ client, schema }, ...inboxes], key, topic === undefined ? options : { ...options, topic }),
-    )
+    const sources = [context, ...places.inboxes].map(({ client, schema }) => ({ client, schema }))
+    return await keyPath(sources, key, topic === undefined ? options : { ...options, topic })
   } finally {
     progress.end()
   }
@@ -127,9 +202,7 @@ async function lookUp(context: Context, given: string, topic: string | undefined
   const ofKey = found.find(({ key }) => key === given)
   if (topic === undefined && byId !== undefined && (byId.state !== 'unknown' || ofKey === undefined)) {
     if (ofKey !== undefined && ofKey.id !== byId.event?.id)
-      output.note(
-        `${given} is also a key: ${(await context.terms()).command(commandLine(['why', given, '--topic', ofKey.topic]))}`,
-      )
+      output.hint(`${given} is also a key: ${context.command('why', { key: given, topic: ofKey.topic })}`)
     return byId
   }
   for (const each of new Set(topic === undefined ? found.map((event) => event.topic) : [topic])) {
@@ -148,46 +221,10 @@ async function end(
 ): Promise<number> {
   if (answer === undefined)
     throw new CliError(
-      `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or kept. Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention.`,
+      `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or kept. ${whyAbsent}`,
       exitCodes.finding,
     )
   context.output.object(answer)
   if (answer.state === 'unknown' && !context.isSchemaNamed) await noteInboxes(context)
   return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
-}
-
-/** Of an unreadable message. */
-const shownBytes = 1000
-
-async function explainEvent({ output, operator, reading, terms: readTerms }: Context, answer: Why): Promise<void> {
-  if (output.json) return
-  const terms = await readTerms()
-  const { event } = answer
-  explain(answer, terms, (text) => output.line(text), await loadShortError())
-  if (event === undefined || isEvent(event) || event.bytes === null) return
-  const found = await operator.content({ id: event.id }, { ...reading, maxBytes: shownBytes })
-  output.line(`content: ${new TextDecoder().decode(found?.payload ?? undefined)}`)
-  if (event.bytes > shownBytes) output.line(`all of it: ${terms.command(`inorder event ${event.id} --payload`)}`)
-}
-
-function explain(
-  { state, sentence, action, event, failures }: Why,
-  terms: Vocabulary,
-  line: (text: string) => void,
-  shortError: ShortError,
-): void {
-  line(`${stateName(state, terms)}: ${sentence}`)
-  line(`next: ${action}`)
-  if (event !== undefined) {
-    line('')
-    const type = event.type === null ? '' : `  ${event.type}`
-    line(`#${event.id}  ${event.eventId}  ${event.topic}/${event.key ?? '(no key)'}${type}`)
-    line(
-      `${stateName(stateOfRow(event), terms)}, ${plural(event.attempts, 'attempt')}, ${plural(event.requeues, 'requeue')}, written ${time(event.createdAtMs)}`,
-    )
-  }
-  for (const { atMs, attempt, outcome, error } of failures.slice(0, 5))
-    line(`attempt ${attempt}  ${time(atMs)}  ${outcome}  ${shortError(error, 120)}`)
-  const stack = failures[0]?.stack
-  if (stack !== undefined) for (const text of ['stack of the last attempt:', ...stack.split('\n')]) line(text)
 }

@@ -1,7 +1,7 @@
 import type { Evidence, Verdict } from './promises.ts'
 import type { Screen } from './screen.ts'
 
-/** Prints the totals and, for every promise, whether it held. */
+/** Prints the totals and, for every promise, whether it was kept. */
 export function printTable(screen: Screen, { deliveries, departures }: Evidence, verdict: Verdict): void {
   const { promises, duplicates, unexplained, effects } = verdict
   const zero = (count: number): string => (count === 0 ? screen.good('0') : screen.bad(String(count)))
@@ -24,7 +24,7 @@ export function printTable(screen: Screen, { deliveries, departures }: Evidence,
   screen.line(`effects        ${effects.applied}  ${faults.join(', ')}`)
   screen.line('')
   for (const { id, promise, held, evidence } of promises) {
-    const word = held ? screen.good('held    ') : screen.bad('NOT HELD')
+    const word = held ? screen.good('kept  ') : screen.bad('BROKEN')
     screen.line(`${screen.strong(id)}  ${promise.padEnd(width)}  ${word}  ${screen.faint(evidence)}`)
   }
 }
