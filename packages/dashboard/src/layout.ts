@@ -29,7 +29,7 @@ export interface PageParts {
 }
 
 /** Which outbox a page shows. */
-export interface Place {
+export interface Whereabouts {
   /** Undefined until the database has answered. */
   readonly database: string | undefined
   /** Undefined on a page about all outboxes. */
@@ -39,7 +39,10 @@ export interface Place {
 }
 
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
-export function layout({ title, body, page, query = '', readAtMs, isLive = false }: PageParts, place: Place): string {
+export function layout(
+  { title, body, page, query = '', readAtMs, isLive = false }: PageParts,
+  place: Whereabouts,
+): string {
   const { database, schema } = place
   const names = [database, schema].filter((name) => name !== undefined).join(' / ')
   return html`<!doctype html>
@@ -68,7 +71,7 @@ ${schema !== undefined && html`<form action="search" role="search"><input type="
 `.text
 }
 
-function placeName({ database, schema, parent }: Place): Html | false {
+function placeName({ database, schema, parent }: Whereabouts): Html | false {
   const names = html`${database !== undefined && html`<b><span>database</span> ${given(database)}</b> `}${schema !== undefined && html`<b><span>schema</span> ${given(schema)}</b>`}`
   if (parent !== undefined && schema !== undefined)
     return html`<a class="place" href="../${parent}">${names} <span>${parent === 'now' ? '↑ whole path' : '▾ change'}</span></a>`

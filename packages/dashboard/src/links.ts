@@ -1,16 +1,17 @@
 import type { EventFacts } from '@inorder/core'
 import { type Html, html, given } from './html.ts'
 
-/** Where a page is, relative to every other page. */
+/** Where a page is, relative to the requested page. `folder` leads to the pages of another place. */
 export function address(
   page: 'event' | 'events' | 'key' | 'action' | 'activity',
   fields: Readonly<Record<string, string>>,
+  folder = '',
 ): string {
-  return `${page}?${new URLSearchParams(fields).toString()}`
+  return `${folder}${page}?${new URLSearchParams(fields).toString()}`
 }
 
-export function eventLink({ id }: Pick<EventFacts, 'id'>, text = `#${id}`): Html {
-  return html`<a href="${address('event', { id })}">${text}</a>`
+export function eventLink({ id }: Pick<EventFacts, 'id'>, folder: string, text = `#${id}`): Html {
+  return html`<a href="${address('event', { id }, folder)}">${text}</a>`
 }
 
 export function keyLink(topic: string, key: string | null): Html {
@@ -19,8 +20,8 @@ export function keyLink(topic: string, key: string | null): Html {
 }
 
 /** A link to the page that says what an action is going to do, and asks. */
-export function actionLink(text: string, fields: Readonly<Record<string, string>>): Html {
-  return html`<a class="button" href="${address('action', fields)}">${text}</a>`
+export function actionLink(text: string, fields: Readonly<Record<string, string>>, folder = ''): Html {
+  return html`<a class="button" href="${address('action', fields, folder)}">${text}</a>`
 }
 
 /** The pages of one of several schemas, relative to the first page. */

@@ -15,6 +15,12 @@ export interface Latest {
   readonly error: unknown
 }
 
+/** Returns the look, or throws why the last attempt failed: an old look is no evidence. */
+export function currentLook({ look, error }: Latest): Look {
+  if (look === undefined || error !== undefined) throw error
+  return look
+}
+
 /** How long all visitors see the same figures, in ms. */
 const sharedMs = 2000
 /** How long a visitor waits for new figures during an outage: a frozen server takes 6 s to time out. */

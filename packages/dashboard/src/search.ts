@@ -1,13 +1,11 @@
-import type { BlockedKey, EventFacts, Operator } from '@inorder/core'
-import type { WatchedOutbox } from '@inorder/core/watch'
+import type { BlockedKey, EventFacts } from '@inorder/core'
 import { findKey } from './find-key.ts'
 import { address } from './links.ts'
 import { isState } from './pages/events.ts'
+import type { Place } from './place.ts'
 
-/** Where a search leads: to one page, or to a list. */
-export type Found = { readonly page: string } | Listed
-
-export interface Listed {
+/** What a search has found in one place. */
+export interface Found {
   readonly events: readonly EventFacts[]
   /** Blocked keys that were perhaps meant. */
   readonly similar: readonly BlockedKey[]
@@ -15,26 +13,44 @@ export interface Listed {
   readonly nextBefore: string | null
 }
 
-/** Leads to an event, a key or a state when the text means only that, and lists what it may mean otherwise. */
-export async function search(outbox: WatchedOutbox, operator: Operator, query: string): Promise<Found> {
-  if (/^#\d{1,18}$/.test(query)) return { page: address('event', { id: query.slice(1) }) }
-  const recent = await operator.find(query)
+/** The row id in a search such as `#42`. */
+export const rowIdOf = (query: string): string | undefined => /^#(\d{1,18})$/.exec(query)?.[1]
+
+/** Finds a row by its id, or else the open and the recent events that the text may mean. Its cost is bounded. */
+export async function searchRecent({ operator }: Place, query: string): Promise<Found> {
+  const id = rowIdOf(query)
+  if (id !== undefined) {
+    const { event } = await operator.why({ id })
+    return { events: event === undefined ? [] : [event], similar: [], nextBefore: null }
+  }
+  const events = await operator.find(query)
   const { keys } = await operator.blockedKeys({ limit: 100 })
-  const similar = keys.filter(({ blockedBy }) => isSimilar(blockedBy.key, query))
+  return { events, similar: keys.filter(({ blockedBy }) => isSimilar(blockedBy.key, query)), nextBefore: null }
+}
+
+/** Also searches the whole table for a key. A number may be an old key, and also the id of a row or a part of an error. */
+export async function searchAll(place: Place, query: string): Promise<Found> {
+  const recent = await searchRecent(place, query)
+  const isKnown = recent.events.some(({ key, topic, type, eventId }) => [key, topic, type, eventId].includes(query))
+  if (isKnown || isState(query.toLowerCase())) return recent
+  const { rows, nextBefore } = await findKey(place.source, { key: query })
+  return { ...recent, events: [...rows, ...recent.events], nextBefore }
+}
+
+/** The page of an event, a key or a state, if the text means only that in all places. Pure. */
+export function onlyMeaning(query: string, results: readonly (Found & Pick<Place, 'folder'>)[]): string | undefined {
+  const events = results.flatMap((found) => found.events.map((event) => ({ ...event, folder: found.folder })))
   const state = query.toLowerCase()
-  if (isState(state) && !recent.some(({ key, topic }) => key === query || topic === query))
-    return { page: address('events', { state }) }
-  // A number may be an old key, and also the id of a row or a part of an error.
-  const mayBeOldKey = !recent.some(({ key, topic, type, eventId }) => [key, topic, type, eventId].includes(query))
-  const { rows, nextBefore } = mayBeOldKey ? await findKey(outbox, { key: query }) : { rows: [], nextBefore: null }
-  const events = [...rows, ...recent]
+  if (isState(state) && !events.some(({ key, topic }) => key === query || topic === query))
+    return address('events', { state })
   const [first] = events
-  if (first === undefined) return { events, similar, nextBefore }
+  if (first === undefined) return undefined
   if (events.every(({ topic, key }) => topic === first.topic && key === query))
-    return { page: address('key', { topic: first.topic, key: query }) }
-  return events.length === 1 && similar.length === 0 && first.id !== query.replace(/^0+/, '')
-    ? { page: address('event', { id: first.id }) }
-    : { events, similar, nextBefore }
+    return address('key', { topic: first.topic, key: query })
+  const isOneEvent = events.every(({ eventId }) => eventId === first.eventId)
+  return isOneEvent && results.every(({ similar }) => similar.length === 0) && first.id !== query.replace(/^0+/, '')
+    ? address('event', { id: first.id }, first.folder)
+    : undefined
 }
 
 /** `7`, `order 7` and `ORDER-7` may all mean `order-7`. Pure. */

@@ -1,22 +1,17 @@
-import { OutboxError } from '@inorder/core'
-import { databaseName, vocabularyOf } from '@inorder/core/watch'
-import { reasonOf } from '@inorder/core/adapter'
+import { databaseName, placesOf, vocabularyOf } from '@inorder/core/watch'
+import { reasonOf, within } from '@inorder/core/adapter'
 import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
-import { layout, type Place } from './layout.ts'
+import { layout, type Whereabouts } from './layout.ts'
+import { folderOf } from './links.ts'
 import type { DashboardOptions } from './options.ts'
-import {
-  type Answer,
-  type ConsumerPages,
-  createOutboxPages,
-  isPage,
-  notFound,
-  type OutboxPages,
-} from './outbox-pages.ts'
+import { type Answer, answerVisit, isPage, notFound } from './outbox-pages.ts'
 import { createOutboxes } from './outboxes.ts'
 import { outboxesPage } from './pages/outboxes.ts'
+import { isMistake } from './pages/sections.ts'
 import { unreadPart } from './pages/verdict.ts'
 import { heading } from './parts.ts'
+import { type OpenPlace, openPlace } from './place.ts'
 import { file, redirect, send } from './responses.ts'
 import { script } from './script.ts'
 import { icon, style } from './style.ts'
@@ -33,35 +28,56 @@ const files: Readonly<Record<string, readonly [text: string, type: string]>> = {
   'icon.svg': [icon, 'image/svg+xml'],
 }
 
+/** How long a page with consumers waits for the name in its header, in ms. A frozen outbox must not delay it twice. */
+const namingMs = 500
+
 /**
  * The last part of a path names the page. With `schemas`, the part before it names the outbox: `~tenant_a/now`. So every
  * relative link and form stays in its outbox, and two tabs can show two tenants.
  */
 export function createSite(options: DashboardOptions): Site {
+  const { schema: outboxSchema = 'outbox', readOnly = false, redact } = options
   const client = keepConnection(options.client)
   const outboxes = options.schemas === undefined ? undefined : createOutboxes(client, options.schemas)
-  const consumers = (options.consumers ?? []).map(({ name, client: own }): ConsumerPages => {
-    const inbox = {
-      client: own === undefined || own === options.client ? client : keepConnection(own),
-      schema: `inbox_${name}`,
-    }
-    return { name, inbox, ...createOutboxPages({ ...options, ...inbox }, []) }
-  })
-  const visited = new Map<string, OutboxPages>()
+  const inboxes = (options.consumers ?? []).map(({ name, client: own }) => ({
+    consumer: name,
+    client: own === undefined || own === options.client ? client : keepConnection(own),
+  }))
+  const paths = new Map<string, readonly OpenPlace[]>()
   let database: string | undefined
 
-  function pagesOf(schema: string): OutboxPages {
-    const pages = visited.get(schema) ?? createOutboxPages({ ...options, client, schema }, consumers)
-    visited.set(schema, pages)
-    return pages
+  function pathOf(schema: string): readonly OpenPlace[] {
+    const path = paths.get(schema) ?? placesOf({ outboxes: [{ client, schema }], inboxes }).map(openPlace)
+    paths.set(schema, path)
+    return path
   }
   // A name that no schema can have is refused now.
-  if (outboxes === undefined) pagesOf(options.schema ?? 'outbox')
+  const consumers = outboxes === undefined ? pathOf(outboxSchema).filter(({ consumer }) => consumer !== null) : []
+
+  /** Answers in the folder of `consumer`, or with null in the folder of the outbox, which is one level above. */
+  async function visit(
+    request: Request,
+    name: string,
+    actor: string,
+    schema: string,
+    consumer: string | null,
+  ): Promise<Answer> {
+    const up = consumer === null ? '' : '../'
+    const path = pathOf(schema).map((place) => {
+      const down = place.consumer === null ? '' : folderOf(place.source.schema)
+      return place.visit(actor, place.consumer === consumer ? '' : up + down)
+    })
+    const own = path.find((place) => place.consumer === consumer)
+    return own === undefined ? notFound : answerVisit({ own, path, readOnly, redact }, request, name)
+  }
+
+  async function nameDatabase(): Promise<void> {
+    database ??= await databaseName({ client })
+  }
 
   async function route(request: Request, name: string, schema: string | undefined, actor: string): Promise<Answer> {
-    database ??= await databaseName({ client }).catch((error: unknown) => {
-      if ((name === 'now' || consumers.length > 0) && schema !== undefined) return undefined
-      throw error
+    await (consumers.length > 0 ? within(nameDatabase(), namingMs) : nameDatabase()).catch((error: unknown) => {
+      if (schema === undefined || (name !== 'now' && consumers.length === 0)) throw error
     })
     if (schema === undefined) {
       if (name === 'now' || name === 'outboxes')
@@ -71,7 +87,7 @@ export function createSite(options: DashboardOptions): Site {
       return name.includes('.') && !name.startsWith('~') ? notFound : { to: `${name}/now` }
     }
     if (outboxes !== undefined && !(await outboxes.has(schema))) return { to: '../outboxes' }
-    return pagesOf(schema).answer(request, name, actor)
+    return visit(request, name, actor, schema, null)
   }
 
   return {
@@ -80,13 +96,14 @@ export function createSite(options: DashboardOptions): Site {
       const served = Object.hasOwn(files, last) ? files[last] : undefined
       if (served !== undefined) return file(...served)
       const name = last === '' ? 'now' : last
-      const consumer = consumers.find(({ inbox }) => inbox.schema === schemaOf(folder))
-      const schema = outboxes === undefined && consumer === undefined ? (options.schema ?? 'outbox') : schemaOf(folder)
-      const answer = await (consumer?.answer(request, name, actor) ?? route(request, name, schema, actor)).catch(
-        (error: unknown) => errorPage(error, schema),
-      )
+      const consumer = consumers.find(({ source }) => source.schema === schemaOf(folder))?.name
+      const schema = outboxes === undefined && consumer === undefined ? outboxSchema : schemaOf(folder)
+      const answer = await (consumer === undefined
+        ? route(request, name, schema, actor)
+        : visit(request, name, actor, outboxSchema, consumer)
+      ).catch((error: unknown) => errorPage(error, schema))
       if ('to' in answer) return redirect(answer.to)
-      const place: Place =
+      const place: Whereabouts =
         consumer === undefined
           ? { database, schema, parent: outboxes && 'outboxes' }
           : { database: undefined, schema, parent: 'now' }
@@ -94,7 +111,7 @@ export function createSite(options: DashboardOptions): Site {
     },
     async close() {
       await outboxes?.close()
-      await Promise.all([...visited.values(), ...consumers].map((pages) => pages.close()))
+      await Promise.all([...paths.values()].flat().map((place) => place.close()))
     },
   }
 }
@@ -106,9 +123,7 @@ function schemaOf(folder: string): string | undefined {
 }
 
 function errorPage(error: unknown, schema = 'outbox'): Answer {
-  // With a cause it is not the request that is wrong, but the connection.
-  const isAsked = error instanceof OutboxError && error.code === 'OPTIONS_INVALID' && !('cause' in error)
-  return isAsked
+  return isMistake(error)
     ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', reasonOf(error))}` }
     : {
         status: 503,

@@ -43,6 +43,7 @@ h2,figcaption{font-size:.95rem;font-weight:600}
 .card>h2:has(+.scroll){padding-bottom:.1rem}.card>h2+p,.card>h2+dl{padding-top:0}.card>p{color:var(--dim)}
 h2 small{font-weight:400;margin-left:.4rem}
 .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(24rem,100%),1fr));gap:1rem}
+.where{margin-top:.5rem;overflow-wrap:anywhere}.where h2{font-size:1.05rem}code{overflow-wrap:anywhere}
 .heading{display:grid;gap:.25rem}
 
 .verdict{border:1px solid var(--line);border-left:5px solid var(--tone);border-radius:10px;background:var(--tint);padding:1rem 1.25rem;display:grid;gap:.5rem}
@@ -89,7 +90,7 @@ button,.button{cursor:pointer;text-decoration:none;display:inline-block;font-wei
 .pills{display:flex;flex-wrap:wrap;gap:.4rem}
 .pills a{border:1px solid var(--line);background:var(--card);border-radius:99px;padding:.2rem .8rem;color:var(--ink);text-decoration:none}
 .pills a[aria-current]{background:var(--accent);border-color:var(--accent);color:var(--card);font-weight:600}
-.filters{display:flex;flex-wrap:wrap;align-items:end;gap:.6rem;border-bottom:1px solid var(--line)}
+.filters{display:flex;flex-wrap:wrap;align-items:end;gap:.6rem}.filters:not(:last-child){border-bottom:1px solid var(--line)}
 .filters label{display:grid;flex:1 1 8rem;color:var(--dim);font-size:.8rem}.filters input{font-size:.95rem;min-width:0;width:100%}
 
 @media(max-width:60rem){.tiles{grid-template-columns:repeat(3,minmax(0,1fr));gap:.5rem}th,td{padding-inline:.6rem}}

@@ -48,6 +48,21 @@ describe('a dashboard with consumers', () => {
     ['key?topic=orders&key=nothing', 'No event of nothing was found'],
     ['key?topic=orders&key=a&only=outbox', 'Pause this key'],
     ['~inbox_billing/now', /whole path.*Replicas\s*replicabrokerin flight/s],
+    ['now', /In the inbox of billing.*Blocked keys.*Replicas.*In the outbox.*Relays/s],
+    ['failures', /This outbox has no failed.*In the inbox of billingCritical.*no such customer/s],
+    ['blocked', /In the outbox.*In the inbox of billing.*p orders#3.*no such customer/s],
+    ['events?state=held', /In the inbox of billing.*#3held/s],
+    ['events?state=published', /Published or handled events.*#1published.*#2handled/s],
+    ['activity', /In the outbox.*In the inbox of billing/s],
+    ['search?q=%233', /In the outbox.*#3published.*In the inbox of billing.*#3held/s],
+    ['event?id=2', /published.*elsewhere.*billingheld Open #3.*no such customer/s],
+    ['event?id=4', 'The consumer has not received the event'],
+    ['~inbox_billing/event?id=3', /Outboxpublished Open #2.*1failedError: no such customer/s],
+    ['~inbox_billing/action?verb=discard&id=3', 'Discard in the inbox of billing'],
+    ['~inbox_billing/failures', 'only the inbox of billing, and not the outbox'],
+    ['events?before=3', 'only the outbox, and not the inbox of billing'],
+    ['event?id=99', 'only the outbox, and not the inbox of billing'],
+    ['events?topic=%00', 'This request has a mistake'],
   ])('answers %s', async (path, expected) => {
     expect(await ask({}, path)).toMatch(expected)
   })
@@ -59,6 +74,35 @@ describe('a dashboard with consumers', () => {
     expect(await ask({ consumers }, path)).toMatch(
       /mail cannot be read.*biling cannot be read.*Check its name.*published/s,
     )
+  })
+
+  it.each(['failures', 'blocked', 'events', 'search?q=such+customer', 'activity', 'event?id=2'])(
+    'names a dead consumer in %s, and shows the others',
+    async (path) => {
+      const consumers = [
+        { name: 'mail', client: fromPg(new pg.Pool({ host: '127.0.0.1', port: await freePort() })) },
+        { name: 'biling' },
+        { name: 'billing', client: fromPg(billing.pool) },
+      ]
+      const text = await ask({ consumers }, path)
+      expect(text).toMatch(/mail ?cannot be read.*biling ?cannot be read.*billing.*#3/s)
+      expect(text).not.toContain('migrate')
+    },
+  )
+
+  it.each(['now', 'failures', 'blocked', 'events'])("links a consumer's rows in %s to its own inbox", async (path) => {
+    const [, section = ''] = /In the inbox of billing(.*?)(?:In the outbox|$)/s.exec((await shop.get(path)).text) ?? []
+    const folders = [...section.matchAll(/href="([^"]*)(?:events?|action)\?/g)].map(([, folder]) => folder)
+    expect(new Set(folders)).toEqual(new Set(['~inbox_billing/']))
+  })
+
+  it("leads from the words of a handler's error to its event, and from there to the outbox", async () => {
+    expect((await shop.get('search?q=such+customer')).text).toContain('<a href="../event?id=2">')
+  })
+
+  it("offers no action on a consumer's rows when it is read-only", async () => {
+    expect(await ask({}, 'failures')).toContain('Requeue …')
+    expect(await ask({ readOnly: true }, 'failures')).not.toContain('Requeue …')
   })
 
   it.each([
