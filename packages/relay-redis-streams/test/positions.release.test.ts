@@ -94,6 +94,29 @@ positionTest(
   },
 )
 
+for (const [start, options] of Object.entries({ 'its oldest entry': {}, now: { startAt: 'now' } } as const))
+  positionTest(
+    open,
+    `a trimmed stream that is added to a consumer is no damage, if the consumer starts at ${start}`,
+    async ({ name, source, inbox, expect }) => {
+      const added = await open(`${name}-added`, 0)
+      const reading = (...stream: string[]) => ({
+        ...options,
+        receiver: redisStreamsReceiver({ url: brokers[0].url, stream, shards: 2, trimRead: true }),
+      })
+      const first = await inbox.start(reading(name))
+      await source.send('a1')
+      await inbox.reaches('a1')
+      await first.stop()
+      await added.send('a2', 'a3')
+      await added.deleteMessages()
+      await inbox.start(reading(name, `${name}-added`))
+      await added.send('a4')
+      await inbox.reaches('a1 a4')
+      expect([await inbox.held(), await inbox.critical()]).toEqual([[], []])
+    },
+  )
+
 positionTest(
   open,
   'entries that another program has acknowledged between pending ones are no gap',
