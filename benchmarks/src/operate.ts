@@ -5,9 +5,10 @@ import { fileURLToPath } from 'node:url'
 import { fromPg, type Operator, type SqlConnector } from '@inorder/core'
 import { keyPath } from '@inorder/core/watch'
 import type pg from 'pg'
-import type { Benchmark, BenchmarkContext } from './benchmark.ts'
+import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
 import { type Figure, rounded } from './figure.ts'
 import { blockedKeysOf, fillLargeOutbox, largeOutboxRows } from './large-outbox.ts'
+import { keyIndexCost } from './operate/key-index.ts'
 import { openClient, openOutbox, startBenchmarkServer } from './server.ts'
 import { median } from './statistics.ts'
 
@@ -32,10 +33,14 @@ export const operate: Benchmark = {
     'commands of an operator on call: status, lanes, why, failures and lists, on ten million rows with 100,000 blocked keys',
   async run(context) {
     await using server = await startBenchmarkServer()
+    const ofIndex = wanted(context.only, 'key-index')
+      ? await keyIndexCost(server, context)
+      : { tables: [], figures: [] }
+    if (!wanted(context.only, 'questions')) return { ...ofIndex, environment: server.environment, broken: [] }
     const url = await server.emptyOutbox()
     const rows = context.rows ?? largeOutboxRows
     const questions = await load(url, rows, context)
-    const figures: Figure[] = []
+    const figures: Figure[] = [...ofIndex.figures]
     const cells: string[][] = []
     await using under = await openOutbox(url)
     const operator = under.outbox.operator({ actor: 'benchmark' })
@@ -58,7 +63,7 @@ export const operate: Benchmark = {
       head: ['question', 'asked first', 'median again', 'whole process'],
       rows: cells,
     }
-    return { tables: [table], figures, environment: server.environment, broken: [] }
+    return { tables: [table, ...ofIndex.tables], figures, environment: server.environment, broken: [] }
   },
 }
 
