@@ -16,7 +16,7 @@ export function eventLink({ id }: Pick<EventFacts, 'id'>, folder: string, text =
 
 export function keyLink(topic: string, key: string | null): Html {
   if (key === null) return html`<small>${given(topic)}, no key</small>`
-  return html`<a${key.length > 40 && html` class="long"`} href="${address('key', { topic, key })}">${given(key)}</a> <small>${given(topic)}</small>`
+  return html`<a${key.length > 40 && html` class="long"`} href="${address('key', { topic, key })}">${given(key)}</a> <small class="topic">${given(topic)}</small>`
 }
 
 /** A link to the page that says what an action is going to do, and asks. */

@@ -43,7 +43,8 @@ export function onlyMeaning(query: string, results: readonly (Found & Pick<Place
   const state = query.toLowerCase()
   if (isState(state) && !events.some(({ key, topic }) => key === query || topic === query))
     return address('events', { state })
-  const [first] = events
+  // If several places have the same event, the visitor wants the place where it is stuck.
+  const first = events.find(({ status }) => status !== 'published') ?? events[0]
   if (first === undefined) return undefined
   if (events.every(({ topic, key }) => topic === first.topic && key === query))
     return address('key', { topic: first.topic, key: query })

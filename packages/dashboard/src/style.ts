@@ -21,7 +21,7 @@ small,.dim{color:var(--dim)}
 .brand{display:flex;align-items:center;gap:.5rem;color:#fff;font-size:1.1rem;font-weight:700;text-decoration:none;letter-spacing:-.01em}
 .brand::before{content:"";width:24px;height:24px;background:url(icon.svg)}
 .place{color:#fff;background:#2b3150;border-radius:6px;padding:.2rem .65rem;text-decoration:none;font-weight:600;min-width:0}
-.place span{color:#bcc2dc;font-weight:400;font-size:.82rem}.place b{display:inline-block;font-weight:600}.place b:not(:last-child){margin-right:.4rem}a.place:hover{background:#3a4168}
+.place span{white-space:nowrap;color:#bcc2dc;font-weight:400;font-size:.82rem}.place b{display:inline-block;font-weight:600}.place b:not(:last-child){margin-right:.4rem}a.place:hover{background:#3a4168}
 .top form{display:flex;gap:.4rem;flex:1 1 17rem;max-width:27rem;margin-left:auto}
 .top input{flex:1;min-width:0}
 .top input,.top button{background:#2b3150;border-color:#4b5280;color:#fff}.top input::placeholder{color:#bcc2dc}.top button:hover{background:#3a4168}
@@ -43,7 +43,9 @@ h2,figcaption{font-size:.95rem;font-weight:600}
 .card>h2:has(+.scroll){padding-bottom:.1rem}.card>h2+p,.card>h2+dl{padding-top:0}.card>p{color:var(--dim)}
 h2 small{font-weight:400;margin-left:.4rem}
 .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(24rem,100%),1fr));gap:1rem}
-.where{margin-top:.5rem;overflow-wrap:anywhere}.where h2{font-size:1.05rem}code{overflow-wrap:anywhere}
+.where{margin-top:.5rem;overflow-wrap:anywhere}.where h2{font-size:1.05rem}
+code{overflow-wrap:anywhere;font-size:.85rem;background:var(--card);border:1px solid var(--line);border-radius:4px;padding:0 .25rem}
+.topic::before{content:"in\\a0"}.names dt::first-letter{text-transform:none}
 .heading{display:grid;gap:.25rem}
 
 .verdict{border:1px solid var(--line);border-left:5px solid var(--tone);border-radius:10px;background:var(--tint);padding:1rem 1.25rem;display:grid;gap:.5rem}
@@ -93,9 +95,10 @@ button,.button{cursor:pointer;text-decoration:none;display:inline-block;font-wei
 .filters{display:flex;flex-wrap:wrap;align-items:end;gap:.6rem}.filters:not(:last-child){border-bottom:1px solid var(--line)}
 .filters label{display:grid;flex:1 1 8rem;color:var(--dim);font-size:.8rem}.filters input{font-size:.95rem;min-width:0;width:100%}
 
+@media(min-width:60rem){td[data-title=type],td[data-title=key]{min-width:10rem}}
 @media(max-width:60rem){.tiles{grid-template-columns:repeat(3,minmax(0,1fr));gap:.5rem}th,td{padding-inline:.6rem}}
 @media(max-width:42rem){
-.top>div,.tabs>div,main{padding-inline:.75rem}.top form{max-width:none}.place{flex:1 1 10rem;font-size:.85rem;padding-inline:.5rem}.tabs nav{column-gap:.85rem;font-size:.9rem}
+.top>div,.tabs>div,main{padding-inline:.75rem}.top form{max-width:none}.place{flex:1 1 10rem;font-size:.85rem;padding-inline:.5rem}.tabs nav{flex:1 1 100%;justify-content:space-between;column-gap:.5rem;font-size:.88rem}
 h1{font-size:1.15rem}.verdict,.act{padding-inline:.85rem}.tiles a{padding-inline:.65rem}.tiles b{font-size:1.3rem}.tiles small{display:none}
 .path{grid-template-columns:1fr;gap:1.5rem}.path li+li::before{content:"↓";left:calc(50% - 1rem);top:-1.5rem}
 thead{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}

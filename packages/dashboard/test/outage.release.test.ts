@@ -1,5 +1,8 @@
+import { fromPg } from '@inorder/core'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { consumerFixture, poisoned } from '../../core/test/support/consumer-fixture.ts'
+import { createDashboard } from '../src/index.ts'
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
 
 /** The longest wait for a page, in ms: a statement may take 5 s, and the answer of a frozen server is awaited 1 s more. */
@@ -39,4 +42,22 @@ describe('a dashboard without its database', () => {
     await start()
     await expect.poll(async () => (await fixture.get('now')).text).not.toContain('The database does not answer')
   })
+})
+
+it('a frozen server hides no consumer on another server, and every page names the frozen places', async () => {
+  await using billing = await consumerFixture()
+  await poisoned(billing, { leaseMs: 30_000 })
+  const consumers = [{ name: 'mail' }, { name: 'billing', client: fromPg(billing.pool) }]
+  await using dashboard = createDashboard({ client: fromPg(fixture.pool), consumers, authorize: () => 'jane' })
+  server.pause()
+  onTestFinished(() => server.resume())
+  const pages = ['now', 'events', 'blocked', 'failures', 'key?key=p', 'search?q=customer', '~inbox_billing/event?id=3']
+  await Promise.all(
+    pages.map(async (page) => {
+      const answer = await dashboard.fetch(new Request(`http://localhost/${page}`))
+      const text = (await answer.text()).replaceAll(/<[^>]*>/g, '')
+      expect(answer.status, page).toBe(200)
+      expect(text, page).toMatch(/Outbox ?cannot be read.*mail ?cannot be read.*no such customer/s)
+    }),
+  )
 })

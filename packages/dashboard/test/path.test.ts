@@ -53,6 +53,8 @@ describe('a dashboard with consumers', () => {
     ['blocked', /In the outbox.*In the inbox of billing.*p orders#3.*no such customer/s],
     ['events?state=held', /In the inbox of billing.*#3held/s],
     ['events?state=published', /Published or handled events.*#1published.*#2handled/s],
+    ['key?topic=orders&key=p', /#3 held.*#4 blocked/s],
+    ['~inbox_billing/key?topic=orders&key=p', /#4.*blocked.*#3.*held/s],
     ['activity', /In the outbox.*In the inbox of billing/s],
     ['search?q=%233', /In the outbox.*#3published.*In the inbox of billing.*#3held/s],
     ['event?id=2', /published.*elsewhere.*billingheld Open #3.*no such customer/s],

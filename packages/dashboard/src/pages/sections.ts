@@ -1,4 +1,5 @@
 import { OutboxError } from '@inorder/core'
+import { within } from '@inorder/core/adapter'
 import { notReadProblem, type PlaceReading, readPlaces, type Verdict, type Vocabulary } from '@inorder/core/watch'
 import { given, type Html, html } from '../html.ts'
 import { type Place, placeInWords } from '../place.ts'
@@ -8,6 +9,9 @@ import { levelBadge, problemPart } from './verdict.ts'
 
 /** How long a page waits for its places, in ms. A frozen server fails after 6 s, and a browser ends a refresh after 10 s. */
 export const answerMs = 8000
+
+/** How long a list waits for the verdict in its heading, in ms. A slow verdict must not cost a list that was read. */
+const verdictMs = 6000
 
 /** Several places show few rows each, so that the rows of the outbox do not push the consumers out of sight. */
 export const pageSizeOf = (places: readonly Place[]): number => (places.length === 1 ? 50 : 10)
@@ -29,8 +33,8 @@ export async function readSections<T>(
   const sections = await readPlaces(
     places,
     async (place) => {
-      const [answer, { look, error }] = await Promise.all([ask(place), place.latest()])
-      return { ...answer, verdict: error === undefined ? look?.verdict : undefined }
+      const [answer, latest] = await Promise.all([ask(place), within(place.latest(), verdictMs)])
+      return { ...answer, verdict: latest?.value.error === undefined ? latest?.value.look?.verdict : undefined }
     },
     { timeoutMs },
   )
@@ -51,10 +55,10 @@ export function sectionsPage<T>(
   show: (found: T, place: Place, terms: Vocabulary) => Html,
 ): SectionsPage {
   const parts = sections.map(({ place, value, error }) => {
-    if (error !== undefined) return problemPart(notReadProblem(place, error), 'minor')
-    const shown = show(value.found, place, value.terms)
+    const shown =
+      error === undefined ? show(value.found, place, value.terms) : problemPart(notReadProblem(place, error), 'minor')
     if (sections.length === 1) return shown
-    return html`<section class="stack">${placeHeading(place, value.verdict)}${shown}</section>`
+    return html`<section class="stack">${placeHeading(place, value?.verdict)}${shown}</section>`
   })
   return { body: html`${top}${parts}`, status: sections.some(({ error }) => error === undefined) ? 200 : 503 }
 }
