@@ -44,7 +44,7 @@ h2,figcaption{font-size:.95rem;font-weight:600}
 h2 small{font-weight:400;margin-left:.4rem}
 .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(24rem,100%),1fr));gap:1rem}
 .where{margin-top:.5rem;overflow-wrap:anywhere}.where h2{font-size:1.05rem}
-code{overflow-wrap:anywhere;font-size:.85rem;background:var(--card);border:1px solid var(--line);border-radius:4px;padding:0 .25rem}
+code{white-space:pre-wrap;overflow-wrap:anywhere;font-size:.85rem;background:var(--card);border:1px solid var(--line);border-radius:4px;padding:0 .25rem}
 .topic::before{content:"in\\a0"}.names dt::first-letter{text-transform:none}
 .heading{display:grid;gap:.25rem}
 
@@ -95,7 +95,7 @@ button,.button{cursor:pointer;text-decoration:none;display:inline-block;font-wei
 .filters{display:flex;flex-wrap:wrap;align-items:end;gap:.6rem}.filters:not(:last-child){border-bottom:1px solid var(--line)}
 .filters label{display:grid;flex:1 1 8rem;color:var(--dim);font-size:.8rem}.filters input{font-size:.95rem;min-width:0;width:100%}
 
-@media(min-width:60rem){td[data-title=type],td[data-title=key]{min-width:10rem}}
+@media(min-width:60rem){td[data-title=type],td[data-title=key],td[data-title=topics]{min-width:10rem}}
 @media(max-width:60rem){.tiles{grid-template-columns:repeat(3,minmax(0,1fr));gap:.5rem}th,td{padding-inline:.6rem}}
 @media(max-width:42rem){
 .top>div,.tabs>div,main{padding-inline:.75rem}.top form{max-width:none}.place{flex:1 1 10rem;font-size:.85rem;padding-inline:.5rem}.tabs nav{flex:1 1 100%;justify-content:space-between;column-gap:.5rem;font-size:.88rem}
