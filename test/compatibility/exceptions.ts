@@ -69,6 +69,13 @@ const exceptions: readonly Exception[] = [
   },
   {
     release: '04af1c61',
+    names: ['health', 'why 3'].map((line) => `golden.test.ts: inorder ${line}`),
+    kind: 'corrected wrong result',
+    reason:
+      'Advice did not work as printed: a shell takes the #2 of "requeue #2" for a comment, and a plain discard does not find a retrying event. Advice now has whole commands with event ids. A held key also seemed blocked only since its last attempt.',
+  },
+  {
+    release: '04af1c61',
     names: ['prints a replay of exactly the missing events, and its effect on the order'],
     kind: 'corrected wrong result',
     reason:

@@ -293,9 +293,7 @@ it('repair refuses before it writes, and the grant that it prints is enough', as
     /^3 .*the database of billing/,
   )
   await inInbox(`delete from migrations where name = 'inbox-0004'`)(ends)
-  expect(await refusal('--consumer', `billing=${billing.url}`, '--yes')).toMatch(
-    /^1 .*inbox-0004.*--schema inbox_billing/,
-  )
+  expect(await refusal('--consumer', `billing=${billing.url}`, '--yes')).toMatch(/^1 .*inbox-0004.*--consumer billing/)
   await ends.replica.migrate()
   const [grant = ''] = /grant .*;/.exec(await refusal(...asRole)) ?? []
   expect(Object.keys(await billing.rows())).toEqual(['a1', 'p1'])

@@ -16,18 +16,17 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
   let transcript = ''
 
   async function run(command: string): Promise<{ code: number; text: string }> {
-    const words = command.replace(`${name}=URL`, `${name}=${url}`).split(' ')
-    const env = { DATABASE_URL: words.includes(`inbox_${name}`) ? url : shop.url }
-    const { code, stdout, stderr } = await inorder(words, { env })
+    const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `${name}=${url}` }
+    const { code, stdout, stderr } = await inorder(command.split(' '), { env })
     transcript += `\n$ inorder ${command}\n${stdout}${code > 1 ? stderr : ''}`
     return { code, text: stdout }
   }
 
   for (;;) {
     await consumer.settle()
-    const verify = await run(`verify --consumer ${name}=URL --grace 0 --limit 3`)
-    const status = await run(`status --schema inbox_${name}`)
-    if (verify.code === 0 && verify.text.includes(`${name}: verified:`) && /^well /m.test(status.text)) return done
+    const verify = await run(`verify --consumer ${name} --grace 0 --limit 3`)
+    const status = await run(`status --consumer ${name}`)
+    if (verify.code === 0 && verify.text.includes(`${name}: verified:`) && /^healthy /m.test(status.text)) return done
     const action = firstAdvice(verify.text + status.text, consumer)
     if (action === undefined || done.length === mostActions)
       throw new Error(`The advice of the tools did not bring ${name} back:\n${transcript}`)
@@ -37,19 +36,16 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
   }
 }
 
-/** Three pieces of advice are sentences and not commands: to deploy a handler, to copy the history, and to requeue held events. */
+/** Two pieces of advice are sentences and not commands: to deploy a handler, and to copy the history. */
 function firstAdvice(text: string, { deployment: { name, types = allTypes } }: ConsumerFixture): string | undefined {
   if (types !== allTypes && /deploy[^.]* handler/i.test(text)) return 'deploy'
   const [, historyFrom] =
     /Later events of their keys are held[^]*?a repair with --published-from (\S+Z)/.exec(text) ?? []
-  if (historyFrom !== undefined) return `repair --consumer ${name}=URL --published-from ${historyFrom}`
+  if (historyFrom !== undefined) return `repair --consumer ${name} --published-from ${historyFrom}`
   // A command on a line of its own is the main advice. Commands inside sentences come after it.
   const [, command] =
     /^ +inorder ((?:repair|replay) .*)/m.exec(text) ??
     /`inorder ((?:repair|replay|requeue|discard) [^`]*)`/.exec(text) ??
     []
-  return (
-    command ??
-    (/(Fix|Otherwise fix) the cause and requeue/.test(text) ? `requeue --all --schema inbox_${name}` : undefined)
-  )
+  return command
 }

@@ -1,3 +1,5 @@
+import { inlineCommand } from '../../kit/printed-command.ts'
+import type { FoundSchema } from '../../postgres/schema/vocabulary.ts'
 import type { Evidence } from '../health/problem.ts'
 
 /**
@@ -78,6 +80,16 @@ export function command(...lines: readonly string[]): Fix {
 
 export function advice(...lines: readonly string[]): Fix {
   return { kind: 'advice', lines }
+}
+
+const restoreAdvice = (target: FoundSchema | undefined): Fix =>
+  advice(`Restore it as ${inlineCommand(target, 'migrate sql')} prints it.`)
+
+/** The fix for a part of the schema that differs from its migration. `withTarget` later makes its command name the schema. */
+export const asPrinted: Fix = restoreAdvice(undefined)
+
+export function withTarget(found: Found, target: FoundSchema): Found {
+  return found.fix === asPrinted ? { ...found, fix: restoreAdvice(target) } : found
 }
 
 const ranks: Readonly<Record<Severity, number>> = { ok: 0, info: 1, warning: 2, error: 3 }

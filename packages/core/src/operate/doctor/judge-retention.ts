@@ -1,3 +1,4 @@
+import { commandFor } from '../../kit/printed-command.ts'
 import type { PurgeScope, Rule, Wish } from '../../postgres/retention/retention.ts'
 import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
 import type { OldestEvents } from './oldest-events.sql.ts'
@@ -17,8 +18,9 @@ export function judgeOverdue(
   { scope: { retainMs, topics, isExcept }, overdueMs }: Overdue,
   rules: readonly Rule[],
   givenMs: number | undefined,
-  { published, relay }: Vocabulary,
+  terms: Vocabulary,
 ): Found {
+  const { published, relay } = terms
   const ofScope = rules.filter(({ topic }) => (topic !== null && topics.includes(topic)) !== isExcept)
   const groups = [...new Set(ofScope.flatMap(({ wish }) => wish?.group ?? []))]
   const isAssumed = givenMs === undefined && groups.length === 0
@@ -30,7 +32,9 @@ export function judgeOverdue(
     what: `The oldest ${published} event${of} is ${days(oldestMs)} days old, but the retention is ${days(retainMs)} days${isAssumed ? ' (the default, because no relay group has stored one)' : asked}. Events are not purged, or more slowly than new ones arrive.`,
     evidence: { oldestMs: Math.round(oldestMs), retainPublishedMs: retainMs, groups },
     // Not rounded: a smaller number would delete events that should be kept.
-    fix: command(givenMs === undefined ? 'inorder purge' : `inorder purge --retain-days ${givenMs / 86_400_000}`),
+    fix: command(
+      commandFor(terms, 'purge', { 'retain-days': givenMs === undefined ? undefined : givenMs / 86_400_000 }),
+    ),
   }
 }
 

@@ -9,7 +9,7 @@ import {
   type SequencePlace,
 } from '../../relay/start/id-sequence.sql.ts'
 import type { Names, TableName } from '../../postgres/schema/names.ts'
-import { advice, cautiousSql, type Found, sql } from './finding.ts'
+import { advice, asPrinted, cautiousSql, type Found, sql } from './finding.ts'
 
 /** All sessions together must take ids in ascending order. */
 export function judgeSequence(names: Names, sequence: IdSequence | undefined): Found[] {
@@ -20,7 +20,7 @@ export function judgeSequence(names: Names, sequence: IdSequence | undefined): F
         severity: 'error',
         what,
         evidence: { sequence: null },
-        fix: advice('Restore it as `inorder migrate sql` prints it.'),
+        fix: asPrinted,
       },
     ]
   }

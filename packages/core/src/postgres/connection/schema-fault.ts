@@ -1,4 +1,5 @@
 import { OutboxError } from '../../contract/errors.ts'
+import { inlineCommand } from '../../kit/printed-command.ts'
 import { reasonOf, removeParameters, withCauses } from '../../kit/reason-of.ts'
 import { vocabularyOf } from '../schema/vocabulary.ts'
 import { sqlFault, sqlState } from './sql-state.ts'
@@ -25,5 +26,5 @@ export function explainSchema(error: unknown, what: string, schema: string): nev
 export function migrationAdvice(schema: string, isInbox?: boolean): string {
   const vocabulary = vocabularyOf({ schema, isInbox })
   const owner = vocabulary.isInbox ? 'consumer' : 'outbox'
-  return `Run ${owner}.migrate() once. With your own migration tool, run the SQL that \`${vocabulary.command('inorder migrate sql --missing')}\` prints. The SQL of ${owner}.migrationSql() works only for a new schema.`
+  return `Run ${owner}.migrate() once. With your own migration tool, run the SQL that ${inlineCommand(vocabulary, 'migrate sql', { missing: true })} prints. The SQL of ${owner}.migrationSql() works only for a new schema.`
 }

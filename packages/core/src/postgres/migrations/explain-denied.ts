@@ -1,3 +1,4 @@
+import { inlineCommand } from '../../kit/printed-command.ts'
 import { advised } from '../connection/connection-errors.ts'
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
@@ -22,7 +23,7 @@ from (select) one left join pg_namespace n on n.nspname = $1`,
   const [user, mayCreate, otherOwner, mayRead] = rows[0] ?? []
   const role = quoteIdentifier(String(user))
   if (typeof otherOwner === 'string') {
-    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the SQL that \`${vocabularyOf(names).command('inorder migrate sql --missing')}\` prints.`
+    const advice = `The tables in schema ${names.quotedSchema} belong to the role ${quoteIdentifier(otherOwner)}, not to ${role}. Migrate as that role, or let it run the SQL that ${inlineCommand(vocabularyOf(names), 'migrate sql', { missing: true })} prints.`
     const grant = `grant usage on schema ${names.quotedSchema} to ${role}; grant select on ${names.table('migrations')}, ${names.table('settings')} to ${role};`
     const toRead = mayRead === 't' ? '' : ` If no step is missing, it is enough that the owner runs: ${grant}`
     return advised(error, new OutboxError('SCHEMA_DENIED', advice + toRead))

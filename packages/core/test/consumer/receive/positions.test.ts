@@ -170,7 +170,7 @@ test('a running replica continues when a restore takes its record away, and name
     alter table inbox_billing.events drop column outbox_id cascade`)
   await read(0n, 1n, [message('a1')])
   expect(await fixture.rows()).toHaveProperty('a1')
-  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder migrate up --schema inbox_billing'))
+  expect(fixes(fixture)).toContainEqual(expect.stringContaining('inorder migrate up --consumer billing'))
 })
 
 test('a role that may not write the record still receives, and the printed grant works without a restart', async () => {

@@ -66,6 +66,12 @@ describe('why', () => {
     expect([state, sentence.includes('one at a time')]).toEqual(['ready', isIsolated])
   })
 
+  it('counts the retries of a held event into the time for which its key is blocked', async () => {
+    await using fixture = await outboxFixture()
+    const [id] = await insertEvents(fixture.pool, 1, { ...failed, status: `'held'`, ready_at: `'2026-01-01T00:00Z'` })
+    expect((await answerOf(fixture, id))[1]).toContain('has blocked its key since 2026-01-01T00:00')
+  })
+
   it('distinguishes an event that blocks its key from one that its key left behind', async () => {
     await using fixture = await outboxFixture(() => rejected)
     await fixture.enqueue({ payload: '1' }, { payload: '2' })

@@ -1,15 +1,24 @@
+import { inlineCommand } from '../../../kit/printed-command.ts'
+import { mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
+import { forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
-import { inFront, inSpan, lastError, times } from '../phrases.ts'
+import { inFront, inSpan, lastError, times, toRetryNow } from '../phrases.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
 /** The verdict lists the event in front instead. */
-export function whyBlocked(nowMs: number, stop: EventFacts, before: number, isCounted = true): WhyAnswer {
+export function whyBlocked(
+  nowMs: number,
+  stop: EventFacts,
+  before: number,
+  terms: Vocabulary,
+  isCounted = true,
+): WhyAnswer {
   const front = inFront(before)
   if (stop.status === 'pending' && stop.availableAtMs === null)
     return {
       state: 'blocked',
       sentence: `It is blocked by #${stop.id}, whose topic ${stop.topic} is paused. ${front}.`,
-      action: `Resume the topic ${stop.topic} when the reason no longer applies.`,
+      action: `Resume that topic when the reason no longer applies: ${inlineCommand(terms, 'resume', { topic: stop.topic })}.`,
     }
   const waits =
     stop.status === 'held'
@@ -20,7 +29,12 @@ export function whyBlocked(nowMs: number, stop: EventFacts, before: number, isCo
     sentence: `It is blocked by #${stop.id} of its key, ${waits}. ${front}. Last error of #${stop.id}: ${lastError(stop)}`,
     action:
       stop.status === 'held'
-        ? `Fix the cause and requeue #${stop.id}, or discard it to unblock the key.`
-        : `Fix the cause and ${isCounted ? `reschedule #${stop.id} to now` : `wait for the next try of #${stop.id}`}, or discard it to unblock the key.`,
+        ? afterHeld(stop, terms)
+        : `Fix the cause and wait for the next try of #${stop.id}, or discard it to unblock the key.${isCounted ? ` ${toRetryNow(stop, terms)}` : ''}`,
   }
+}
+
+function afterHeld(stop: EventFacts, terms: Vocabulary): string {
+  if (mayBeDuplicate(stop)) return forgottenAdvice
+  return `Fix the cause and requeue that event: ${inlineCommand(terms, 'requeue', { eventId: stop.eventId })}. Or discard it to unblock the key.`
 }

@@ -1,3 +1,4 @@
+import { commandFor, inlineCommand } from '../../../kit/printed-command.ts'
 import { damageType } from '../../../postgres/schema/rows.sql.ts'
 import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
@@ -16,20 +17,25 @@ export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judge
     sinceMs: latest.createdAtMs,
     error: latest.lastError,
     // One loss can cause a report for each partition.
-    action: afterDamage(count === 1 ? latest.id : `--type ${damageType}`, terms),
+    action: afterDamage(count === 1 ? { eventId: latest.eventId } : { type: damageType }, terms),
     event: latest.id,
     check: 'failed-events',
-    entries: [{ evidence: { reports: count, latest: latest.id }, commands: [`inorder why ${latest.id}`] }],
+    entries: [
+      {
+        evidence: { reports: count, latest: latest.id },
+        commands: [commandFor(terms, 'why', { eventId: latest.eventId })],
+      },
+    ],
   }
 }
 
 export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer, 'state'> {
   return {
     sentence: `This is a report of damage at the broker. No key waits for it. Last error: ${lastError(report)}`,
-    action: afterDamage(report.id, terms),
+    action: afterDamage({ eventId: report.eventId }, terms),
   }
 }
 
-function afterDamage(selection: string, { command }: Vocabulary): string {
-  return `Run \`inorder verify --consumer NAME=URL\` on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: \`${command(`inorder discard ${selection}`)}\`.`
+function afterDamage(selection: { eventId: string } | { type: string }, terms: Vocabulary): string {
+  return `Run ${inlineCommand(terms, 'verify')} on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: ${inlineCommand(terms, 'discard', selection)}.`
 }

@@ -1,9 +1,8 @@
-import type { UncountedTries } from '../../../contract/relay-state.ts'
 import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import type { EventFacts, FailureFacts, LineFacts, OwnerFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, total, type VerdictFacts } from '../facts.ts'
-import { eventName, inSpan, lastError, times } from '../phrases.ts'
+import { eventName, inSpan, lastError, times, toRetryNow, whyCommand } from '../phrases.ts'
 import { type DoctorEntry, type Judged, severityOf, waitedTooLong } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 import { whyBlocked } from './blocked.ts'
@@ -31,7 +30,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
   const advice =
     count === blocked.uncounted.length
       ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They have counted no attempt of these events, so they count as ready.`
-      : 'Fix the cause, or discard the event to unblock its key.'
+      : `Fix the cause, and the next attempt unblocks the key.${first === undefined ? '' : ` ${toRetryNow(first, terms)}`}`
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
   return {
@@ -45,15 +44,16 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
     action: `${advice}${relays.length === 0 ? ` No ${terms.relay} is running now.` : ''}`,
     event: first?.id ?? uncounted?.id ?? rows[0]?.example ?? null,
     check: 'stopped-lanes',
-    entries: [...uncountedEntry(blocked.uncounted), ...waitedTooLong(facts, 'retrying')],
+    entries: [...uncountedEntry(facts), ...waitedTooLong(facts, 'retrying')],
   }
 }
 
-function uncountedEntry(all: readonly UncountedTries[]): DoctorEntry[] {
+function uncountedEntry(facts: VerdictFacts): DoctorEntry[] {
+  const all = facts.blocked.uncounted
   return all.slice(0, 1).map(({ id, topic, tries, forMs, cause }) => ({
     what: `${plural(all.length, 'event blocks its key and is', 'events block their keys and are')} retried without counting attempts. #${id} of ${topic} was tried ${times(tries)} in ${Math.round(forMs / 1000)} s: ${cause}`,
     evidence: { events: all.length, first: id, topic, tries, forMs, cause },
-    commands: [`inorder why ${id}`],
+    commands: [whyCommand(facts, id)],
   }))
 }
 
@@ -67,7 +67,7 @@ export function whyRetrying(
 ): WhyAnswer | undefined {
   const { stop = null, before = 0 } = line ?? {}
   const retried = stop ?? asCounted(nowMs, event, line)
-  if (retried !== undefined && retried.id !== event.id) return whyBlocked(nowMs, retried, before, stop !== null)
+  if (retried !== undefined && retried.id !== event.id) return whyBlocked(nowMs, retried, before, terms, stop !== null)
   const { availableAtMs, attempts } = retried ?? event
   if (availableAtMs !== null && (retried !== undefined || availableAtMs > nowMs))
     return {
@@ -75,7 +75,7 @@ export function whyRetrying(
       sentence: `It failed ${times(attempts)}${retried === undefined ? ofMost(line?.owner) : ''}. The ${terms.relay} retries it ${inSpan(availableAtMs - nowMs)}. Last error: ${lastError(retried ?? event, failures)}`,
       action:
         retried === undefined
-          ? 'Wait, or fix the cause and reschedule it to now.'
+          ? `Fix the cause, and wait for the next attempt. ${toRetryNow(event, terms)}`
           : 'Fix the cause and wait for that try, or discard it to unblock its key.',
     }
   return undefined

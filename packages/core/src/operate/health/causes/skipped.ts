@@ -1,4 +1,5 @@
 import { canHandle, type EventKind, handlerNames, kindText } from '../../../contract/handler-set.ts'
+import { inlineCommand } from '../../../kit/printed-command.ts'
 import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, named } from '../../../kit/wording.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
@@ -53,9 +54,9 @@ function skippedKinds(kinds: readonly SkippedKind[]): string {
 }
 
 /** A replayed event keeps its row id, so it goes before the later events of its key that are held or pending. */
-function replaySteps({ topic, type }: EventKind, { command, word }: Vocabulary): string {
-  const filter = type === null ? `--topic ${word(topic)}` : `--type ${word(type)}`
-  return `run \`${command(`inorder replay --skipped ${filter}`)}\`. After that, requeue any later events that are held. The replayed events take effect before those, but after later events that are handled already. If the skipped events must have no effect, run \`erase\` with the same flags instead.`
+function replaySteps({ topic, type }: EventKind, terms: Vocabulary): string {
+  const filter = type === null ? { topic } : { type }
+  return `run ${inlineCommand(terms, 'replay', { skipped: true, ...filter })}. After that, requeue any later events that are held. The replayed events take effect before those, but after later events that are handled already. If the skipped events must have no effect, run \`erase\` with the same flags instead.`
 }
 
 function withHandler({ skipped = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
@@ -88,7 +89,7 @@ function onlySkipping({ relays, skipped = [], terms }: VerdictFacts, record: Inb
   ])
   return {
     sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
-    action: `Compare the names of the handlers with the types of the events. After a correction, run \`${terms.command('inorder replay --skipped')}\`. If the names are right, add \`otherwise\` to ignore the other events.`,
+    action: `Compare the names of the handlers with the types of the events. After a correction, run ${inlineCommand(terms, 'replay', { skipped: true })}. If the names are right, add \`otherwise\` to ignore the other events.`,
     event: first.example,
   }
 }
@@ -98,7 +99,7 @@ function mistyped({ skipped = [], terms }: VerdictFacts, record: InboxRecord): S
   if (kind === undefined) return undefined
   return {
     sentence: `${skippedKinds([kind])}, and no recent event is for its handler ${mistypedHandler(record, kind) ?? ''}.`,
-    action: `If that is a typo, correct it and run \`${terms.command('inorder replay --skipped')}\`. If not, add \`otherwise\` to ignore such events.`,
+    action: `If that is a typo, correct it and run ${inlineCommand(terms, 'replay', { skipped: true })}. If not, add \`otherwise\` to ignore such events.`,
     event: kind.example,
   }
 }
@@ -116,6 +117,6 @@ export function whySkipped(event: EventFacts, terms: Vocabulary, record: InboxRe
   return {
     state: 'skipped',
     sentence: `It was skipped at ${time(event.publishedAtMs)}, and had no effect: no replica had a handler for its ${kindText(event)}.`,
-    action: `${firstSteps[doubt ?? 'harmless']} \`${terms.command(`inorder replay ${event.id} --skipped`)}\`.`,
+    action: `${firstSteps[doubt ?? 'harmless']} ${inlineCommand(terms, 'replay', { eventId: event.eventId, skipped: true })}.`,
   }
 }
