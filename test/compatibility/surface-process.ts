@@ -21,7 +21,9 @@ const urlOf = (path: string): string => pathToFileURL(join(folder, 'packages', p
 const core = (await import(urlOf('core/src/index.ts'))) as typeof Core
 const cli = (await importSourceOf('createProgram', urlOf('cli'))) as typeof Cli
 const { createDashboard } = (await import(urlOf('dashboard/src/index.ts'))) as typeof Dashboards
-const { brokerMetricNames, metricNames } = (await import(urlOf('telemetry/src/index.ts'))) as typeof Telemetry
+const { brokerMetricNames, handlerMetricNames, metricNames } = (await import(
+  urlOf('telemetry/src/index.ts')
+)) as typeof Telemetry
 const { memoryBroker, memoryPublisher, memoryReceiver } = (await import(
   urlOf('relay-memory/src/index.ts')
 )) as typeof Memory
@@ -145,7 +147,11 @@ noteFlags(
   ),
   'inorder',
 )
-for (const { prometheus, kind, unit, labels } of Object.values({ ...metricNames, ...brokerMetricNames })) {
+for (const { prometheus, kind, unit, labels } of Object.values({
+  ...metricNames,
+  ...brokerMetricNames,
+  ...handlerMetricNames,
+})) {
   surface.set(`metric ${prometheus}`, `${kind} of ${unit}`)
   for (const label of labels) surface.set(`label ${label} of ${prometheus}`, 'present')
 }

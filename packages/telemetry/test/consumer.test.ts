@@ -117,7 +117,10 @@ describe('a consumer', () => {
     expect(value('outbox_publish_attempts_total', { outcome: 'acknowledged' })).toBe(1)
     expect(value('outbox_publish_attempts_total', { outcome: 'permanent' })).toBe(2)
     expect(value('outbox_relays_alive')).toBe(1)
-    // The hour at the broker is in neither.
+    expect(value('outbox_handler_events_total', { handler: 'orders', outcome: 'failed' })).toBe(1)
+    expect(text).not.toContain('handler="otherwise"')
+    // Only the lag of the handler includes the hour before the event reached the inbox.
+    expect(['1800', '7200'].map((le) => value('outbox_handler_lag_seconds_bucket', { le }))).toEqual([0, 1])
     expect(value('outbox_delivery_lag_seconds_bucket', { le: '300' })).toBe(1)
     expect(value('outbox_oldest_pending_age_seconds')).toBeLessThan(300)
   })
