@@ -62,6 +62,13 @@ const exceptions: readonly Exception[] = [
   },
   {
     release: '04af1c61',
+    names: ['is logged with event, key, cause and stack: at the first attempt, and when the event is held'],
+    kind: 'corrected wrong result',
+    reason:
+      "In the producer's shell, the logged command advised a second inbox. It now names the consumer, and the text names the handler and the attempt. No field has changed.",
+  },
+  {
+    release: '04af1c61',
     names: ['shows what blocks keys and who holds vacuum back, even when counting times out'],
     kind: 'corrected wrong result',
     reason:

@@ -1,9 +1,13 @@
 import type { Finding } from '../contract/publisher.ts'
+import { inlineCommand } from '../kit/printed-command.ts'
 import { notify, warnOnce } from '../kit/user-functions.ts'
+import { amount } from '../kit/wording.ts'
+import { outageText } from '../postgres/connection/connection-errors.ts'
 import { vocabularyOf } from '../postgres/schema/vocabulary.ts'
-import type { Log } from '../relay/index.ts'
+import { eventLabel, type Log } from '../relay/index.ts'
 import { errorText } from '../kit/error-text.ts'
 import type { ConsumerSettings } from './consumer-options.ts'
+import type { HeldAtStart } from './held-at-start.sql.ts'
 import type { ConsumerSignal } from './signals.ts'
 
 /** Passes signals that do not come from the relay to the log and to `onSignal`. */
@@ -21,7 +25,7 @@ export function observerOf(
     if (error !== undefined) {
       isInOutage = true
       const cause = errorText(error)
-      const message = `The consumer ${name} cannot ${status === 'not-storing' ? 'store messages' : 'receive'}, and retries: ${cause}`
+      const message = `The consumer ${name} cannot ${status === 'not-storing' ? 'store messages' : 'receive'}, and retries: ${outageText(error) ?? cause}`
       log.write({ level: 'warn', message, fields: { ...fields, cause } })
     } else if (isInOutage && status === 'receiving') {
       isInOutage = false
@@ -33,6 +37,16 @@ export function observerOf(
     if (signal.kind === 'receiver') logReceiver(signal)
     else if (signal.kind !== 'received' && signal.kind !== 'backlog') log.signal(signal, origin)
     notify(() => onSignal?.(signal), warn)
+  }
+}
+
+/** People deploy a fix and expect the restart to retry held events. This notice tells them that those events still wait. */
+export function heldNotice(name: string, schema: string, { count, precision, oldest }: HeldAtStart): ConsumerSignal {
+  const list = `${count > oldest.length ? ', beginning with' : ':'} ${oldest.map(eventLabel).join(', ')}`
+  return {
+    kind: 'notice',
+    what: `The consumer ${name} starts with ${amount(count, precision, 'held event')}${list}. A held event blocks its key, and a restart does not retry it.`,
+    fix: `To see the error and what to do, run ${inlineCommand({ schema, isInbox: true }, 'status')}.`,
   }
 }
 

@@ -1,5 +1,7 @@
+import { outageText } from '../postgres/connection/connection-errors.ts'
 import { slotCount } from '../postgres/schema/lane.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
+import { isEvent } from '../postgres/schema/rows.sql.ts'
 import type { Vocabulary } from '../postgres/schema/vocabulary.ts'
 import { plural } from '../kit/wording.ts'
 
@@ -12,6 +14,15 @@ export interface LogEntry {
   /** Of the entries of a series, only the first of each minute is worth a line. */
   readonly series?: string
 }
+
+/** What a relay was trying to do when its database failed. */
+const activities = {
+  find: 'look for events',
+  load: 'load payloads',
+  settle: 'store outcomes',
+  ownership: 'renew its lease',
+  purge: 'delete old events',
+} as const
 
 /**
  * The log line of a signal; undefined for polls and successful calls, which happen all the time. `textOf` turns a cause into
@@ -44,7 +55,10 @@ export function logEntryOf(
       return entry('warn', `${what}: their events are ${published} one at a time`, { slots })
     }
     case 'lease-lost':
-      return entry('warn', `the lease expired before it was renewed: other ${relay}s may own its slots`)
+      return entry(
+        'warn',
+        `the lease expired before it was renewed, so other ${relay}s may have taken over. This ${relay} gets a new lease by itself`,
+      )
     case 'purged': {
       const { events } = signal
       if (events === 0) return undefined
@@ -52,11 +66,21 @@ export function logEntryOf(
     }
     case 'failed': {
       const { event, held } = signal
-      const { id, eventId, topic, key, attempts } = event
+      const { key, attempts } = event
+      // A message that could not be read has failed before it reached any handler.
+      const handler = terms.isInbox && isEvent(event) ? signal.destination : undefined
       const cause = textOf(signal.cause)
       const ended = held ? (key === null ? 'and is held' : 'and blocks its key') : 'and its key continues'
-      const message = `${nameOf(event)} failed after ${plural(attempts, 'attempt')} ${ended}: ${cause}`
-      return entry('error', message, { id, eventId, topic, key, attempts, held, cause })
+      const what = isEvent(event)
+        ? `${eventLabel(event)} failed after ${plural(attempts, 'attempt')} ${ended}`
+        : "a problem with the broker's messages needs an operator"
+      return entry('error', `${what}: ${cause}`, {
+        ...fieldsOf(event, handler),
+        attempt: attempts,
+        attempts,
+        held,
+        cause,
+      })
     }
     case 'breaker': {
       const { destination, open, unused } = signal
@@ -68,14 +92,15 @@ export function logEntryOf(
         return entry('info', message, { destination, open })
       }
       const cause = textOf(signal.cause)
-      const message = `${name} is unavailable: ${cause}. Its events wait, which costs no attempt`
+      const message = `${name} is unavailable: ${withoutFullStop(cause)}. Its events wait, which costs no attempt`
       return entry('warn', message, { destination, open, cause })
     }
     case 'database': {
       const { use, ok } = signal
-      if (ok) return entry('info', `the database works again (${use})`, { use, ok })
+      if (ok) return entry('info', `the database works again, so the ${relay} can ${activities[use]}`, { use, ok })
       const cause = textOf(signal.cause)
-      const message = `the database fails (${use}): ${cause.replace(/\.$/, '')}. The ${relay} retries`
+      const what = outageText(signal.cause) ?? `the database fails: ${withoutFullStop(cause)}`
+      const message = `${what}. The ${relay} keeps trying to ${activities[use]}`
       return entry('warn', message, { use, ok, cause })
     }
     case 'notice':
@@ -89,10 +114,13 @@ export function logEntryOf(
       const event = events[acknowledged]
       // An outage has its own line.
       if (failure === undefined || failure.kind === 'unavailable' || event === undefined) return undefined
-      const { id, eventId, topic, key } = event
-      const cause = textOf(failure.cause)
-      const message = `an attempt to ${terms.publish} ${nameOf(event)} ${terms.isInbox ? 'in' : 'to'} ${destination} failed: ${cause}`
-      return { ...entry('warn', message, { destination, id, eventId, topic, key, cause }), series: destination }
+      const [cause, attempt] = [textOf(failure.cause), event.attempts + 1]
+      const when = failure.kind === 'transient' ? 'without spending an attempt' : `in attempt ${attempt}`
+      const what = terms.isInbox
+        ? `the handler ${destination} failed on ${eventLabel(event)} ${when}`
+        : `an attempt to publish ${eventLabel(event)} to ${destination} failed`
+      const fields = { destination, ...fieldsOf(event, terms.isInbox ? destination : undefined), attempt, cause }
+      return { ...entry('warn', `${what}: ${cause}`, fields), series: destination }
     }
     case 'found':
     case 'idle':
@@ -101,4 +129,19 @@ export function logEntryOf(
   }
 }
 
-const nameOf = ({ id, topic, key }: SignalEvent): string => `event ${id} (${topic}/${key ?? 'no key'})`
+function fieldsOf({ id, eventId, topic, key, traceId }: SignalEvent, handler: string | undefined): LogEntry['fields'] {
+  return {
+    id,
+    eventId,
+    topic,
+    key,
+    ...(handler !== undefined && { handler }),
+    ...(traceId !== undefined && { traceId }),
+  }
+}
+
+const withoutFullStop = (text: string): string => text.replace(/\.$/, '')
+
+/** Names an event in a line of the log, such as `event 7 (orders/order-42)`. */
+export const eventLabel = ({ id, topic, key }: Pick<SignalEvent, 'id' | 'topic' | 'key'>): string =>
+  `event ${id} (${topic}/${key ?? 'no key'})`

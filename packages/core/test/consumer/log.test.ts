@@ -1,13 +1,14 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { startProxy } from '@inorder/harness'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { permanent, transient } from '../../src/entries/consumer.ts'
-import type { Logger } from '../../src/index.ts'
+import type { Logger, RelayMessage } from '../../src/index.ts'
 import { consumerFixture, effect, handReceiver, labelOf, message, type Options } from '../support/consumer-fixture.ts'
 
 /** `customer` is not a property of an event. */
 const withTypo = (event: object): unknown => (event as { customer: { address: string } }).customer.address
 const failing: Options = { handlers: { orders: withTypo }, maxAttempts: 3, backoffMinMs: 0 }
-const lineOfTypo = /at (?:\w+\.)?withTypo .*log\.test\.ts:8:/
+const lineOfTypo = /at (?:\w+\.)?withTypo .*log\.test\.ts:9:/
 
 function textLogger(): Logger & { readonly lines: string[] } {
   const lines: string[] = []
@@ -51,13 +52,40 @@ describe('the error of a handler', () => {
     await consumer.drain()
     expect(logger.lines.map((line) => line.split('\n', 2))).toEqual(
       [
-        'warn Consumer billing: an attempt to handle event 1 (orders/a) in orders failed',
+        'warn Consumer billing: the handler orders failed on event 1 (orders/a) in attempt 1',
         'error Consumer billing: event 1 (orders/a) failed after 3 attempts and blocks its key',
       ].map((what) => [
         `${what}: TypeError: Cannot read properties of undefined (reading 'address')`,
-        `See: inorder why ${sent.eventId} --schema inbox_billing`,
+        `See: inorder why ${sent.eventId} --consumer billing`,
       ]),
     )
+  })
+
+  const traceId = '4bf92f3577b34da6a3ce929d0e0e4736'
+  it.each([
+    [`00-${traceId}-00f067aa0ba902b7-01`, traceId],
+    ['not a trace', undefined],
+  ])('has the fields handler, attempt and traceId, if the traceparent is %s', async (traceparent, expected) => {
+    await using fixture = await consumerFixture()
+    const lines: unknown[] = []
+    function note(...given: unknown[]): void {
+      const [fields, text] = given as [Record<string, unknown>, string]
+      lines.push([
+        fields['signal'],
+        fields['handler'],
+        fields['attempt'],
+        fields['traceId'],
+        /^Trace: (.+)/m.exec(text)?.[1],
+      ])
+    }
+    const logger = { warn: note, error: note, bindings: () => ({}) }
+    const consumer = await fixture.started({ ...failing, logger })
+    await consumer.store([message('a1', { headers: { traceparent } })])
+    await consumer.drain()
+    expect(lines).toEqual([
+      ['published', 'orders', 1, expected, expected],
+      ['failed', 'orders', 3, expected, expected],
+    ])
   })
 
   it('cannot forge a line of the log, and neither can a key or a type', async () => {
@@ -175,6 +203,48 @@ it('the log has the beginning and the end of each outage, also of the second in 
       'info The consumer billing is receiving again.',
     ])
   }
+})
+
+it('without a logger, a lost database gives one warning at the beginning of the outage and one at its end', async () => {
+  await using fixture = await consumerFixture()
+  const texts = warnings()
+  const url = new URL(fixture.url)
+  await using proxy = await startProxy(Number(url.port))
+  url.port = String(proxy.port)
+  await using behindProxy = await consumerFixture(url.href)
+  const failed = new Set<string>()
+  function observer(told: unknown): void {
+    const { signal } = told as RelayMessage
+    if (signal.kind === 'database') failed.add(signal.use)
+  }
+  subscribe('inorder:relay', observer)
+  onTestFinished(() => void unsubscribe('inorder:relay', observer))
+  await behindProxy.started({ onSignal: undefined as never, leaseMs: 3000 })
+  proxy.refuse(true)
+  proxy.reset()
+  await expect.poll(() => [...failed]).toEqual(expect.arrayContaining(['find', 'ownership']))
+  proxy.refuse(false)
+  await expect
+    .poll(() => texts.flatMap((text) => /the database (?:is unavailable|works again)/.exec(text) ?? []))
+    .toEqual(['the database is unavailable', 'the database works again'])
+  expect(texts.join()).not.toContain('Try again')
+})
+
+it.each([
+  [0, []],
+  [1, ['starts with 1 held event: event 2 (orders/k0).']],
+  [4, ['starts with 4 held events, beginning with event ']],
+])('a start names the %i events that were held before it, and no unreadable message', async (count, expected) => {
+  await using fixture = await consumerFixture()
+  const before = await fixture.started({ ...failing, maxAttempts: 1 })
+  const events = Array.from({ length: count }, (_, n) => message('a1', { key: `k${String(n)}` }))
+  await before.store([message('b1', { createdAt: new Date(Number.NaN) }), ...events])
+  await before.drain()
+  await before.stop()
+  const logger = textLogger()
+  // Messages are stored through the session that has asked for the held events, so its answer comes first.
+  await (await fixture.started({ logger })).store([message('c1')])
+  expect(logger.lines).toEqual(expected.map((text) => expect.stringContaining(text) as string))
 })
 
 it('a drain before the start says that it receives nothing', async () => {

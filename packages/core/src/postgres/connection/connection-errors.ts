@@ -1,4 +1,5 @@
 import { OutboxError } from '../../contract/errors.ts'
+import { errorText } from '../../kit/error-text.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
 import { sqlFault, sqlState } from './sql-state.ts'
 import { addressRules } from '../../kit/url-problem.ts'
@@ -108,12 +109,22 @@ export function explainConnection(error: unknown, { during, afterOutage }: Error
   const advice = `${hints[state ?? code] ?? ''}${afterOutage ?? tryAgain}`
   if (state !== undefined && afterOutage === undefined)
     return advised(error, new OutboxError('DATABASE_UNREACHABLE', advice))
-  return new OutboxError('DATABASE_UNREACHABLE', `Cannot reach the database: ${reason}. ${advice}`, { cause: error })
+  return new OutboxError('DATABASE_UNREACHABLE', `${cannotReach}${reason}. ${advice}`, { cause: error })
 }
 
+const cannotReach = 'Cannot reach the database: '
 const tryAgain = 'Try again when it is back.'
 /** Advice after an outage, for a call that only reads. */
 export const lookAgain: string = `Nothing was changed. ${tryAgain}`
+
+/**
+ * Words an outage for the log of a relay or a consumer. They retry by themselves, so the reader must not be told to try again.
+ * Returns undefined for an error that does not have this advice.
+ */
+export function outageText(error: unknown): string | undefined {
+  const [reason = '', afterAdvice] = reasonOf(error).split(`. ${tryAgain}`)
+  return afterAdvice === '' ? `the database is unavailable (${errorText(reason.replace(cannotReach, ''))})` : undefined
+}
 
 /** A failover or a starting container ends these faults, but a wrong address causes them too. */
 const hints: Readonly<Record<string, string>> = {
