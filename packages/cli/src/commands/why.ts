@@ -1,11 +1,11 @@
-import type { EventFacts, Why } from '@inorder/core'
+import type { EventFacts, OutboxError, Why } from '@inorder/core'
 import type { KeyPath, PlaceError } from '@inorder/core/watch'
 import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { consumerOption } from '../consumers.ts'
 import { explainEvent, explainSighting } from '../event-lines.ts'
 import { saysSchemaMissing } from '../explain-error.ts'
-import { referenceOf } from '../ids.ts'
+import { type Reference, referenceOf } from '../ids.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { noteInboxes } from '../missing-schema.ts'
 import { showPath, unreadLine } from '../path-lines.ts'
@@ -20,6 +20,7 @@ export function addWhyCommand(program: Command, runner: Runner): void {
       .description('explain where an event is, why it waits, and what to do; for a key, follow the events of that key')
       .argument('[event]', "an event id (UUID), a row id such as '#42', or a key such as order-7")
       .option('--key <key>', 'follow this key, even if it looks like a row id or an event id')
+      .option('--history', 'list all events of a waiting key, even if that means reading the whole of a large table')
       .option('--topic <topic>', 'search only in this topic')
       .addOption(consumerOption('also look in the inbox of this consumer')),
     why,
@@ -51,13 +52,15 @@ async function why(context: Context, args: readonly string[], own: Own): Promise
   const reference = key === undefined ? referenceOf(given) : undefined
   const inbox = reference !== undefined && 'id' in reference ? undefined : await inboxWithoutOutbox(context)
   if (inbox !== undefined) return why(inbox, args, own)
-  const search: Search = { context, topic }
+  const search: Search = { context, topic, failures: new Map() }
+  if (own.history !== true && (await explainedWithoutSearch(search, given, reference))) return exitCodes.fine
   if (key !== undefined) return aboutKey({ ...search, isOnlyKey: true }, key, undefined)
   if (consumers.length > 0 && reference !== undefined && 'eventId' in reference)
     return aboutEventId(search, given, reference.eventId)
   // The path reports the same failure, next to the answers of the consumers.
   const answer = await lookUp(context, given, topic).catch((error: unknown) => {
     if (consumers.length === 0) throw error
+    search.failures.set(context.schema, error)
     return undefined
   })
   const row = answer?.event
@@ -80,6 +83,42 @@ async function why(context: Context, args: readonly string[], own: Own): Promise
   return tell(search, path, answer)
 }
 
+/**
+ * An index finds the event that a key waits for, but the key's history may need the whole table. Advice for a consumer depends on
+ * that history, because an earlier event may be missing. So only an answer for one place can leave it out.
+ */
+async function explainedWithoutSearch(
+  { context, topic }: Search,
+  key: string,
+  reference: Reference | undefined,
+): Promise<boolean> {
+  const { client, schema, operator, reading, output, places, command } = context
+  const isNumber = /^\d+$/.test(key)
+  if (output.json || places.inboxes.length > 0 || (reference !== undefined && !isNumber)) return false
+  const { isKeySearchQuick } = await import('@inorder/core/watch')
+  if (await isKeySearchQuick({ client, schema }, reading)) return false
+  const found = topic === undefined ? await operator.find(key, reading) : [{ key, topic }]
+  const topics = new Set(found.filter((event) => event.key === key).map((event) => event.topic))
+  const answers = await Promise.all([...topics].map((each) => operator.why({ topic: each, key }, reading)))
+  const waiting = answers.filter(({ event }) => event?.key === key)
+  // Without --topic, a number is a row id first.
+  const byId = reference === undefined || topic !== undefined ? undefined : await operator.why(reference, reading)
+  if (byId?.event !== undefined && byId.event.key !== key) {
+    await explainEvent(context, byId)
+    output.line(`That was ${rowName(byId.event)}. For the key ${key}, run: ${command('why', { key })}`)
+    return true
+  }
+  if (waiting.length === 0) return false
+  for (const answer of waiting) {
+    await explainEvent(context, answer)
+    output.line('')
+  }
+  output.line('The other events of this key were not searched, because that reads the whole table.')
+  output.line(`To search them, run: ${command('why', { key, topic, history: true })}`)
+  output.line(`For an index that makes the search quick, run: ${command('doctor')}`)
+  return true
+}
+
 /** A consumer's log prints `why … --consumer NAME`, which must also work where the database has only that inbox. */
 async function inboxWithoutOutbox(context: Context): Promise<Context | undefined> {
   const { places, address, isSchemaNamed, operator, reading, output } = context
@@ -98,6 +137,7 @@ async function aboutEventId(search: Search, given: string, eventId: string): Pro
     const answer = await there.operator.why({ eventId }, there.reading)
     return { there, answer }
   })
+  for (const each of readings) if (each.error !== undefined) search.failures.set(each.place.source.schema, each.cause)
   const ofOutbox = readings[0]?.value?.answer
   const row = readings.map(({ value }) => value?.answer.event).find((event) => event !== undefined)
   if (row === undefined || (topic ?? row.topic) !== row.topic)
@@ -125,6 +165,8 @@ async function aboutEventId(search: Search, given: string, eventId: string): Pro
 interface Search {
   readonly context: Context
   readonly topic: string | undefined
+  /** The errors of the places that have failed so far, by schema. The search does not wait for those places again. */
+  readonly failures: Map<string, unknown>
   /** Whether `--key` has ruled out that the text is an id. */
   readonly isOnlyKey?: true
 }
@@ -180,13 +222,17 @@ function exitCodeOf(places: readonly { readonly error?: PlaceError | undefined }
   return failures.length > 0 ? exitCodes.finding : exitCodes.fine
 }
 
-async function searchKey({ context, topic }: Search, key: string): Promise<KeyPath> {
+async function searchKey({ context, topic, failures }: Search, key: string): Promise<KeyPath> {
   const { places, reading, io, output } = context
   const { keyPath } = await import('@inorder/core/watch')
   const progress = createProgress(io, output.json)
   const options = { ...reading, signal: io.signal, onProgress: searched(progress, key) }
   try {
-    const sources = [context, ...places.inboxes].map(({ client, schema }) => ({ client, schema }))
+    const sources = [context, ...places.inboxes].map(({ client, schema }) => {
+      const failure = failures.get(schema) as OutboxError | undefined
+      const isDown = failure?.code === 'DATABASE_UNREACHABLE'
+      return { client: isDown ? { ...client, connect: () => Promise.reject(failure) } : client, schema }
+    })
     return await keyPath(sources, key, topic === undefined ? options : { ...options, topic })
   } finally {
     progress.end()
