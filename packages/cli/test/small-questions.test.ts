@@ -75,6 +75,7 @@ describe('ten times the history costs at most twice the buffers', () => {
     ['events --published-from 2019-01-01 --published-to 2021-01-01', /unwanted.*overtaken.*old/s],
     ['verify --consumer billing --published-from TEN_MINUTES_AGO --json', /"handled":202\b/],
     ['erase --skipped --schema inbox_billing --dry-run --json', /"matched":1\b/],
+    ['why stuck', /^held: .*--history|key stuck: 2 events/s],
   ])('for %s', expectSameCost)
 
   describe('with the index that the doctor prints', () => {
