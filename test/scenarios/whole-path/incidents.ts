@@ -26,6 +26,7 @@ type Cure = (() => unknown) | undefined
 
 export type Fact =
   | 'the order waits'
+  | 'a handler has failed'
   | 'a row is held'
   | 'a key is blocked'
   | 'the broker is down'
@@ -69,7 +70,7 @@ export const incidents: readonly Incident[] = [
     headline: /Event #4 of the key 2 is retrying/,
     detail: /unknown currency CHF/,
     why: /retrying.*unknown currency CHF/s,
-    facts: ['the order waits', 'a key is blocked'],
+    facts: ['the order waits', 'a key is blocked', 'a handler has failed'],
     action: 'reschedule',
   },
   {
@@ -80,7 +81,7 @@ export const incidents: readonly Incident[] = [
     headline: /Event #4 of the key 2 failed, and is held/,
     detail: /unknown currency CHF/,
     why: /held.*unknown currency CHF/s,
-    facts: ['the order waits', 'a key is blocked', 'a row is held'],
+    facts: ['the order waits', 'a key is blocked', 'a handler has failed', 'a row is held'],
     action: 'requeue',
   },
   {
@@ -89,6 +90,7 @@ export const incidents: readonly Incident[] = [
     cause: slowDown,
     level: 'warning',
     headline: /The oldest event waits for the handler order\.paid/,
+    detail: /Find out what makes the handlers slow/,
     why: /may be handling it now/,
     facts: ['the order waits'],
   },
@@ -100,7 +102,7 @@ export const incidents: readonly Incident[] = [
     headline: /Event #4 of the key 2 is retrying/,
     detail: /handlerTimeoutMs/,
     why: /retrying.*handlerTimeoutMs/s,
-    facts: ['the order waits', 'a key is blocked'],
+    facts: ['the order waits', 'a key is blocked', 'a handler has failed'],
     action: 'reschedule',
   },
   {
