@@ -41,6 +41,14 @@ describe('the advice of verify', () => {
     expect((await inorder([...commandsOf(report).flat(), '--yes'], { env })).stdout).toContain('1 event copied')
   })
 
+  it('replays in the database that it has verified', async () => {
+    const { shop, send, verify } = await bothEnds()
+    await send('a1')
+    const replay = /xargs .*?@inorder\/cli (.*?)`/.exec((await verify()).stdout)?.[1] ?? ''
+    expect(replay).toBe(`replay --yes --url ${shop.url}`)
+    expect(await inorder([...replay.split(' '), '1'])).toMatchObject({ code: 0 })
+  })
+
   it('begins with the migration for an inbox without a record', async () => {
     const { billing, send, deliver, verify } = await bothEnds()
     await send('a1 b1')
