@@ -29,7 +29,7 @@ export function addWhyCommand(program: Command, runner: Runner): void {
 
 /** Explains one event, without a search for the other events of a key. */
 export async function showEvent(context: Context, [given = '']: readonly string[]): Promise<number> {
-  const answer = await lookUp(context, given, undefined)
+  const answer = await lookUp(context, given, {})
   if (answer === undefined) return why(context, [given], {})
   await explainEvent(context, answer)
   // An inbox has the event under the same event id, but under another row id.
@@ -57,8 +57,9 @@ async function why(context: Context, args: readonly string[], own: Own): Promise
   if (key !== undefined) return aboutKey({ ...search, isOnlyKey: true }, key, undefined)
   if (consumers.length > 0 && reference !== undefined && 'eventId' in reference)
     return aboutEventId(search, given, reference.eventId)
+  const followsKey = consumers.length > 0 && /^\d+$/.test(given)
   // The path reports the same failure, next to the answers of the consumers.
-  const answer = await lookUp(context, given, topic).catch((error: unknown) => {
+  const answer = await lookUp(context, given, { topic, followsKey }).catch((error: unknown) => {
     if (consumers.length === 0) throw error
     search.failures.set(context.schema, error)
     return undefined
@@ -240,14 +241,18 @@ async function searchKey({ context, topic, failures }: Search, key: string): Pro
 }
 
 /** What an index finds: the event with that id, or the first pending or held event of that key. The id goes first, unless a topic is given. */
-async function lookUp(context: Context, given: string, topic: string | undefined): Promise<Why | undefined> {
+async function lookUp(
+  context: Context,
+  given: string,
+  { topic, followsKey = false }: { readonly topic?: string | undefined; readonly followsKey?: boolean },
+): Promise<Why | undefined> {
   const { operator, output, reading } = context
   const reference = referenceOf(given)
   const byId = reference === undefined ? undefined : await operator.why(reference, reading)
   const found = topic === undefined ? await operator.find(given, reading) : []
   const ofKey = found.find(({ key }) => key === given)
   if (topic === undefined && byId !== undefined && (byId.state !== 'unknown' || ofKey === undefined)) {
-    if (ofKey !== undefined && ofKey.id !== byId.event?.id)
+    if (!followsKey && ofKey !== undefined && ofKey.id !== byId.event?.id)
       output.hint(`${given} is also a key: ${context.command('why', { key: given, topic: ofKey.topic })}`)
     return byId
   }
