@@ -1,8 +1,10 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { handlerPublisher } from '@inorder/core/handlers'
-import { describe, expect, it } from 'vitest'
+import { keyPath } from '@inorder/core/watch'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { effect, labelOf, message } from '../../core/test/support/consumer-fixture.ts'
 import { bothEnds, type Ends } from './both-ends.ts'
+import { databaseFixture } from './database.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
 
 const commandsOf = ({ stdout }: Ended): string[][] =>
@@ -118,6 +120,26 @@ describe('what the reports can see', () => {
     await ends.deliver('a0 a1 b0 b2 b1')
     expect(await why(ends, 'a')).toContain('were handled by billing, except for 2 events')
     expect(await why(ends, 'b')).toContain('out-of-order')
+  })
+
+  it.each([
+    [2, 'no-relay', /relay/],
+    [3, 'published', /^Ask again, because the key has moved on/],
+  ])('why follows a key of which %i of 3 events are published after the search', async (count, state, action) => {
+    const { pool, insert } = await databaseFixture()
+    onTestFinished(() => pool.end())
+    await insert(3, { key: `'a'` })
+    const real = fromPg(pool)
+    let sessions = 0
+    const connect: typeof real.connect = async (...args) => {
+      // The search of a small table needs two sessions.
+      if (++sessions > 2)
+        await pool.query(`update outbox.events set status = 'published', published_at = now() where id <= $1`, [count])
+      return real.connect(...args)
+    }
+    const { events, places } = await keyPath([{ client: { ...real, connect } }], 'a')
+    expect(events[0]?.rows).toMatchObject([{ status: 'pending' }])
+    expect([places[0]?.stop?.state, places[0]?.stop?.action]).toEqual([state, expect.stringMatching(action)])
   })
 
   it('why does not take a dismissed report of damage for a discarded event', async () => {
