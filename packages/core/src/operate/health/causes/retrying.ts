@@ -1,7 +1,7 @@
 import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import type { EventFacts, FailureFacts, LineFacts, OwnerFacts } from '../../inspect/event-facts.sql.ts'
-import { rowsIn, total, type VerdictFacts } from '../facts.ts'
+import { exampleOf, rowsIn, total, type VerdictFacts } from '../facts.ts'
 import { eventName, inSpan, lastError, times, toRetryNow, whyCommand } from '../phrases.ts'
 import { type DoctorEntry, type Judged, severityOf, waitedTooLong } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
@@ -26,11 +26,14 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
     nowMs - (first?.readyAtMs ?? nowMs),
     ...rows.map(({ ageMs }) => ageMs ?? 0),
   )
+  const event = first?.id ?? uncounted?.id ?? rows[0]?.example ?? null
+  // Held events can fill the list of blocked keys, and then only the counts name a retrying event.
+  const example = first ?? (uncounted === undefined ? exampleOf(facts, event) : undefined)
   // Without a counted attempt, nothing shows that the event is the cause.
   const advice =
     count === blocked.uncounted.length
       ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They have counted no attempt of these events, so they count as ready.`
-      : `Fix the cause, and the next attempt unblocks the key.${first === undefined ? '' : ` ${toRetryNow(first, terms)}`}`
+      : `Fix the cause, and the next attempt unblocks the key.${example === undefined ? '' : ` ${toRetryNow(example, terms)}`}`
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
   return {
@@ -40,9 +43,9 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
       ? `${subject} is retrying, and blocks its key.`
       : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
     sinceMs: nowMs - forMs,
-    error: first?.lastError ?? uncounted?.cause ?? null,
+    error: example?.lastError ?? uncounted?.cause ?? null,
     action: `${advice}${relays.length === 0 ? ` No ${terms.relay} is running now.` : ''}`,
-    event: first?.id ?? uncounted?.id ?? rows[0]?.example ?? null,
+    event,
     check: 'stopped-lanes',
     entries: [...uncountedEntry(facts), ...waitedTooLong(facts, 'retrying')],
   }
