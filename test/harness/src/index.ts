@@ -1,4 +1,5 @@
 export { type Child, startChild } from './child-process.ts'
+export { citusAvailable, type CitusCluster, type CitusNode, startCitus } from './citus.ts'
 export { currentCommit } from './current-commit.ts'
 export { createDisposal, type Disposal } from './disposal.ts'
 export { type ElasticMqServer, startElasticMq } from './elasticmq.ts'

@@ -43,6 +43,17 @@ export type MakeCluster = (
 
 export async function startCluster(options: PostgresOptions, make: MakeCluster): Promise<PostgresServer> {
   const major = options.major ?? chosenMajor()
+  await fetchMajor(major)
+  const server = await startPrograms((folder, user) => postgresBinaries(major, folder, user), options, make)
+  return Object.assign(server, { major })
+}
+
+/** Starts a private PostgreSQL from the programs that `locate` finds, whatever their version is. */
+export async function startPrograms(
+  locate: (folder: string, user: ServerUser | undefined) => PostgresBinaries,
+  options: Omit<PostgresOptions, 'major'>,
+  make: MakeCluster = initdb,
+): Promise<Omit<PostgresServer, 'major'>> {
   const user = unprivilegedUser()
   let binaries: PostgresBinaries | undefined
   const server = await startServer({
@@ -52,12 +63,11 @@ export async function startCluster(options: PostgresOptions, make: MakeCluster):
     cleanStop: 'SIGINT',
     quickStop: 'SIGQUIT',
     async prepare(folder) {
-      await fetchMajor(major)
-      binaries = postgresBinaries(major, folder, user)
+      binaries = locate(folder, user)
       await make(clusterIn(folder), { binaries, user })
     },
     command(folder, port) {
-      binaries ??= postgresBinaries(major, folder, user)
+      binaries ??= locate(folder, user)
       return { program: binaries.postgres, args: ['-D', clusterIn(folder), ...settings(options, port)], user }
     },
     async answers(folder, port) {
@@ -69,7 +79,6 @@ export async function startCluster(options: PostgresOptions, make: MakeCluster):
     },
   })
   return Object.assign(server, {
-    major,
     url: (database = 'postgres') => urlOf(server.port, database),
     createDatabase: (name?: string) => createDatabase(urlOf(server.port, 'postgres'), name),
   })
