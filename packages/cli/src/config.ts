@@ -16,6 +16,8 @@ export interface InorderConfig {
   readonly relay?: Omit<RelayOptions, 'publisher'> & { readonly publisher: Made<Publisher> }
   /** Where `inorder relay run` answers `/livez`, `/readyz` and `/metrics`. Default: nowhere. */
   readonly http?: HttpAddress
+  /** The outboxes that commands read, if you have several: `eu=URL` for a shard, or `acme:SCHEMA` for a tenant's schema. */
+  readonly outboxes?: readonly string[]
   /** The consumers that commands read next to the outbox: `billing=URL`, or `billing` for one in the same database. */
   readonly consumers?: readonly string[]
   /** The destinations that `inorder verify` reads: one reader, or one for each broker. */
@@ -97,6 +99,7 @@ async function problemsOf(config: object): Promise<string[]> {
   const problems = optionProblems(config, {
     url: textOption({ maxBytes: 8192 }),
     schema: textOption({ maxBytes: 63 }),
+    outboxes: listOption(textOption({ maxBytes: 8192 })),
     consumers: listOption(textOption({ maxBytes: 8192 })),
     relay: objectOption(),
     http: objectOption(),

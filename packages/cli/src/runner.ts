@@ -7,8 +7,9 @@ import { explainError, saysSchemaMissing } from './explain-error.ts'
 import { exitCodes, type Io } from './io.ts'
 import { localContext, type SettingsContext, settingsContext } from './local-context.ts'
 import { explainMissing } from './missing-schema.ts'
+import { outboxOption } from './outboxes.ts'
 import { type Place, withPlaces } from './places.ts'
-import { consumerUses } from './shared-flags.ts'
+import { consumerUses, outboxCountOf } from './shared-flags.ts'
 import { createShell } from './shell.ts'
 
 const uses = { 'needs no database': 'offline', 'runs a relay': 'relay' } as const
@@ -19,13 +20,16 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
     // A command that adds inboxes describes the flag itself.
     if (consumerUse !== undefined && consumerUse !== 'adds inboxes')
       command.addOption(consumerOption('work only on the inbox of this consumer', 'one'))
+    const outboxCount = outboxCountOf(pathOf(command))
+    if (outboxCount !== undefined) command.addOption(outboxOption(outboxCount))
     command.action(async () => {
       const database = typeof databaseUse === 'function' ? databaseUse(command.opts()) : databaseUse
       const use = database === undefined ? 'looking' : uses[database]
-      const { consumer: flags = [] } = command.opts<{ consumer?: string[] }>()
+      const flags = command.opts<{ consumer?: string[]; outbox?: string[] }>()
       const settings = settingsContext(localContext(io, words, command))
-      await withPlaces(settings, { use, consumerUse, flags }, async (places) => {
-        const context = contextAt({ ...settings, places, shell: createShell(settings, places) }, places.main)
+      await withPlaces(settings, { use, consumerUse, outboxCount, flags }, async (places) => {
+        const shared = { ...settings, places, shell: createShell(settings, places) }
+        const context = { ...contextAt(shared, places.main), shell: shared.shell }
         ended(await work(context, command.args, command.opts()).catch((error: unknown) => explained(context, error)))
         if (context.shell.lacksPassword() && !context.output.json)
           context.output.note(
@@ -38,13 +42,14 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
 
 function contextAt(shared: SettingsContext & Pick<Context, 'places' | 'shell'>, place: Place): Context {
   const { client, schema, consumer } = place
+  const shell = shared.shell.at(place)
   let known: Promise<Vocabulary> | undefined
   return {
     ...place,
     ...shared,
+    shell,
     at: (other) => contextAt(shared, other),
-    command: (name, input) =>
-      shared.shell.command(commandFor({ schema, isInbox: consumer !== undefined }, name, input)),
+    command: (name, input) => shell.command(commandFor({ schema, isInbox: consumer !== undefined }, name, input)),
     terms: () =>
       (known ??= import('@inorder/core/watch').then(({ vocabulary }) =>
         vocabulary({ client, schema }, shared.reading),

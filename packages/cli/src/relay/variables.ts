@@ -9,7 +9,7 @@ export type Section = 'BROKER' | 'RELAY'
 
 /** Variables of other commands, and of the tests of this repository. */
 const readElsewhere =
-  /^INORDER_(DATABASE_URL|SCHEMA|CONSUMERS|DASHBOARD_(SECRET|HOST)|TEST_\w+|REQUIRE|POSTGRES_MAJOR|KAFKA_CLIENT|SCRIPTS_\w+|TALLY_FD)$/
+  /^INORDER_(DATABASE_URL|SCHEMA|CONSUMERS|OUTBOXES|DASHBOARD_(SECRET|HOST)|TEST_\w+|REQUIRE|POSTGRES_MAJOR|KAFKA_CLIENT|SCRIPTS_\w+|TALLY_FD)$/
 
 /** Kubernetes sets these in every pod for a Service such as `inorder` or `inorder-relay`. */
 const ofKubernetes = /^\w+_(SERVICE_(HOST|PORT(_\w+)?)=|PORT_\d+_(TCP|UDP|SCTP)(_[A-Z]+)?=|PORT=(tcp|udp|sctp):\/\/)/

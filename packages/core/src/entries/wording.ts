@@ -3,6 +3,8 @@
 
 export {
   commandFor,
+  commandWords,
+  withLabel,
   consumerOfSchema,
   inlineCommand,
   mapCommands,

@@ -2,9 +2,11 @@
 // for its help.
 
 /** The outbox or the inbox that a command is about. */
-interface CommandTarget {
+export interface CommandTarget {
   readonly schema: string
   readonly isInbox: boolean
+  /** Tells the place apart from other outboxes, or from other inboxes of its consumer. */
+  readonly label?: string | undefined
 }
 
 /** `true` gives a flag without a value, and a list repeats the flag. `false`, null and undefined leave the flag out. */
@@ -30,11 +32,37 @@ export function commandFor(target: CommandTarget | undefined, name: string, inpu
   const needsSchema = name === 'why' && eventId === undefined && rowId !== undefined
   const place = target && flagOf(needsSchema ? { ...target, isInbox: false } : target)
   const allFlags = Object.entries<FlagValue>({ ...flags, ...place })
-  return [
+  const line = [
     `inorder ${name}`,
     ...(event === undefined ? [] : [shellWord(event)]),
     ...allFlags.flatMap(([flag, value]) => flagWords(`--${flag}`, value)),
   ].join(' ')
+  return target === undefined ? line : withLabel(line, target)
+}
+
+/**
+ * A place does not know that it is one of several, so its advice names only its schema. This adds the label to a command that is about
+ * the place. Commands that compare an outbox with a consumer stay as they are, because they need all places.
+ */
+export function withLabel(line: string, { schema, isInbox, label }: CommandTarget): string {
+  if (label === undefined) return line
+  const words = commandWords(line)
+  const valueOf = (flag: string): string | undefined =>
+    words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined
+  const without = (flag: string): string[] => words.filter((word, at) => word !== flag && words[at - 1] !== flag)
+  const [verb = '', consumer] = [words[1], valueOf('--consumer')]
+  if (consumer !== undefined && ['why', 'verify', 'repair'].includes(verb)) return line
+  const meant = consumer === undefined ? (valueOf('--schema') ?? 'outbox') : `inbox_${consumer}`
+  if (meant !== shellWord(schema) || words.includes('--outbox')) return line
+  const owner = isInbox ? consumerOfSchema(schema) : undefined
+  return owner === undefined
+    ? [...without('--schema'), '--outbox', label].join(' ')
+    : [...without('--consumer'), '--consumer', `${owner}/${label}`].join(' ')
+}
+
+/** Splits a line that `commandFor` has built. Each word keeps its quotes. */
+export function commandWords(line: string): string[] {
+  return line.match(/(?:'[^']*'|\\.|[^ '\\])+/g) ?? []
 }
 
 /** The name of the consumer whose inbox has this schema. Undefined if no consumer can have it. */

@@ -1,40 +1,71 @@
 import { OutboxError } from '../contract/errors.ts'
-import { checkOptions, fillDefaults, numberOption, type TableOf } from '../kit/option-table.ts'
+import { checkOptions, fillDefaults, numberOption, refuseProblems, type TableOf } from '../kit/option-table.ts'
 import { reasonOf } from '../kit/reason-of.ts'
 import { withDeadline } from '../kit/waits.ts'
 import type { WatchedOutbox } from './watched-outbox.ts'
 
 /** The outboxes and inboxes that events pass between their commit and their effect. */
 export interface WatchedPath {
-  readonly outboxes: readonly WatchedOutbox[]
-  /** Each inbox has the name of its consumer, and the client of its database. */
-  readonly inboxes: readonly (Pick<WatchedOutbox, 'client'> & { readonly consumer: string })[]
+  /** One outbox, or one for each shard or tenant. A `label`, such as `eu`, tells them apart in texts and commands. */
+  readonly outboxes: readonly (WatchedOutbox & Pick<WatchedPlace, 'label'>)[]
+  /** Each inbox has the name of its consumer, and the client of its database. A sharded consumer has several inboxes. */
+  readonly inboxes: readonly (Pick<WatchedOutbox, 'client'> &
+    Pick<WatchedPlace, 'label'> & { readonly consumer: string })[]
 }
 
 /** One outbox or one inbox of a path. */
 export interface WatchedPlace {
-  /** What texts call the place: `Outbox`, or the name of the consumer. */
+  /** What texts call the place: `Outbox` or `billing`, and with a label `Outbox eu` or `billing/eu`. */
   readonly name: string
+  /** Tells several outboxes apart, or several inboxes of one consumer. If you give them no labels, they are numbered from 1. */
+  readonly label?: string | undefined
   /** The consumer that owns the inbox. It is null for an outbox. */
   readonly consumer: string | null
   /** The client and the schema, as `overview` and the other reading functions take them. */
   readonly source: Required<WatchedOutbox>
 }
 
-/** Lists the places of a path in the order in which events pass them: the outboxes first, and then the inboxes. */
+/**
+ * Lists the places of a path in the order in which events pass them: the outboxes first, and then the inboxes.
+ *
+ * @throws OutboxError OPTIONS_INVALID for a wrong label, or if a label or a place is given twice.
+ */
 export function placesOf({ outboxes, inboxes }: WatchedPath): WatchedPlace[] {
-  return [
-    ...outboxes.map(({ client, schema = 'outbox' }) => ({
-      name: 'Outbox',
-      consumer: null,
-      source: { client, schema },
-    })),
-    ...inboxes.map(({ client, consumer }) => ({
-      name: consumer,
+  const given = [
+    ...outboxes.map(({ client, schema = 'outbox', label }) => ({ consumer: null, label, source: { client, schema } })),
+    ...inboxes.map(({ client, consumer, label }) => ({
       consumer,
+      label,
       source: { client, schema: `inbox_${consumer}` },
     })),
   ]
+  const places = given.map((place): WatchedPlace => {
+    const { consumer, source } = place
+    const siblings = given.filter((each) => each.consumer === consumer)
+    const label = place.label ?? (siblings.length > 1 ? String(siblings.indexOf(place) + 1) : undefined)
+    if (label === undefined) return { name: consumer ?? 'Outbox', consumer, source }
+    return { name: consumer === null ? `Outbox ${label}` : `${consumer}/${label}`, label, consumer, source }
+  })
+  const problems = places.flatMap((place, index) => {
+    const message = problemOf(place, places.slice(0, index))
+    return message === undefined ? [] : { path: place.name, message }
+  })
+  refuseProblems('placesOf', problems)
+  return places
+}
+
+function problemOf(
+  { name, label, consumer, source }: WatchedPlace,
+  earlier: readonly WatchedPlace[],
+): string | undefined {
+  if (label !== undefined && !/^[a-z0-9_-]{1,63}$/.test(label))
+    return 'needs a label of 1 to 63 lower-case letters, digits, hyphens or underscores'
+  if (earlier.some((each) => each.name === name)) return 'is given twice. Give each place its own label'
+  const twin = earlier.find(
+    (each) =>
+      each.consumer === consumer && each.source.client === source.client && each.source.schema === source.schema,
+  )
+  return twin && `has the same client and schema as ${twin.name}. Give each place once`
 }
 
 /** Why a place could not be read. */

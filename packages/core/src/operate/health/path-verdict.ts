@@ -1,3 +1,4 @@
+import { mapCommands, withLabel } from '../../kit/printed-command.ts'
 import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
 import type { Overview } from './overview.ts'
 import type { VerdictCause, VerdictProblem } from './problem.ts'
@@ -11,6 +12,8 @@ export interface PathProblem extends Omit<VerdictProblem, 'cause' | 'severity'> 
   /** The consumer that has the problem. It is null for an outbox. */
   readonly consumer: string | null
   readonly schema: string
+  /** The label of the place, if it has one. */
+  readonly label?: string
   /** When the place was read, by the same clock as `sinceMs`. It is null if the place gave no answer. */
   readonly atMs: number | null
 }
@@ -33,9 +36,14 @@ export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
     found.filter(({ severity }) => severity === level),
   )
   const [worst] = problems
+  const outboxes = readings.filter(({ place }) => place.consumer === null).length
   return {
     level: worst?.severity ?? 'well',
-    headline: worst?.sentence ?? 'Neither the outbox nor a consumer has a problem.',
+    headline:
+      worst?.sentence ??
+      (outboxes === 1
+        ? 'Neither the outbox nor a consumer has a problem.'
+        : `None of these has a problem: ${readings.map(({ place }) => place.name).join(', ')}.`),
     problems,
   }
 }
@@ -48,10 +56,12 @@ function problemsAt(reading: JudgedPlace): PathProblem[] {
     level === 'unknown'
       ? [{ cause: 'no-evidence', severity: level, sentence: headline, action: '' } as const]
       : problems
+  const target = { schema: place.source.schema, isInbox: place.consumer !== null, label: place.label }
   return own.map((problem) => ({
     ...withoutDetails(place),
     ...problem,
     sentence: `${place.name}: ${problem.sentence}`,
+    action: mapCommands(problem.action, (line) => withLabel(line, target)),
     atMs: value.atMs,
   }))
 }
@@ -74,7 +84,17 @@ export function notReadProblem(place: WatchedPlace, { code, message }: PlaceErro
 
 function withoutDetails({
   consumer,
+  label,
   source,
 }: WatchedPlace): Omit<PathProblem, 'cause' | 'severity' | 'sentence' | 'action'> {
-  return { consumer, schema: source.schema, atMs: null, sinceMs: null, error: null, event: null, stoppedGroups: [] }
+  return {
+    consumer,
+    ...(label !== undefined && { label }),
+    schema: source.schema,
+    atMs: null,
+    sinceMs: null,
+    error: null,
+    event: null,
+    stoppedGroups: [],
+  }
 }
