@@ -16,7 +16,11 @@ export function campaignsPage(commit: string, rows: readonly string[]): string {
 The release run, \`npm run nightly\`, writes this page. It played these campaigns at commit \`${commit}\`. To repeat one, pass its
 arguments to \`npm run campaign --\`. [Chaos](README.md) explains the faults and the promises.
 
-| Campaign | Every promise kept | Events | Lost | Out of order | Injected faults |
+${campaignsTable(rows)}`
+}
+
+export function campaignsTable(rows: readonly string[]): string {
+  return `| Campaign | Every promise kept | Events | Lost | Out of order | Injected faults |
 | --- | --- | --: | --: | --: | --- |
 ${rows.toSorted().join('\n')}
 `

@@ -1,5 +1,6 @@
 import { available } from '@inorder/harness'
 import { readChaosOptions } from './chaos-options.ts'
+import { runCitusCommand } from './citus/command.ts'
 import { runDeploymentsCommand } from './deployments/command.ts'
 import { runEffectsCommand } from './effects/command.ts'
 import { neededServers } from './fixture-options.ts'
@@ -15,6 +16,7 @@ import { runPreset } from './run-preset.ts'
 
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
+if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))
 
 const list = presets.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join('\n')
 const options = readChaosOptions(process.argv.slice(2), list)

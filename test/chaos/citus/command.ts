@@ -1,0 +1,100 @@
+import { writeFile } from 'node:fs/promises'
+import { available, citusAvailable, currentCommit } from '@inorder/harness'
+import { Command, Option } from 'commander'
+import { campaignRow, campaignsTable } from '../campaigns-page.ts'
+import { randomSeed, whole } from '../chaos-options.ts'
+import { keepEvidence } from '../keep-evidence.ts'
+import { type Program, runProgram } from '../program.ts'
+import { listed, printRows, zero } from '../report.ts'
+import { type CitusPlan, runCitus } from './campaign.ts'
+import type { FaultName } from './faults.ts'
+import { judgeCitus } from './judge.ts'
+import { type LayoutName, layouts } from './layouts.ts'
+
+const times = (count: number, name: FaultName): FaultName[] => Array<FaultName>(count).fill(name)
+const allFaults: readonly FaultName[] = [
+  ...times(2, 'coordinator crashed'),
+  ...times(2, 'worker crashed'),
+  ...times(2, 'origin crashed while workers commit'),
+  'origin crashed in its commit',
+  'worker crashed in its commit',
+  ...times(2, 'worker crashed while the origin commits'),
+  'long outage of a worker',
+  'shard moved',
+]
+
+/** `npm run campaign -- citus`. Ends the process. */
+export function runCitusCommand(args: readonly string[]): Promise<never> {
+  const { layout, timeout, seed, runs, save, json } = new Command('npm run campaign -- citus')
+    .description(
+      'Crashes the nodes of a Citus cluster and moves its shards, and judges every change, event and effect.',
+    )
+    .addOption(
+      new Option('--layout <name>', 'where outbox and inbox are').choices(Object.keys(layouts)).default('coordinator'),
+    )
+    .option('--timeout <s>', 'seconds without any progress until missing effects count as lost', whole(1), 60)
+    .option('--seed <n>', 'repeat the changes and faults of another run, as far as possible', whole(0), randomSeed())
+    .option('--runs <n>', 'play this many campaigns, with consecutive seeds', whole(1), 1)
+    .option('--save', 'write the results into test/chaos/citus', false)
+    .option('--json', 'print one JSON object after each campaign', false)
+    .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
+    .parse(args, { from: 'user' })
+    .opts<{ layout: LayoutName; timeout: number; seed: number; runs: number; save: boolean; json: boolean }>()
+  if (!citusAvailable() || !available('redis', { own: true })) process.exit(2)
+  const commit = save ? currentCommit() : undefined
+  return runProgram(async (program) => {
+    const verdicts: CitusVerdict[] = []
+    for (let run = 0; run < runs; run++) {
+      const verdict = await playOnce(
+        { layout, faults: allFaults, seed: seed + run, standstillMs: timeout * 1000 },
+        program,
+      )
+      if (json) console.log(JSON.stringify(verdict))
+      verdicts.push(verdict)
+    }
+    if (commit !== undefined) await saveResults(commit, verdicts)
+    return verdicts.every(({ ok }) => ok)
+  })
+}
+
+type CitusVerdict = Awaited<ReturnType<typeof playOnce>>
+
+async function playOnce(plan: CitusPlan, program: Program) {
+  const { layout, seed } = plan
+  program.say(`citus: outbox and inbox are on the ${layout}. Seed ${seed}`)
+  const began = performance.now()
+  const { evidence, unexpected, ...run } = await runCitus(plan, program)
+  const judged = judgeCitus(evidence)
+  const broken = [...judged.broken, ...unexpected]
+  const seconds = Math.round((performance.now() - began) / 1000)
+  const verdict = { campaign: 'citus', layout, seed, seconds, ok: broken.length === 0, ...run, ...judged, broken }
+  printRows(
+    [
+      ['campaign', `citus, seed ${seed}, ${seconds} s`],
+      ['committed', `${judged.events} changes`],
+      ['ways of writing', listed(run.writes)],
+      ['errors of writers', listed(run.writerErrors)],
+      ['faults', listed(run.faults)],
+      ['crashes', `${run.crashes}, during ${run.interruptedCommits} stalled commits`],
+      ['left prepared', `${run.leftPrepared} transactions`],
+      ...Object.entries(judged.findings).map(([what, count]) => [what, zero(count)] as const),
+    ],
+    broken,
+  )
+  if (!verdict.ok) program.say(`all evidence is in ${await keepEvidence(evidence, verdict)}`)
+  return verdict
+}
+
+async function saveResults(commit: string, verdicts: readonly CitusVerdict[]): Promise<void> {
+  const rows = verdicts.map((verdict) => campaignRow(['citus', '--seed', String(verdict.seed)], verdict))
+  const total = (of: 'crashes' | 'leftPrepared'): number => verdicts.reduce((sum, verdict) => sum + verdict[of], 0)
+  await writeFile(
+    new URL('results.md', import.meta.url),
+    `# Results of the campaign on Citus
+
+\`npm run campaign -- citus --runs ${verdicts.length} --save\` wrote this page at commit \`${commit}\`. [Chaos](../README.md#citus) explains the faults
+and the promises. Nodes crashed ${total('crashes')} times in all, and the crashes in commits left ${total('leftPrepared')} prepared transactions to recover.
+
+${campaignsTable(rows)}`,
+  )
+}
