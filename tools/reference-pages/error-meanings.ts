@@ -36,8 +36,8 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
     fix: 'Pass the transaction object that your [library](../how-to/use-your-database-library.md) gives to its callback.',
   },
   SCHEMA_MISSING: {
-    happened: 'This schema of this database has no outbox.',
-    fix: 'Check the option `schema` and the database. Then run `outbox.migrate()`, or run the SQL that `inorder migrate sql --missing` prints with your migration tool, in one transaction.',
+    happened: 'This schema of this database has no outbox, or no inbox if the error comes from a consumer.',
+    fix: 'Check the option `schema` and the database. Then call `migrate()` on the outbox or the consumer, or run the SQL that `inorder migrate sql --missing` prints with your migration tool, in one transaction.',
   },
   SCHEMA_BEHIND: {
     happened: 'The schema lacks migrations that this code needs.',
@@ -46,9 +46,9 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   SCHEMA_CHANGED: {
     happened: `The outbox was moved from another server, and one of two things differs:
 
-- This server hashes keys differently, so keys would change their lanes.
+- This server hashes keys differently, so the new events of a key could overtake its pending events.
 - The event id sequence is behind the table, so new events would overtake pending ones.`,
-    fix: 'For the hash: let the outbox drain on the old server, then create a new one here. For the sequence: run the statement that `inorder doctor` prints before the next write. [Upgrade PostgreSQL](../how-to/upgrade.md#upgrade-postgresql) shows how to avoid both.',
+    fix: 'If the hash differs, publish all pending events on the old server, and then create a new outbox on this server. If the sequence is behind, stop your writers, and run the SQL that `inorder doctor` prints. [Upgrade PostgreSQL](../how-to/upgrade.md#upgrade-postgresql) shows how to copy the sequence.',
   },
   SCHEMA_TAKEN: {
     happened:
@@ -71,7 +71,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   QUEUE_UNSAFE: {
     happened: 'A consumer did not start, because a setting of its queue or stream could lose or reorder events.',
-    fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter lists them under "Receiving".',
+    fix: 'Change the setting that the message names, or `accept` its risk. The README of each adapter describes the settings that it refuses.',
   },
   TOPICS_OVERLAP: {
     happened:
