@@ -80,6 +80,8 @@ const forgetEveryMs = 3_600_000
 
 /** Stores messages in the inbox in their order, and drops duplicates. No bad message can stop the others of its batch. */
 export class InboxWriter {
+  /** The server that has answered the latest statement about positions. */
+  lastServer: string | undefined
   readonly #options: InboxWriterOptions
   readonly #reader: MessageReader
   readonly #unreadable: UnreadableMessages
@@ -166,8 +168,9 @@ export class InboxWriter {
   }
 
   /** Returns the gaps that the receiver can read, and logs where nobody knows whether there is a gap. */
-  #gapsOf(spans: Spans, { mismatches }: SpanCheck): Spans {
+  #gapsOf(spans: Spans, { server, mismatches }: SpanCheck): Spans {
     const { record } = this.#options
+    this.lastServer = server
     const gaps: PositionSpan[] = []
     for (const { index, kind, position } of mismatches) {
       const { source, part, origin, from } = spans[index] as PositionSpan

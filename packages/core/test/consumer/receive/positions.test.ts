@@ -116,7 +116,10 @@ test('a batch of several statements moves its position only after the last state
   expect(await positionIn(fixture)).toBe(9)
 })
 
-test('a batch is read again if a failover without an error loses its first statement', async () => {
+test.each([
+  ['its first statement', false],
+  ['what a wrapper of store has passed on', true],
+])('a batch is read again if a failover without an error loses %s', async (_, isWrapped) => {
   await using server = await startPostgres()
   await using standby = await consumerFixture(await server.createDatabase())
   await standby.pool.query(consumerSql)
@@ -124,7 +127,7 @@ test('a batch is read again if a failover without an error loses its first state
   let hasFailedOver = false
   // Like a pooler, this client sends the next statement of the receiver to the promoted server.
   const client = aroundStatements(fromPg(primary.pool), async (statement, run) => {
-    if (!statement.text.startsWith('with spans')) return run()
+    if (!/^with spans|stored as/.test(statement.text)) return run()
     if (hasFailedOver) {
       const promoted = await fromPg(standby.pool).connect()
       return promoted.run(statement).finally(() => promoted.close())
@@ -132,11 +135,12 @@ test('a batch is read again if a failover without an error loses its first state
     hasFailedOver = statement.text.includes('stored as')
     return run()
   })
-  const { read } = await connect(primary, oldest, { client })
-  const batch = [...Array<ReceivedMessage>(1000).fill(message('a1')), message('a2')]
-  expect(await read(0n, 9n, batch)).toMatchObject([{ from: 0n, to: 0n }])
+  const { read, store } = await connect(primary, oldest, { client })
+  const through: typeof store = isWrapped ? (messages) => store([...messages]) : store
+  const batch = [...Array<ReceivedMessage>(isWrapped ? 1 : 1000).fill(message('a1')), message('a2')]
+  expect(await read(0n, 9n, batch, through)).toMatchObject([{ from: 0n, to: 0n }])
   expect([await standby.rows(), await positionIn(standby)]).toEqual([{}, undefined])
-  expect(await read(0n, 9n, batch)).toEqual([])
+  expect(await read(0n, 9n, batch, through)).toEqual([])
   expect([Object.keys(await standby.rows()), await positionIn(standby)]).toEqual([['a1', 'a2'], 9])
 })
 
