@@ -81,7 +81,10 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const common = { ...settings, ...events, batchSize, names, outbox, limits, budget, emit }
   const oneByOne = settings.batchSize === 1
   const waitsUntilStored = oneByOne || rules.schedule.waitsUntilStored
-  const checkSchema = (session: SqlSession): Promise<void> => requireSchema(session, names, settings, rules.schemaKind)
+  const checkSchema = async (session: SqlSession): Promise<void> => {
+    const risk = await requireSchema(session, names, settings, rules.schemaKind)
+    if (risk !== undefined) emit({ kind: 'notice', ...risk })
+  }
 
   const sessions = createSessions(client, options.pool, names, settings, events)
   const slots = createSlotTable(settings)

@@ -34,15 +34,18 @@ export function judgeIdle({ holders }: HorizonHolders, limits: FullLimits, isInb
 export function judgePrepared({ holders }: HorizonHolders, limits: FullLimits): Found[] {
   return holders
     .filter((holder) => holder.kind === 'prepared' && isOld(holder, limits))
-    .map((holder) =>
-      holds(
-        holder,
-        cautiousSql(
-          'Ask its transaction coordinator first. If the coordinator decided to commit, run COMMIT PREPARED instead.',
-          rollbackPreparedSql(holder.holder),
-        ),
-      ),
+    .map((holder) => holds(holder, endPrepared(holder.holder)))
+}
+
+function endPrepared(gid: string): Fix {
+  if (gid.startsWith('citus_'))
+    return advice(
+      'Citus may have committed the rest of this transaction, so do not roll it back. Run select recover_prepared_transactions() as a superuser on each node.',
     )
+  return cautiousSql(
+    'Ask its transaction coordinator first. If the coordinator decided to commit, run COMMIT PREPARED instead.',
+    rollbackPreparedSql(gid),
+  )
 }
 
 /** Slots that keep WAL: those without a reader, and those whose reader is far behind. */

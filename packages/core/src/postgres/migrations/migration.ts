@@ -9,6 +9,8 @@ export interface Migration {
   readonly name: string
   /** The code works without this step, so a schema that lacks it is not behind. `migrate` runs it if the role is allowed to. */
   readonly isOptional?: true
+  /** The table `migrations` never lists this step, because the catalog shows whether it has to run. */
+  readonly isUnrecorded?: true
   statements(names: Names): readonly string[]
   /**
    * The same for an outbox that has its tables, but lost the record of the step. Absent if `statements` can run twice.

@@ -1,4 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { citusHasRowSql, citusStateSql } from '../../postgres/migrations/citus-state.sql.ts'
+import type { SchemaKind } from '../../postgres/migrations/schema-kind.ts'
 import type { Names, TableName } from '../../postgres/schema/names.ts'
 import { type Access, obstaclesStatement } from './schema-access.sql.ts'
 
@@ -16,10 +18,8 @@ export interface RemoteRows {
  *
  * Parameters: $1 schema, $2 tables. Reads only the catalog, which every role may. Locks: none.
  *
- * - `pg_dist_partition` exists only with Citus, and PostgreSQL refuses a statement that names a missing table. So `query_to_xml`
- *   reads it. That query has no columns, because only the names of columns need a server with libxml.
- * - Rejected: a lateral subquery for each part. Its estimated cost was 76,000 with 41 outboxes, and JIT begins at 100,000. The join
- *   costs 7,700 next to 1,000 partitions and 1,000 views.
+ * Rejected: a lateral subquery for each part. Its estimated cost was 76,000 with 41 outboxes, and JIT begins at 100,000. The join
+ * costs 7,700 next to 1,000 partitions and 1,000 views.
  */
 const remoteTablesSql = `with recursive parts(relname, root, part) as (
   select relname, oid, oid from pg_class
@@ -34,8 +34,7 @@ const remoteTablesSql = `with recursive parts(relname, root, part) as (
 kinds as materialized (
   select parts.*, case
     when c.relkind = 'f' then 'foreign'
-    when to_regclass('pg_catalog.pg_dist_partition') is null then null
-    when query_to_xml('select from pg_catalog.pg_dist_partition where logicalrelid::oid = ' || part, false, true, '')::text <> '' then 'citus' end kind
+    when ${citusHasRowSql('pg_dist_partition', "'logicalrelid::oid = ' || part")} then 'citus' end kind
   from parts join pg_class c on c.oid = part)
 select json_agg(json_build_array(relname, kind, nullif(part, root)::regclass::text) order by relname, part)::text from kinds where kind is not null`
 
@@ -47,19 +46,28 @@ export function remoteRowsStatement(names: Names, accesses: readonly Access[]): 
   return { text: `select version(), (${remoteTablesSql})`, values: [names.schema, accesses.map(({ table }) => table)] }
 }
 
-/** The same with the rows of `obstaclesStatement`, which saves a starting relay one round trip. */
-export function remoteRowsAndObstaclesStatement(names: Names, accesses: readonly Access[]): Statement {
+/** The same with the `CitusState` and the rows of `obstaclesStatement`, which saves a starting relay two round trips. */
+export function remoteRowsAndObstaclesStatement(
+  names: Names,
+  accesses: readonly Access[],
+  kind: SchemaKind,
+): Statement {
   const { text, values } = obstaclesStatement(names, accesses)
   return {
-    text: `select version(), (${remoteTablesSql}), obstacles.*
-from (values (1)) one_row left join (${text}) obstacles on true order by 3`,
+    text: `select version(), (${remoteTablesSql}), (select ${citusStateSql(kind)}), obstacles.*
+from (values (1)) one_row left join (${text}) obstacles on true order by 4`,
     values,
   }
 }
 
+/** The part of that answer that `readCitusState` takes. */
+export function citusRows(rows: readonly Row[]): Row[] {
+  return rows.map((row) => row.slice(2, 3))
+}
+
 /** The part of that answer that `readObstacles` takes. */
 export function obstacleRows(rows: readonly Row[]): Row[] {
-  return rows.map((row) => row.slice(2)).filter(([table]) => typeof table === 'string')
+  return rows.map((row) => row.slice(3)).filter(([table]) => typeof table === 'string')
 }
 
 /** Products that speak PostgreSQL's protocol and store rows in their own way, by the text that `version()` contains. */

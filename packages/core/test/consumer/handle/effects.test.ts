@@ -89,6 +89,12 @@ describe('a handler that fails', () => {
       /ECONNREFUSED/,
     ],
     [
+      'cannot reach another database',
+      () => Promise.reject(Object.assign(new Error('gone'), { code: '08006' })),
+      /gone/,
+    ],
+    ['gives a statement too few values', (_, { tx }) => tx.query('select $1::int, $2::int', [1]), /bind message/],
+    [
       'breaks a deferred constraint',
       (_, { tx }) =>
         tx.query('create table late (n int unique deferrable initially deferred); insert into late values (1), (1)'),
@@ -129,6 +135,8 @@ insert into slow values (1)`),
     ['throws transient', () => Promise.reject(transient('the tax service is down'))],
     ['throws transient at its timeout', (_, { signal }) => once(signal, 'abort').then(() => transient('too slow'))],
     ['has a conflict', (_, { tx }) => tx.query(`do 'begin raise serialization_failure; end'`)],
+    ['needs another node that is down', (_, { tx }) => tx.query(`do 'begin raise connection_failure; end'`)],
+    ['needs another node that is starting', (_, { tx }) => tx.query(`do 'begin raise cannot_connect_now; end'`)],
     ['loses its connection', (_, { tx }) => tx.query('select pg_terminate_backend(pg_backend_pid())')],
   ])('spends no attempt if it %s', async (_, fail) => {
     await using fixture = await consumerFixture()

@@ -56,6 +56,13 @@ describe('the oldest snapshot that vacuum must keep', () => {
     expect(judge(given)).toEqual(wanted)
   })
 
+  it('is never released by rolling back a transaction that Citus has prepared', () => {
+    const holders = [holder({ kind: 'prepared', holder: 'citus_0_71_12_3' })]
+    expect(judgePrepared({ holders, hidden: 0, role: 'jane' }, limits)).toMatchObject([
+      { fix: { kind: 'advice', lines: [expect.stringContaining('recover_prepared_transactions()')] } },
+    ])
+  })
+
   it('is released on the server that holds it: a session here, a query on its standby', () => {
     const of = (given: Partial<HorizonHolder>): unknown =>
       judgeHorizon({ holders: [holder(given)], hidden: 0, role: 'jane' }, limits)[0]?.fix

@@ -1,0 +1,16 @@
+import type { CitusState } from '../../postgres/migrations/citus-state.sql.ts'
+import type { Vocabulary } from '../../postgres/schema/vocabulary.ts'
+import { citusRiskOf } from '../../relay/start/citus-risk.ts'
+import { advice, type Found } from './finding.ts'
+
+/** A schema on a worker gets only a warning, because transactions that write to no other node are safe there. */
+export function judgeCitus(state: CitusState, terms: Vocabulary): Found[] {
+  const evidence = { citus: state }
+  if (state === 'protected')
+    return [
+      { severity: 'ok', what: `Citus commits the ${terms.outbox} together with the rows on its workers.`, evidence },
+    ]
+  const risk = citusRiskOf(state, terms)
+  if (risk === undefined) return []
+  return [{ severity: state === 'on worker' ? 'warning' : 'error', what: risk.what, evidence, fix: advice(risk.fix) }]
+}

@@ -1,0 +1,219 @@
+import { randomUUID } from 'node:crypto'
+import { citusAvailable, type CitusCluster, type CitusNode, startCitus } from '@inorder/harness'
+import pg from 'pg'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { diagnose, readMigrationStatus } from '../../../src/entries/doctor.ts'
+import { createInbox, createMigrator, createOutbox, fromPg } from '../../../src/index.ts'
+import {
+  type ConsumerFixture,
+  consumerFixture,
+  effect,
+  labelOf,
+  message,
+  type Options,
+  type Tx,
+} from '../../support/consumer-fixture.ts'
+import { testPublisher } from '../../support/test-publisher.ts'
+
+const publisher = testPublisher((run) => Promise.resolve({ acknowledged: run.length }))
+const quickRetries = { backoffMinMs: 20, backoffMaxMs: 100 }
+
+let citus: CitusCluster
+let fixture: ConsumerFixture
+
+/** Connects as an ordinary role: `owner` has created the tables, and `app` may only use them. */
+function clientOf(role: 'owner' | 'app', node = citus.coordinator, options = '') {
+  const connectionString = Object.assign(new URL(node.url()), { username: role }).href
+  const pool = new pg.Pool({ connectionString, options, max: 20 }).on('error', () => undefined)
+  onTestFinished(() => pool.end())
+  return fromPg(pool)
+}
+
+function started(options: Options = {}) {
+  const client = clientOf('app')
+  return fixture.started({ client, db: client.db as pg.Pool, ...quickRetries, ...options })
+}
+
+async function count(node: CitusNode, rows: string): Promise<number> {
+  return (await node.query(`select from ${rows}`)).length
+}
+
+async function workerOf(label: string): Promise<CitusNode> {
+  const [placement] = await citus.coordinator.query<{ nodeport: number }>(
+    "select nodeport from pg_dist_shard_placement where shardid = get_shard_id_for_distribution_column('effects', $1::text)",
+    [label],
+  )
+  return citus.workers.find(({ port }) => port === placement?.nodeport) as CitusNode
+}
+
+/** Leaves the next commit recorded on the coordinator, but only prepared on the worker, which crashes between the two phases. */
+async function crashBetweenPhases(worker: CitusNode, commit: () => void): Promise<void> {
+  const awaitStandby = async (name: string): Promise<void> => {
+    await citus.coordinator.query(`alter system set synchronous_standby_names = '${name}'`)
+    await citus.coordinator.query('select pg_reload_conf()')
+  }
+  await awaitStandby('absent')
+  // The replica's heartbeat is the first to wait, which shows that the setting has taken effect.
+  await vi.waitUntil(() => count(citus.coordinator, "pg_stat_activity where wait_event = 'SyncRep'"), 30_000)
+  commit()
+  await vi.waitUntil(
+    () => count(citus.coordinator, "pg_stat_activity where wait_event = 'SyncRep' and query ~* 'commit'"),
+    30_000,
+  )
+  await worker.kill()
+  await awaitStandby('')
+  await worker.restart()
+}
+
+const untilRefusals = (text: string, times: number) =>
+  fixture.when(
+    () =>
+      fixture.signals.filter((each) => each.kind === 'published' && String(each.failure?.cause).includes(text))
+        .length >= times,
+  )
+
+describe.skipIf(!citusAvailable())('on Citus', () => {
+  beforeAll(async () => {
+    citus = await startCitus({ settings: { 'citus.recover_2pc_interval': '-1', log_connections: 'on' } })
+    await citus.coordinator.query(`create role owner login; create role app login; grant create on database postgres to owner;
+      create table effects (position bigserial, label text); select create_distributed_table('effects', 'label');
+      grant all on effects to app; grant all on sequence effects_position_seq to app`)
+  })
+  afterAll(() => citus.stop())
+  beforeEach(async () => {
+    fixture = await consumerFixture(citus.coordinator.url())
+    for (const [schema, kind] of [
+      ['outbox', 'outbox'],
+      ['inbox_billing', 'inbox'],
+    ] as const) {
+      const migrator = createMigrator({ client: clientOf('owner'), schema, kind })
+      // The grants come first, so that the role has none for the tables of the step.
+      await fixture.pool.query(`set local role owner; ${migrator.migrationSql()}
+        grant usage on schema ${schema} to app; grant all on all tables in schema ${schema} to app`)
+      expect(await migrator.migrate()).toEqual({ applied: ['citus'] })
+      expect(await migrator.migrate()).toEqual({ applied: [] })
+    }
+    await fixture.pool.query('select recover_prepared_transactions()')
+  })
+  afterEach(async () => {
+    await fixture[Symbol.asyncDispose]()
+    await citus.coordinator.query('select recover_prepared_transactions()')
+    await citus.coordinator.query('drop schema outbox, inbox_billing cascade; truncate effects')
+  })
+
+  const client = fromPg(new pg.Pool())
+  test.each<[string, number, (tx: Tx) => unknown]>([
+    ['no event', 0, () => undefined],
+    ['enqueue', 1, (tx) => createOutbox({ client }).enqueue(tx, { topic: 'orders', key: 'a', payload: {} })],
+    ['the SQL function enqueue', 1, (tx) => tx.query("select outbox.enqueue('orders', 'a', '{}')")],
+    [
+      'processOnce',
+      1,
+      (tx) => createInbox({ client }).processOnce(tx, { consumer: 'mail', eventId: randomUUID() }, () => undefined),
+    ],
+  ])('a write to one worker with %s prepares %i transactions', async (_, prepared, write) => {
+    await using outbox = createOutbox({ client: clientOf('app') })
+    await outbox.transaction(async (tx) => {
+      await tx.query("insert into effects (label) values ('a1')")
+      await write(tx)
+    })
+    expect(await count(citus.coordinator, 'pg_dist_transaction')).toBe(prepared)
+  })
+
+  test.each<[string, Options, string?]>([
+    ['by default', {}],
+    ['in shared transactions', { keysPerTransaction: 10, eventsPerTransaction: 10 }],
+    ['under repeatable read', { isolationLevel: 'repeatable read' }],
+    ['if the worker has no shard of the probe', {}, "select undistribute_table('inbox_billing.citus_probe')"],
+  ])('a handler waits until the previous effect of its key is visible, %s', async (_, options, setUp = '') => {
+    await fixture.pool.query(setUp)
+    let commit: (() => void) | undefined
+    const replica = await started({
+      ...options,
+      maxAttempts: 1,
+      handlers: {
+        async orders(event, context) {
+          await effect(event, context)
+          if (labelOf(event) === 'a1') await new Promise<void>((resolve) => (commit = resolve))
+        },
+      },
+    })
+    await replica.store([message('a1')])
+    await crashBetweenPhases(await workerOf('a1'), await vi.waitUntil(() => commit, 30_000))
+    await replica.store([message('a2'), message('b1')])
+    await untilRefusals('not yet visible', 1)
+    await fixture.when(() => replica.counts().handled === 2)
+    expect(await fixture.effects()).toEqual(['b1'])
+
+    await citus.coordinator.query('select recover_prepared_transactions()')
+    await fixture.when(() => replica.counts().handled === 3)
+    expect(await fixture.effects()).toEqual(['a1', 'b1', 'a2'])
+  })
+
+  test.each([
+    ['is down costs no attempt', 'kill', 'restart', 'connection to the remote node', 0],
+    ['hangs costs one attempt', 'pause', 'resume', 'does not answer', 1],
+  ] as const)('a worker that %s', async (_, begin, end, error, attempts) => {
+    const worker = await workerOf('a1')
+    const replica = await started({ maxAttempts: 2, handlerTimeoutMs: 4000 })
+    await worker[begin]()
+    await replica.store([message('a1')])
+    await untilRefusals(error, 3)
+    await worker[end]()
+    await fixture.when(() => replica.counts().handled === 1)
+    expect(await fixture.rows()).toMatchObject({ a1: { attempts } })
+  })
+
+  test('the check of the previous effect opens no connection for each event', async () => {
+    const logins = (): number => citus.workers.flatMap((each) => each.log().match(/authorized: user=app/g) ?? []).length
+    const before = logins()
+    const replica = await started({ concurrency: 1 })
+    await replica.store(Array.from({ length: 100 }, (_, index) => message(`a${String(index)}`)))
+    await replica.drain()
+    expect(logins() - before).toBeGreaterThan(0)
+    expect(logins() - before).toBeLessThan(20)
+  })
+
+  test('the note of a commit is deleted with an event of its key, unless Citus has yet to confirm that commit', async () => {
+    const replica = await started()
+    await replica.store([message('a1')])
+    await replica.drain()
+    await fixture.pool.query('select recover_prepared_transactions()')
+    await replica.store([message('b1')])
+    await replica.drain()
+    await fixture.pool.query('delete from inbox_billing.events')
+    expect(await count(citus.coordinator, 'inbox_billing.citus_commits')).toBe(1)
+  })
+
+  async function reportsOf(given: ReturnType<typeof clientOf>, schema = 'outbox') {
+    const notices: string[] = []
+    await using outbox = createOutbox({ client: given, schema })
+    await outbox.relay({ publisher, onSignal: (each) => each.kind === 'notice' && notices.push(each.fix) }).start()
+    const { findings } = await diagnose({ client: given, schema })
+    const { missing } = await readMigrationStatus({ client: given, schema })
+    return { notice: notices[0], doctor: findings.find(({ evidence }) => 'citus' in evidence)?.severity, missing }
+  }
+
+  test.each([
+    'alter table outbox.events disable trigger citus_force_two_phases',
+    "select undistribute_table('outbox.citus_marker')",
+  ])('after "%s", the start and the doctor name a cure that works', async (damage) => {
+    const app = clientOf('app')
+    const migrator = createMigrator({ client: app, schema: 'outbox', kind: 'outbox' })
+    await fixture.pool.query(damage)
+    expect(await migrator.migrate()).toEqual({ applied: [] })
+    const { notice, ...others } = await reportsOf(app)
+    expect(notice).toContain('migrate sql --missing')
+    expect(others).toEqual({ doctor: 'error', missing: ['citus'] })
+
+    await fixture.pool.query(await migrator.missingSql())
+    expect(await reportsOf(app)).toEqual({ notice: undefined, doctor: 'ok', missing: [] })
+  })
+
+  test('an outbox on a worker still starts, with a warning', async () => {
+    const onWorker = clientOf('owner', citus.workers[0], '-c citus.enable_ddl_propagation=off')
+    await createMigrator({ client: onWorker, schema: 'local', kind: 'outbox' }).migrate()
+    const { notice, doctor } = await reportsOf(onWorker, 'local')
+    expect([notice, doctor]).toEqual([expect.stringContaining('This server is a worker'), 'warning'])
+  })
+})
