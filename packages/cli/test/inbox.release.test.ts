@@ -149,6 +149,14 @@ describe('migrate', () => {
     })
   })
 
+  it('up names the optional steps that its role may not run', async () => {
+    await using own = await consumerFixture()
+    await own.pool.query(`delete from inbox_billing.migrations where name = 'inbox-0005'`)
+    const url = `${own.url}?options=${encodeURIComponent('-c role=pg_read_all_data')}`
+    const { code, stdout, stderr } = await inorder(['migrate', 'up', '--yes', '--consumer', 'billing', '--url', url])
+    expect([code, stdout, stderr]).toEqual([0, '', expect.stringContaining('not allowed to run inbox-0005')])
+  })
+
   it('sql prints the statements of the consumer without a database, and nothing if no step is missing', async () => {
     const { stdout, stderr } = await inorder(['migrate', 'sql', '--schema', 'inbox_billing'])
     expect([stdout, stderr]).toEqual([

@@ -233,7 +233,7 @@ describe('all readers of an inbox agree', () => {
     await insert(kinds['a held event'].row, 2000)
     await fixture.pool.query('analyze inbox_billing.events')
     expect((await readBacklog(inbox))?.blockedLanes).toBe(3)
-    expect(await cli('migrate status')).toMatch(/inbox-0003 +optional.*up to date/s)
+    expect(await cli('migrate status')).toMatch(/inbox-0003 +optional.*as the owner of the tables: inorder migrate up/s)
     expect(await cli('migrate up --dry-run')).toContain('Would run inbox-0003.')
     expect(await cli('migrate up --yes')).toContain('Ran inbox-0003.')
   })

@@ -101,6 +101,7 @@ describe('relay and doctor', () => {
     await fixture.relay().drain()
     expect(fixture.delivered).toEqual(['placed'])
     expect(await fixture.look('remote-rows')).toMatchObject([{ severity: 'ok' }])
+    expect((await fixture.look('durability')).at(-1)).toMatchObject({ evidence: { citus: 'needs coordinator' } })
   })
 
   const lacksFunction = `create function row_security_active(oid) returns boolean language plpgsql as $$ begin raise undefined_function; end $$`
