@@ -19,9 +19,9 @@ export interface NamedOutbox {
 export function outboxOption(count: 'one' | 'several'): Option {
   const about =
     'name one of several outboxes. Write `eu=postgres://…` for a shard, `acme:SCHEMA` for a schema, or only `eu` if it is configured'
-  return new Option('--outbox <label=url>', count === 'one' ? about : `${about}. Repeat the flag for more`).argParser(
-    (one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one],
-  )
+  return new Option('--outbox <label=url>', count === 'one' ? about : `${about}. Repeat the flag for more`)
+    .conflicts('schemas')
+    .argParser((one: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), one])
 }
 
 /**

@@ -8,7 +8,7 @@ import { exitCodes, type Io } from './io.ts'
 import { localContext, type SettingsContext, settingsContext } from './local-context.ts'
 import { explainMissing } from './missing-schema.ts'
 import { outboxOption } from './outboxes.ts'
-import { type Place, withPlaces } from './places.ts'
+import { isSharded, type Place, withPlaces } from './places.ts'
 import { consumerUses, outboxCountOf } from './shared-flags.ts'
 import { createShell } from './shell.ts'
 
@@ -21,7 +21,7 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
     if (consumerUse !== undefined && consumerUse !== 'adds inboxes')
       command.addOption(consumerOption('work only on the inbox of this consumer', 'one'))
     const outboxCount = outboxCountOf(pathOf(command))
-    if (outboxCount !== undefined) command.addOption(outboxOption(outboxCount))
+    command.addOption(outboxOption(outboxCount))
     command.action(async () => {
       const database = typeof databaseUse === 'function' ? databaseUse(command.opts()) : databaseUse
       const use = database === undefined ? 'looking' : uses[database]
@@ -60,11 +60,16 @@ function contextAt(shared: SettingsContext & Pick<Context, 'places' | 'shell'>, 
 /** Prints an error with commands that fit the place, and returns its exit code. */
 async function explained(context: Context, error: unknown): Promise<number> {
   if (error === context.io.signal.reason) throw error
-  if (saysSchemaMissing(error)) {
+  // Among several shards, an error does not say which of them has failed, so its advice must not choose one.
+  const isOfMain = !isSharded(context.places)
+  const command: Context['command'] = isOfMain
+    ? context.command
+    : (name, input) => context.shell.command(commandFor(undefined, name, input))
+  if (isOfMain && saysSchemaMissing(error)) {
     await explainMissing(context)
     return exitCodes.finding
   }
-  const { message, exitCode } = explainError(error, { command: context.command, advice: context.shell.advice })
+  const { message, exitCode } = explainError(error, { command, advice: context.shell.advice })
   context.output.hint(message)
   return exitCode
 }

@@ -1,17 +1,15 @@
-import type { EventFacts, OutboxError, Why } from '@inorder/core'
-import type { KeyPath, PlaceError } from '@inorder/core/watch'
+import type { EventFacts, Why } from '@inorder/core'
 import type { Command } from 'commander'
 import type { Context, Own, Runner } from '../command.ts'
 import { consumerOption } from '../consumers.ts'
-import { explainEvent, explainSighting } from '../event-lines.ts'
+import { explainEvent } from '../event-lines.ts'
 import { saysSchemaMissing } from '../explain-error.ts'
 import { type Reference, referenceOf } from '../ids.ts'
 import { CliError, exitCodes } from '../io.ts'
-import { noteInboxes } from '../missing-schema.ts'
-import { showPath, unreadLine } from '../path-lines.ts'
-import { requireInboxes } from '../places.ts'
-import { createProgress, searched } from '../progress.ts'
-import { noteUnread, readPath } from '../whole-path.ts'
+import { isSharded, requireInboxes } from '../places.ts'
+import { noteUnread } from '../whole-path.ts'
+import { aboutEventId, aboutRowId } from '../why/about-id.ts'
+import { aboutKey, end, isFound, noSuchKey, rowName, type Search, searchKey, tell } from '../why/about-key.ts'
 
 export function addWhyCommand(program: Command, runner: Runner): void {
   runner(
@@ -29,6 +27,7 @@ export function addWhyCommand(program: Command, runner: Runner): void {
 
 /** Explains one event, without a search for the other events of a key. */
 export async function showEvent(context: Context, [given = '']: readonly string[]): Promise<number> {
+  if (isSharded(context.places)) return why(context, [given.replace(/^\d+$/, '#$&')], {})
   const answer = await lookUp(context, given, {})
   if (answer === undefined) return why(context, [given], {})
   await explainEvent(context, answer)
@@ -39,7 +38,6 @@ export async function showEvent(context: Context, [given = '']: readonly string[
 }
 
 async function why(context: Context, args: readonly string[], own: Own): Promise<number> {
-  const { output, places } = context
   const { topic, key } = own as { topic?: string; key?: string }
   const given = key ?? args[0]
   if (given === undefined)
@@ -48,24 +46,48 @@ async function why(context: Context, args: readonly string[], own: Own): Promise
       exitCodes.usage,
     )
   if (key !== undefined && args.length > 0) throw new CliError('Give an event or --key, not both.', exitCodes.usage)
-  const consumers = requireInboxes(places)
+  requireInboxes(context.places)
   const reference = key === undefined ? referenceOf(given) : undefined
+  const search: Search = { context, topic, failures: new Map(), ...(key !== undefined && { isOnlyKey: true }) }
+  if (isSharded(context.places)) return amongShards(search, given, reference)
   const inbox = reference !== undefined && 'id' in reference ? undefined : await inboxWithoutOutbox(context)
   if (inbox !== undefined) return why(inbox, args, own)
-  const search: Search = { context, topic, failures: new Map() }
   if (own.history !== true && (await explainedWithoutSearch(search, given, reference))) return exitCodes.fine
-  if (key !== undefined) return aboutKey({ ...search, isOnlyKey: true }, key, undefined)
+  return key === undefined ? aboutIdOrKey(search, given, reference) : aboutKey(search, key, undefined)
+}
+
+/** Almost every number is a row id in some shard, so a number without `#` is taken for a key. */
+function amongShards(search: Search, given: string, reference: Reference | undefined): Promise<number> {
+  if (reference === undefined) return aboutKey(search, given, undefined)
+  if ('eventId' in reference) return aboutEventId(search, given, reference.eventId)
+  if (given.startsWith('#')) return aboutRowId(search.context, reference.id)
+  search.context.output.line(`${given} is taken for a key. For a row id, write '#${given}'.`)
+  return aboutKey({ ...search, isOnlyKey: true }, given, undefined)
+}
+
+/** Decides whether a text means an event or a key, by asking the only outbox. */
+async function aboutIdOrKey(search: Search, given: string, reference: Reference | undefined): Promise<number> {
+  const { context, topic } = search
+  const consumers = context.places.inboxes
   if (consumers.length > 0 && reference !== undefined && 'eventId' in reference)
     return aboutEventId(search, given, reference.eventId)
   const followsKey = consumers.length > 0 && /^\d+$/.test(given)
   // The path reports the same failure, next to the answers of the consumers.
   const answer = await lookUp(context, given, { topic, followsKey }).catch((error: unknown) => {
     if (consumers.length === 0) throw error
-    search.failures.set(context.schema, error)
+    search.failures.set(context.client, error)
     return undefined
   })
   const row = answer?.event
   if (answer === undefined || row === undefined) return aboutKey(search, given, answer)
+  return aboutRow(search, given, { ...answer, event: row })
+}
+
+/** Explains the row that an index has found, and then the key that the text may also mean. */
+async function aboutRow(search: Search, given: string, answer: Why & { readonly event: EventFacts }): Promise<number> {
+  const { context, topic } = search
+  const { output, places } = context
+  const [row, consumers] = [answer.event, places.inboxes]
   const isKey = row.key === given
   const isOnlyId = /^#\d+$/.test(given) || row.eventId === given.toLowerCase()
   // With a topic or a consumer, a number is a key first.
@@ -130,116 +152,6 @@ async function inboxWithoutOutbox(context: Context): Promise<Context | undefined
   return { ...context.at(inbox), places: { ...places, outboxes: [], inboxes: [] } }
 }
 
-/** Asks every place, because the event may have no key, or the outbox may be down, have purged it, or never have had it. */
-async function aboutEventId(search: Search, given: string, eventId: string): Promise<number> {
-  const { context, topic } = search
-  const { output } = context
-  const readings = await readPath(context, async (there) => {
-    const answer = await there.operator.why({ eventId }, there.reading)
-    return { there, answer }
-  })
-  for (const each of readings) if (each.error !== undefined) search.failures.set(each.place.source.schema, each.cause)
-  const ofOutbox = readings[0]?.value?.answer
-  const row = readings.map(({ value }) => value?.answer.event).find((event) => event !== undefined)
-  if (row === undefined || (topic ?? row.topic) !== row.topic)
-    return aboutKey(search, given, row ? undefined : ofOutbox)
-  if (row.key !== null) {
-    // Only the path gives advice, because one place alone cannot see that an earlier event is missing.
-    for (const { place, value } of readings)
-      if (value?.answer.event !== undefined) await explainSighting(value.there, place.name, value.answer)
-    return tell(search, await searchKey({ ...search, topic: row.topic }, row.key), ofOutbox)
-  }
-  for (const { place, value, error } of readings) {
-    output.line(
-      error === undefined ? place.name : unreadLine({ ...place.source, isInbox: place.consumer !== null }, error),
-    )
-    if (value !== undefined) await explainEvent(value.there, value.answer)
-    output.line('')
-  }
-  const consumers = readings
-    .slice(1)
-    .map(({ place, value, error }) => ({ consumer: place.name, ...value?.answer, error }))
-  output.object({ ...ofOutbox, consumers })
-  return exitCodeOf(readings)
-}
-
-interface Search {
-  readonly context: Context
-  readonly topic: string | undefined
-  /** The errors of the places that have failed so far, by schema. The search does not wait for those places again. */
-  readonly failures: Map<string, unknown>
-  /** Whether `--key` has ruled out that the text is an id. */
-  readonly isOnlyKey?: true
-}
-
-const rowName = ({ id, key }: EventFacts): string => `the row #${id}, of ${key === null ? 'no key' : `the key ${key}`}`
-const noSuchKey = (key: string): string => `No event with the key ${key} was found.`
-const whyAbsent =
-  'Check its spelling. It may have been rolled back, discarded by an operator, or purged after its retention.'
-const isFound = ({ events, places }: KeyPath): boolean =>
-  events.length > 0 || places.some(({ stop, error }) => stop !== undefined || error !== undefined)
-
-/** Answers for a key. `byId` is the answer for the same text as an id. */
-async function aboutKey(search: Search, key: string, byId: Why | undefined): Promise<number> {
-  const { context, topic } = search
-  const {
-    output,
-    operator,
-    reading,
-    places: { inboxes },
-    command,
-  } = context
-  const path = await searchKey(search, key)
-  const row = byId?.event
-  const other = row && `${key} is also ${rowName(row)}: ${command('why', { rowId: row.id })}`
-  if (!isFound(path)) {
-    if (other !== undefined && inboxes.length > 0) {
-      output.hint(`${noSuchKey(key)} ${other}`)
-      return exitCodes.finding
-    }
-    if (byId !== undefined) await explainEvent(context, byId)
-    if (row !== undefined) output.line(`That was ${rowName(row)}. ${noSuchKey(key)}`)
-    if (byId === undefined && search.isOnlyKey === true)
-      throw new CliError(`${noSuchKey(key)} ${whyAbsent}`, exitCodes.finding)
-    return end(context, key, topic, byId)
-  }
-  if (other !== undefined) output.line(other)
-  const { events, places } = path
-  const [first] = (events.find(({ eventId }) => eventId === places[0]?.stop?.eventId) ?? events.at(-1))?.rows ?? []
-  const isAsked = output.json && typeof first === 'object'
-  return tell(search, path, isAsked ? await operator.why({ id: first.id }, reading) : undefined)
-}
-
-/** Shows a path, after the answer about one of its events. */
-function tell({ context }: Search, path: KeyPath, answer: Why | undefined): number {
-  if (context.output.json) context.output.object({ ...answer, path })
-  else showPath(context, path, answer?.event?.eventId)
-  return exitCodeOf(path.places)
-}
-
-function exitCodeOf(places: readonly { readonly error?: PlaceError | undefined }[]): number {
-  const failures = places.flatMap(({ error }) => error ?? [])
-  if (failures.some(({ code }) => code === 'DATABASE_UNREACHABLE')) return exitCodes.unreachable
-  return failures.length > 0 ? exitCodes.finding : exitCodes.fine
-}
-
-async function searchKey({ context, topic, failures }: Search, key: string): Promise<KeyPath> {
-  const { places, reading, io, output } = context
-  const { keyPath } = await import('@inorder/core/watch')
-  const progress = createProgress(io, output.json)
-  const options = { ...reading, signal: io.signal, onProgress: searched(progress, key) }
-  try {
-    const sources = [context, ...places.inboxes].map(({ client, schema }) => {
-      const failure = failures.get(schema) as OutboxError | undefined
-      const isDown = failure?.code === 'DATABASE_UNREACHABLE'
-      return { client: isDown ? { ...client, connect: () => Promise.reject(failure) } : client, schema }
-    })
-    return await keyPath(sources, key, topic === undefined ? options : { ...options, topic })
-  } finally {
-    progress.end()
-  }
-}
-
 /** What an index finds: the event with that id, or the first pending or held event of that key. The id goes first, unless a topic is given. */
 async function lookUp(
   context: Context,
@@ -261,21 +173,4 @@ async function lookUp(
     if (byKey.event !== undefined) return byKey
   }
   return byId?.event !== undefined && byId.event.topic === topic ? byId : undefined
-}
-
-/** Ends an answer that has no path. */
-async function end(
-  context: Context,
-  given: string,
-  topic: string | undefined,
-  answer: Why | undefined,
-): Promise<number> {
-  if (answer === undefined)
-    throw new CliError(
-      `"${given}" is not an event id${topic === undefined ? '' : ` of ${topic}`}, and no event with this key is pending or kept. ${whyAbsent}`,
-      exitCodes.finding,
-    )
-  context.output.object(answer)
-  if (answer.state === 'unknown' && !context.isSchemaNamed) await noteInboxes(context)
-  return answer.state === 'unknown' ? exitCodes.finding : exitCodes.fine
 }

@@ -1,5 +1,6 @@
 import { OutboxError } from '../contract/errors.ts'
 import { checkOptions, fillDefaults, numberOption, refuseProblems, type TableOf } from '../kit/option-table.ts'
+import { consumerOfSchema } from '../kit/printed-command.ts'
 import { reasonOf } from '../kit/reason-of.ts'
 import { withDeadline } from '../kit/waits.ts'
 import type { WatchedOutbox } from './watched-outbox.ts'
@@ -52,6 +53,15 @@ export function placesOf({ outboxes, inboxes }: WatchedPath): WatchedPlace[] {
   })
   refuseProblems('placesOf', problems)
   return places
+}
+
+/** Names the places of a plain list, in which an outbox comes first, and then one inbox of each consumer. */
+export function placesOfList(list: readonly WatchedOutbox[]): WatchedPlace[] {
+  return list.map(({ client, schema = 'outbox' }, index) => {
+    const name = consumerOfSchema(schema) ?? schema
+    // A list may have unrelated inboxes with the same schema name, which must not count as one sharded consumer.
+    return { name, consumer: index === 0 ? null : `${name} ${String(index)}`, source: { client, schema } }
+  })
 }
 
 function problemOf(

@@ -56,12 +56,11 @@ function problemsAt(reading: JudgedPlace): PathProblem[] {
     level === 'unknown'
       ? [{ cause: 'no-evidence', severity: level, sentence: headline, action: '' } as const]
       : problems
-  const target = { schema: place.source.schema, isInbox: place.consumer !== null, label: place.label }
   return own.map((problem) => ({
     ...withoutDetails(place),
     ...problem,
     sentence: `${place.name}: ${problem.sentence}`,
-    action: mapCommands(problem.action, (line) => withLabel(line, target)),
+    action: labelled(problem.action, place),
     atMs: value.atMs,
   }))
 }
@@ -70,16 +69,21 @@ function problemsAt(reading: JudgedPlace): PathProblem[] {
 export function notReadProblem(place: WatchedPlace, { code, message }: PlaceError): PathProblem {
   // The error of a missing schema advises a migration, which would create a second inbox for a mistyped name or URL.
   const isMissing = code === 'SCHEMA_MISSING'
+  const error = code === 'SCHEMA_BEHIND' ? labelled(message, place) : message
   return {
     ...withoutDetails(place),
     cause: 'not-read',
     severity: 'critical',
     sentence: `${place.name} cannot be read.`,
-    error: isMissing ? null : message,
+    error: isMissing ? null : error,
     action: isMissing
       ? 'Its database does not have its schema. Check its name and its address.'
       : 'Check its database. Until it can be read, nothing is known about its events.',
   }
+}
+
+function labelled(advice: string, { source, consumer, label }: WatchedPlace): string {
+  return mapCommands(advice, (line) => withLabel(line, { schema: source.schema, isInbox: consumer !== null, label }))
 }
 
 function withoutDetails({
