@@ -44,7 +44,7 @@ describe('inorder doctor', () => {
     expect(lines[3]).toMatch(/^warning {3}failed-events +2 events failed/)
     expect(stdout).toContain('alter table "outbox".events alter column id set cache 1 set increment by 1 set no cycle;')
     expect(stdout).toMatch(/^failed-events +command +inorder failed groups --url \S+$/m)
-    expect(stdout).toMatch(/\n25 checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
+    expect(stdout).toMatch(/\n\d+ checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
   })
 
   test('gives the same advice once', async () => {

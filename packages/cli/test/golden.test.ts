@@ -28,8 +28,9 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<uuid>'],
   [/[\d.]+ s ago/g, '<seconds> ago'],
   // Sessions, slots and settings belong to the whole server, which other tests use at the same time.
-  [/^.*\b(horizon|idle-transactions|prepared-transactions|replication-slots|durability)\b.*\n/gm, ''],
-  [/^25 checks: .*$/gm, '25 checks: <sum>'],
+  [/^.*\b(horizon|idle-transactions|prepared-transactions|replication-slots|durability|connections)\b.*\n/gm, ''],
+  [/^(ok +|\{"id":")disk\b.*$/gm, '$1disk <sizes>'],
+  [/^\d+ checks: .*$/gm, '<count> checks: <sum>'],
 ]
 
 function settled(text: string): string {

@@ -1,3 +1,4 @@
+import { reportPool } from '../postgres/connection/pool-report.ts'
 import type { Lender } from '../postgres/connection/pool.ts'
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
@@ -111,7 +112,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     link,
     purger,
     inFlight: scheduler.inFlight,
-    state: () => stateOf(options, scheduler, link),
+    state: () => ({ ...stateOf(options, scheduler, link), pool: reportPool(options.client) }),
     rules: rules.lease,
   })
   const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })

@@ -32,6 +32,8 @@ export const checkIds = [
   'inbox-retention',
   'pooler',
   'publisher',
+  'connections',
+  'disk',
 ] as const
 
 export type CheckId = (typeof checkIds)[number]

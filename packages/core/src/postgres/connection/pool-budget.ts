@@ -25,7 +25,7 @@ export interface PoolUsers {
 const leastOfMany = 2
 
 /** For a client without a limit. */
-const usualOfMany = 9
+export const usualOfMany = 9
 
 export function fixedReservation(connections: number): Reservation {
   return { connections, release: () => undefined }
@@ -36,6 +36,9 @@ export const sessionsOfARelay = 4
 
 /** Module state, because every outbox has its own client for the one pool of the application. */
 const reservations = new WeakMap<object, Set<Reserved>>()
+
+/** On a pool without a known limit, reservations do not compete. They are recorded only for `mostConnections`. */
+const unlimitedReservations = new WeakMap<object, Set<Reserved>>()
 
 /**
  * Reserves half of a pool, or what one relay needs if that is more. Later reservations get what is left, and what each `relayMany`
@@ -50,7 +53,13 @@ export function reserveConnections(
   users?: () => PoolUsers,
 ): Reservation {
   const { pool = client, maxSessions: max = Infinity } = client
-  if (max === Infinity) return fixedReservation(user === 'relayMany' ? usualOfMany : Infinity)
+  if (max === Infinity) {
+    const all = unlimitedReservations.get(pool) ?? new Set()
+    const connections = user === 'relayMany' ? usualOfMany : Infinity
+    const taken = { connections, kept: connections, users, release: (): boolean => all.delete(taken) }
+    unlimitedReservations.set(pool, all.add(taken))
+    return taken
+  }
   const others = reservations.get(pool) ?? new Set()
   const all = Math.max(1, max - Math.ceil(max / 5))
   const least = user === 'relayMany' ? leastOfMany : 1
@@ -93,22 +102,42 @@ export interface HandlerReservation extends Reservation {
 interface HandlerDemand {
   readonly concurrency: number
   readonly isDefault: boolean
+  /** Each of the consumer's handler functions may take one connection beyond the concurrency, if the pool can spare it. */
+  readonly functions: number
 }
 
-const consumersOf = new WeakMap<object, Set<HandlerDemand>>()
+const consumersOf = new WeakMap<object, Map<HandlerDemand, HandlerReservation>>()
+
+/** A relay opens some of its sessions late, so each relay counts with all that it can open. */
+function needOfRelays(reserved: Iterable<Reserved> | undefined, consumers: number): number {
+  return [...(reserved ?? [])].reduce((sum, { connections, users }) => {
+    const { relays = Infinity, sessions = 0 } = users?.() ?? {}
+    return sum + Math.min(connections, Math.max(sessions, relays * sessionsOfARelay + consumers))
+  }, 0)
+}
+
+/** How many connections the running relays and consumers of this client's pool can take together, however few they have now. */
+export function mostConnections(client: SqlConnector): number {
+  const { pool = client, maxSessions = Infinity, maxTransactions } = client
+  const consumers = [...(consumersOf.get(pool) ?? [])]
+  const reserved = (maxSessions === Infinity ? unlimitedReservations : reservations).get(pool)
+  const ofRelays = needOfRelays(reserved, consumers.length)
+  const ofHandlers = consumers.reduce(
+    (sum, [{ functions }, { connections, spare }]) => sum + connections + Math.min(spare, functions),
+    0,
+  )
+  return maxTransactions === undefined
+    ? Math.min(maxSessions, ofRelays + ofHandlers)
+    : ofRelays + Math.min(maxTransactions, ofHandlers)
+}
 
 /** Consumers with the default concurrency divide what all relays on the pool, the other consumers and the application leave. */
 export function reserveHandlers(client: SqlConnector, own: HandlerDemand): HandlerReservation {
   const { pool = client, maxSessions = Infinity, maxTransactions: max = maxSessions } = client
   const hasRelaysOutside = client.maxTransactions !== undefined
-  const consumers = (consumersOf.get(pool) ?? new Set()).add(own)
+  const consumers = consumersOf.get(pool) ?? new Map<HandlerDemand, HandlerReservation>()
   consumersOf.set(pool, consumers)
 
-  /** A relay opens some of its sessions late, so each relay counts with all that it can open. */
-  function needOf({ connections, users }: Reserved): number {
-    const { relays = Infinity, sessions = 0 } = users?.() ?? {}
-    return Math.min(connections, Math.max(sessions, relays * sessionsOfARelay + consumers.size))
-  }
   /** The connections that are not for handlers: those that relays keep, and one for the application. */
   function kept(): number {
     if (hasRelaysOutside) return 1
@@ -116,17 +145,17 @@ export function reserveHandlers(client: SqlConnector, own: HandlerDemand): Handl
       consumers.size * sessionsOfAConsumer,
       Math.max(sessionsOfAConsumer, Math.floor(max / 2)),
     )
-    const ofAllRelays = [...(reservations.get(pool) ?? [])].reduce((sum, each) => sum + needOf(each), 0)
+    const ofAllRelays = needOfRelays(reservations.get(pool), consumers.size)
     return 1 + Math.max(ofConsumers, ofAllRelays)
   }
   function shareOf({ concurrency, isDefault }: HandlerDemand): number {
     if (!isDefault || max === Infinity) return concurrency
-    const fixed = [...consumers].filter((each) => !each.isDefault)
+    const fixed = [...consumers.keys()].filter((each) => !each.isDefault)
     const left = fixed.reduce((rest, each) => rest - each.concurrency, max - kept())
     return Math.max(1, Math.min(concurrency, Math.floor(left / (consumers.size - fixed.length))))
   }
-  const allHandlers = (): number => [...consumers].reduce((sum, each) => sum + shareOf(each), 0)
-  return {
+  const allHandlers = (): number => [...consumers.keys()].reduce((sum, each) => sum + shareOf(each), 0)
+  const reservation: HandlerReservation = {
     get connections() {
       return shareOf(own)
     },
@@ -146,4 +175,6 @@ export function reserveHandlers(client: SqlConnector, own: HandlerDemand): Handl
     },
     release: () => void consumers.delete(own),
   }
+  consumers.set(own, reservation)
+  return reservation
 }

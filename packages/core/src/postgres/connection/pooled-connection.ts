@@ -5,6 +5,7 @@ import { listenStatement } from './wake.sql.ts'
 import { type Connection, openConnection } from './connection.ts'
 import { explainConnection } from './connection-errors.ts'
 import { keepsSession } from './keeps-session.ts'
+import { noteLogin } from './pool-report.ts'
 import { requireWritable } from './require-writable.ts'
 import { inTransaction } from './transaction.ts'
 
@@ -108,10 +109,11 @@ export class PooledConnection implements Lent {
     // The application's pool counts a broken connection as used until it is closed.
     void connection.ended.then((reason) => this.close(reason))
     connection.onNotification?.(onNotification)
-    const { strict, processId } = await requireWritable(connection)
+    const { strict, processId, role } = await requireWritable(connection)
     // A stricter default would refuse the statements of a relay with 40001, each an error in the server's log.
     if (strict) this.#prelude = []
     const isDirect = processId === connection.processId
+    noteLogin(client, { role, isBehindPooler: !isDirect && connection.processId !== undefined })
     if (isDirect) this.#keepsSession = true
     if (settings === undefined) return
     // A `set_config` inside the statement would come too late: the server locks the tables and plans first.

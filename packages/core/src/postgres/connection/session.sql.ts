@@ -43,6 +43,8 @@ export interface ServerState {
   readonly strict: boolean
   /** Behind a pooler it is not the one that the client was told. */
   readonly processId: number
+  /** The role that logged in, whose connection limit applies. */
+  readonly role: string
   /** Database, address and port, for messages. */
   readonly place: string
 }
@@ -50,18 +52,19 @@ export interface ServerState {
 /** Reads whether the session can write, and on which server it is. No parameters. Reads no table. Locks: none. */
 export const serverStateStatement: Statement = {
   text: `select current_setting('transaction_read_only'), pg_is_in_recovery(), current_database(), host(inet_server_addr()), inet_server_port(),
-  current_setting('transaction_isolation'), pg_backend_pid()`,
+  current_setting('transaction_isolation'), pg_backend_pid(), session_user`,
   values: [],
 }
 
 export function readServerState(rows: readonly Row[]): ServerState {
-  const [readOnly, replica, database, host, port, isolation, processId] = rows[0] ?? []
+  const [readOnly, replica, database, host, port, isolation, processId, role] = rows[0] ?? []
   const at = host === null || host === undefined ? '' : ` at ${host as string}:${port as string}`
   return {
     readOnly: readOnly === 'on',
     replica: replica === 't',
     strict: isolation !== 'read committed',
     processId: Number(processId),
+    role: role as string,
     place: `"${database as string}"${at}`,
   }
 }

@@ -1,4 +1,5 @@
 import { createPace, retryPauseMs } from '../../postgres/connection/pace.ts'
+import type { PoolReport } from '../../postgres/connection/pool-report.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { slotCount } from '../../postgres/schema/lane.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
@@ -34,7 +35,7 @@ export interface LeaseOptions extends Registration {
   /** Whether an event of a slot is at the publisher, or its outcome being stored. */
   readonly inFlight: { hasIn(slot: number): boolean }
   /** What each heartbeat reports. */
-  readonly state: () => RelayState
+  readonly state: () => RelayState & { readonly pool: PoolReport | undefined }
   readonly rules: RelayRules['lease']
   /** Slots were gained or are being given up, crashes of their old owners are forgiven, or an operator acted. */
   readonly onChange: () => void

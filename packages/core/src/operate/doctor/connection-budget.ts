@@ -1,0 +1,100 @@
+import { sessionsOfAConsumer, sessionsOfARelay, usualOfMany } from '../../postgres/connection/pool-budget.ts'
+import type { PoolReport } from '../../postgres/connection/pool-report.ts'
+import type { OpenConnections, PoolUser, ServerConnections } from './connections.sql.ts'
+
+/** A pool of relays or consumers. If it has no role, its processes reported nothing, and `most` is assumed. */
+export type CountedPool = Pick<PoolReport, 'most'> & Partial<PoolReport>
+
+/** One limit on connections, and what counts towards it. */
+export interface ConnectionBudget {
+  /** The name of the limit in a sentence. */
+  readonly setting: string
+  readonly limit: number
+  readonly reserved: number
+  readonly pools: readonly CountedPool[]
+  /** How many connections the pools can take. */
+  readonly needed: number
+  /** How many connections all other clients have now. */
+  readonly others: number
+  /** How many connections the limit leaves for the pools. */
+  readonly available: number
+}
+
+const defaultHandlers = 10
+
+export const isAssumed = ({ role }: CountedPool): boolean => role === undefined
+
+export function sumOf<T>(items: readonly T[], of: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + of(item), 0)
+}
+
+/** Lists each pool once, with its latest report. A process that reports nothing counts as one pool with the default options. */
+export function poolsOf(users: readonly PoolUser[]): CountedPool[] {
+  const reported = new Map<string, PoolReport>()
+  const silent = new Map<string, { relays: number; replicas: number }>()
+  for (const { pool, process, isReplica } of users.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))) {
+    if (pool !== null) {
+      reported.set(pool.id, pool)
+      continue
+    }
+    const counts = silent.get(process) ?? { relays: 0, replicas: 0 }
+    counts[isReplica ? 'replicas' : 'relays'] += 1
+    silent.set(process, counts)
+  }
+  // Many relays in one process share their connections.
+  const assumed = [...silent.values()].map(({ relays, replicas }) => ({
+    most: Math.min(usualOfMany, relays * sessionsOfARelay) + replicas * (sessionsOfAConsumer + defaultHandlers),
+  }))
+  return [...reported.values(), ...assumed]
+}
+
+export function serverBudget(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget {
+  const { maxConnections: limit, reserved, sessions } = server
+  return budgetOf({ setting: 'max_connections', limit, reserved, pools }, sessions)
+}
+
+/** Returns a budget for each limit of the database or of a role that applies to one of the pools. */
+export function narrowerBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
+  const { database, databaseLimit, roleLimits, superusers, sessions } = server
+  const limited = pools.filter(({ role = '' }) => !superusers.includes(role))
+  const budgets: ConnectionBudget[] = []
+  if (databaseLimit !== null && limited.length > 0) {
+    const setting = `the connection limit of the database ${database}`
+    const open = sessions.filter(({ isHere }) => isHere)
+    budgets.push(budgetOf({ setting, limit: databaseLimit, reserved: 0, pools }, open))
+  }
+  for (const [name, limit] of Object.entries(roleLimits)) {
+    const setting = `the connection limit of the role ${name}`
+    const ofRole = limited.filter(({ role }) => role === name)
+    const open = sessions.filter(({ role }) => role === name)
+    if (ofRole.length > 0) budgets.push(budgetOf({ setting, limit, reserved: 0, pools: ofRole }, open))
+  }
+  return budgets
+}
+
+function budgetOf(
+  known: Pick<ConnectionBudget, 'setting' | 'limit' | 'reserved' | 'pools'>,
+  sessions: readonly OpenConnections[],
+): ConnectionBudget {
+  const { limit, reserved, pools } = known
+  const here = sessions.filter(({ isHere }) => isHere)
+  const others = sumOf(sessions, ({ open }) => open) - heldBy(pools, here)
+  const needed = sumOf(pools, ({ most }) => most)
+  return { ...known, needed, others, available: Math.max(0, limit - reserved - others) }
+}
+
+/**
+ * Counts the open connections that belong to the pools, which must not count a second time as other clients. The server does not
+ * know the pool of a connection. In doubt, a connection of a pool's role belongs to that pool, so that a backlog causes no false alarm.
+ */
+function heldBy(pools: readonly CountedPool[], sessions: readonly OpenConnections[]): number {
+  const reported = sumOf(sessions, (session) => {
+    const ofRole = pools.filter(({ role }) => role === session.role)
+    const atHeartbeat = sumOf(ofRole, ({ most, open = most }) => Math.min(most, open))
+    const needed = sumOf(ofRole, ({ most }) => most)
+    return Math.min(session.open, atHeartbeat + session.recent, needed)
+  })
+  const assumed = sumOf(pools.filter(isAssumed), ({ most }) => most)
+  const all = sumOf(sessions, ({ open }) => open)
+  return Math.min(all, reported + assumed)
+}

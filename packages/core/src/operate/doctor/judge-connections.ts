@@ -1,0 +1,102 @@
+import { named, plural } from '../../kit/wording.ts'
+import { sessionsOfAConsumer } from '../../postgres/connection/pool-budget.ts'
+import {
+  type ConnectionBudget,
+  type CountedPool,
+  isAssumed,
+  narrowerBudgets,
+  poolsOf,
+  serverBudget,
+  sumOf,
+} from './connection-budget.ts'
+import type { PoolUser, ServerConnections } from './connections.sql.ts'
+import { advice, type Fix, type Found } from './finding.ts'
+
+/** A consumer needs its own sessions, one connection for a handler, and one that stays free for the application. */
+const smallestPool = sessionsOfAConsumer + 2
+
+/** By default, a rolling deployment of Kubernetes starts a quarter more processes before it stops old ones. */
+const surgeOf = (pools: number): number => Math.ceil(pools / 4)
+
+/**
+ * Compares the connections that live relays and replicas can take with each limit. Nothing has failed yet, so no finding is an error.
+ * A check that passes still shows its figures, because only the operator can add up several databases.
+ */
+export function judgeConnections(
+  users: readonly PoolUser[],
+  server: ServerConnections,
+  unreadSchemas: readonly string[],
+): Found[] {
+  const all = poolsOf(users)
+  const direct = all.filter(({ isBehindPooler }) => isBehindPooler !== true)
+  const behindPooler = all.length - direct.length
+  const ofServer = judgeBudget(serverBudget(direct, server))
+  const problems = [ofServer, ...narrowerBudgets(direct, server).map(judgeBudget)].filter(
+    ({ severity }) => severity !== 'ok',
+  )
+  const unseen = [
+    behindPooler > 0 && `${plural(behindPooler, 'pool')} behind a pooler, whose size the doctor cannot see`,
+    unreadSchemas.length > 0 && `${named('schema', unreadSchemas)}, which this role may not read`,
+    server.sessions.some(({ isHere }) => !isHere) && 'the other databases of the server',
+  ].filter((each) => each !== false)
+  const caveat = unseen.length === 0 ? '' : ` Only the open connections were counted for ${unseen.join(', and for ')}.`
+  return (problems.length > 0 ? problems : [ofServer]).map((found) => ({
+    ...found,
+    what: found.what + caveat,
+    evidence: { ...found.evidence, behindPooler, unreadSchemas },
+  }))
+}
+
+function judgeBudget(budget: ConnectionBudget): Found {
+  const { pools, ...figures } = budget
+  const { setting, limit, reserved, others, needed, available } = figures
+  const sizes = pools.map(({ most }) => most).sort((a, b) => b - a)
+  const inDeployment = needed + sumOf(sizes.slice(0, surgeOf(sizes.length)), (size) => size)
+  const assumed = sumOf(pools.filter(isAssumed), ({ most }) => most)
+  const evidence = { ...figures, pools: pools.length, inDeployment, assumed }
+  const sentences = [
+    pools.length === 0
+      ? 'The doctor sees no relay or consumer that connects directly.'
+      : `Under a backlog, the relays and consumers of this database can take ${needed} connections (${describePools(pools)}).`,
+    `There is room for ${needed > available ? 'only ' : ''}${available}: ${setting} is ${limit}, less ${reserved > 0 ? `${reserved} reserved and ` : ''}${others} that other clients use now.`,
+  ]
+  if (needed > available)
+    sentences.push('PostgreSQL would then refuse new connections, including those of your application.')
+  else if (inDeployment > available)
+    sentences.push(`A rolling deployment that starts a quarter more processes can need ${inDeployment}.`)
+  if (assumed > 0)
+    sentences.push(
+      `Releases before 0.3 do not report their pools, so ${assumed} of the ${needed} assume default options and no pooler.`,
+    )
+  const what = sentences.join(' ')
+  if (inDeployment <= available) return { severity: 'ok', what, evidence }
+  // No cure could end a warning that rests on an assumption.
+  const severity = needed - assumed > available ? 'warning' : 'info'
+  return { severity, what, evidence, fix: cures(budget, inDeployment) }
+}
+
+/** Returns a text such as `8 pools × 15 + 1 pool × 4`. */
+function describePools(pools: readonly CountedPool[]): string {
+  const sizes = [...new Set(pools.map(({ most }) => most))].sort((a, b) => b - a)
+  return sizes
+    .map((size) => `${plural(pools.filter(({ most }) => most === size).length, 'pool')} × ${size}`)
+    .join(' + ')
+}
+
+/** Each cure is enough by itself, and leaves room for a rolling deployment. */
+function cures({ setting, reserved, others, available, pools }: ConnectionBudget, inDeployment: number): Fix {
+  const forEachPool = Math.floor(available / (pools.length + surgeOf(pools.length)))
+  // A fifth stays free, because other clients can also grow.
+  const forPooler = Math.floor(available * 0.8)
+  const restart = setting === 'max_connections' ? ' That needs a restart and more memory. Change standbys first.' : ''
+  const lines = [`Raise ${setting} to at least ${reserved + others + inDeployment}.${restart}`]
+  if (forEachPool >= smallestPool)
+    lines.push(
+      `Or let each pool take at most ${forEachPool} connections. For a pool with one consumer, set concurrency: ${forEachPool - sessionsOfAConsumer - 1} and the pool's max: ${forEachPool}.`,
+    )
+  if (forPooler >= smallestPool)
+    lines.push(
+      `Or connect through PgBouncer, with pool_mode = transaction, and with default_pool_size and max_db_connections at ${forPooler} or less.`,
+    )
+  return advice(...lines)
+}
