@@ -5,7 +5,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   OPTIONS_INVALID: {
     happened:
       'Options, a filter or an argument have invalid values or unknown names, as in “createOutbox: pollMs is not an option; the options are …”. Nothing was created or changed. Or the address, the login or the pool is wrong in a way that waiting cannot fix.',
-    fix: '`problems` names each one and what it must be. You also get this code if [a pool is too small](../how-to/deploy.md#pool-size). For a connection, the message names [the part to change](database.md#when-a-connection-fails).',
+    fix: '`problems` names each one and what it must be. You also get this code if [a pool is too small](../how-to/scale.md#pool-size). For a connection, the message names [the part to change](database.md#when-a-connection-fails).',
   },
   FILTER_EMPTY: {
     happened: 'An operator action got an empty filter, which would select every event.',

@@ -92,7 +92,7 @@ function cures({ setting, reserved, others, available, pools }: ConnectionBudget
   const lines = [`Raise ${setting} to at least ${reserved + others + inDeployment}.${restart}`]
   if (forEachPool >= smallestPool)
     lines.push(
-      `Or let each pool take at most ${forEachPool} connections. For a pool with one consumer, set concurrency: ${forEachPool - sessionsOfAConsumer - 1} and the pool's max: ${forEachPool}.`,
+      `Or let each pool take at most ${forEachPool} connections. For a pool with one consumer, set concurrency: ${forEachPool - sessionsOfAConsumer - 1} and the pool's max: ${forEachPool}. Fewer handlers then run at a time.`,
     )
   if (forPooler >= smallestPool)
     lines.push(
