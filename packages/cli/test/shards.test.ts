@@ -101,6 +101,7 @@ describe('three outboxes and a consumer with two inboxes', () => {
     ['why held', 0, /\n\nbilling\/b: .*: held\. .*\n$/],
     ['why stuck', 0, /\n\noutbox asia: .*: failed\. .*\n$/],
     ['why lost', 0, /\n\nbilling\/b: .*: not-received\. It was published .*\n$/],
+    ['why lost --consumer billing/b', 0, /`inorder verify --consumer billing\/a --consumer billing\/b`/],
     ['why old', 0, /\n\nbilling\/b: .*may have been handled.*\n$/],
     [
       'why moved',
@@ -124,7 +125,7 @@ describe('three outboxes and a consumer with two inboxes', () => {
     [`why '#99'`, 1, /Outbox asia does not have it/],
     ['why 1', 1, /1 is taken for a key/],
     ['failed show 1 --consumer billing', 0, /orders\/fine.*orders\/held/s],
-    ['status', 0, /Outbox eu .*Outbox us .*Outbox asia .*billing\/a .*critical +billing\/b: Event #1 of the key held/s],
+    ['status', 0, /(\(--(outbox|consumer) .*){5}critical +billing\/b: Event #1 of the key held/s],
     ['status --consumer billing', 0, /^Consumer billing\/. .*Consumer billing\//s],
     ['top --once', 0, /\nOutbox eu .*\nOutbox us .*\nOutbox asia .*\nConsumer billing\/a .*\nConsumer billing\/b /],
     ['failed list', 1, /Outbox asia .*\n.*\n.*no such order/],
@@ -160,6 +161,13 @@ describe('three outboxes and a consumer with two inboxes', () => {
     await shard.pool.query('delete from outbox.events where id = 1')
     await shard.pool.end()
     expect((await run(`why fine --url ${shard.url}`)).text).toMatch(/\n\nIts latest event was purged, or .*\nAll its/)
+  })
+
+  it('lets the list of outboxes change a relay only with --outbox', async () => {
+    const variables = { ...env, INORDER_BROKER_URL: `redis://127.0.0.1:${await freePort()}` }
+    expect((await run('relay run --dry-run', variables)).text).toMatch(/outboxes +outbox\n/)
+    const ofTenant = await run('relay run --dry-run --outbox acme:tenant_acme', variables)
+    expect(ofTenant.text).toMatch(/outboxes +tenant_acme\n/)
   })
 
   it('reads the outboxes of the configuration file', async () => {
@@ -209,10 +217,11 @@ describe.each(['settings', 'flags'])('with shards from %s, a printed command rea
   it.each([
     ['why held', /requeue [^`]*/, /\b1 event/],
     ['why stuck', /requeue [^`]*/, /\b1 event/],
+    ['why lost', /^verify /, /^billing: .* events /m],
     ['why lost', /replay [^`]*/, /\b1 event/],
     [`why '#2'`, /why '#2'.* asia.*/, /outbox asia: .*: failed/],
     ['status', /failed groups.* asia[^`\n]*/, /no such order/],
-    ['status', /why \S+ --consumer.*billing\/[b2].*|why \S+ --consumer billing$/m, /no customer/],
+    ['status', /why \S+ --consumer.*billing\/[b2]/, /no customer/],
     ['status', /requeue [^`]* --consumer [^`]*/, /\b1 event/],
     ['events --limit 1', /events .* asia.*/, /#?2 .*stuck/],
     ['events --limit 1', /events .* billing\/[b2].*/, /lost/],
