@@ -1,20 +1,24 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { plural } from '../../kit/wording.ts'
-import { countUnlisted } from '../../operate/verify/unlisted.ts'
+import { countUnlisted, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
 import type { RepairReport } from './repair-options.ts'
 
 /** An aborted repair changes nothing more, and resolves with its report. So an aborted count resolves too. */
-export const countOnlyInInbox: typeof countUnlisted = (search, keptFrom) =>
-  countUnlisted(search, keptFrom).catch((error: unknown) => {
-    if (search.inbox.signal?.aborted !== true) throw error
+export async function countOnlyInInbox(search: UnlistedSearch, signal: AbortSignal | undefined): Promise<number> {
+  const inboxes = search.inboxes.map(({ end, history }) => ({ end: { ...end, signal }, history }))
+  try {
+    return (await countUnlisted({ ...search, inboxes })).certain
+  } catch (error) {
+    if (signal?.aborted !== true) throw error
     return 0
-  })
+  }
+}
 
 /** Takes the report of a dry run. A repair from a staging copy would apply test events in production, and nothing can undo that. */
 export function refuseDoubtfulOutbox({ unlisted = 0 }: RepairReport): void {
   if (unlisted === 0) return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `This may be the wrong outbox, because it lacks ${plural(unlisted, 'event')} that the inbox has of the same topics. Nothing was changed. Check both databases. If several producers write these topics, or the outbox was restored, set trustOutbox.`,
+    `This may be the wrong outbox, because it lacks ${plural(unlisted, 'event')} that the inbox has of the same topics. Nothing was changed. Check the databases. If the producer has several outboxes, give all of them to repairShards. If other producers write these topics, or the outbox was restored, set trustOutbox.`,
   )
 }

@@ -1,5 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
-import { flagOption, type TableOf } from '../../kit/option-table.ts'
+import { flagOption, functionOption, type TableOf } from '../../kit/option-table.ts'
 import { verbTable } from '../../operate/actions/action-options.ts'
 import { operatorTable } from '../../operate/operator.ts'
 import { verifyTable } from '../../operate/verify/verify.ts'
@@ -58,6 +58,18 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   signal: verbTable.signal,
 }
 
+/** Options of one repair with several outboxes or inboxes. */
+export interface RepairShardsOptions extends RepairOptions {
+  /**
+   * Returns the name of the inbox that an event belongs to, by the same rule as your publisher or your broker. A consumer with
+   * several inboxes needs it as soon as an event is missing. It is also asked about the events that have arrived, and the repair
+   * changes nothing if it names the wrong inbox for any of them. Default: none.
+   */
+  readonly route?: (event: EventToRoute) => string | undefined
+}
+
+export const repairShardsTable: TableOf<RepairShardsOptions, 'reason'> = { ...repairTable, route: functionOption() }
+
 /**
  * Why a repair does not copy an event that the inbox lacks.
  *
@@ -76,6 +88,9 @@ export interface RepairedKind extends EventKind {
   readonly missing: number
   /** How many events of this kind the inbox has already. If it has none, the broker may keep them from the consumer on purpose. */
   readonly inInbox: number
+  /** `repairShards` lists each kind by the names of its outbox and its inbox. */
+  readonly outbox?: string
+  readonly inbox?: string
 }
 
 /** What a repair did, or in a dry run what it would do. */
@@ -101,8 +116,31 @@ export interface RepairReport {
   readonly notCopied: Readonly<Record<NotCopied, number>>
   /** Events of the topics to copy that only the inbox has. If there are any, the repair needs `trustOutbox`. Only a dry run counts them. */
   readonly unlisted?: number
+  /** How the events were assigned to inboxes. It is present if there are several inboxes, or a `route`. */
+  readonly routing?: RoutingReport
   /** The topics of the outbox of which no event was compared. */
   readonly otherTopics: readonly string[]
   /** Sentences about what the repair could not see, such as events that have expired in the outbox. */
   readonly unseen: readonly string[]
+}
+
+/** What the option `route` is told about an event. */
+export interface EventToRoute extends EventKind {
+  /** The name under which the repair was given the event's outbox. */
+  readonly outbox: string
+  readonly eventId: string
+  readonly key: string | null
+  readonly createdAt: Date
+}
+
+/** How well the option `route` explains the events that a repair has compared. */
+export interface RoutingReport {
+  /** Events that are in the inbox which the route names. */
+  readonly confirmed: number
+  /** Events that are in another inbox than the route names. */
+  readonly contradicted: number
+  /** Missing events for which no inbox was named. They are never copied. */
+  readonly unrouted: number
+  /** Describes the contradicted and the unrouted events, with examples. A repair changes something only if this is null in its dry run. */
+  readonly problem: string | null
 }

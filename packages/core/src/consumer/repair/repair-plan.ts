@@ -22,7 +22,7 @@ export interface PlanRules {
   readonly held: HeldEvents
 }
 
-interface JudgedEvent extends JudgedDelivery {
+export interface JudgedEvent extends JudgedDelivery {
   readonly sent: CandidateEvent
 }
 
@@ -56,7 +56,7 @@ export class RepairPlan {
   /** Returns the next events to copy. A delayed event comes where it would have been if it had been written when it was due. */
   next(page: readonly JudgedEvent[]): PlannedCopy[] {
     for (const { sent, outcome } of page)
-      if (sent.isPublished && sent.at < this.keptFrom(sent.topic))
+      if (sent.isPublished && sent.at < (this.#oldest.get(sent.topic)?.at ?? Infinity))
         this.#oldest.set(sent.topic, { at: sent.at, isMissing: outcome === 'missing' })
     const missing = page.filter((each) => this.#isToCopy(each)).map(({ sent }) => sent)
     for (const { id, bytes, readyAt } of missing.filter(isDelayed)) this.#delayed.push({ id, bytes, readyAt })
@@ -72,10 +72,6 @@ export class RepairPlan {
   /** Returns the events to copy after the last page. */
   rest(): PlannedCopy[] {
     return this.#takeDue(Infinity)
-  }
-
-  keptFrom(topic: string): number {
-    return this.#oldest.get(topic)?.at ?? Infinity
   }
 
   topicsMissingTheirOldest(): string[] {

@@ -1,25 +1,29 @@
 import { randomUUID } from 'node:crypto'
-import type { EventKind } from '../../contract/handler-set.ts'
 import { checkOptions, fillDefaults, refuseProblems, required, schemaOption } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
 import { noop } from '../../kit/waits.ts'
 import { named } from '../../kit/wording.ts'
 import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched-outbox.ts'
-import { type Comparison, openComparison } from '../../operate/verify/comparison.ts'
-import { sentRows } from '../../operate/verify/deliveries.sql.ts'
-import { askEnd, type End, onOneConnection } from '../../operate/verify/read-ends.ts'
-import { splitBySize } from '../receive/message-size.ts'
+import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
+import {
+  type ConsumerShards,
+  endsOf,
+  onKeptConnections,
+  type ShardEnd,
+  type ShardEnds,
+} from '../../operate/verify/shards.ts'
 import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
-import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
-import { HeldEvents } from './held-events.ts'
-import { InboxChanges } from './inbox-changes.ts'
-import { extentStatement, type CandidateEvent, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
-import { type RepairOptions, type RepairReport, repairTable } from './repair-options.ts'
-import { type PlannedCopy, RepairPlan } from './repair-plan.ts'
+import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
+import {
+  type RepairOptions,
+  type RepairReport,
+  type RepairShardsOptions,
+  repairShardsTable,
+  repairTable,
+} from './repair-options.ts'
+import { RepairTotals } from './repair-totals.ts'
 import { requireRepairable } from './require-repairable.ts'
-
-/** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
-const batchBytes = 1024 * 1024
+import { refuseDoubtfulRouting, Routing } from './routing.ts'
 
 /**
  * Copies the events that a consumer lacks from the outbox straight into its inbox, in order. It needs no broker, and no other
@@ -27,6 +31,7 @@ const batchBytes = 1024 * 1024
  * Afterwards it requeues the held events that had failed without an earlier event of their key.
  *
  * It is safe while the consumer runs. After an interruption, call it again with the same options. It uses two connections.
+ * If the consumer has several inboxes, use `repairShards`, because this function would copy the events of the other inboxes too.
  *
  * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED, DATABASE_UNREACHABLE, STATEMENT_TIMEOUT.
  */
@@ -38,120 +43,141 @@ export async function repairConsumer(
   checkOptions('repairConsumer', outbox, watchedTable)
   checkOptions('repairConsumer', inbox, { ...watchedTable, schema: required(schemaOption()) })
   checkOptions('repairConsumer', options, repairTable)
-  if (options.missingSince !== undefined && options.publishedFrom !== undefined)
-    refuseProblems('repairConsumer', [{ path: 'missingSince', message: 'cannot be combined with publishedFrom' }])
-  const { statementTimeoutMs } = fillDefaults(options, repairTable)
-  // Even in one database there are two connections, because the outbox is read during transactions in the inbox.
-  return onOneConnection(outbox.client, (ofOutbox) =>
-    onOneConnection(inbox.client, (ofInbox) =>
-      repair(
-        { ...partsOf(outbox), client: ofOutbox, statementTimeoutMs },
-        { ...partsOf(inbox), client: ofInbox, statementTimeoutMs },
-        options,
-      ),
-    ),
+  return connectAndRepair(
+    'repairConsumer',
+    { outboxes: [partsOf(outbox)], inboxes: [partsOf(inbox)], otherOutboxes: [] },
+    options,
   )
 }
 
-/** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
-async function repair(outbox: End, inbox: End, options: RepairOptions): Promise<RepairReport> {
-  const { actor, dryRun, trustOutbox, statementTimeoutMs, signal, onProgress, ...filter } = fillDefaults(
-    options,
-    repairTable,
+/**
+ * Works like `repairConsumer` for several outboxes, and for a consumer that has an inbox in each of several databases. It copies an
+ * event only if no inbox has it or may have purged it, and only into the inbox that `route` names.
+ *
+ * It changes nothing if a database cannot be read, or if `route` is wrong or has no answer for a missing event.
+ *
+ * @throws OutboxError as `repairConsumer`.
+ */
+export async function repairShards(shards: ConsumerShards, options: RepairShardsOptions): Promise<RepairReport> {
+  checkOptions('repairShards', options, repairShardsTable)
+  return connectAndRepair('repairShards', endsOf('repairShards', shards), options)
+}
+
+function connectAndRepair(
+  caller: string,
+  { outboxes, inboxes, otherOutboxes }: ShardEnds,
+  options: RepairShardsOptions,
+): Promise<RepairReport> {
+  if (options.missingSince !== undefined && options.publishedFrom !== undefined)
+    refuseProblems(caller, [{ path: 'missingSince', message: 'cannot be combined with publishedFrom' }])
+  const { statementTimeoutMs, dryRun } = fillDefaults(options, repairShardsTable)
+  const limited = (end: ShardEnd): ShardEnd => ({ ...end, statementTimeoutMs })
+  // Even in one database there are two connections, because the outbox is read during transactions in the inbox.
+  return onKeptConnections([...outboxes, ...otherOutboxes], (keepOutbox) =>
+    onKeptConnections(inboxes, async (keepInbox) => {
+      const ends = {
+        outboxes: outboxes.map(keepOutbox).map(limited),
+        otherOutboxes: otherOutboxes.map(keepOutbox).map(limited),
+        inboxes: inboxes.map(keepInbox).map(limited),
+      }
+      await requireRepairable(ends, { dryRun })
+      const extents = await readExtents(caller, ends, options)
+      const opened = { ends, extents, all: await openAllInboxes(ends, options) }
+      if (!dryRun) await refuseDoubts(opened, options)
+      return repair(opened, options)
+    }),
   )
-  const from = filter.publishedFrom ?? filter.missingSince
-  const fromMicros = (from?.getTime() ?? -Infinity) * 1000
-  await requireRepairable(outbox, inbox, { dryRun })
-  const [firstId, lastId, beganAt] = (await askEnd(outbox, extentStatement(outbox.names)))[0] as [
-    string,
-    string,
-    string,
-  ]
-  if (from !== undefined && fromMicros > Number(beganAt)) {
-    const path = from === filter.publishedFrom ? 'publishedFrom' : 'missingSince'
-    refuseProblems('repairConsumer', [{ path, message: `must not be in the future, but is ${from.toISOString()}` }])
+}
+
+interface OpenedRepair {
+  readonly ends: ShardEnds
+  readonly extents: readonly OutboxExtent[]
+  readonly all: AllInboxes
+}
+
+async function readExtents(caller: string, { outboxes }: ShardEnds, options: RepairOptions): Promise<OutboxExtent[]> {
+  const extents: OutboxExtent[] = []
+  for (const outbox of outboxes) extents.push(await readExtent(outbox))
+  const path = options.publishedFrom === undefined ? 'missingSince' : 'publishedFrom'
+  const from = options[path]
+  if (from !== undefined && extents.every(({ beganAt }) => 1000 * from.getTime() > beganAt))
+    refuseProblems(caller, [{ path, message: `must not be in the future, but is ${from.toISOString()}` }])
+  return extents
+}
+
+/** Makes a dry run first if the outbox or the routing may be wrong, so that a refusal comes before the first change. */
+async function refuseDoubts(opened: OpenedRepair, options: RepairShardsOptions): Promise<void> {
+  const [{ ends, all }, { trustOutbox = false, route, signal }] = [opened, options]
+  if (!new Routing(ends.inboxes, route).isNeeded) {
+    const outboxes = [...ends.outboxes, ...ends.otherOutboxes].map((end) => ({ end, keptFrom: () => 0 }))
+    // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
+    if (
+      trustOutbox ||
+      (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)) === 0
+    )
+      return
   }
-  const comparison = await openComparison(outbox, inbox, filter)
-  const search = { outbox, inbox: { ...inbox, signal }, history: comparison.history }
-  const ofAnyTime = (kind: EventKind): number => (comparison.isOfTopics(kind) ? 0 : Infinity)
-  // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
-  if (!dryRun && !trustOutbox && (await countOnlyInInbox(search, ofAnyTime)) > 0)
-    refuseDoubtfulOutbox(await repair(outbox, inbox, { ...options, dryRun: true, onProgress: noop }))
-  const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
-  const plan = new RepairPlan({
-    beganAt: Number(beganAt),
-    copiesHistory: filter.publishedFrom !== undefined,
-    isSelected: (sent) => comparison.isCompared(sent) && sent.at >= fromMicros,
-    held,
-  })
+  const preview = await repair(opened, { ...options, dryRun: true, onProgress: noop })
+  if (!trustOutbox) refuseDoubtfulOutbox(preview)
+  refuseDoubtfulRouting(preview.routing)
+}
+
+/** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
+async function repair({ ends, extents, all }: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
+  const { actor, dryRun, trustOutbox, statementTimeoutMs, signal, onProgress, route, ...filter } = fillDefaults(
+    options,
+    repairShardsTable,
+  )
   const entry = {
     action: randomUUID(),
     actor,
     verb: 'repair',
     filter: JSON.stringify({ ...filter, ...(trustOutbox && { trustOutbox }) }),
   }
-  const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
+  const from = filter.publishedFrom ?? filter.missingSince
+  const [routing, totals] = [new Routing(ends.inboxes, route), new RepairTotals()]
+  const copiesHistory = filter.publishedFrom !== undefined
+  const run = { all, routing, totals, entry, from, copiesHistory, dryRun, statementTimeoutMs, signal }
   const progress = listener('onProgress', onProgress)
-  const done = { copied: 0, requeued: 0 }
-  const [allTopics, comparedTopics] = [new Set<string>(), new Set<string>()]
-  const isAborted = (): boolean => signal?.aborted === true
-
-  async function copy(copies: readonly PlannedCopy[]): Promise<void> {
-    for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
-      if (!isAborted()) done.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
+  const repaired: RepairedOutbox[] = []
+  for (const [index, extent] of extents.entries()) {
+    const onPage = (share: number): void => progress({ share: (index + share) / extents.length, copied: totals.copied })
+    repaired.push(await repairFromOutbox(extent, run, onPage))
   }
 
-  for await (const { page, share } of pagesOf(outbox, firstId, lastId)) {
-    if (isAborted()) break
-    const ofConsumer = page.filter(comparison.isOfTopics)
-    for (const { topic } of page) allTopics.add(topic)
-    for (const { topic } of ofConsumer) comparedTopics.add(topic)
-    const judged = await comparison.judge(ofConsumer)
-    await copy(plan.next(judged.map((each, index) => ({ ...each, sent: ofConsumer[index] as CandidateEvent }))))
-    progress({ share, copied: done.copied })
-  }
-  await copy(plan.rest())
-  // Held events are released last. Until all copies have their places, they keep the later events of their keys waiting.
-  for (const ids of splitBySize([...held.toMove], sentRows, () => 0))
-    if (!dryRun && !isAborted()) await changes.move(ids)
-  for (const ids of splitBySize(held.toRequeue, sentRows, () => 0))
-    if (!isAborted()) done.requeued += dryRun ? ids.length : await changes.requeue(ids)
-
-  const totals = plan.totals()
-  const copiedTopics = new Set(totals.kinds.map(({ topic }) => topic))
-  const keptFrom = ({ topic }: EventKind): number => (copiedTopics.has(topic) ? plan.keptFrom(topic) : Infinity)
-  const unlisted = dryRun && copiedTopics.size > 0 ? await countOnlyInInbox(search, keptFrom) : 0
+  const found = totals.report()
+  const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
+  const outboxes = [...repaired, ...ends.otherOutboxes.map((end) => ({ end }))]
+  const unlisted =
+    dryRun && copiedTopics.size > 0
+      ? await countOnlyInInbox(
+          { outboxes, inboxes: all.inboxes, isCounted: ({ topic }) => copiedTopics.has(topic) },
+          signal,
+        )
+      : 0
   return {
     action: entry.action,
     dryRun,
-    finished: !isAborted(),
-    ...done,
-    ...totals,
+    finished: signal?.aborted !== true,
+    ...found,
     ...(dryRun && { unlisted }),
-    otherTopics: [...allTopics].filter((topic) => !comparedTopics.has(topic)).sort(),
-    unseen: await unseenBy(comparison, plan, from),
+    ...(routing.isNeeded && { routing: routing.report() }),
+    unseen: await unseenBy(all, repaired, from),
   }
 }
 
-async function unseenBy(comparison: Comparison, plan: RepairPlan, from: Date | undefined): Promise<string[]> {
-  const { unseen, hasExpired } = await comparison.unseen(from)
-  const topics = plan.topicsMissingTheirOldest()
-  if (!hasExpired || topics.length === 0) return unseen
+async function unseenBy(
+  all: AllInboxes,
+  repaired: readonly RepairedOutbox[],
+  from: Date | undefined,
+): Promise<string[]> {
+  const { unseen, expired } = await all.unseen(from)
+  const topics = new Set(
+    repaired.flatMap(({ end, missingTheirOldest }) => (expired.includes(end) ? missingTheirOldest : [])),
+  )
+  if (topics.size === 0) return unseen
   return [
     ...unseen,
-    `Even the oldest event of ${named('topic', topics)} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
+    `Even the oldest event of ${named('topic', [...topics])} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
   ]
-}
-
-/** Reads the outbox from the oldest event to the newest. `share` is the part that has been read. */
-async function* pagesOf(
-  outbox: End,
-  firstId: string,
-  lastId: string,
-): AsyncGenerator<{ page: CandidateEvent[]; share: number }> {
-  for (let after = '0'; after !== lastId; ) {
-    const page = readCandidateEvents(await askEnd(outbox, nextEventsStatement(outbox.names, after, lastId)))
-    after = page.at(-1)?.id ?? lastId
-    yield { page, share: (Number(after) - Number(firstId) + 1) / (Number(lastId) - Number(firstId) + 1) }
-  }
 }

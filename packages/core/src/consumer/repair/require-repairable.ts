@@ -1,6 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { withReading } from '../../operate/reading.ts'
 import { askEnd, type End } from '../../operate/verify/read-ends.ts'
+import { askEach, type ShardEnds } from '../../operate/verify/shards.ts'
 import { startProof } from '../../operate/verify/verify.ts'
 import { migrationAdvice } from '../../postgres/connection/schema-fault.ts'
 import { recordStep } from '../../postgres/schema/inbox-record.sql.ts'
@@ -23,12 +24,17 @@ const accesses: readonly Access[] = [
  * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED
  */
 export async function requireRepairable(
-  outbox: End,
-  inbox: End,
-  { dryRun }: { readonly dryRun: boolean },
+  { outboxes, otherOutboxes, inboxes }: ShardEnds,
+  mode: { readonly dryRun: boolean },
 ): Promise<void> {
+  await askEach('outbox', [...outboxes, ...otherOutboxes], (outbox) =>
+    withReading(outbox, outbox, (session) => startProof(session, outbox.names)),
+  )
+  await askEach('inbox', inboxes, (inbox) => requireInbox(inbox, mode))
+}
+
+async function requireInbox(inbox: End, { dryRun }: { readonly dryRun: boolean }): Promise<void> {
   const { names } = inbox
-  await withReading(outbox, outbox, (session) => startProof(session, outbox.names))
   const obstacles = readObstacles(names, await askEnd(inbox, obstaclesStatement(names, accesses)))
   const lacking = obstacles.filter(({ denied }) => denied.length > 0)
   const blocking = lacking.find(({ denied }) => !dryRun || denied.includes('SELECT'))

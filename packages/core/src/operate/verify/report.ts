@@ -49,6 +49,8 @@ export interface DeliveryFinding extends EventKind {
   readonly key: string | null
   /** For a disorder: the event id of the later event that took effect first. */
   readonly behind?: string
+  /** The name of its outbox. Only `verifyShards` sets it. */
+  readonly outbox?: string
 }
 
 /** The events of an outbox, compared with the inbox of a consumer. */
@@ -117,4 +119,29 @@ export interface DeliveryReport {
   readonly needsRepair?: boolean
   /** Whether the inbox has the migration `inbox-0004`, which a repair needs. */
   readonly hasRecord?: boolean
+}
+
+/** An event that shows that a consumer's inboxes do not divide the keys between them. */
+export interface InboxConflict extends Omit<DeliveryFinding, 'kind' | 'behind'> {
+  /** `doubled`: several inboxes have this event. `splitKey`: a later event of its key is in another inbox. */
+  readonly kind: 'doubled' | 'splitKey'
+  /** The names of those inboxes. */
+  readonly inboxes: readonly string[]
+}
+
+/**
+ * The events of several outboxes, compared with all inboxes of a consumer. `ok` is also false for a doubled event or a split key.
+ * Row ids repeat between outboxes, so `replayIds` is empty unless only one outbox was compared.
+ */
+export interface ShardsReport extends DeliveryReport {
+  /** Events that have taken effect in more than one inbox, or are waiting there to do so. */
+  readonly doubled: number
+  /** Keys whose events went from one outbox to more than one inbox. Nothing keeps such events in order. */
+  readonly splitKeys: number
+  /** Up to `maxProblems` of the doubled events, and one event each for up to `maxProblems` of the split keys. */
+  readonly conflicts: readonly InboxConflict[]
+  /** The compared outboxes, in the order in which they were given. */
+  readonly outboxes: readonly { readonly name: string; readonly events: number; readonly missing: number }[]
+  /** The inboxes, in the order in which they were given. */
+  readonly inboxes: readonly (Required<Pick<DeliveryReport, 'problems' | 'hasRecord'>> & { readonly name: string })[]
 }

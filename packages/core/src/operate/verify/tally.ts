@@ -1,6 +1,9 @@
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { SentRow } from './deliveries.sql.ts'
-import type { DeliveryFinding, ComparedOutcome, DeliveryReport } from './report.ts'
+import type { Lack } from './held-keys.ts'
+import type { JointDelivery } from './joint-delivery.ts'
+import type { DeliveryFinding, ComparedOutcome, DeliveryReport, InboxConflict, ShardsReport } from './report.ts'
+import type { KeySplit, SplitKeys } from './split-keys.ts'
 
 type TalliedKind = DeliveryFinding['kind'] | ComparedOutcome
 
@@ -8,7 +11,15 @@ const mostReplayed = 100_000
 const mostTypes = 10
 const unlisted: readonly TalliedKind[] = ['handled', 'inFlight', 'unwanted', 'purged']
 
-/** Counts events, which come from the newest to the oldest, and keeps a limited number of them. No I/O. */
+interface TalliedOutbox {
+  readonly name: string | undefined
+  events: number
+  missing: number
+  from: number
+  readonly keptFrom: Map<string, number>
+}
+
+/** Counts events, which come outbox by outbox from the newest to the oldest, and keeps a limited number of them. No I/O. */
 export class DeliveryTally {
   readonly counts: Record<TalliedKind, number> = {
     handled: 0,
@@ -28,27 +39,52 @@ export class DeliveryTally {
     requeued: 0,
     undecided: 0,
   }
-  readonly #maxProblems: number
+  readonly beforeHeld: Record<Lack, number> = { absent: 0, behindHeld: 0, skipped: 0, removed: 0, history: 0 }
+  /** How many published events the inboxes should still get. */
+  awaited = 0
+  overtaken = 0
+  readonly maxProblems: number
+  readonly #inboxNames: readonly string[]
+  readonly #outboxes: TalliedOutbox[] = []
+  readonly #conflicts: Record<InboxConflict['kind'], InboxConflict[]> = { doubled: [], splitKey: [] }
   readonly #findings: DeliveryFinding[] = []
   readonly #unknown: Omit<DeliveryFinding, 'kind'>[] = []
   /** A ring: older events overwrite newer ones. */
   readonly #missing = new BigInt64Array(mostReplayed)
   readonly #topics = new Map<string, Set<ComparedOutcome>>()
-  readonly #keptFrom = new Map<string, number>()
   readonly #unknownTypes = new Set<string | null>()
   #unknownFrom = Infinity
   #events = 0
   #from = Infinity
+  #doubtfulSkips = 0
+  #doubled = 0
+  #splitKeys = 0
 
-  constructor(maxProblems: number) {
-    this.#maxProblems = maxProblems
+  constructor(maxProblems: number, inboxNames: readonly string[]) {
+    this.maxProblems = maxProblems
+    this.#inboxNames = inboxNames
   }
 
-  add(outcome: ComparedOutcome, sent: SentRow): void {
+  /**
+   * The events that follow belong to this outbox. Once they are added, the result says when its oldest compared event of a topic was
+   * published. A topic without any gets the time of its oldest event of all.
+   */
+  beginOutbox(name: string | undefined): (topic: string) => number {
+    const outbox: TalliedOutbox = { name, events: 0, missing: 0, from: Infinity, keptFrom: new Map() }
+    this.#outboxes.push(outbox)
+    return (topic) => outbox.keptFrom.get(topic) ?? outbox.from
+  }
+
+  add(outcome: ComparedOutcome, { sent, effects, skipDoubt }: JointDelivery): void {
+    this.#addToOutbox(outcome, sent)
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
     this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<ComparedOutcome>()).add(outcome))
-    if (sent.isPublished) this.#keptFrom.set(sent.topic, Math.min(this.#keptFrom.get(sent.topic) ?? Infinity, sent.at))
+    if (skipDoubt !== undefined) this.#doubtfulSkips += 1
+    if (effects.length > 1) {
+      this.#doubled += 1
+      this.#noteConflict('doubled', { sent, inboxes: effects })
+    }
     if (outcome === 'missing') this.#missing[this.counts.missing % mostReplayed] = BigInt(sent.id)
     if (outcome === 'unknown') {
       this.#unknownFrom = Math.min(this.#unknownFrom, sent.at)
@@ -57,17 +93,45 @@ export class DeliveryTally {
     this.note(outcome, sent)
   }
 
-  /** Returns when the oldest compared event of a topic was published. A topic without any gets the time of the oldest event of all. */
-  comparedFrom(topic: string): number {
-    return this.#keptFrom.get(topic) ?? this.#from
+  addSplitKeys({ count, examples }: SplitKeys): void {
+    this.#splitKeys += count
+    for (const example of examples) this.#noteConflict('splitKey', example)
   }
 
   /** For an event that has been added. */
-  note(kind: TalliedKind, { id, eventId, topic, key, type }: SentRow, behind?: string): void {
-    if (this.counts[kind]++ >= this.#maxProblems || unlisted.includes(kind)) return
-    if (kind === 'unknown') this.#unknown.push({ id, eventId, topic, key, type })
+  note(kind: TalliedKind, sent: SentRow, behind?: string): void {
+    if (this.counts[kind]++ >= this.maxProblems || unlisted.includes(kind)) return
+    if (kind === 'unknown') this.#unknown.push(this.#listed(sent))
     else if (kind !== 'beforeStart')
-      this.#findings.push({ kind, id, eventId, topic, key, type, ...(behind !== undefined && { behind }) })
+      this.#findings.push({ kind, ...this.#listed(sent), ...(behind !== undefined && { behind }) })
+  }
+
+  #addToOutbox(outcome: ComparedOutcome, { topic, at, isPublished }: SentRow): void {
+    const outbox = this.#outboxes.at(-1) as TalliedOutbox
+    outbox.events += 1
+    if (outcome === 'missing') outbox.missing += 1
+    outbox.from = Math.min(outbox.from, at)
+    if (isPublished) outbox.keptFrom.set(topic, Math.min(outbox.keptFrom.get(topic) ?? Infinity, at))
+  }
+
+  #noteConflict(kind: InboxConflict['kind'], { sent, inboxes }: KeySplit): void {
+    if (this.#conflicts[kind].length >= this.maxProblems) return
+    const names = this.#inboxNames.filter((_, index) => inboxes.includes(index))
+    this.#conflicts[kind].push({ kind, ...this.#listed(sent), inboxes: names })
+  }
+
+  #listed({ id, eventId, topic, key, type }: SentRow): Omit<DeliveryFinding, 'kind'> {
+    const outbox = this.#outboxes.at(-1)?.name
+    return { id, eventId, topic, key, type, ...(outbox !== undefined && { outbox }) }
+  }
+
+  shardTotals(): Pick<ShardsReport, 'doubled' | 'splitKeys' | 'conflicts' | 'outboxes'> {
+    return {
+      doubled: this.#doubled,
+      splitKeys: this.#splitKeys,
+      conflicts: Object.values(this.#conflicts).flatMap((list) => list.toSorted(byOutboxAndId)),
+      outboxes: this.#outboxes.map(({ name = '', events, missing }) => ({ name, events, missing })),
+    }
   }
 
   totals(): Pick<
@@ -81,6 +145,9 @@ export class DeliveryTally {
     | 'unknownEvents'
     | 'unknownRange'
     | 'replayIds'
+    | 'beforeHeld'
+    | 'doubtfulSkips'
+    | 'overtaken'
   > {
     const { missing, unknown } = this.counts
     const found = [...this.#unknownTypes].sort()
@@ -93,12 +160,19 @@ export class DeliveryTally {
       silentTopics: [...this.#topics].flatMap(([topic, seen]) =>
         seen.has('missing') && !seen.has('handled') ? topic : [],
       ),
-      findings: this.#findings.toSorted((a, b) => compareIds(a.id, b.id)),
+      findings: this.#findings.toSorted(byOutboxAndId),
       unknownEvents: this.#unknown.toReversed(),
       unknownRange: unknown === 0 ? null : { fromMs: Math.floor(this.#unknownFrom / 1000), types },
-      replayIds: Array.from({ length: Math.min(missing, mostReplayed) }, (_, index) =>
+      doubtfulSkips: this.#doubtfulSkips,
+      beforeHeld: this.beforeHeld,
+      overtaken: this.overtaken,
+      replayIds: Array.from({ length: this.#outboxes.length > 1 ? 0 : Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),
       ),
     }
   }
+}
+
+function byOutboxAndId(a: Omit<DeliveryFinding, 'kind'>, b: Omit<DeliveryFinding, 'kind'>): number {
+  return (a.outbox ?? '').localeCompare(b.outbox ?? '') || compareIds(a.id, b.id)
 }

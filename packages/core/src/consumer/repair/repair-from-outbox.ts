@@ -1,0 +1,133 @@
+import type { AuditEntry } from '../../operate/actions/audit.sql.ts'
+import type { AllInboxes, ComparedInbox } from '../../operate/verify/all-inboxes.ts'
+import { sentRows } from '../../operate/verify/deliveries.sql.ts'
+import { askEnd } from '../../operate/verify/read-ends.ts'
+import type { ShardEnd } from '../../operate/verify/shards.ts'
+import type { KeptOutbox } from '../../operate/verify/unlisted.ts'
+import { splitBySize } from '../receive/message-size.ts'
+import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
+import { HeldEvents } from './held-events.ts'
+import { InboxChanges } from './inbox-changes.ts'
+import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
+import { type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
+import type { RepairTotals } from './repair-totals.ts'
+import type { Routing } from './routing.ts'
+
+/** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
+const batchBytes = 1024 * 1024
+
+/** The events that an outbox had when the repair began. */
+export interface OutboxExtent extends Pick<PlanRules, 'beganAt'> {
+  readonly outbox: ShardEnd
+  readonly firstId: string
+  readonly lastId: string
+}
+
+export async function readExtent(outbox: ShardEnd): Promise<OutboxExtent> {
+  const [firstId, lastId, now] = (await askEnd(outbox, extentStatement(outbox.names)))[0] as [string, string, string]
+  return { outbox, firstId, lastId, beganAt: Number(now) }
+}
+
+/** What all outboxes of one repair share. */
+interface RepairRun extends Pick<PlanRules, 'copiesHistory'> {
+  readonly all: AllInboxes
+  readonly routing: Routing
+  readonly totals: RepairTotals
+  readonly entry: AuditEntry
+  readonly from: Date | undefined
+  readonly dryRun: boolean
+  readonly statementTimeoutMs: number
+  readonly signal: AbortSignal | undefined
+}
+
+export interface RepairedOutbox extends KeptOutbox {
+  /** The topics of which an inbox lacks even the oldest event. */
+  readonly missingTheirOldest: readonly string[]
+}
+
+/** Reads one outbox once, and gives each inbox its missing events. */
+export async function repairFromOutbox(
+  extent: OutboxExtent,
+  run: RepairRun,
+  onPage: (share: number) => void,
+): Promise<RepairedOutbox> {
+  const [{ outbox, beganAt }, { all, routing, totals, copiesHistory, signal }] = [extent, run]
+  const fromMicros = (run.from?.getTime() ?? -Infinity) * 1000
+  const rules = {
+    beganAt,
+    copiesHistory,
+    isSelected: (sent: CandidateEvent) => all.isCompared(sent) && sent.at >= fromMicros,
+  }
+  const targets: RepairTarget[] = []
+  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, rules, run))
+  const keptFrom = new Map<string, number>()
+  for await (const { page, share } of pagesOf(extent)) {
+    if (signal?.aborted === true) break
+    const ofConsumer = page.filter(all.isOfTopics)
+    totals.addTopics(page, ofConsumer)
+    for (const { topic, at, isPublished } of ofConsumer)
+      if (isPublished) keptFrom.set(topic, Math.min(at, keptFrom.get(topic) ?? Infinity))
+    const judged = (await all.judge(ofConsumer)).map((each, index) => ({
+      ...each,
+      sent: ofConsumer[index] as CandidateEvent,
+    }))
+    const pages = routing.divide(outbox, judged, rules)
+    for (const [index, { plan, copy }] of targets.entries()) await copy(plan.next(pages[index] ?? []))
+    onPage(share)
+  }
+  for (const { finish } of targets) await finish()
+  return {
+    end: outbox,
+    keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
+    missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
+  }
+}
+
+/** The repair of one inbox from one outbox. */
+interface RepairTarget {
+  readonly plan: RepairPlan
+  readonly copy: (copies: readonly PlannedCopy[]) => Promise<void>
+  readonly finish: () => Promise<void>
+}
+
+async function openTarget(
+  outbox: ShardEnd,
+  comparison: ComparedInbox,
+  rules: Omit<PlanRules, 'held'>,
+  { totals, entry, dryRun, statementTimeoutMs, signal }: RepairRun,
+): Promise<RepairTarget> {
+  const { end: inbox } = comparison
+  const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
+  const plan = new RepairPlan({ ...rules, held })
+  const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
+  const isAborted = (): boolean => signal?.aborted === true
+
+  async function copy(copies: readonly PlannedCopy[]): Promise<void> {
+    for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
+      if (!isAborted()) totals.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
+  }
+
+  async function finish(): Promise<void> {
+    await copy(plan.rest())
+    // Held events are released last. Until all copies have their places, they keep the later events of their keys waiting.
+    for (const ids of splitBySize([...held.toMove], sentRows, () => 0))
+      if (!dryRun && !isAborted()) await changes.move(ids)
+    for (const ids of splitBySize(held.toRequeue, sentRows, () => 0))
+      if (!isAborted()) totals.requeued += dryRun ? ids.length : await changes.requeue(ids)
+    totals.addPlan(plan, outbox.name, inbox.name)
+  }
+  return { plan, copy, finish }
+}
+
+/** Reads the outbox from the oldest event to the newest. `share` is the part that has been read. */
+async function* pagesOf({
+  outbox,
+  firstId,
+  lastId,
+}: OutboxExtent): AsyncGenerator<{ page: CandidateEvent[]; share: number }> {
+  for (let after = '0'; after !== lastId; ) {
+    const page = readCandidateEvents(await askEnd(outbox, nextEventsStatement(outbox.names, after, lastId)))
+    after = page.at(-1)?.id ?? lastId
+    yield { page, share: (Number(after) - Number(firstId) + 1) / (Number(lastId) - Number(firstId) + 1) }
+  }
+}

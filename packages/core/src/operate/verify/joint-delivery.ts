@@ -1,0 +1,56 @@
+import type { JudgedDelivery } from './comparison.ts'
+import type { ComparedOutcome } from './report.ts'
+
+/** What all inboxes of a consumer together know of an event. Inboxes are named by their positions in the list. */
+export interface JointDelivery extends JudgedDelivery {
+  readonly byInbox: readonly JudgedDelivery[]
+  /** The inbox that `received` comes from. It is undefined if no inbox has the event, or remembers its discard. */
+  readonly holder: number | undefined
+  /** The inboxes in which the event has taken effect, or still can. */
+  readonly effects: readonly number[]
+}
+
+/**
+ * The first of these outcomes that any inbox gives is the outcome of the event. Nobody knows which inbox should have an absent event.
+ * So it may have taken effect if any inbox may have purged it, and otherwise it is missing if any inbox would have expected it.
+ */
+const precedence: readonly ComparedOutcome[] = [
+  'unhandled',
+  'waiting',
+  'inFlight',
+  'handled',
+  'discarded',
+  'skipped',
+  'unpublished',
+  'purged',
+  'erased',
+  'missing',
+  'unknown',
+  'beforeStart',
+  'unwanted',
+]
+
+const decisiveOf = (deliveries: readonly JudgedDelivery[]): JudgedDelivery | undefined =>
+  deliveries.toSorted((a, b) => precedence.indexOf(a.outcome) - precedence.indexOf(b.outcome))[0]
+
+/** Takes what each inbox says about one event. Pure. */
+export function joinDeliveries(byInbox: readonly JudgedDelivery[]): JointDelivery {
+  const stored = decisiveOf(byInbox.filter(({ received }) => received.state !== 'absent'))
+  const absent = decisiveOf(byInbox.filter(({ received }) => received.state === 'absent'))
+  const effects = byInbox.flatMap(({ received }, index) =>
+    ['absent', 'skipped', 'discarded'].includes(received.state) ? [] : index,
+  )
+  const joint = {
+    ...((stored ?? absent) as JudgedDelivery),
+    byInbox,
+    holder: stored && byInbox.indexOf(stored),
+    effects,
+  }
+  if (joint.outcome !== 'skipped' || joint.received.isErased) return joint
+  // A skip in an inbox without the handler must not hide that the inbox with the handler lacks the event.
+  const skipDoubt = byInbox.find((each) => each.skipDoubt !== undefined)?.skipDoubt
+  if (skipDoubt !== undefined || absent?.outcome === 'missing')
+    return { ...joint, skipDoubt: skipDoubt ?? 'hasHandler' }
+  const isOpen = absent !== undefined && ['waiting', 'inFlight', 'purged', 'unknown'].includes(absent.outcome)
+  return isOpen ? { ...joint, outcome: absent.outcome } : joint
+}
