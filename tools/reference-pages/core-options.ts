@@ -5,7 +5,7 @@ import { handlerTable } from '../../packages/core/src/consumer/handle/handler-pu
 import { listedTable, manyTable } from '../../packages/core/src/relay/many/many-options.ts'
 import { migrateTable } from '../../packages/core/src/postgres/migrations/migrate.ts'
 import { countsTable } from '../../packages/core/src/operate/inspect/counts.ts'
-import { repairTable } from '../../packages/core/src/consumer/repair/repair-options.ts'
+import { repairShardsTable, repairTable } from '../../packages/core/src/consumer/repair/repair-options.ts'
 import { verifyConsumerTable } from '../../packages/core/src/operate/verify/verify-consumer.ts'
 import { contentTable } from '../../packages/core/src/operate/why/explain-event.ts'
 import { failuresTable } from '../../packages/core/src/operate/inspect/failures.ts'
@@ -205,7 +205,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'verifyConsumer',
-    text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled, or were handled out of order. Import it from `@inorder/core/watch`. It also takes [`statementTimeoutMs`](#why-relays).',
+    text: 'Compares an outbox with the inbox of a consumer, to find events that were never handled, or were handled out of order. Import it from `@inorder/core/watch`. `verifyShards` has the same options, and takes several outboxes and inboxes as [`repairShards`](#repairshards) does. It also takes [`statementTimeoutMs`](#why-relays).',
     interface: 'VerifyConsumerOptions',
     table: verifyConsumerTable,
   },
@@ -214,6 +214,12 @@ export const coreOptions: readonly Described[] = [
     text: 'Copies the events that a consumer lacks from the outbox into its inbox, like the command [`repair`](../how-to/recover.md#what-repair-does). Import it from `@inorder/core/consumer`. Its first two arguments are the outbox and the inbox, each as `{ client, schema }`.',
     interface: 'RepairOptions',
     table: repairTable,
+  },
+  {
+    title: 'repairShards',
+    text: 'Works like [`repairConsumer`](#repairconsumer) for [several outboxes or inboxes](../how-to/recover.md#several-outboxes-or-inboxes), and takes its options too. Its first argument is `{ outboxes, inboxes }`. Each outbox is `{ client, schema, label }`, and each inbox is `{ client, consumer, label }`.',
+    interface: 'RepairShardsOptions',
+    table: repairShardsTable,
   },
   {
     title: 'setOrdering',

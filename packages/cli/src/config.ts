@@ -75,7 +75,8 @@ export async function readConfig(folder: string): Promise<InorderConfig> {
   return config
 }
 
-async function exportOf(file: string): Promise<unknown> {
+/** Runs a JavaScript or TypeScript file, and returns its default export. */
+export async function exportOf(file: string): Promise<unknown> {
   try {
     const { createJiti } = await import('jiti')
     return await createJiti(file, { fsCache: false, moduleCache: false, tryNative: true }).import(file, {

@@ -299,7 +299,9 @@ it('repair refuses before it writes, and the grant that it prints is enough', as
   expect(Object.keys(await billing.rows())).toEqual(['a1', 'p1'])
 
   await billing.pool.query(grant)
-  expect(await shop.cli('repair', ...asRole)).toMatchObject({ code: 0, stderr: '' })
+  const granted = await shop.cli('repair', ...asRole)
+  // A slow run also prints its progress.
+  expect([granted.code, granted.stderr.replaceAll(/^repair: \d+ (to copy|copied)\n/gm, '')]).toEqual([0, ''])
   expect(Object.keys(await billing.rows())).toEqual(['a1', 'p0', 'p1'])
   expect((await shop.cli('verify', ...asRole)).stderr).toContain('select on all their tables')
 })

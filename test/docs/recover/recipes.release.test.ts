@@ -306,7 +306,10 @@ const recipes: Readonly<Record<string, Recipe>> = {
 }
 
 test('every command of the guide to recovery belongs to a tested recipe', () => {
-  const tested = Object.keys(recipes).flatMap((heading) => guide.section(heading).blocks('sh'))
+  // The section about shards needs other databases, so shards.release.test.ts runs it.
+  const tested = [...Object.keys(recipes), 'Several outboxes or inboxes'].flatMap((heading) =>
+    guide.section(heading).blocks('sh'),
+  )
   expect(guide.text.match(/```sh/g)).toHaveLength(tested.length)
 })
 

@@ -1,16 +1,19 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { plural } from '../../kit/wording.ts'
-import { countUnlisted, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
+import { countUnlisted, type UnlistedCounts, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
 import type { RepairReport } from './repair-options.ts'
 
 /** An aborted repair changes nothing more, and resolves with its report. So an aborted count resolves too. */
-export async function countOnlyInInbox(search: UnlistedSearch, signal: AbortSignal | undefined): Promise<number> {
+export async function countOnlyInInbox(
+  search: UnlistedSearch,
+  signal: AbortSignal | undefined,
+): Promise<UnlistedCounts> {
   const inboxes = search.inboxes.map(({ end, history }) => ({ end: { ...end, signal }, history }))
   try {
-    return (await countUnlisted({ ...search, inboxes })).certain
+    return await countUnlisted({ ...search, inboxes })
   } catch (error) {
     if (signal?.aborted !== true) throw error
-    return 0
+    return { certain: 0, possible: 0 }
   }
 }
 

@@ -114,7 +114,7 @@ async function openTarget(
       if (!dryRun && !isAborted()) await changes.move(ids)
     for (const ids of splitBySize(held.toRequeue, sentRows, () => 0))
       if (!isAborted()) totals.requeued += dryRun ? ids.length : await changes.requeue(ids)
-    totals.addPlan(plan, outbox.name, inbox.name)
+    totals.addPlan(plan, outbox.label, inbox.label)
   }
   return { plan, copy, finish }
 }

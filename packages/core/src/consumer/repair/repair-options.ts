@@ -61,14 +61,23 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
 /** Options of one repair with several outboxes or inboxes. */
 export interface RepairShardsOptions extends RepairOptions {
   /**
-   * Returns the name of the inbox that an event belongs to, by the same rule as your publisher or your broker. A consumer with
+   * Returns the label of the inbox that an event belongs to, by the same rule as your publisher or your broker. A consumer with
    * several inboxes needs it as soon as an event is missing. It is also asked about the events that have arrived, and the repair
    * changes nothing if it names the wrong inbox for any of them. Default: none.
    */
   readonly route?: (event: EventToRoute) => string | undefined
+  /**
+   * Copies only from the outboxes with these labels. The other outboxes are read only to recognise their events in the inboxes.
+   * Default: all outboxes.
+   */
+  readonly fromOutboxes?: readonly string[]
 }
 
-export const repairShardsTable: TableOf<RepairShardsOptions, 'reason'> = { ...repairTable, route: functionOption() }
+export const repairShardsTable: TableOf<RepairShardsOptions, 'reason'> = {
+  ...repairTable,
+  route: functionOption(),
+  fromOutboxes: verifyTable.topics,
+}
 
 /**
  * Why a repair does not copy an event that the inbox lacks.
@@ -88,7 +97,7 @@ export interface RepairedKind extends EventKind {
   readonly missing: number
   /** How many events of this kind the inbox has already. If it has none, the broker may keep them from the consumer on purpose. */
   readonly inInbox: number
-  /** `repairShards` lists each kind by the names of its outbox and its inbox. */
+  /** `repairShards` lists each kind by the labels of its outbox and its inbox. */
   readonly outbox?: string
   readonly inbox?: string
 }
@@ -126,7 +135,7 @@ export interface RepairReport {
 
 /** What the option `route` is told about an event. */
 export interface EventToRoute extends EventKind {
-  /** The name under which the repair was given the event's outbox. */
+  /** The label of the event's outbox. A single outbox without a label goes by its schema. */
   readonly outbox: string
   readonly eventId: string
   readonly key: string | null

@@ -1,17 +1,21 @@
 import { randomUUID } from 'node:crypto'
-import { checkOptions, fillDefaults, refuseProblems, required, schemaOption } from '../../kit/option-table.ts'
+import {
+  checkOptions,
+  choiceOption,
+  fillDefaults,
+  listOption,
+  refuseProblems,
+  required,
+  schemaOption,
+} from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
 import { noop } from '../../kit/waits.ts'
 import { named } from '../../kit/wording.ts'
+import type { WatchedPath } from '../../operate/path-places.ts'
 import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched-outbox.ts'
 import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
-import {
-  type ConsumerShards,
-  endsOf,
-  onKeptConnections,
-  type ShardEnd,
-  type ShardEnds,
-} from '../../operate/verify/shards.ts'
+import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../../operate/verify/shards.ts'
+import { doubtsOf } from '../../operate/verify/unlisted.ts'
 import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
 import {
@@ -43,11 +47,7 @@ export async function repairConsumer(
   checkOptions('repairConsumer', outbox, watchedTable)
   checkOptions('repairConsumer', inbox, { ...watchedTable, schema: required(schemaOption()) })
   checkOptions('repairConsumer', options, repairTable)
-  return connectAndRepair(
-    'repairConsumer',
-    { outboxes: [partsOf(outbox)], inboxes: [partsOf(inbox)], otherOutboxes: [] },
-    options,
-  )
+  return connectAndRepair('repairConsumer', { outboxes: [partsOf(outbox)], inboxes: [partsOf(inbox)] }, options)
 }
 
 /**
@@ -58,14 +58,16 @@ export async function repairConsumer(
  *
  * @throws OutboxError as `repairConsumer`.
  */
-export async function repairShards(shards: ConsumerShards, options: RepairShardsOptions): Promise<RepairReport> {
-  checkOptions('repairShards', options, repairShardsTable)
-  return connectAndRepair('repairShards', endsOf('repairShards', shards), options)
+export async function repairShards(path: WatchedPath, options: RepairShardsOptions): Promise<RepairReport> {
+  const ends = endsOf('repairShards', path)
+  const fromOutboxes = listOption(choiceOption(...ends.outboxes.flatMap(({ label }) => label ?? [])))
+  checkOptions('repairShards', options, { ...repairShardsTable, fromOutboxes })
+  return connectAndRepair('repairShards', ends, options)
 }
 
 function connectAndRepair(
   caller: string,
-  { outboxes, inboxes, otherOutboxes }: ShardEnds,
+  { outboxes, inboxes }: ShardEnds,
   options: RepairShardsOptions,
 ): Promise<RepairReport> {
   if (options.missingSince !== undefined && options.publishedFrom !== undefined)
@@ -73,11 +75,10 @@ function connectAndRepair(
   const { statementTimeoutMs, dryRun } = fillDefaults(options, repairShardsTable)
   const limited = (end: ShardEnd): ShardEnd => ({ ...end, statementTimeoutMs })
   // Even in one database there are two connections, because the outbox is read during transactions in the inbox.
-  return onKeptConnections([...outboxes, ...otherOutboxes], (keepOutbox) =>
+  return onKeptConnections(outboxes, (keepOutbox) =>
     onKeptConnections(inboxes, async (keepInbox) => {
       const ends = {
         outboxes: outboxes.map(keepOutbox).map(limited),
-        otherOutboxes: otherOutboxes.map(keepOutbox).map(limited),
         inboxes: inboxes.map(keepInbox).map(limited),
       }
       await requireRepairable(ends, { dryRun })
@@ -95,9 +96,14 @@ interface OpenedRepair {
   readonly all: AllInboxes
 }
 
-async function readExtents(caller: string, { outboxes }: ShardEnds, options: RepairOptions): Promise<OutboxExtent[]> {
+async function readExtents(
+  caller: string,
+  { outboxes }: ShardEnds,
+  options: RepairShardsOptions,
+): Promise<OutboxExtent[]> {
   const extents: OutboxExtent[] = []
-  for (const outbox of outboxes) extents.push(await readExtent(outbox))
+  for (const outbox of outboxes)
+    if (options.fromOutboxes?.includes(outbox.label ?? '') ?? true) extents.push(await readExtent(outbox))
   const path = options.publishedFrom === undefined ? 'missingSince' : 'publishedFrom'
   const from = options[path]
   if (from !== undefined && extents.every(({ beganAt }) => 1000 * from.getTime() > beganAt))
@@ -109,11 +115,11 @@ async function readExtents(caller: string, { outboxes }: ShardEnds, options: Rep
 async function refuseDoubts(opened: OpenedRepair, options: RepairShardsOptions): Promise<void> {
   const [{ ends, all }, { trustOutbox = false, route, signal }] = [opened, options]
   if (!new Routing(ends.inboxes, route).isNeeded) {
-    const outboxes = [...ends.outboxes, ...ends.otherOutboxes].map((end) => ({ end, keptFrom: () => 0 }))
+    const outboxes = ends.outboxes.map((end) => ({ end, keptFrom: () => 0 }))
     // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
     if (
       trustOutbox ||
-      (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)) === 0
+      (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)).certain === 0
     )
       return
   }
@@ -147,22 +153,22 @@ async function repair({ ends, extents, all }: OpenedRepair, options: RepairShard
 
   const found = totals.report()
   const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
-  const outboxes = [...repaired, ...ends.otherOutboxes.map((end) => ({ end }))]
+  const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
   const unlisted =
     dryRun && copiedTopics.size > 0
       ? await countOnlyInInbox(
           { outboxes, inboxes: all.inboxes, isCounted: ({ topic }) => copiedTopics.has(topic) },
           signal,
         )
-      : 0
+      : { certain: 0, possible: 0 }
   return {
     action: entry.action,
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
-    ...(dryRun && { unlisted }),
+    ...(dryRun && { unlisted: unlisted.certain }),
     ...(routing.isNeeded && { routing: routing.report() }),
-    unseen: await unseenBy(all, repaired, from),
+    unseen: [...doubtsOf(unlisted), ...(await unseenBy(all, repaired, from))],
   }
 }
 

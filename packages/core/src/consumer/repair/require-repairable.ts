@@ -24,10 +24,10 @@ const accesses: readonly Access[] = [
  * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED
  */
 export async function requireRepairable(
-  { outboxes, otherOutboxes, inboxes }: ShardEnds,
+  { outboxes, inboxes }: ShardEnds,
   mode: { readonly dryRun: boolean },
 ): Promise<void> {
-  await askEach('outbox', [...outboxes, ...otherOutboxes], (outbox) =>
+  await askEach('outbox', outboxes, (outbox) =>
     withReading(outbox, outbox, (session) => startProof(session, outbox.names)),
   )
   await askEach('inbox', inboxes, (inbox) => requireInbox(inbox, mode))

@@ -24,7 +24,7 @@ type SelectionRules = Omit<PlanRules, 'held'>
 export class Routing {
   /** Without a route, all events of a consumer with one inbox belong to that inbox. */
   readonly isNeeded: boolean
-  readonly #names: readonly string[]
+  readonly #labels: readonly string[]
   readonly #route: ((event: EventToRoute) => unknown) | undefined
   readonly #counts = { confirmed: 0, contradicted: 0, unrouted: 0 }
   #firstUnrouted: string | undefined
@@ -32,18 +32,18 @@ export class Routing {
 
   constructor(inboxes: readonly ShardEnd[], route: ((event: EventToRoute) => unknown) | undefined) {
     this.isNeeded = inboxes.length > 1 || route !== undefined
-    this.#names = inboxes.map(({ name = '' }) => name)
+    this.#labels = inboxes.map(({ label = '' }) => label)
     this.#route = route
   }
 
   /** Divides a page of an outbox into one page for each inbox. An event that cannot be placed is counted, and is in no page. */
   divide(
-    { name: outbox = '' }: ShardEnd,
+    { label: outbox = '' }: ShardEnd,
     page: readonly JointEvent[],
     rules: SelectionRules,
   ): (readonly JudgedEvent[])[] {
     if (!this.isNeeded) return [page]
-    const pages = this.#names.map((): JudgedEvent[] => [])
+    const pages = this.#labels.map((): JudgedEvent[] => [])
     for (const event of page) {
       const { sent, byInbox, holder, outcome } = event
       if (holder !== undefined) {
@@ -86,7 +86,7 @@ export class Routing {
     this.#counts[isRight ? 'confirmed' : 'contradicted'] += 1
     if (isRight || sent.at < (this.#lastContradicted?.at ?? 0)) return
     const time = new Date(sent.at / 1000).toISOString()
-    const text = `The newest is ${describe(outbox, sent)}, published at ${time}. It is in ${this.#names[holder] ?? ''}, but the route says ${this.#names[inbox] ?? ''}.`
+    const text = `The newest is ${describe(outbox, sent)}, published at ${time}. It is in ${this.#labels[holder] ?? ''}, but the route says ${this.#labels[inbox] ?? ''}.`
     this.#lastContradicted = { at: sent.at, text }
   }
 
@@ -95,7 +95,7 @@ export class Routing {
     const refusal = (what: string, cause?: unknown): OutboxError =>
       new OutboxError(
         'OPTIONS_INVALID',
-        `The route must return the name of an inbox (${this.#names.join(', ')}). For ${describe(outbox, sent)}, it ${what}`,
+        `The route must return the label of an inbox (${this.#labels.join(', ')}). For ${describe(outbox, sent)}, it ${what}`,
         { cause },
       )
     let answer: unknown
@@ -110,8 +110,8 @@ export class Routing {
       throw refusal('returned a promise. Load what it needs beforehand.')
     }
     if (typeof answer !== 'string') throw refusal(`returned a value of the type ${typeof answer}.`)
-    if (!this.#names.includes(answer)) throw refusal(`returned ${JSON.stringify(answer)}.`)
-    return this.#names.indexOf(answer)
+    if (!this.#labels.includes(answer)) throw refusal(`returned ${JSON.stringify(answer)}.`)
+    return this.#labels.indexOf(answer)
   }
 }
 
@@ -128,6 +128,6 @@ export function refuseDoubtfulRouting(routing: RoutingReport | undefined): void 
   if (typeof routing?.problem !== 'string') return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `${routing.problem} Nothing was changed. Set route to a function that returns the name of each event's inbox. If that rule has changed, set missingSince to a time after the change.`,
+    `${routing.problem} Nothing was changed. Set route to a function that returns the label of each event's inbox. If that rule has changed, set missingSince to a time after the change.`,
   )
 }

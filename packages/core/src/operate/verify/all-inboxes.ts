@@ -49,7 +49,6 @@ export async function openAllInboxes(
     },
     async unseen(from) {
       const expired = await expiredOutboxes(ends.outboxes, from)
-      const others = ends.otherOutboxes.flatMap(({ name }) => name ?? [])
       const unseen = [
         ...[...expired].map(([end, sentence]) =>
           about(end, `${sentence} Deleted events cannot be compared or repaired.`),
@@ -60,7 +59,6 @@ export async function openAllInboxes(
             about(end, 'The inbox has no record of its handlers, so every type of event counts as wanted.'),
         ),
         unseenTypes.size > 0 && `No event of ${named('type', [...unseenTypes])} was found. Check the spelling.`,
-        others.length > 0 && `The events of ${named('shard', others)} were not compared.`,
         ends.outboxes.length > 1 && 'The order of a key is known only within each outbox.',
       ]
       return { unseen: unseen.filter((sentence) => sentence !== false), expired: [...expired.keys()] }
@@ -83,7 +81,8 @@ export async function expiredOutboxes(
   return expired
 }
 
-const about = ({ name }: ShardEnd, sentence: string): string => (name === undefined ? sentence : `${name}: ${sentence}`)
+const about = ({ label }: ShardEnd, sentence: string): string =>
+  label === undefined ? sentence : `${label}: ${sentence}`
 
 /** An inbox is also asked about topics that only its siblings are known to read. Its own start says nothing about those topics. */
 function judgeOf({ judge, isOfTopics, history }: Comparison): Comparison['judge'] {

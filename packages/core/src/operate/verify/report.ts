@@ -49,7 +49,7 @@ export interface DeliveryFinding extends EventKind {
   readonly key: string | null
   /** For a disorder: the event id of the later event that took effect first. */
   readonly behind?: string
-  /** The name of its outbox. Only `verifyShards` sets it. */
+  /** The label of its outbox. Only `verifyShards` sets it. */
   readonly outbox?: string
 }
 
@@ -125,7 +125,7 @@ export interface DeliveryReport {
 export interface InboxConflict extends Omit<DeliveryFinding, 'kind' | 'behind'> {
   /** `doubled`: several inboxes have this event. `splitKey`: a later event of its key is in another inbox. */
   readonly kind: 'doubled' | 'splitKey'
-  /** The names of those inboxes. */
+  /** The labels of those inboxes. */
   readonly inboxes: readonly string[]
 }
 
@@ -141,7 +141,7 @@ export interface ShardsReport extends DeliveryReport {
   /** Up to `maxProblems` of the doubled events, and one event each for up to `maxProblems` of the split keys. */
   readonly conflicts: readonly InboxConflict[]
   /** The compared outboxes, in the order in which they were given. */
-  readonly outboxes: readonly { readonly name: string; readonly events: number; readonly missing: number }[]
+  readonly outboxes: readonly { readonly label: string; readonly events: number; readonly missing: number }[]
   /** The inboxes, in the order in which they were given. */
-  readonly inboxes: readonly (Required<Pick<DeliveryReport, 'problems' | 'hasRecord'>> & { readonly name: string })[]
+  readonly inboxes: readonly (Required<Pick<DeliveryReport, 'problems' | 'hasRecord'>> & { readonly label: string })[]
 }

@@ -1,61 +1,40 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { SqlConnector } from '../../contract/sql-client.ts'
-import {
-  checkOptions,
-  listOption,
-  objectOption,
-  type OptionRule,
-  refuseProblems,
-  required,
-  schemaOption,
-  textOption,
-} from '../../kit/option-table.ts'
+import { checkOptions, listOption, objectOption, refuseProblems, required } from '../../kit/option-table.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
-import { partsOf, type WatchedOutbox, watchedTable } from '../watched-outbox.ts'
+import { placesOf, type WatchedPath } from '../path-places.ts'
+import { partsOf, watchedTable } from '../watched-outbox.ts'
 import { askEnd, type End, onOneConnection } from './read-ends.ts'
 import { databaseIdentityStatement } from './shards.sql.ts'
 
-/** One of several outboxes, or one of the inboxes of a consumer. */
-export interface Shard extends Required<WatchedOutbox> {
-  /** What reports and errors call it, such as `eu`. */
-  readonly name: string
-}
-
-/** All outboxes that send events to one consumer, and all inboxes of that consumer. */
-export interface ConsumerShards {
-  readonly outboxes: readonly Shard[]
-  readonly inboxes: readonly Shard[]
-  /** Outboxes whose events you want to leave out. They are read only to recognise their events in the inboxes. */
-  readonly otherOutboxes?: readonly Shard[]
-}
-
-/** The outbox and the inbox of `verifyConsumer` and `repairConsumer` have no names. */
+/** One of several outboxes or inboxes. The two ends of `verifyConsumer` and `repairConsumer` have no labels. */
 export interface ShardEnd extends End {
-  readonly name?: string
+  readonly label?: string
 }
 
-export type ShardEnds = Readonly<Record<keyof ConsumerShards, readonly ShardEnd[]>>
+export interface ShardEnds {
+  readonly outboxes: readonly ShardEnd[]
+  readonly inboxes: readonly ShardEnd[]
+}
 
-const shardList = listOption(objectOption())
-const maybeEmpty: OptionRule = { check: (value) => (Array.isArray(value) ? undefined : 'must be a list') }
-const shardTable = { ...watchedTable, schema: required(schemaOption()), name: required(textOption({ maxBytes: 255 })) }
+const pathTable = {
+  outboxes: required(listOption(objectOption('client'))),
+  inboxes: required(listOption(objectOption('client', 'consumer'))),
+}
 
-/** @throws OutboxError OPTIONS_INVALID */
-export function endsOf(caller: string, shards: ConsumerShards): ShardEnds {
-  checkOptions(caller, shards, {
-    outboxes: required(shardList),
-    inboxes: required(shardList),
-    otherOutboxes: maybeEmpty,
+/** A place that is alone on its side needs no label, and then goes by its schema or its consumer. @throws OutboxError OPTIONS_INVALID */
+export function endsOf(caller: string, path: WatchedPath): ShardEnds {
+  checkOptions(caller, path, pathTable)
+  const consumers = [...new Set(path.inboxes.map(({ consumer }) => consumer))]
+  if (consumers.length > 1)
+    refuseProblems(caller, [
+      { path: 'inboxes', message: `must belong to one consumer, but belong to ${consumers.join(' and ')}` },
+    ])
+  const ends = placesOf(path).map(({ source, label, consumer }) => {
+    checkOptions(caller, source, watchedTable)
+    return { ...partsOf(source), label: label ?? consumer ?? source.schema }
   })
-  const { outboxes, inboxes, otherOutboxes = [] } = shards
-  for (const [path, list] of Object.entries({ outboxes: [...outboxes, ...otherOutboxes], inboxes })) {
-    for (const shard of list) checkOptions(caller, shard, shardTable)
-    const twice = list.map(({ name }) => name).find((name, index, names) => names.indexOf(name) !== index)
-    if (twice !== undefined)
-      refuseProblems(caller, [{ path, message: `must have different names, but two are called ${twice}` }])
-  }
-  const endOf = (shard: Shard): ShardEnd => ({ ...partsOf(shard), name: shard.name })
-  return { outboxes: outboxes.map(endOf), inboxes: inboxes.map(endOf), otherOutboxes: otherOutboxes.map(endOf) }
+  return { outboxes: ends.slice(0, path.outboxes.length), inboxes: ends.slice(path.outboxes.length) }
 }
 
 /** Opens one connection for each client of `ends`. `work` gets a function that puts an end on its connection. */
@@ -77,7 +56,7 @@ export function onKeptConnections<T>(
 /**
  * Asks the first question of each outbox or each inbox in turn. An error says which of them has failed.
  *
- * It refuses two names for the same tables. One address is wrong then, and the events of the database that was meant would seem lost.
+ * It refuses two labels for the same tables. One address is wrong then, and the events of the database that was meant would seem lost.
  */
 export async function askEach<T>(
   side: 'outbox' | 'inbox',
@@ -95,12 +74,12 @@ export async function askEach<T>(
       if (twin !== undefined)
         throw new OutboxError(
           'OPTIONS_INVALID',
-          `It has the same database and schema as the ${side} ${twin}. Check both addresses.`,
+          `It has the same database and schema as the ${side} "${twin}". Check both addresses.`,
         )
-      seen.set(identity, end.name)
+      seen.set(identity, end.label)
     } catch (cause) {
-      if (end.name === undefined || end.signal?.aborted === true) throw cause
-      const where = `The ${side} ${end.name} cannot be used.`
+      if (end.label === undefined || end.signal?.aborted === true) throw cause
+      const where = `The ${side} "${end.label}" cannot be used.`
       throw cause instanceof OutboxError
         ? new OutboxError(cause.code, `${where} ${cause.message}`, { cause })
         : new Error(`${where} ${reasonOf(cause)}`, { cause })

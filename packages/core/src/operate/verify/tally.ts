@@ -12,7 +12,7 @@ const mostTypes = 10
 const unlisted: readonly TalliedKind[] = ['handled', 'inFlight', 'unwanted', 'purged']
 
 interface TalliedOutbox {
-  readonly name: string | undefined
+  readonly label: string | undefined
   events: number
   missing: number
   from: number
@@ -44,7 +44,7 @@ export class DeliveryTally {
   awaited = 0
   overtaken = 0
   readonly maxProblems: number
-  readonly #inboxNames: readonly string[]
+  readonly #inboxLabels: readonly string[]
   readonly #outboxes: TalliedOutbox[] = []
   readonly #conflicts: Record<InboxConflict['kind'], InboxConflict[]> = { doubled: [], splitKey: [] }
   readonly #findings: DeliveryFinding[] = []
@@ -60,17 +60,17 @@ export class DeliveryTally {
   #doubled = 0
   #splitKeys = 0
 
-  constructor(maxProblems: number, inboxNames: readonly string[]) {
+  constructor(maxProblems: number, inboxLabels: readonly string[]) {
     this.maxProblems = maxProblems
-    this.#inboxNames = inboxNames
+    this.#inboxLabels = inboxLabels
   }
 
   /**
    * The events that follow belong to this outbox. Once they are added, the result says when its oldest compared event of a topic was
    * published. A topic without any gets the time of its oldest event of all.
    */
-  beginOutbox(name: string | undefined): (topic: string) => number {
-    const outbox: TalliedOutbox = { name, events: 0, missing: 0, from: Infinity, keptFrom: new Map() }
+  beginOutbox(label: string | undefined): (topic: string) => number {
+    const outbox: TalliedOutbox = { label, events: 0, missing: 0, from: Infinity, keptFrom: new Map() }
     this.#outboxes.push(outbox)
     return (topic) => outbox.keptFrom.get(topic) ?? outbox.from
   }
@@ -116,12 +116,12 @@ export class DeliveryTally {
 
   #noteConflict(kind: InboxConflict['kind'], { sent, inboxes }: KeySplit): void {
     if (this.#conflicts[kind].length >= this.maxProblems) return
-    const names = this.#inboxNames.filter((_, index) => inboxes.includes(index))
-    this.#conflicts[kind].push({ kind, ...this.#listed(sent), inboxes: names })
+    const labels = this.#inboxLabels.filter((_, index) => inboxes.includes(index))
+    this.#conflicts[kind].push({ kind, ...this.#listed(sent), inboxes: labels })
   }
 
   #listed({ id, eventId, topic, key, type }: SentRow): Omit<DeliveryFinding, 'kind'> {
-    const outbox = this.#outboxes.at(-1)?.name
+    const outbox = this.#outboxes.at(-1)?.label
     return { id, eventId, topic, key, type, ...(outbox !== undefined && { outbox }) }
   }
 
@@ -130,7 +130,7 @@ export class DeliveryTally {
       doubled: this.#doubled,
       splitKeys: this.#splitKeys,
       conflicts: Object.values(this.#conflicts).flatMap((list) => list.toSorted(byOutboxAndId)),
-      outboxes: this.#outboxes.map(({ name = '', events, missing }) => ({ name, events, missing })),
+      outboxes: this.#outboxes.map(({ label = '', events, missing }) => ({ label, events, missing })),
     }
   }
 

@@ -1,0 +1,80 @@
+import type { NotCopied, RepairedKind, RepairReport } from '@inorder/core/consumer'
+import { named, plural } from '@inorder/core/wording'
+import { events } from './change.ts'
+import type { Context } from './command.ts'
+import { type Column, short } from './output.ts'
+
+/** Shows people what a repair of the events since `from` would do. */
+export function showPreview(
+  { output }: Context,
+  consumer: string,
+  preview: RepairReport,
+  from: Date | undefined,
+): void {
+  const [first] = preview.kinds
+  if (!output.json && first !== undefined) {
+    output.rows(preview.kinds, first.inbox === undefined ? columns : [...shardColumns, ...columns], '')
+    output.line('')
+    output.line(routeLine(consumer, preview))
+  }
+  for (const line of previewLines(consumer, preview, from)) output.line(line)
+}
+
+function routeLine(consumer: string, { routing }: RepairReport): string {
+  if (routing === undefined)
+    return `This assumes that ${consumer} has one inbox. If it has more, name all of them, or their events take effect twice.`
+  return routing.confirmed === 0
+    ? `Route: ${consumer} has no event by which the route could be checked, so check the table above yourself.`
+    : `Route: it names the right inbox for ${events(routing.confirmed)} that ${consumer} has, and never the wrong inbox.`
+}
+
+const shardColumns: readonly Column<RepairedKind>[] = [
+  { title: 'from', of: ({ outbox }) => outbox },
+  { title: 'to', of: ({ inbox }) => inbox },
+]
+
+const columns: readonly Column<RepairedKind>[] = [
+  { title: 'topic', of: ({ topic }) => topic },
+  { title: 'type', of: ({ type }) => short(type, 60) },
+  { title: 'to copy', of: ({ missing }) => missing, right: true },
+  { title: 'already received', of: ({ inInbox }) => inInbox, right: true },
+]
+
+const givesHistory = 'If no program has applied such events to its tables, --published-from copies them.'
+const reasons: Readonly<Record<NotCopied, string>> = {
+  beforeStart: `from before the consumer began. ${givesHistory}`,
+  unknown: `from a time of which the inbox has no record, for example because it was restored from a backup that is older than its first start or a handler. ${givesHistory}`,
+  purged: 'that may have taken effect, because the inbox has purged events of that age.',
+  discarded: 'that an operator discarded.',
+  erased: 'whose content is erased.',
+  unwanted:
+    'for which the inbox knows no handler. A restored inbox knows only the handlers from the time of its backup.',
+  behindUnpublished: 'behind an earlier event that the relay has yet to publish. Repair again when it has.',
+}
+
+export const overtakenLine = (consumer: string, overtaken: number): string =>
+  `Order: ${events(overtaken)} will take effect after a later event of the same key, which ${consumer} has handled already.`
+
+/** Says what the repair does to the order, and what it leaves out. */
+function previewLines(consumer: string, report: RepairReport, from: Date | undefined): string[] {
+  const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen } = report
+  return [
+    copied > 0 && overtaken === 0 && `Order: ${consumer} has handled no later event of these keys so far.`,
+    overtaken > 0 && overtakenLine(consumer, overtaken),
+    afterGap > 0 &&
+      `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If your filters leave that event out, repair without them. If that event may still wait at the broker, let ${consumer} receive it first.`,
+    history > 0 &&
+      `History: this includes ${events(history)} from before ${consumer} is known to have begun. If another program has applied them to the same tables, they take effect twice.`,
+    history === 0 &&
+      kinds.some(({ inInbox }) => inInbox === 0) &&
+      `For some of these types, ${consumer} has received none of the events in this outbox. If a routing key or a filter at the broker excludes those types on purpose, list only the wanted events with --topic and --type.`,
+    requeued > 0 &&
+      `${plural(requeued, 'held event')} failed without an earlier event of the same key, and will be tried again after that event.`,
+    ...Object.entries(notCopied).map(
+      ([reason, count]) => count > 0 && `Not copied: ${events(count)} ${reasons[reason as NotCopied]}`,
+    ),
+    otherTopics.length > 0 && `Not compared: ${named('topic', otherTopics)}.`,
+    from !== undefined && `Not compared: events published before ${from.toISOString()}.`,
+    ...unseen,
+  ].filter((line) => line !== false)
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { published } from '../../../packages/cli/test/both-ends.ts'
+import { shardedEnds } from '../../../packages/cli/test/sharded-ends.ts'
+import { effect } from '../../../packages/core/test/support/consumer-fixture.ts'
+import { guide } from './printed-recipe.ts'
+
+test.each([
+  ['by outbox', ['0', '1'], ['2']],
+  ['by topic', ['0'], ['1', '2']],
+  ['by a hash of the key', ['0', '2'], ['1']],
+])('the guide repairs a sharded consumer that is routed %s', async (rule, ...expected) => {
+  const { shops, billing, env, cli, writeRoute } = await shardedEnds(3)
+  const inboxes = Object.values(billing)
+  const replicas = await Promise.all(inboxes.map((each) => each.started({ handlers: { placed: effect } })))
+  for (const [index, { insert }] of shops.entries())
+    await insert(1, {
+      ...published,
+      topic: index === 0 ? `'orders'` : `'refunds'`,
+      key: `'${index}'`,
+      payload: `'${index}'`,
+    })
+  const urls = [...shops, ...inboxes].map(({ url }) => url)
+  const script = guide
+    .section('Several outboxes or inboxes')
+    .blocks('sh')
+    .join('\n')
+    .replaceAll(/\$\w+/g, () => urls.shift() ?? '')
+  for (const name of Object.keys(env)) env[name] = new RegExp(`export ${name}="(.*)"`).exec(script)?.[1]
+  const [verify = '', repair = ''] = script.match(/(?<=npx @inorder\/cli ).*/g) ?? []
+  const route = new RegExp(`${rule} \\| \`export default (.*?)\``).exec(guide.text)?.[1] ?? ''
+  writeRoute('route-billing.mjs', `${route}\nconst hash = Number`)
+
+  expect((await cli(`${repair} --yes`)).stdout).toContain('3 events copied')
+  for (const replica of replicas) await replica.drain()
+  expect(await Promise.all(inboxes.map(async (each) => (await each.effects()).sort()))).toEqual(expected)
+  expect((await cli(verify)).stdout).toContain('billing: verified: 3 events')
+})
