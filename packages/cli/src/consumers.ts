@@ -33,8 +33,6 @@ export const inboxName = ({ name, label }: Pick<NamedConsumer, 'name' | 'label'>
 /** Whether a text such as `billing` or `billing/eu` means this inbox. */
 export const isMeant = (inbox: NamedConsumer, text: string): boolean => text === inbox.name || text === inboxName(inbox)
 
-export const consumerOf = (schema: string): string => schema.replace(/^inbox_/, '')
-
 /** Not the advice to migrate, which would create an inbox for a mistyped name. */
 export const noSuchInbox = (schema: string): string =>
   `its database has no inbox "${schema}". Check the name of the consumer, and its address.`
