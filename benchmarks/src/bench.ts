@@ -2,6 +2,7 @@ import { currentCommit } from '@inorder/harness'
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
+import { citus } from './citus.ts'
 import { dashboard } from './dashboard.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
@@ -32,6 +33,7 @@ const benchmarks: readonly Benchmark[] = [
   many,
   neighbours,
   webhooks,
+  citus,
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 

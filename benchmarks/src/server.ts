@@ -88,7 +88,7 @@ export async function openClient(url: string): Promise<pg.Client & AsyncDisposab
   return Object.assign(client, { [Symbol.asyncDispose]: () => client.end() })
 }
 
-async function readEnvironment(client: pg.Client): Promise<Record<string, string>> {
+export async function readEnvironment(client: pg.Client): Promise<Record<string, string>> {
   const { rows } = await client.query<{ name: string; setting: string }>(
     "select name, current_setting(name) setting from pg_settings where name = any($1) or name = 'server_version' order by name",
     [shown],
