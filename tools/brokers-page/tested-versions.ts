@@ -43,8 +43,8 @@ export const testedVersions: readonly TestedVersions[] = [
   },
   {
     system: 'Citus',
-    once: 'Citus 13.2 kept 900 events in order, both with an outbox on the coordinator and with an outbox on each worker.',
-    untested: 'Failures of nodes, and rebalancing',
+    once: 'The release tests for Citus, which CI skips, ran on Citus 13.2 with PostgreSQL 15. They crash the coordinator and the workers, and move shards.',
+    untested: 'Failover of a node to its standby, and hosted Citus',
   },
   {
     system: 'Older database libraries',

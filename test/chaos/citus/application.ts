@@ -1,18 +1,33 @@
 import { createOutbox, fromPg } from '@inorder/core'
 import { type ConsumerHandler, createConsumer } from '@inorder/core/consumer'
-import type { CitusCluster, CitusNode, Disposal } from '@inorder/harness'
+import type { CitusNode, Disposal } from '@inorder/harness'
 import { redisStreamsPublisher, redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 import { Gate } from './gate.ts'
-import type { Layout } from './layouts.ts'
-import { consumerName } from './tables.ts'
+import { consumerName, inbox } from './tables.ts'
 import { topic } from './writers.ts'
 
 /** With this backoff, an event whose attempts are counted during the long outage runs out of them. */
 const options = { backoffMinMs: 20, backoffMaxMs: 300, onSignal: () => undefined }
 
-/** Migrates, and starts two relays for each outbox and two replicas of a consumer. Each has its own pool. */
-export async function startApplication(citus: CitusCluster, layout: Layout, url: string, disposal: Disposal) {
+/** The consumer has several ways to claim and commit events. Consecutive seeds take turns with them. */
+const modes = [
+  {},
+  { eventsPerTransaction: 10 },
+  { keysPerTransaction: 4 },
+  { eventsPerTransaction: 10, keysPerTransaction: 4 },
+  { lowLatency: true, isolationLevel: 'repeatable read' },
+] as const
+
+export interface ApplicationPlan {
+  readonly seed: number
+  /** A control run leaves out the migration step `citus`, or only its check that the previous effect is visible. */
+  readonly without: 'step' | 'check' | undefined
+}
+
+/** Migrates, and starts two relays and two replicas of a consumer. Each has its own pool. */
+export async function startApplication(plan: ApplicationPlan, coordinator: CitusNode, url: string, disposal: Disposal) {
+  const mode = modes[plan.seed % modes.length]
   const gate = new Gate()
   let turn = 0
 
@@ -23,31 +38,30 @@ export async function startApplication(citus: CitusCluster, layout: Layout, url:
     await gate.pass()
   }
 
-  function connect(node: CitusNode, settings = '') {
-    const pool = new pg.Pool({ connectionString: node.url(), max: 16, options: settings }).on('error', () => undefined)
+  function connect() {
+    const pool = new pg.Pool({ connectionString: coordinator.url(), max: 16 }).on('error', () => undefined)
     disposal.defer(() => pool.end())
     return fromPg(pool)
   }
-  const outboxOn = (node: CitusNode, settings?: string) =>
-    disposal.use(createOutbox({ client: connect(node, settings) }))
-  const consumerOn = (node: CitusNode, settings?: string) =>
+  const newOutbox = () => disposal.use(createOutbox({ client: connect() }))
+  const newConsumer = () =>
     createConsumer({
       name: consumerName,
-      client: connect(node, settings),
+      client: connect(),
       receiver: redisStreamsReceiver({ url, stream: topic }),
       handlers: { [topic]: handle },
       ...options,
+      ...mode,
     })
 
-  const toMigrate = (node: CitusNode): string =>
-    node === citus.coordinator ? '' : '-c citus.enable_ddl_propagation=off'
-  for (const node of layout.outboxes) await outboxOn(node, toMigrate(node)).migrate()
-  await consumerOn(layout.inbox, toMigrate(layout.inbox)).migrate()
+  const outbox = newOutbox()
+  for (const owner of [outbox, newConsumer()])
+    await (plan.without === 'step' ? coordinator.query(owner.migrationSql()) : owner.migrate())
+  if (plan.without === 'check') await coordinator.query(`drop trigger citus_check_workers on ${inbox}.events`)
 
   for (let replica = 0; replica < 2; replica++) {
-    for (const node of layout.outboxes)
-      await disposal.use(outboxOn(node).relay({ publisher: redisStreamsPublisher({ url }), ...options })).start()
-    await disposal.use(consumerOn(layout.inbox)).start()
+    await disposal.use(newOutbox().relay({ publisher: redisStreamsPublisher({ url }), ...options })).start()
+    await disposal.use(newConsumer()).start()
   }
-  return { gate, outboxes: layout.outboxes.map((node) => outboxOn(node)) }
+  return { gate, outbox, mode }
 }

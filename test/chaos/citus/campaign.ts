@@ -2,20 +2,17 @@ import { createDisposal, createRandom, deal, startCitus, startRedis } from '@ino
 import { countEach } from '../judge.ts'
 import type { Program } from '../program.ts'
 import { createSteps } from '../steps.ts'
-import { startApplication } from './application.ts'
+import { type ApplicationPlan, startApplication } from './application.ts'
 import { createFaults, type FaultName, recoverQuickly } from './faults.ts'
 import type { Gate } from './gate.ts'
-import { type LayoutName, layouts } from './layouts.ts'
 import { countRows, countUnfinished, createTables, readEvidence } from './tables.ts'
 import { startWriters } from './writers.ts'
 
-export interface CitusPlan {
-  readonly layout: LayoutName
+export interface CitusPlan extends ApplicationPlan {
   /** The faults to inject. The seed decides their order. */
   readonly faults: readonly FaultName[]
   /** How long the campaign waits without progress. Then it judges what it has. */
   readonly standstillMs: number
-  readonly seed: number
 }
 
 /** Runs one campaign with its own Citus cluster and Redis, and cleans up. */
@@ -24,16 +21,16 @@ export async function runCitus(plan: CitusPlan, program: Program) {
   await using citus = await startCitus()
   const disposal = createDisposal()
   await using _application = { [Symbol.asyncDispose]: () => disposal.run() }
-  const [layout, nodes] = [layouts[plan.layout](citus), [citus.coordinator, ...citus.workers]]
-  await recoverQuickly(nodes)
-  await createTables(citus.coordinator)
-  const application = await startApplication(citus, layout, redis.url, disposal)
-  const writers = startWriters(application.outboxes, plan.seed)
+  const { coordinator, workers } = citus
+  await recoverQuickly(coordinator)
+  await createTables(coordinator)
+  const application = await startApplication(plan, coordinator, redis.url, disposal)
+  const writers = startWriters(application.outbox, plan.seed)
   disposal.defer(writers.stop)
 
   const { until, noting, unexpected } = createSteps(plan.standstillMs, program)
   const [random, gates] = [createRandom(plan.seed), { writers: writers.gate, handlers: application.gate }]
-  const { inject, counts } = createFaults({ citus, origin: layout.inbox, gates, random, arrivals })
+  const { inject, counts } = createFaults({ citus, gates, random, arrivals })
   const injected: FaultName[] = []
 
   function arrivals(gate: Gate, count: number): Promise<void> {
@@ -44,7 +41,7 @@ export async function runCitus(plan: CitusPlan, program: Program) {
   /** Waits until Citus has finished the transactions that are prepared now, and released their locks. */
   function recovery(): Promise<void> {
     const now = new Date().toISOString()
-    return until('recovered by Citus', () => countRows(nodes, `pg_prepared_xacts where prepared <= '${now}'`))
+    return until('recovered by Citus', () => countRows(workers, `pg_prepared_xacts where prepared <= '${now}'`))
   }
 
   async function injectAll(): Promise<void> {
@@ -60,11 +57,12 @@ export async function runCitus(plan: CitusPlan, program: Program) {
 
   await noting(injectAll())
   await writers.stop()
-  await noting(until('handled', () => countUnfinished(layout)).then(recovery))
+  await noting(until('handled', () => countUnfinished(coordinator)).then(recovery))
   await disposal.run()
   return {
-    evidence: await readEvidence(citus.coordinator, layout),
+    evidence: await readEvidence(coordinator),
     unexpected,
+    mode: application.mode,
     ...counts,
     faults: countEach(injected.toSorted()),
     writes: countEach(writers.ways.toSorted()),

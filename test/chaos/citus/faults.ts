@@ -9,8 +9,6 @@ const unrecoveredMs = 3000
 
 interface Targets {
   readonly citus: CitusCluster
-  /** The node that the handlers and some or all writers connect to. It decides whether their transactions commit. */
-  readonly origin: CitusNode
   readonly gates: { readonly writers: Gate; readonly handlers: Gate }
   readonly random: Random
   /** Resolves when this many more transactions have reached a gate. */
@@ -20,9 +18,8 @@ interface Targets {
 export type FaultName = keyof ReturnType<typeof createFaults>['inject']
 
 /** Each fault resolves when all nodes run again. `counts` shows what the faults have hit. */
-export function createFaults({ citus, origin, gates, random, arrivals }: Targets) {
+export function createFaults({ citus, gates, random, arrivals }: Targets) {
   const { coordinator, workers } = citus
-  const remotes = workers.filter((worker) => worker !== origin)
   const counts = { crashes: 0, interruptedCommits: 0, leftPrepared: 0 }
 
   async function crash(node: CitusNode, meanwhile: () => Promise<unknown>): Promise<void> {
@@ -57,14 +54,14 @@ export function createFaults({ citus, origin, gates, random, arrivals }: Targets
   }
 
   async function crashInCommits(slow: readonly CitusNode[], victim: CitusNode): Promise<void> {
-    await configure([origin], 'citus.recover_2pc_interval', '-1')
+    await configure([coordinator], 'citus.recover_2pc_interval', '-1')
     await stallCommits(slow)
     const survivors = slow.filter((node) => node !== victim)
     await crash(victim, () => configure(survivors, 'synchronous_standby_names', ''))
     await configure([victim], 'synchronous_standby_names', '')
     counts.leftPrepared += await countRows(workers, `pg_prepared_xacts where prepared < now() - interval '300 ms'`)
     await delay(unrecoveredMs)
-    await recoverQuickly([origin])
+    await recoverQuickly(coordinator)
   }
 
   async function moveShard(): Promise<void> {
@@ -84,15 +81,15 @@ export function createFaults({ citus, origin, gates, random, arrivals }: Targets
   const inject = {
     'coordinator crashed': () => crashAtRandom(coordinator),
     'worker crashed': () => crashAtRandom(random.pick(workers)),
-    'origin crashed while workers commit': () => crashInCommits(remotes, origin),
-    'origin crashed in its commit': () => crashInCommits([origin], origin),
-    'worker crashed in its commit': () => crashInCommits(remotes, random.pick(remotes)),
-    'worker crashed while the origin commits': () => crashInCommits([origin], random.pick(remotes)),
+    'coordinator crashed while workers commit': () => crashInCommits(workers, coordinator),
+    'coordinator crashed in its commit': () => crashInCommits([coordinator], coordinator),
+    'worker crashed in its commit': () => crashInCommits(workers, random.pick(workers)),
+    'worker crashed while the coordinator commits': () => crashInCommits([coordinator], random.pick(workers)),
     async 'long outage of a worker'() {
       // Writers cannot change the rows of an absent worker, so their events must be waiting before it crashes.
       gates.handlers.close()
       await arrivals(gates.writers, 30)
-      await crash(random.pick(remotes), () => {
+      await crash(random.pick(workers), () => {
         gates.handlers.open()
         return delay(longOutageMs)
       })
@@ -103,8 +100,8 @@ export function createFaults({ citus, origin, gates, random, arrivals }: Targets
 }
 
 /** Lets Citus finish the prepared transactions that a crash has left within a second, to keep the campaign short. */
-export function recoverQuickly(nodes: readonly CitusNode[]): Promise<void> {
-  return configure(nodes, 'citus.recover_2pc_interval', '1s')
+export function recoverQuickly(coordinator: CitusNode): Promise<void> {
+  return configure([coordinator], 'citus.recover_2pc_interval', '1s')
 }
 
 async function configure(nodes: readonly CitusNode[], setting: string, value: string): Promise<void> {

@@ -17,11 +17,11 @@ export interface Effect {
 
 export interface CitusEvidence {
   readonly changes: readonly Change[]
-  /** The change that each row of the outboxes announces. */
+  /** The change that each row of the outbox announces. */
   readonly events: readonly string[]
   /** The committed effects, in the order in which their handlers ran. */
   readonly effects: readonly Effect[]
-  /** The error of each attempt that an outbox or the inbox has counted. No handler fails on purpose. */
+  /** The error of each attempt that the outbox or the inbox has counted. No handler fails on purpose. */
   readonly attempts: readonly string[]
   /** The status of each event that is not published or handled at the end. */
   readonly unfinished: readonly string[]

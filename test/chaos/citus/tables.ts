@@ -1,9 +1,9 @@
 import type { CitusNode } from '@inorder/harness'
 import type { Change, CitusEvidence, Effect } from './judge.ts'
-import type { Layout } from './layouts.ts'
 import { keys } from './writers.ts'
 
 export const consumerName = 'billing'
+export const inbox = `inbox_${consumerName}`
 
 /**
  * All rows of a key are on one worker, because that is the case in which Citus commits in one phase. No constraint
@@ -20,36 +20,30 @@ export async function createTables(coordinator: CitusNode): Promise<void> {
 }
 
 export async function countRows(nodes: readonly CitusNode[], from: string): Promise<number> {
-  const counts = await readAll(nodes, `select count(*) as value from ${from}`)
-  return counts.reduce((sum, count) => sum + Number(count), 0)
+  const answers = await Promise.all(nodes.map((node) => node.query(`select from ${from}`)))
+  return answers.flat().length
 }
 
-export async function countUnfinished({ outboxes, inbox }: Layout): Promise<number> {
-  const written = await countRows(outboxes, 'outbox.events')
-  const unpublished = await countRows(outboxes, `outbox.events where status <> 'published'`)
-  const handled = await countRows([inbox], `inbox_${consumerName}.events where status = 'published'`)
-  return unpublished + written - handled
+/** Counts the events of the outbox that are not yet both published and handled. */
+export function countUnfinished(coordinator: CitusNode): Promise<number> {
+  const handled = `select event_id from ${inbox}.events where status = 'published'`
+  return countRows([coordinator], `outbox.events where status <> 'published' or event_id not in (${handled})`)
 }
 
-export async function readEvidence(coordinator: CitusNode, { outboxes, inbox }: Layout): Promise<CitusEvidence> {
-  const atBothEnds = async (statement: (schema: string) => string): Promise<string[]> => [
-    ...(await readAll(outboxes, statement('outbox'))),
-    ...(await readAll([inbox], statement(`inbox_${consumerName}`))),
-  ]
+export async function readEvidence(coordinator: CitusNode): Promise<CitusEvidence> {
+  const values = async (statement: string): Promise<string[]> =>
+    (await coordinator.query<{ value: string }>(statement)).map(({ value }) => value)
+  const atBothEnds = (statement: (schema: string) => string): Promise<string[]> =>
+    values(['outbox', inbox].map(statement).join(' union all '))
   return {
     changes: await coordinator.query<Change>('select change_id as "changeId", key, version from changes'),
-    events: await readAll(outboxes, 'select type as value from outbox.events'),
+    events: await values('select type as value from outbox.events'),
     effects: await coordinator.query<Effect>(
       'select change_id as "changeId", key, previous_id as "previousId" from effects order by turn',
     ),
     attempts: await atBothEnds((schema) => `select split_part(error, E'\\n', 1) as value from ${schema}.failures`),
     unfinished: await atBothEnds(
-      (schema) => `select status as value from ${schema}.events where status <> 'published'`,
+      (schema) => `select status::text as value from ${schema}.events where status <> 'published'`,
     ),
   }
-}
-
-async function readAll(nodes: readonly CitusNode[], statement: string): Promise<string[]> {
-  const answers = await Promise.all(nodes.map((node) => node.query<{ value: string }>(statement)))
-  return answers.flat().map(({ value }) => value)
 }

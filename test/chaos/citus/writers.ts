@@ -17,7 +17,7 @@ const statementOrders = [
 ] as const
 
 /** Starts writers that commit changes of orders until `stop`. The type of each event is the id of its change. */
-export function startWriters(outboxes: readonly Outbox<pg.ClientBase, pg.ClientBase>[], seed: number) {
+export function startWriters(outbox: Outbox<pg.ClientBase, pg.ClientBase>, seed: number) {
   const gate = new Gate()
   /** The way of writing of each transaction whose commit returned. */
   const ways: string[] = []
@@ -31,8 +31,8 @@ export function startWriters(outboxes: readonly Outbox<pg.ClientBase, pg.ClientB
     const through = draw('through', 2) === 0 ? 'SQL' : 'TypeScript'
     // An event that is enqueued before the row is locked keeps its order only if its key has a single writer.
     const number = statements[0] === 'enqueue' ? sharedKeys + writer : draw('key', sharedKeys)
-    const [key, outbox] = [keys[number] ?? '', outboxes[number % outboxes.length]]
-    await outbox?.transaction(async (tx) => {
+    const key = keys[number] ?? ''
+    await outbox.transaction(async (tx) => {
       const run = {
         lock: () => tx.query('select from orders where key = $1 for update', [key]),
         async change() {
