@@ -63,7 +63,8 @@ export function fromDrizzle<D extends DrizzleDb>(
       refuseEnded(tx)
       return guardedSession(textQuery(tx), calls, driver(tx))
     },
-    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed }),
+    transaction: (given, work) =>
+      libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed, connector: own }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',

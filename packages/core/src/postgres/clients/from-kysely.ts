@@ -52,7 +52,14 @@ export function fromKysely<K extends KyselyDb>(
       return guardedSession(kyselyQuery(tx), calls)
     },
     transaction: (db, work) =>
-      libraryTransaction(beginner(db.transaction(), 'execute'), { calls, work, guard, check, isSealed: () => true }),
+      libraryTransaction(beginner(db.transaction(), 'execute'), {
+        calls,
+        work,
+        guard,
+        check,
+        isSealed: () => true,
+        connector,
+      }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
   }
 }

@@ -1,4 +1,5 @@
 import { OutboxError } from '../../contract/errors.ts'
+import type { SqlConnector } from '../../contract/sql-client.ts'
 import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
 import { addCursor, cursorsOf } from '../connection/handle.ts'
 import { LateFailure } from './late-failure.ts'
@@ -36,6 +37,8 @@ export interface LibraryTransaction<Tx extends object, T> {
   readonly driver?: (tx: Tx) => unknown
   /** Whether no statement of a handler can have run after the consumer's own check. Only then does `justChecked` count. */
   readonly isSealed?: (tx: Tx) => boolean
+  /** The client of the library's pool, if the library would let a connection that breaks end the process. */
+  readonly connector?: SqlConnector | undefined
 }
 
 /** The consumer's work returns this, because its last step has made sure that the transaction can commit. */
@@ -50,11 +53,12 @@ export const justChecked: unique symbol = Symbol('just checked')
  */
 export async function libraryTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  { calls, work, guard, check, driver, isSealed }: LibraryTransaction<Tx, T>,
+  { calls, work, guard, check, driver, isSealed, connector }: LibraryTransaction<Tx, T>,
 ): Promise<T> {
   let over = false
   let failure: { readonly error: unknown } | undefined
   const late = new LateFailure()
+  const stopTolerating = connector?.tolerateBreaks?.()
   try {
     const committed = await begin<T>((tx) => {
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
@@ -93,6 +97,7 @@ export async function libraryTransaction<Tx extends object, T>(
     late.refuse()
     return committed
   } finally {
+    stopTolerating?.()
     late.stop()
     over = true
   }

@@ -76,9 +76,18 @@ function reclaim(this: PgPoolClient): void {
  */
 export function tolerateBreaks(given: PgPool): () => void {
   const pool = given as Partial<Pick<EventEmitter, 'on' | 'removeListener'>>
-  pool.on?.('error', tolerate).on('acquire', tolerateOn)
-  return () => void pool.removeListener?.('error', tolerate).removeListener('acquire', tolerateOn)
+  const callers = toleratingCallers.get(given) ?? new Set()
+  if (callers.size === 0) pool.on?.('error', tolerate).on('acquire', tolerateOn)
+  function stop(): void {
+    callers.delete(stop)
+    if (callers.size === 0) pool.removeListener?.('error', tolerate).removeListener('acquire', tolerateOn)
+  }
+  toleratingCallers.set(given, callers.add(stop))
+  return stop
 }
+
+/** All callers share one pair of listeners, because Node.js warns about more than ten. */
+const toleratingCallers = new WeakMap<PgPool, Set<() => void>>()
 
 function tolerate(): void {}
 

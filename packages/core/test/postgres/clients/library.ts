@@ -107,12 +107,9 @@ export async function orderIds({ admin }: Shop): Promise<number[]> {
   return (await admin.query<{ id: number }>('select id::int from orders order by id')).rows.map(({ id }) => id)
 }
 
-/** A pool whose connections may break while a library has them: without a listener that ends the process. */
+/** A pool with the one listener that the docs ask for, which covers only its idle connections. */
 export function patientPool(url: string, max: number): pg.Pool {
   const pool = new pg.Pool({ connectionString: url, max })
   pool.on('error', () => undefined)
-  pool.on('connect', (client) => {
-    client.on('error', () => undefined)
-  })
   return pool
 }
