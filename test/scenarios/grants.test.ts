@@ -4,6 +4,7 @@ import { exampleEvent } from '@inorder/conformance'
 import { createInbox, createOutbox, fromPg, type Operator } from '@inorder/core'
 import { type Consumer, createConsumer } from '@inorder/core/consumer'
 import { type CheckFinding, diagnose, type RoleUse } from '@inorder/core/doctor'
+import { keyPath } from '@inorder/core/watch'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
@@ -78,7 +79,7 @@ afterAll(async () => {
   await server.stop()
 })
 
-test('the rights listed in SECURITY.md are sufficient for a consumer, and for an operator to discard its events', async () => {
+test('the rights listed in SECURITY.md are sufficient for a consumer, and for an operator to trace and discard its events', async () => {
   const broker = memoryBroker()
   await using consumer = consumerAs('inbox_relay', broker)
   await consumer.migrate()
@@ -86,10 +87,12 @@ test('the rights listed in SECURITY.md are sufficient for a consumer, and for an
   const publisher = memoryPublisher(broker)
   const signal = AbortSignal.timeout(60_000)
   await publisher.connect(signal)
-  await publisher.publish([exampleEvent({ topic: 'orders' })], signal)
+  await publisher.publish([exampleEvent({ topic: 'orders', key: 'traced' })], signal)
   broker.addForeign('orders', 'hello')
   await broker.untilReceived('billing', { signal })
   expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1 })
+  const ends = [{ client: fromPg(as('operator')) }, { client: fromPg(as('inbox_operator')), schema: 'inbox_billing' }]
+  expect((await keyPath(ends, 'traced')).places.map(({ error }) => error)).toEqual([undefined, undefined])
   const operator = consumerAs('inbox_operator').operator({ actor: 'jane' })
   expect(await operator.discard({ topic: 'inorder.unreadable', status: 'held' })).toMatchObject({ changed: 1 })
 })
