@@ -27,6 +27,8 @@ const changes: readonly (readonly [string, string, ...string[]])[] = [
   ['function X(a: string): void', 'function X(a: string | number, b?: 1): void'],
   ['interface X { a: Old }; interface Old { b: 1 }', 'interface X { a: New }; interface New { b: 1 }'],
   ['interface X { a: Old }; interface Old { b?: 1 }', 'interface X { a: {} }', 'reading X.a'],
+  ["const X: readonly ['a']", "const X: readonly ['a', 'b']"],
+  ["const X: readonly ['a', 'b']", "const X: readonly ['b']", 'reading X'],
   ['const X: 1', 'const other: 1', 'importing X from X'],
   ['interface X { a: 1 }', 'interface X { a: 1; b: 2 }', 'providing X.b'],
   ['interface X { a: 1 }', 'interface X { a?: 1 }', 'reading X.a'],

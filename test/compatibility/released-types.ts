@@ -8,6 +8,7 @@ import ts from 'typescript'
 // These additions are allowed:
 // - a new export, a new optional member, or a new optional parameter;
 // - a new overload or a wider parameter, if released implementations still fit;
+// - a new word at the end of a constant list of words, such as `checkIds`;
 // - a new word in a union of words, or a new variant in a union of objects, although an exhaustive `switch` then needs another case.
 //
 // Only declarations whose text has changed are compared. Each is placed among today's declarations, so a break is reported where it is
@@ -157,6 +158,12 @@ function compare(checker: ts.TypeChecker, name: string, old: ts.Type, now: ts.Ty
     ...(fits(from, to) ? [] : [`providing ${path}`]),
   ]
 
+  const wordsOf = (type: ts.Type): readonly ts.Type[] => {
+    const items = checker.isTupleType(type) ? checker.getTypeArguments(type as ts.TypeReference) : []
+    return items.every((item) => item.isStringLiteral()) ? items : []
+  }
+  if (wordsOf(old).length > 0)
+    return wordsOf(old).every((word, at) => word === wordsOf(now)[at]) ? [] : [`reading ${name}`]
   if (!isObject(old) || !isObject(now)) return bothWays(name, old, now)
   const ofMembers = [
     ...old.getProperties().flatMap((member) => {
