@@ -1,4 +1,5 @@
 import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
+import { lockInboxSql } from './lock-inbox.ts'
 import type { Migration } from './migration.ts'
 import type { SchemaKind } from './schema-kind.ts'
 
@@ -14,7 +15,13 @@ export function citusStep(kind: SchemaKind): Migration {
     name: 'citus',
     isOptional: true,
     isUnrecorded: true,
-    statements: (names) => [...twoPhases(names, kind), ...(kind === 'inbox' ? visibleEffects(names) : [])],
+    statements: (names) => [
+      // Transactions lock these tables before their triggers lock the others, so another order would cause deadlocks.
+      ...(kind === 'inbox' ? [lockInboxSql(names, 'share row exclusive')] : []),
+      `do ${quoteBody(`begin lock table ${names.table('events')}, ${names.table('processed_events')} in share row exclusive mode; end`)}`,
+      ...twoPhases(names, kind),
+      ...(kind === 'inbox' ? visibleEffects(names) : []),
+    ],
   }
 }
 

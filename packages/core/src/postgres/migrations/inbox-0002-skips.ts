@@ -1,5 +1,6 @@
 import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
 import { secondIdSql } from '../schema/schemas.sql.ts'
+import { lockInboxSql } from './lock-inbox.ts'
 import type { Migration } from './migration.ts'
 
 /**
@@ -7,7 +8,6 @@ import type { Migration } from './migration.ts'
  *
  * - The indexes have only skipped events, so they stay small. To build them reads the table, and handlers wait for
  *   that. `if not exists` lets an operator build them concurrently first.
- * - The lock may wait longer than others, because handlers always hold the table. No writer of the application queues behind it.
  * - `mark_skipped` records the skips of earlier releases. They mark a handled event in its own transaction, and a skipped one
  *   with a statement that has `owned_slots`.
  * - `remember_deleted` runs after `remember_discarded`, with the rights of its owner. `second_id` is that of `storeEventsStatement`.
@@ -16,13 +16,7 @@ import type { Migration } from './migration.ts'
 export const inboxSkips: Migration = {
   name: 'inbox-0002',
   statements: (names: Names) => [
-    `do ${quoteBody(`declare
-  usual text := current_setting('lock_timeout');
-begin
-  perform set_config('lock_timeout', '10s', true);
-  lock table ${names.table('events')} in share row exclusive mode;
-  perform set_config('lock_timeout', usual, true);
-end`)}`,
+    lockInboxSql(names, 'share row exclusive'),
     `create index if not exists skipped on ${names.table('events')} (id) where status = 'published' and failed_at is not null`,
     `create index if not exists skipped_kinds on ${names.table('events')} (topic, coalesce(type, ''))
 where status = 'published' and failed_at is not null and last_error is distinct from 'The error text was erased with the content of the event'`,

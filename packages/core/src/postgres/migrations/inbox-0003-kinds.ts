@@ -1,4 +1,5 @@
-import { type Names, quoteBody } from '../schema/names.ts'
+import type { Names } from '../schema/names.ts'
+import { lockInboxSql } from './lock-inbox.ts'
 import type { Migration } from './migration.ts'
 
 /**
@@ -11,13 +12,7 @@ export const inboxKinds: Migration = {
   name: 'inbox-0003',
   isOptional: true,
   statements: (names: Names) => [
-    `do ${quoteBody(`declare
-  usual text := current_setting('lock_timeout');
-begin
-  perform set_config('lock_timeout', '10s', true);
-  lock table ${names.table('events')} in share row exclusive mode;
-  perform set_config('lock_timeout', usual, true);
-end`)}`,
+    lockInboxSql(names, 'share row exclusive'),
     ...Object.entries({
       held_events: "status = 'held' and topic <> 'inorder.unreadable'",
       failed_events: "status = 'failed' and topic <> 'inorder.unreadable'",

@@ -1,5 +1,6 @@
 import { type Names, quoteBody, quoteLiteral } from '../schema/names.ts'
 import { recordStep, storeLockSql } from '../schema/inbox-record.sql.ts'
+import { lockInboxSql } from './lock-inbox.ts'
 import type { Migration } from './migration.ts'
 
 /**
@@ -12,13 +13,7 @@ export const inboxRecord: Migration = {
   name: recordStep,
   isOptional: true,
   statements: (names) => [
-    `do ${quoteBody(`declare
-  usual text := current_setting('lock_timeout');
-begin
-  perform set_config('lock_timeout', '10s', true);
-  lock table ${names.table('events')} in access exclusive mode;
-  perform set_config('lock_timeout', usual, true);
-end`)}`,
+    lockInboxSql(names, 'access exclusive'),
     ...recordTables(names),
     ...recordGrants(names),
     ...recordTriggers(names),

@@ -90,7 +90,7 @@ describe('a handler that fails', () => {
     ],
     [
       'cannot reach another database',
-      () => Promise.reject(Object.assign(new Error('gone'), { code: '08006' })),
+      () => Promise.reject(Object.assign(new Error('gone'), { code: '57P03' })),
       /gone/,
     ],
     ['gives a statement too few values', (_, { tx }) => tx.query('select $1::int, $2::int', [1]), /bind message/],
@@ -137,6 +137,7 @@ insert into slow values (1)`),
     ['has a conflict', (_, { tx }) => tx.query(`do 'begin raise serialization_failure; end'`)],
     ['needs another node that is down', (_, { tx }) => tx.query(`do 'begin raise connection_failure; end'`)],
     ['needs another node that is starting', (_, { tx }) => tx.query(`do 'begin raise cannot_connect_now; end'`)],
+    ['loses a node in a savepoint', (_, { tx }) => ownTransaction(tx, `do 'begin raise connection_failure; end'`)],
     ['loses its connection', (_, { tx }) => tx.query('select pg_terminate_backend(pg_backend_pid())')],
   ])('spends no attempt if it %s', async (_, fail) => {
     await using fixture = await consumerFixture()

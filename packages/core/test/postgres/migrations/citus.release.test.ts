@@ -190,7 +190,10 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     await using outbox = createOutbox({ client: given, schema })
     await outbox.relay({ publisher, onSignal: (each) => each.kind === 'notice' && notices.push(each.fix) }).start()
     const { findings } = await diagnose({ client: given, schema })
-    const { missing } = await readMigrationStatus({ client: given, schema })
+    const { optional: missing = [], state, warning } = await readMigrationStatus({ client: given, schema })
+    // A health probe fails for any other state.
+    expect(state).toBe('current')
+    expect(warning === undefined).toBe(notices.length === 0)
     return { notice: notices[0], doctor: findings.find(({ evidence }) => 'citus' in evidence)?.severity, missing }
   }
 
@@ -208,6 +211,27 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
 
     await fixture.pool.query(await migrator.missingSql())
     expect(await reportsOf(app)).toEqual({ notice: undefined, doctor: 'ok', missing: [] })
+  })
+
+  test('the step waits for a writer without a deadlock', async () => {
+    await fixture.pool.query("select undistribute_table('outbox.citus_marker')")
+    const step = await createMigrator({ client: clientOf('owner'), schema: 'outbox', kind: 'outbox' }).missingSql()
+    await using outbox = createOutbox({ client: clientOf('app') })
+    const { migrated } = await outbox.transaction(async (tx) => {
+      await tx.query('lock table outbox.events in row exclusive mode')
+      const running = fixture.pool.query(step)
+      await vi.waitUntil(() => count(citus.coordinator, 'pg_locks where not granted'), 30_000)
+      await outbox.enqueue(tx, { topic: 'orders', key: 'a', payload: {} })
+      return { migrated: running }
+    })
+    await migrated
+    expect(await count(citus.coordinator, 'outbox.events')).toBe(1)
+  })
+
+  test('a new outbox stays on the coordinator although Citus distributes new schemas', async () => {
+    const owner = clientOf('owner', citus.coordinator, '-c citus.enable_schema_based_sharding=on')
+    await createMigrator({ client: owner, schema: 'tenant', kind: 'outbox' }).migrate()
+    expect(await reportsOf(owner, 'tenant')).toMatchObject({ doctor: 'ok' })
   })
 
   test('an outbox on a worker still starts, with a warning', async () => {
