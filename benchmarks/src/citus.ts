@@ -10,7 +10,7 @@ const loads = { '100 keys': 100, 'one key': 1 }
 export const citus: Benchmark = {
   name: 'citus',
   about: 'what atomic commits on Citus cost writers and handlers',
-  async run({ rows: events = 400, repetitions, say }) {
+  async run({ rows: events = 200, repetitions, say }) {
     if (!citusAvailable()) process.exit(2)
     await using cluster = await startCitus({ durable: true })
     await using withStep = await openVariant(cluster.coordinator, 'with_step')
