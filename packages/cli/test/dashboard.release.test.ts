@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events'
 import { userInfo } from 'node:os'
 import { createOutbox, fromPg } from '@inorder/core'
-import { freshDatabase } from '@inorder/harness'
+import { freePort, freshDatabase } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { consumerFixture } from '../../core/test/support/consumer-fixture.ts'
@@ -95,6 +95,37 @@ describe('inorder dashboard --host', () => {
     const { code, stderr } = await inorder(['--url', database, 'dashboard', '--port', '0', '--host', host], { env })
     expect([code, stderr]).toEqual([2, expect.stringContaining(problem)])
     expect(stderr).not.toContain('hunter2')
+  })
+})
+
+describe('inorder dashboard with shards', () => {
+  it.each([
+    [
+      ['--outbox', 'eu', '--outbox', 'us'],
+      ['outbox eu', 'outbox us', 'inbox of billing/a', 'inbox of billing/b'],
+    ],
+    [
+      ['--outbox', 'us', '--consumer', 'billing/b'],
+      ['outbox us', 'inbox of billing/b'],
+    ],
+    [[], ['outbox', 'inbox of billing/a', 'inbox of billing/b']],
+  ])('shows the places of %j, and no password', async (flags, places) => {
+    await using fixture = await consumerFixture()
+    const dead = `postgres://jane:hunter2@127.0.0.1:${await freePort()}/shop`
+    const { url, stop } = await serve(['dashboard', '--port', '0', ...flags], {
+      INORDER_OUTBOXES: `eu=${dead} us=${database}`,
+      INORDER_CONSUMERS: `billing/a=${dead} billing/b=${fixture.url}`,
+    })
+    const page = await (await fetch(url.replace('?', 'failures?'))).text()
+    expect(page.match(/(?<=<h2>In the )[^<]+/g)).toEqual(places)
+    expect(page.match(/has no failed or held event/g)).toHaveLength(2)
+    expect(page + JSON.stringify(await stop())).not.toContain('hunter2')
+  })
+
+  it('refuses --schemas if the settings list shards', async () => {
+    const env = { INORDER_OUTBOXES: `eu=${database}` }
+    const { code, stderr } = await inorder(['dashboard', '--port', '0', '--schemas', '*'], { env })
+    expect([code, stderr]).toEqual([2, expect.stringContaining('leave out --schemas')])
   })
 })
 

@@ -1,2 +1,2 @@
 export { createDashboard, type Dashboard } from './dashboard.ts'
-export type { DashboardConsumer, DashboardOptions } from './options.ts'
+export type { DashboardConsumer, DashboardOptions, DashboardOutbox } from './options.ts'

@@ -31,11 +31,13 @@ export interface PageParts {
 /** Which outbox a page shows. */
 export interface Whereabouts {
   /** Undefined until the database has answered. */
-  readonly database: string | undefined
+  readonly database?: string | undefined
   /** Undefined on a page about all outboxes. */
-  readonly schema: string | undefined
+  readonly schema?: string | undefined
+  /** Shown in place of the schema, which shards have in common. */
+  readonly name?: string
   /** The page above a schema: the choice among many, or the path that leads to a consumer. */
-  readonly parent: 'outboxes' | 'now' | undefined
+  readonly parent?: 'outboxes' | 'now'
 }
 
 /** A whole document. Links are relative to the folder that all pages are in, so any path and proxy works. */
@@ -43,8 +45,8 @@ export function layout(
   { title, body, page, query = '', readAtMs, isLive = false }: PageParts,
   place: Whereabouts,
 ): string {
-  const { database, schema } = place
-  const names = [database, schema].filter((name) => name !== undefined).join(' / ')
+  const subject = place.name ?? place.schema
+  const names = [place.database, subject].filter((name) => name !== undefined).join(' / ')
   return html`<!doctype html>
 <html lang="en">
 <head>
@@ -55,9 +57,9 @@ export function layout(
 <body${isLive && html` data-live`}>
 <header>
 <div class="top"><div><a class="brand" href="now">Inorder</a>${placeName(place)}
-${schema !== undefined && html`<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic, type or words of an error" placeholder="Event id, key, topic, type or error"><button>Find</button></form>`}</div></div>
+${subject !== undefined && html`<form action="search" role="search"><input type="search" name="q" value="${query}" required aria-label="Event id, key, topic, type or words of an error" placeholder="Event id, key, topic, type or error"><button>Find</button></form>`}</div></div>
 <div class="tabs"><div><nav aria-label="Pages">${
-    schema === undefined
+    subject === undefined
       ? place.parent !== undefined && html`<a href="outboxes" aria-current="page">Outboxes</a>`
       : Object.entries(pages).map(
           ([name, text]) => html`<a href="${name}"${name === page && html` aria-current="page"`}>${text}</a>`,
@@ -71,9 +73,9 @@ ${schema !== undefined && html`<form action="search" role="search"><input type="
 `.text
 }
 
-function placeName({ database, schema, parent }: Whereabouts): Html | false {
-  const names = html`${database !== undefined && html`<b><span>database</span> ${given(database)}</b> `}${schema !== undefined && html`<b><span>schema</span> ${given(schema)}</b>`}`
-  if (parent !== undefined && schema !== undefined)
+function placeName({ database, schema, name, parent }: Whereabouts): Html | false {
+  const names = html`${database !== undefined && html`<b><span>database</span> ${given(database)}</b> `}${schema !== undefined && html`<b><span>schema</span> ${given(schema)}</b>`}${name !== undefined && html`<b>${given(name)}</b>`}`
+  if (parent !== undefined && (name ?? schema) !== undefined)
     return html`<a class="place" href="../${parent}">${names} <span>${parent === 'now' ? '↑ whole path' : '▾ change'}</span></a>`
   return names.text !== '' && html`<p class="place">${names}</p>`
 }

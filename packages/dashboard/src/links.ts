@@ -3,7 +3,7 @@ import { type Html, html, given } from './html.ts'
 
 /** Where a page is, relative to the requested page. `folder` leads to the pages of another place. */
 export function address(
-  page: 'event' | 'events' | 'key' | 'action' | 'activity',
+  page: 'event' | 'events' | 'key' | 'action' | 'activity' | 'search',
   fields: Readonly<Record<string, string>>,
   folder = '',
 ): string {
@@ -23,6 +23,3 @@ export function keyLink(topic: string, key: string | null): Html {
 export function actionLink(text: string, fields: Readonly<Record<string, string>>, folder = ''): Html {
   return html`<a class="button" href="${address('action', fields, folder)}">${text}</a>`
 }
-
-/** The pages of one of several schemas, relative to the first page. */
-export const folderOf = (schema: string): string => `~${encodeURIComponent(schema)}/`

@@ -9,10 +9,25 @@ import {
   textOption,
 } from '@inorder/core/adapter'
 
-/** A consumer of the outbox. */
+/** One of several outboxes, such as a shard. */
+export interface DashboardOutbox {
+  /** A short name in lower case, such as `eu`. Commands on the pages contain it, so use the same label in `INORDER_OUTBOXES`. */
+  readonly label: string
+  /** The PostgreSQL client for the outbox's database, with a separate small pool. Default: the `client` of the dashboard. */
+  readonly client?: SqlConnector
+  /** The schema of the outbox. Default: the `schema` of the dashboard. */
+  readonly schema?: string
+}
+
+/** A consumer of the outbox, or one inbox of a consumer that has several. */
 export interface DashboardConsumer {
   /** The `name` that you gave to `createConsumer`. */
   readonly name: string
+  /**
+   * If the consumer has an inbox in each of several databases, list it once for each, with a label such as `eu`. Commands on
+   * the pages contain the label, so use the same label in `INORDER_CONSUMERS`. Default: none.
+   */
+  readonly label?: string
   /**
    * The PostgreSQL client for the consumer's database, with a separate small pool. Default: the `client` of the dashboard.
    */
@@ -33,6 +48,12 @@ export interface DashboardOptions {
    * in `['outbox', 'inbox_*']`.
    */
   readonly schemas?: readonly string[]
+  /**
+   * Several outboxes that every page shows together, such as `[{ label: 'eu' }, { label: 'us', client }]`. With an empty list,
+   * the dashboard shows only its `consumers`. You cannot combine this option with `schemas`. Default: the one outbox of
+   * `client` and `schema`.
+   */
+  readonly outboxes?: readonly DashboardOutbox[]
   /**
    * The consumers of this outbox, such as `[{ name: 'billing' }]`. The dashboard then also shows whether these consumers
    * have handled the events. If a consumer uses another database, add a `client` to its entry. You cannot combine this
@@ -71,16 +92,19 @@ export interface DashboardOptions {
 const shortestSecret = 16
 
 const clientRule = objectOption('connect', 'session', 'transaction')
+const schemaRule = textOption({ maxBytes: 63 })
+const notWithSchemas = 'must be left out when `schemas` names many outboxes'
 
 /** @throws OutboxError OPTIONS_INVALID */
 export function readDashboardOptions(options: DashboardOptions): DashboardOptions {
   checkOptions('createDashboard', options, {
     client: required(clientRule),
-    schema: textOption({ maxBytes: 63 }),
+    schema: schemaRule,
     schemas:
       (options as DashboardOptions | undefined)?.schema === undefined
         ? listOption(textOption({ maxBytes: 255 }))
         : { check: () => 'must be left out when `schema` names one outbox' },
+    outboxes: { check: (outboxes) => outboxesProblem(outboxes, options) },
     consumers: { check: (consumers) => consumersProblem(consumers, options) },
     authorize: functionOption(),
     secret: { check: (secret) => secretProblem(secret, options) },
@@ -92,23 +116,43 @@ export function readDashboardOptions(options: DashboardOptions): DashboardOption
   return options
 }
 
-function consumersProblem(consumers: unknown, { schemas }: DashboardOptions): string | undefined {
-  if (schemas !== undefined) return 'must be left out when `schemas` names many outboxes'
-  if (!Array.isArray(consumers)) return 'must be a list of { name, client }'
-  const names = new Set<string>()
-  for (const consumer of consumers as (Partial<DashboardConsumer> | null)[]) {
-    const { name, client, ...others } = consumer ?? {}
-    if (typeof name !== 'string' || !/^[a-z0-9_-]{1,57}$/.test(name))
-      return "must each have the name of a consumer, in lower case: { name: 'billing' }"
-    if (names.has(name)) return `must name ${name} only once`
+/** `placesOf` later checks how the labels are spelled, and that no place is given twice. */
+function outboxesProblem(outboxes: unknown, { schemas, consumers }: DashboardOptions): string | undefined {
+  if (schemas !== undefined) return notWithSchemas
+  if (!Array.isArray(outboxes)) return 'must be a list of { label, client, schema }'
+  if (outboxes.length === 0 && (consumers ?? []).length === 0) return 'must not be empty, unless you give `consumers`'
+  for (const outbox of outboxes as (Partial<DashboardOutbox> | null)[]) {
+    const { label, client, schema, ...others } = outbox ?? {}
+    if (typeof label !== 'string') return "must each have a label: { label: 'eu' }"
     if (Object.keys(others).length > 0)
-      return `must each have only name and client, but ${name} has ${Object.keys(others).join(', ')}`
-    if (client !== undefined && clientRule.check(client) !== undefined)
-      return `must have a client such as fromPg(pool) for ${name}`
-    names.add(name)
+      return `must each have only label, client and schema, but ${label} has ${Object.keys(others).join(', ')}`
+    if (isWrongClient(client)) return `must have a client such as fromPg(pool) for ${label}`
+    if (schema !== undefined && schemaRule.check(schema) !== undefined)
+      return `must have a schema of 1 to 63 bytes for ${label}`
   }
   return undefined
 }
+
+function consumersProblem(consumers: unknown, { schemas }: DashboardOptions): string | undefined {
+  if (schemas !== undefined) return notWithSchemas
+  if (!Array.isArray(consumers)) return 'must be a list of { name, client }'
+  const entries = consumers as (Partial<DashboardConsumer> | null)[]
+  for (const consumer of entries) {
+    const { name, label, client, ...others } = consumer ?? {}
+    if (typeof name !== 'string' || !/^[a-z0-9_-]{1,57}$/.test(name))
+      return "must each have the name of a consumer, in lower case: { name: 'billing' }"
+    // Numbers in place of labels would lead the buttons of an open page to another database when the list changes.
+    if (label === undefined && entries.filter((each) => each?.name === name).length > 1)
+      return `must name ${name} only once, or give each of its inboxes a label: { name: '${name}', label: 'eu', client }`
+    if (label !== undefined && typeof label !== 'string') return `must have a text as the label of ${name}`
+    if (Object.keys(others).length > 0)
+      return `must each have only name, label and client, but ${name} has ${Object.keys(others).join(', ')}`
+    if (isWrongClient(client)) return `must have a client such as fromPg(pool) for ${name}`
+  }
+  return undefined
+}
+
+const isWrongClient = (client: unknown): boolean => client !== undefined && clientRule.check(client) !== undefined
 
 function secretProblem(secret: unknown, { authorize }: DashboardOptions): string | undefined {
   if (authorize !== undefined) return 'must be left out when `authorize` decides who may enter'

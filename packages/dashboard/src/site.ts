@@ -1,12 +1,13 @@
-import { databaseName, placesOf, vocabularyOf } from '@inorder/core/watch'
+import type { SqlConnector } from '@inorder/core'
+import { databaseName, placesOf, vocabularyOf, type WatchedPlace } from '@inorder/core/watch'
 import { reasonOf, within } from '@inorder/core/adapter'
+import { folderNameIn, folderNameOf, folderOf, isOfUnknownPlace, placeAtTop } from './folders.ts'
 import { html } from './html.ts'
 import { keepConnection } from './kept-connection.ts'
 import { layout, type Whereabouts } from './layout.ts'
-import { folderOf } from './links.ts'
-import type { DashboardOptions } from './options.ts'
+import type { DashboardOptions, DashboardOutbox } from './options.ts'
 import { type Answer, answerVisit, isPage, notFound } from './outbox-pages.ts'
-import { createOutboxes } from './outboxes.ts'
+import { createOutboxes, type Outboxes } from './outboxes.ts'
 import { outboxesPage } from './pages/outboxes.ts'
 import { isMistake } from './pages/sections.ts'
 import { unreadPart } from './pages/verdict.ts'
@@ -31,103 +32,135 @@ const files: Readonly<Record<string, readonly [text: string, type: string]>> = {
 /** How long a page with consumers waits for the name in its header, in ms. A frozen outbox must not delay it twice. */
 const namingMs = 500
 
-/**
- * The last part of a path names the page. With `schemas`, the part before it names the outbox: `~tenant_a/now`. So every
- * relative link and form stays in its outbox, and two tabs can show two tenants.
- */
+interface Asked {
+  readonly request: Request
+  /** The last part of the URL's path. */
+  readonly page: string
+  /** The name of the folder before the page, if there is one. */
+  readonly folder: string | undefined
+  readonly actor: string
+}
+
+/** Finds the place that a request means, and puts the answer into the layout. */
 export function createSite(options: DashboardOptions): Site {
-  const { schema: outboxSchema = 'outbox', readOnly = false, redact } = options
-  const client = keepConnection(options.client)
-  const outboxes = options.schemas === undefined ? undefined : createOutboxes(client, options.schemas)
-  const inboxes = (options.consumers ?? []).map(({ name, client: own }) => ({
-    consumer: name,
-    client: own === undefined || own === options.client ? client : keepConnection(own),
-  }))
+  const { schema: defaultSchema = 'outbox', consumers = [], readOnly = false, redact } = options
+  const clients = new Map<SqlConnector, SqlConnector>()
   const paths = new Map<string, readonly OpenPlace[]>()
+  const choice = options.schemas === undefined ? undefined : createOutboxes(shared(), options.schemas)
   let database: string | undefined
+  // A wrong schema or label is refused now.
+  if (choice === undefined) pathOf(defaultSchema)
+
+  /** Places on the same pool share one kept connection. */
+  function shared(given = options.client): SqlConnector {
+    const client = clients.get(given) ?? keepConnection(given)
+    clients.set(given, client)
+    return client
+  }
 
   function pathOf(schema: string): readonly OpenPlace[] {
-    const path = paths.get(schema) ?? placesOf({ outboxes: [{ client, schema }], inboxes }).map(openPlace)
+    const outboxes: readonly Partial<DashboardOutbox>[] = options.outboxes ?? [{}]
+    const path =
+      paths.get(schema) ??
+      placesOf({
+        outboxes: outboxes.map((each) => ({ ...each, client: shared(each.client), schema: each.schema ?? schema })),
+        inboxes: consumers.map(({ name, label, client }) => ({ consumer: name, label, client: shared(client) })),
+      }).map(openPlace)
     paths.set(schema, path)
     return path
   }
-  // A name that no schema can have is refused now.
-  const consumers = outboxes === undefined ? pathOf(outboxSchema).filter(({ consumer }) => consumer !== null) : []
 
-  /** Answers in the folder of `consumer`, or with null in the folder of the outbox, which is one level above. */
-  async function visit(
-    request: Request,
-    name: string,
-    actor: string,
-    schema: string,
-    consumer: string | null,
-  ): Promise<Answer> {
-    const up = consumer === null ? '' : '../'
-    const path = pathOf(schema).map((place) => {
-      const down = place.consumer === null ? '' : folderOf(place.source.schema)
-      return place.visit(actor, place.consumer === consumer ? '' : up + down)
+  /** Answers in the folder of `inner`, or without it in the top folder. */
+  function visit({ request, page, actor }: Asked, places: readonly OpenPlace[], inner?: OpenPlace): Promise<Answer> {
+    const top = inner === undefined ? '' : '../'
+    const atTop = placeAtTop(places)
+    const path = places.map((place) => {
+      const isAtTop = place === atTop
+      const folder = isAtTop ? top : top + folderOf(folderNameOf(place))
+      return place.visit(actor, { isAtTop, folder: place === inner ? '' : folder })
     })
-    const own = path.find((place) => place.consumer === consumer)
-    return own === undefined ? notFound : answerVisit({ own, path, readOnly, redact }, request, name)
+    return answerVisit({ own: path.find(({ folder }) => folder === ''), path, readOnly, redact }, request, page)
   }
 
-  async function nameDatabase(): Promise<void> {
+  async function nameDatabase(client: SqlConnector): Promise<void> {
     database ??= await databaseName({ client })
   }
 
-  async function route(request: Request, name: string, schema: string | undefined, actor: string): Promise<Answer> {
-    await (consumers.length > 0 ? within(nameDatabase(), namingMs) : nameDatabase()).catch((error: unknown) => {
-      if (schema === undefined || (name !== 'now' && consumers.length === 0)) throw error
-    })
-    if (schema === undefined) {
-      if (name === 'now' || name === 'outboxes')
-        return outboxesPage((await outboxes?.judged()) ?? [], new URL(request.url).searchParams.get('name') ?? '')
-      if (isPage(name)) return { to: 'outboxes' }
-      // The folder of an outbox without its slash, or the mount point without one.
-      return name.includes('.') && !name.startsWith('~') ? notFound : { to: `${name}/now` }
+  async function visitTop(asked: Asked, path: readonly OpenPlace[]): Promise<Answer> {
+    const atTop = placeAtTop(path)
+    if (atTop !== undefined) {
+      const naming = nameDatabase(atTop.source.client)
+      await (path.length > 1 ? within(naming, namingMs) : naming).catch((error: unknown) => {
+        if (asked.page !== 'now' && path.length === 1) throw error
+      })
     }
-    if (outboxes !== undefined && !(await outboxes.has(schema))) return { to: '../outboxes' }
-    return visit(request, name, actor, schema, null)
+    return visit(asked, path)
+  }
+
+  async function answerOfPath(asked: Asked): Promise<Response> {
+    const { folder = '' } = asked
+    const path = pathOf(defaultSchema)
+    if (isOfUnknownPlace(folder, path)) return respond(unknownPlace, {})
+    const atTop = placeAtTop(path)
+    const inner = path.find((place) => place !== atTop && folderNameOf(place) === folder)
+    const own = inner ?? atTop
+    const answer = await (inner === undefined ? visitTop(asked, path) : visit(asked, path, inner)).catch(
+      (error: unknown) => errorPage(error, own?.source.schema, own),
+    )
+    if (own === undefined) return respond(answer, { name: 'Whole path' })
+    const names = own.label === undefined ? { schema: own.source.schema } : { name: own.name }
+    return respond(answer, inner === undefined ? { ...names, database } : { ...names, parent: 'now' })
+  }
+
+  /** With `schemas`, each schema is a path of its own, and the top folder has only the choice between them. */
+  async function choose(asked: Asked, outboxes: Outboxes): Promise<Answer> {
+    const { request, page, folder: schema } = asked
+    if (schema !== undefined)
+      return (await outboxes.has(schema)) ? visitTop(asked, pathOf(schema)) : { to: '../outboxes' }
+    await nameDatabase(shared())
+    if (page === 'now' || page === 'outboxes')
+      return outboxesPage(await outboxes.judged(), new URL(request.url).searchParams.get('name') ?? '')
+    if (isPage(page)) return { to: 'outboxes' }
+    // The folder of an outbox without its slash, or the mount point without one.
+    return page.includes('.') && !page.startsWith('~') ? notFound : { to: `${page}/now` }
   }
 
   return {
     async answer(request, actor) {
-      const [folder = '', last = ''] = new URL(request.url).pathname.split('/').slice(-2)
+      const [before = '', last = ''] = new URL(request.url).pathname.split('/').slice(-2)
       const served = Object.hasOwn(files, last) ? files[last] : undefined
       if (served !== undefined) return file(...served)
-      const name = last === '' ? 'now' : last
-      const consumer = consumers.find(({ source }) => source.schema === schemaOf(folder))?.name
-      const schema = outboxes === undefined && consumer === undefined ? outboxSchema : schemaOf(folder)
-      const answer = await (consumer === undefined
-        ? route(request, name, schema, actor)
-        : visit(request, name, actor, outboxSchema, consumer)
-      ).catch((error: unknown) => errorPage(error, schema))
-      if ('to' in answer) return redirect(answer.to)
-      const place: Whereabouts =
-        consumer === undefined
-          ? { database, schema, parent: outboxes && 'outboxes' }
-          : { database: undefined, schema, parent: 'now' }
-      return send(answer.status ?? 200, layout(answer, place))
+      const asked = { request, actor, page: last === '' ? 'now' : last, folder: folderNameIn(before) }
+      if (choice === undefined) return answerOfPath(asked)
+      const answer = await choose(asked, choice).catch((error: unknown) => errorPage(error, asked.folder))
+      return respond(answer, { database, schema: asked.folder, parent: 'outboxes' })
     },
     async close() {
-      await outboxes?.close()
+      await choice?.close()
       await Promise.all([...paths.values()].flat().map((place) => place.close()))
     },
   }
 }
 
-function schemaOf(folder: string): string | undefined {
-  const [, name] = /^(?:~|%7E)(.+)$/i.exec(folder) ?? []
-  // Unlike `decodeURIComponent`, this never throws.
-  return name === undefined ? undefined : (new URLSearchParams(`name=${name.replaceAll('+', '%2B')}`).get('name') ?? '')
+function respond(answer: Answer, whereabouts: Whereabouts): Response {
+  return 'to' in answer ? redirect(answer.to) : send(answer.status ?? 200, layout(answer, whereabouts))
 }
 
-function errorPage(error: unknown, schema = 'outbox'): Answer {
+const unknownPlace: Answer = {
+  status: 404,
+  title: 'Not found',
+  body: heading(
+    'This dashboard has no such outbox or inbox.',
+    html`Its settings may have changed since you got this link. <a href="../now">Open the first page</a>`,
+  ),
+}
+
+function errorPage(error: unknown, schema = 'outbox', place?: WatchedPlace): Answer {
   return isMistake(error)
     ? { status: 400, title: 'Not understood', body: html`${heading('This request has a mistake.', reasonOf(error))}` }
     : {
         status: 503,
         title: 'Critical',
-        body: unreadPart(error, 'Reload this page to try again.', vocabularyOf({ schema })),
+        body: unreadPart(error, 'Reload this page to try again.', vocabularyOf({ schema }), place),
       }
 }

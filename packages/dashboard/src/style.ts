@@ -64,8 +64,8 @@ pre{background:var(--soft);margin:0 1rem 1rem;padding:.8rem;white-space:pre-wrap
 .tiles b{font-size:1.6rem;line-height:1.25;font-variant-numeric:tabular-nums;color:var(--tone,var(--ink))}
 .tiles span{font-weight:500}.tiles small{font-size:.78rem;line-height:1.3}
 
-.path{display:grid;grid-template-columns:1fr 1fr 2fr;gap:2rem;margin:0;padding:0;list-style:none}
-.path li{position:relative;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(13rem,100%),1fr));gap:.5rem;min-width:0}
+.path{display:flex;gap:2rem;margin:0;padding:0;list-style:none}
+.path .several{flex-grow:2}.path li{flex:1;position:relative;display:grid;grid-template-columns:repeat(auto-fit,minmax(min(13rem,100%),1fr));gap:.5rem;min-width:0}
 .path li+li::before{content:"→";position:absolute;left:-2rem;top:calc(50% - .75rem);width:2rem;text-align:center;color:var(--dim)}
 .path .card{display:grid;align-content:start;gap:.1rem;padding:.7rem 1rem;border-top:3px solid var(--tone);overflow-wrap:anywhere}.path .line{justify-content:space-between}
 
@@ -100,7 +100,7 @@ button,.button{cursor:pointer;text-decoration:none;display:inline-block;font-wei
 @media(max-width:42rem){
 .top>div,.tabs>div,main{padding-inline:.75rem}.top form{max-width:none}.place{flex:1 1 10rem;font-size:.85rem;padding-inline:.5rem}.tabs nav{flex:1 1 100%;justify-content:space-between;column-gap:.5rem;font-size:.88rem}
 h1{font-size:1.15rem}.verdict,.act{padding-inline:.85rem}.tiles a{padding-inline:.65rem}.tiles b{font-size:1.3rem}.tiles small{display:none}
-.path{grid-template-columns:1fr;gap:1.5rem}.path li+li::before{content:"↓";left:calc(50% - 1rem);top:-1.5rem}
+.path{display:grid;gap:1.5rem}.path li+li::before{content:"↓";left:calc(50% - 1rem);top:-1.5rem}
 thead{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
 table,tbody,tr{display:block}tr{padding:.5rem 1rem;border-top:1px solid var(--line)}.scroll:first-child tr:first-child{border:0}
 td,td.number{display:flex;gap:.75rem;border:0;padding:.1rem 0;text-align:left}td>div{min-width:0}td a bdi{white-space:normal}

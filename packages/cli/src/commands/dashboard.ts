@@ -11,7 +11,7 @@ import { consumerOption } from '../consumers.ts'
 import { environmentValue } from '../environment.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
-import { requireInboxes } from '../places.ts'
+import { type Place, requireInboxes, shardsLeftOut } from '../places.ts'
 
 const defaultPort = 7080
 const secretVariable = 'INORDER_DASHBOARD_SECRET'
@@ -48,10 +48,21 @@ async function run(context: Context, _: readonly string[], own: object): Promise
     consumer = [],
   } = own as ServedDashboard & { readonly consumer?: readonly string[] }
   const served = { port, host, readOnly }
-  const many = consumer.length > 0 ? undefined : await schemasOf(context, flag)
-  const inboxes = many === undefined ? requireInboxes(context.places) : []
-  const consumers = inboxes.map(({ client, consumer: { name } }) => ({ name, client }))
-  if (consumers.length > 0) return serveUntilStopped(context, { ...served, consumers })
+  const { places, label, output } = context
+  const hasLabels = label !== undefined
+  if (hasLabels && flag !== undefined)
+    throw new CliError(
+      `--schemas shows the schemas of one database, but your settings list shards, such as ${label}. Name that database with --url, or leave out --schemas.`,
+      exitCodes.usage,
+    )
+  const many = hasLabels || consumer.length > 0 ? undefined : await schemasOf(context, flag)
+  const inboxes = many === undefined ? requireInboxes(places) : []
+  if (hasLabels || inboxes.length > 0) {
+    const leftOut = shardsLeftOut(places)
+    if (leftOut.length > 0) output.note(`The dashboard leaves out these configured places: ${leftOut.join(', ')}.`)
+    const path = [...new Set([places.main, ...places.outboxes, ...inboxes])]
+    return serveUntilStopped(context, { ...served, path })
+  }
   const { schema, schemas } = await shownOf(context, many)
   return serveUntilStopped({ ...context, schema }, { ...served, schemas })
 }
@@ -89,18 +100,39 @@ export interface ServedDashboard {
   readonly host?: string | undefined
   readonly schemas?: readonly string[] | undefined
   readonly readOnly?: boolean | undefined
-  readonly consumers?: DashboardOptions['consumers']
+  /** The outboxes and inboxes to show. Default: the place of the command. */
+  readonly path?: readonly ShownPlace[]
 }
 
-type ServingContext = Pick<Context, 'client' | 'schema'> & {
+type ShownPlace = Pick<Place, 'client' | 'schema' | 'label' | 'consumer'>
+
+/** An outbox without a label needs no entry, because it is the `client` and the `schema` of the dashboard. */
+function pathOptions(path: readonly ShownPlace[]): Pick<DashboardOptions, 'outboxes' | 'consumers'> {
+  const outboxes = path.filter(({ consumer }) => consumer === undefined)
+  const labelled = outboxes.flatMap(({ label, client, schema }) =>
+    label === undefined ? [] : { label, client, schema },
+  )
+  const consumers = path.flatMap(({ consumer, label, client }) =>
+    consumer === undefined ? [] : { name: consumer.name, client, ...(label !== undefined && { label }) },
+  )
+  return labelled.length === outboxes.length ? { outboxes: labelled, consumers } : { consumers }
+}
+
+type ServingContext = Pick<Context, 'client' | 'schema' | 'label'> & {
   readonly options: Pick<Context['options'], 'actor'>
   readonly io: Pick<Context['io'], 'env'>
 }
 
 /** Serves the dashboard to visitors with the secret. `url` has the secret, unless it comes from the environment. */
 export async function serveDashboard(
-  { client, schema, options: { actor = userName() }, io: { env } }: ServingContext,
-  { port, host = environmentValue(env, hostVariable), schemas, readOnly = false, consumers = [] }: ServedDashboard,
+  { client, schema, label, options: { actor = userName() }, io: { env } }: ServingContext,
+  {
+    port,
+    host = environmentValue(env, hostVariable),
+    schemas,
+    readOnly = false,
+    path = [{ client, schema, label }],
+  }: ServedDashboard,
 ): Promise<AsyncDisposable & { readonly url: string }> {
   const given = environmentValue(env, secretVariable)
   if (host !== undefined && given === undefined)
@@ -111,7 +143,7 @@ export async function serveDashboard(
   const secret = given ?? randomBytes(16).toString('hex')
   const dashboard = await openDashboard({
     client,
-    ...(schemas === undefined ? { schema, consumers } : { schemas }),
+    ...(schemas === undefined ? { schema, ...pathOptions(path) } : { schemas }),
     readOnly,
     actor,
     secret,
@@ -158,10 +190,10 @@ function nameInLink(host: string | undefined): string {
 
 /** The outboxes that `--schemas` or the settings name. Undefined for a single outbox. */
 export async function schemasOf(
-  { options, config }: Context,
+  { options, config, named }: Context,
   flag: ServedDashboard['schemas'],
 ): Promise<readonly string[] | undefined> {
-  return flag ?? (options.schema === undefined ? (await config()).schemas : undefined)
+  return flag ?? ((options.schema ?? named?.schema) === undefined ? (await config()).schemas : undefined)
 }
 
 export function parseSchemas(text: string): string[] {

@@ -73,5 +73,5 @@ export function leftOutNote(own: Place, path: readonly Place[], wholePage: strin
   const others = new Intl.ListFormat('en', { type: 'disjunction' }).format(
     path.filter((place) => place !== own).map(placeInWords),
   )
-  return html`<p class="dim">This page shows only ${placeInWords(own)}, and not ${others}. <a href="${path[0]?.folder}${wholePage}">Show the whole path</a></p>`
+  return html`<p class="dim">This page shows only ${placeInWords(own)}, and not ${others}. <a href="${!own.isAtTop && '../'}${wholePage}">Show the whole path</a></p>`
 }
