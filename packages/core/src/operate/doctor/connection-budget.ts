@@ -53,23 +53,22 @@ export function serverBudget(pools: readonly CountedPool[], server: ServerConnec
   return budgetOf({ setting: 'max_connections', limit, reserved, pools }, sessions)
 }
 
-/** Returns a budget for each limit of the database or of a role that applies to one of the pools. */
-export function narrowerBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
-  const { database, databaseLimit, roleLimits, superusers, sessions } = server
-  const limited = pools.filter(({ role = '' }) => !superusers.includes(role))
-  const budgets: ConnectionBudget[] = []
-  if (databaseLimit !== null && limited.length > 0) {
-    const setting = `the connection limit of the database ${database}`
-    const open = sessions.filter(({ isHere }) => isHere)
-    budgets.push(budgetOf({ setting, limit: databaseLimit, reserved: 0, pools }, open))
-  }
-  for (const [name, limit] of Object.entries(roleLimits)) {
-    const setting = `the connection limit of the role ${name}`
-    const ofRole = limited.filter(({ role }) => role === name)
-    const open = sessions.filter(({ role }) => role === name)
-    if (ofRole.length > 0) budgets.push(budgetOf({ setting, limit, reserved: 0, pools: ofRole }, open))
-  }
-  return budgets
+/** Returns the budget of the database's own limit, if that applies to one of its pools. */
+export function databaseBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
+  const { database, databaseLimit: limit, superusers, sessions } = server
+  if (limit === null || pools.every(({ role = '' }) => superusers.includes(role))) return []
+  const open = sessions.filter(({ isHere }) => isHere)
+  return [budgetOf({ setting: `the connection limit of the database ${database}`, limit, reserved: 0, pools }, open)]
+}
+
+/** Returns a budget for each limit of a role that applies to one of the pools. */
+export function roleBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
+  return Object.entries(server.roleLimits).flatMap(([name, limit]) => {
+    const ofRole = pools.filter(({ role }) => role === name)
+    if (ofRole.length === 0 || server.superusers.includes(name)) return []
+    const open = server.sessions.filter(({ role }) => role === name)
+    return budgetOf({ setting: `the connection limit of the role ${name}`, limit, reserved: 0, pools: ofRole }, open)
+  })
 }
 
 function budgetOf(

@@ -37,7 +37,7 @@ from ${namesOf(schema).table('relays')} where expires_at > clock_timestamp()`,
   return { text: selects.join('\nunion all '), values: [] }
 }
 
-/** The connections that one role has open, either to this database or to all other databases. */
+/** The connections that one role has open, either to the counted databases or to all other databases. */
 export interface OpenConnections {
   readonly role: string
   readonly isHere: boolean
@@ -60,12 +60,12 @@ export interface ServerConnections {
 /**
  * Reads the limits on connections, and counts the open connections except its own.
  *
- * Parameters: $1 the time in ms from which a connection is recent, or null. Reads catalog and statistics, which every role may. Locks: none.
+ * Parameters: $1 the time in ms from which a connection is recent, or null, $2 the counted databases. Reads catalog and statistics, which every role may. Locks: none.
  *
  * Without `pg_read_all_stats`, the type and the start of another role's session are null, but its role and database are visible.
  * The setting `reserved_connections` exists from PostgreSQL 16 on.
  */
-export function serverConnectionsStatement(recentFromMs: number | null): Statement {
+export function serverConnectionsStatement(recentFromMs: number | null, databases: readonly string[]): Statement {
   return {
     text: `select jsonb_build_object('maxConnections', current_setting('max_connections')::int,
   'reserved', (select sum(setting::int) from pg_settings where name in ('superuser_reserved_connections', 'reserved_connections')),
@@ -73,13 +73,13 @@ export function serverConnectionsStatement(recentFromMs: number | null): Stateme
   'roleLimits', (select coalesce(jsonb_object_agg(rolname, rolconnlimit), '{}') from pg_roles where rolconnlimit >= 0),
   'superusers', array(select rolname from pg_roles where rolsuper),
   'sessions', (select coalesce(jsonb_agg(counted), '[]') from (
-    select usename as role, a.datname = current_database() as "isHere", count(*) as open,
+    select usename as role, a.datname = any($2::text[]) as "isHere", count(*) as open,
       count(*) filter (where backend_start > to_timestamp($1::float8 / 1000)) as recent
     from pg_stat_activity a
     where pid <> pg_backend_pid() and datid is not null and usename is not null and coalesce(backend_type, 'client backend') = 'client backend'
     group by 1, 2) counted))
 from pg_database where datname = current_database()`,
-    values: [recentFromMs],
+    values: [recentFromMs, databases],
   }
 }
 

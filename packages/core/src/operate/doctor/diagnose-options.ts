@@ -85,6 +85,11 @@ export interface DiagnoseOptions {
    */
   readonly roles?: readonly RoleUse[]
   /**
+   * Clients for your other databases that have an outbox or an inbox. If such a database is on the same server, the check
+   * `connections` also counts its relays and consumers. Default: none.
+   */
+  readonly otherDatabases?: readonly SqlConnector[]
+  /**
    * How long you expect published events to be kept, in milliseconds. `Infinity` means that they are never deleted. If the
    * relays of a topic have a longer `retainPublishedMs`, their value applies. Default: the retention that the relays have
    * stored, or else 7 days.
@@ -148,6 +153,7 @@ export const diagnoseTable: TableOf<DiagnoseOptions, 'kind' | 'retainPublishedMs
   publishers: emptyOr(objectOption('name', 'connect', 'check', 'close')),
   inboxes: emptyOr(fields(inboxTable)),
   roles: emptyOr(fields(roleTable)),
+  otherDatabases: emptyOr(connectorOption()),
   retainPublishedMs: limit(),
   relay: retentionOptions(),
   statementTimeoutMs: { ...numberOption({ min: 1, max: longestMs }), default: 5000 },
@@ -167,6 +173,7 @@ export function readDiagnoseOptions(given: DiagnoseOptions): DiagnoseSettings {
     publishers: given.publishers ?? [],
     inboxes: given.inboxes ?? [],
     roles: given.roles ?? [],
+    otherDatabases: given.otherDatabases ?? [],
     retainPublishedMs: given.retainPublishedMs,
     relay: given.relay ?? {},
     statementTimeoutMs,

@@ -3,9 +3,10 @@ import { sessionsOfAConsumer } from '../../postgres/connection/pool-budget.ts'
 import {
   type ConnectionBudget,
   type CountedPool,
+  databaseBudgets,
   isAssumed,
-  narrowerBudgets,
   poolsOf,
+  roleBudgets,
   serverBudget,
   sumOf,
 } from './connection-budget.ts'
@@ -15,25 +16,39 @@ import { advice, type Fix, type Found } from './finding.ts'
 /** A consumer needs its own sessions, one connection for a handler, and one that stays free for the application. */
 const smallestPool = sessionsOfAConsumer + 2
 
+/** The connections of other clients vary, so an advised limit has this many to spare. */
+const spareConnections = 10
+
 /** By default, a rolling deployment of Kubernetes starts a quarter more processes before it stops old ones. */
 const surgeOf = (pools: number): number => Math.ceil(pools / 4)
 
+/** The relays and replicas of some databases of one server, and the connections of that server. */
+export interface ConnectionFacts {
+  readonly databases: readonly string[]
+  readonly users: readonly PoolUser[]
+  readonly server: ServerConnections
+  readonly unreadSchemas: readonly string[]
+}
+
+const directPools = (users: readonly PoolUser[]): CountedPool[] =>
+  poolsOf(users).filter(({ isBehindPooler }) => isBehindPooler !== true)
+
 /**
  * Compares the connections that live relays and replicas can take with each limit. Nothing has failed yet, so no finding is an error.
- * A check that passes still shows its figures, because only the operator can add up several databases.
+ * A check that passes still shows its figures, because only the operator can add the databases that were not read.
  */
 export function judgeConnections(
-  users: readonly PoolUser[],
-  server: ServerConnections,
-  unreadSchemas: readonly string[],
+  { databases, users, server, unreadSchemas }: ConnectionFacts,
+  own: ConnectionFacts,
 ): Found[] {
-  const all = poolsOf(users)
-  const direct = all.filter(({ isBehindPooler }) => isBehindPooler !== true)
-  const behindPooler = all.length - direct.length
-  const ofServer = judgeBudget(serverBudget(direct, server))
-  const problems = [ofServer, ...narrowerBudgets(direct, server).map(judgeBudget)].filter(
-    ({ severity }) => severity !== 'ok',
-  )
+  const direct = directPools(users)
+  const behindPooler = poolsOf(users).length - direct.length
+  const ofServer = judgeBudget(serverBudget(direct, server), databases)
+  const problems = [
+    ofServer,
+    ...databaseBudgets(directPools(own.users), own.server).map((budget) => judgeBudget(budget, own.databases)),
+    ...roleBudgets(direct, server).map((budget) => judgeBudget(budget, databases)),
+  ].filter(({ severity }) => severity !== 'ok')
   const unseen = [
     behindPooler > 0 && `${plural(behindPooler, 'pool')} behind a pooler, whose size the doctor cannot see`,
     unreadSchemas.length > 0 && `${named('schema', unreadSchemas)}, which this role may not read`,
@@ -47,7 +62,7 @@ export function judgeConnections(
   }))
 }
 
-function judgeBudget(budget: ConnectionBudget): Found {
+function judgeBudget(budget: ConnectionBudget, databases: readonly string[]): Found {
   const { pools, ...figures } = budget
   const { setting, limit, reserved, others, needed, available } = figures
   const sizes = pools.map(({ most }) => most).sort((a, b) => b - a)
@@ -57,7 +72,7 @@ function judgeBudget(budget: ConnectionBudget): Found {
   const sentences = [
     pools.length === 0
       ? 'The doctor sees no relay or consumer that connects directly.'
-      : `Under a backlog, the relays and consumers of this database can take ${needed} connections (${describePools(pools)}).`,
+      : `Under a backlog, the relays and consumers of ${named('database', databases)} can take ${needed} connections (${describePools(pools)}).`,
     `There is room for ${needed > available ? 'only ' : ''}${available}: ${setting} is ${limit}, less ${reserved > 0 ? `${reserved} reserved and ` : ''}${others} that other clients use now.`,
   ]
   if (needed > available)
@@ -89,14 +104,14 @@ function cures({ setting, reserved, others, available, pools }: ConnectionBudget
   // A fifth stays free, because other clients can also grow.
   const forPooler = Math.floor(available * 0.8)
   const restart = setting === 'max_connections' ? ' That needs a restart and more memory. Change standbys first.' : ''
-  const lines = [`Raise ${setting} to at least ${reserved + others + inDeployment}.${restart}`]
+  const lines = [`Raise ${setting} to at least ${reserved + others + inDeployment + spareConnections}.${restart}`]
   if (forEachPool >= smallestPool)
     lines.push(
       `Or let each pool take at most ${forEachPool} connections. For a pool with one consumer, set concurrency: ${forEachPool - sessionsOfAConsumer - 1} and the pool's max: ${forEachPool}. Fewer handlers then run at a time.`,
     )
   if (forPooler >= smallestPool)
     lines.push(
-      `Or connect through PgBouncer, with pool_mode = transaction, and with default_pool_size and max_db_connections at ${forPooler} or less.`,
+      `Or connect through PgBouncer, with pool_mode = transaction, and with default_pool_size and max_db_connections at ${forPooler} or less. If it serves several databases of this server, divide that number among them.`,
     )
   return advice(...lines)
 }
