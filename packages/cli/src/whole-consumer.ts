@@ -34,9 +34,9 @@ function refusePart({ name, inboxes }: WholeConsumer, configured: readonly Named
       exitCodes.usage,
     )
   const [{ consumer }] = inboxes
-  if (inboxes.length === 1 && consumer.label !== undefined && consumer.isConfigured !== true)
+  if (inboxes.length === 1 && consumer.label !== undefined)
     throw new CliError(
-      `You have named only ${inboxName(consumer)}, and the events of the other inboxes of ${name} would look lost. Repeat --consumer for each inbox. If ${name} has only this inbox, leave out the label.`,
+      `You have named only ${inboxName(consumer)}, and the events of the other inboxes of ${name} would look lost. ${consumer.isConfigured === true ? 'List each inbox in the settings' : 'Repeat --consumer for each inbox'}. If ${name} has only this inbox, leave out the label.`,
       exitCodes.usage,
     )
 }

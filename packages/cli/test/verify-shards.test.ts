@@ -90,6 +90,7 @@ it('changes nothing until it has every inbox and a right route, and then repairs
     ['verify --missing-ids', 2, 'Choose --outbox s1 or --outbox s2'],
     ['repair --consumer billing', 1, 'not told the inbox of 3 missing events'],
     ['repair --consumer billing --route wrong.mjs --trust-outbox', 1, 'wrong inbox for 2 events'],
+    ['repair --consumer billing --route wrong.mjs --type placed', 1, 'wrong inbox for 2 events'],
     ['repair --consumer billing --route partial.mjs', 1, 'not told the inbox of 1 missing event'],
     ['repair --consumer billing --route stranger.mjs', 2, 'returned "asia"'],
     ['repair --consumer billing --route late.mjs', 2, 'returned a promise'],
@@ -106,6 +107,8 @@ it('changes nothing until it has every inbox and a right route, and then repairs
     inboxes: Object.entries(billing).map(([label, { pool }]) => ({ label, consumer: 'billing', client: fromPg(pool) })),
   }
   await expect(repairShards(path, { actor: 'test', route: () => 'eu' })).rejects.toThrow('wrong inbox')
+  env['INORDER_CONSUMERS'] = `billing/eu=${billing.eu.url}`
+  expect((await cli('repair --consumer billing --yes')).stderr).toContain('List each inbox in the settings')
   env['INORDER_CONSUMERS'] = undefined
   const eu = `--consumer billing/eu=${billing.eu.url}`
   expect((await cli(`repair ${eu} --yes`)).stderr).toContain('Repeat --consumer for each inbox')
@@ -125,4 +128,9 @@ it('neither verifies nor copies the events that another inbox may have purged', 
   ends.writeRoute('moved.mjs', "() => 'eu'")
   const [report] = objects(await ends.cli('repair --consumer billing --route moved.mjs --yes --json'))
   expect(report).toMatchObject({ copied: 0, notCopied: { purged: 4 } })
+})
+
+it('the doctor adds up the replicas of all listed databases that share a server', async () => {
+  const { cli } = await delivered('a1', 'b1')
+  expect((await cli('doctor --all --no-broker')).stdout.match(/can take 32 connections \(2 pools/g)).toHaveLength(4)
 })

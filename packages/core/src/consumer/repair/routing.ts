@@ -47,7 +47,7 @@ export class Routing {
     for (const event of page) {
       const { sent, byInbox, holder, outcome } = event
       if (holder !== undefined) {
-        if (rules.isSelected(sent)) this.#check(outbox, event, holder)
+        this.#check(outbox, event, holder)
         pages[holder]?.push({ ...(byInbox[holder] as JudgedDelivery), sent })
         continue
       }
@@ -128,6 +128,6 @@ export function refuseDoubtfulRouting(routing: RoutingReport | undefined): void 
   if (typeof routing?.problem !== 'string') return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `${routing.problem} Nothing was changed. Set route to a function that returns the label of each event's inbox. If that rule has changed, set missingSince to a time after the change.`,
+    `${routing.problem} Nothing was changed. Set route to a function that returns the label of each event's inbox. If that rule has changed, let the route decide by createdAt.`,
   )
 }
