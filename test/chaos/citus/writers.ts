@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Outbox } from '@inorder/core'
+import type { ClientOf, Outbox, PgClient, PgPool } from '@inorder/core'
 import type pg from 'pg'
 import { chance } from '../chance.ts'
 import { Gate } from './gate.ts'
@@ -17,7 +17,7 @@ const statementOrders = [
 ] as const
 
 /** Starts writers that commit changes of orders until `stop`. The type of each event is the id of its change. */
-export function startWriters(outbox: Outbox<pg.ClientBase, pg.ClientBase>, seed: number) {
+export function startWriters(outbox: Outbox<PgClient, PgPool | PgClient, ClientOf<pg.Pool>>, seed: number) {
   const gate = new Gate()
   /** The way of writing of each transaction whose commit returned. */
   const ways: string[] = []
