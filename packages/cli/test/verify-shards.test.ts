@@ -107,6 +107,9 @@ it('changes nothing until it has every inbox and a right route, and then repairs
     inboxes: Object.entries(billing).map(([label, { pool }]) => ({ label, consumer: 'billing', client: fromPg(pool) })),
   }
   await expect(repairShards(path, { actor: 'test', route: () => 'eu' })).rejects.toThrow('wrong inbox')
+  await expect(repairShards({ ...path, inboxes: path.inboxes.slice(1) }, { actor: 'test' })).rejects.toThrow(
+    'look lost',
+  )
   env['INORDER_CONSUMERS'] = `billing/eu=${billing.eu.url}`
   expect((await cli('repair --consumer billing --yes')).stderr).toContain('List each inbox in the settings')
   env['INORDER_CONSUMERS'] = undefined

@@ -30,6 +30,14 @@ export function endsOf(caller: string, path: WatchedPath): ShardEnds {
     refuseProblems(caller, [
       { path: 'inboxes', message: `must belong to one consumer, but belong to ${consumers.join(' and ')}` },
     ])
+  const [{ label: only } = {}, ...others] = path.inboxes
+  if (only !== undefined && others.length === 0)
+    refuseProblems(caller, [
+      {
+        path: 'inboxes',
+        message: `has only "${only}", so the events of other inboxes would look lost. List them all, or leave out the label if there is only one`,
+      },
+    ])
   const ends = placesOf(path).map(({ source, label, consumer }) => {
     checkOptions(caller, source, watchedTable)
     return { ...partsOf(source), label: label ?? consumer ?? source.schema }
