@@ -142,6 +142,7 @@ test('every option that takes a function has a test of its faults, and is on the
     'password',
     'publisher',
     'reader',
+    'route',
     'now',
     'onSkipped',
     'onProgress',
