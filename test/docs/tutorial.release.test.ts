@@ -34,7 +34,7 @@ test.skipIf(!available('redis', { own: true }))(
     }
     async function run(words: string): Promise<Program> {
       const program = start(words)
-      expect(await program.end).toMatchObject({ how: 0 })
+      expect(await program.end, program.printed()).toMatchObject({ how: 0 })
       return program
     }
     async function expectNextOutput({ printed }: Program): Promise<void> {

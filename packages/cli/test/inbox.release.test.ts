@@ -52,7 +52,8 @@ describe('the command line on an inbox', () => {
     async (line) => {
       const printed = textOf(await inBilling(line)).match(/(?<=inorder )[a-z][^`\n]*/g) ?? []
       expect(printed).not.toEqual([])
-      for (const command of printed) expect(await run(command), command).toMatchObject({ stderr: '' })
+      // Some of the commands are actions, which must not change the inbox that all these tests share.
+      for (const command of printed) expect(await run(`${command} --dry-run`), command).toMatchObject({ stderr: '' })
     },
   )
 
