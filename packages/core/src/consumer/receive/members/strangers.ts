@@ -1,5 +1,7 @@
 interface SeenMember {
   aliveAt: number
+  /** How often it has shown new life since it was first seen. */
+  signsOfLife: number
   /** When the inbox first did not know the member. */
   unknownSince?: number
   kind: 'undecided' | 'own' | 'stranger'
@@ -7,6 +9,10 @@ interface SeenMember {
 
 /** A replica that stops leaves the inbox and the group at slightly different times. */
 const leavingMs = 3000
+/** A Redis that restarts reports all its stored members as just seen, including dead members. So one sign of life proves nothing. */
+const leastSigns = 2
+/** Two reports of the same moment differ by the time that their answers took. */
+const sameSignMs = 1000
 /** A member that has shown no life for this long no longer reads. */
 const silentMs = 12_000
 
@@ -15,8 +21,11 @@ export class Strangers {
   readonly #members = new Map<string, SeenMember>()
 
   see(id: string, aliveAt: number): void {
-    const member = this.#members.get(id) ?? { aliveAt, kind: 'undecided' }
-    member.aliveAt = Math.max(member.aliveAt, aliveAt)
+    const member = this.#members.get(id) ?? { aliveAt, signsOfLife: 0, kind: 'undecided' }
+    if (aliveAt > member.aliveAt + sameSignMs) {
+      member.aliveAt = aliveAt
+      member.signsOfLife += 1
+    }
     this.#members.set(id, member)
   }
 
@@ -24,7 +33,8 @@ export class Strangers {
   compare(replicaIds: readonly unknown[], now: number): void {
     for (const [id, member] of this.#members) {
       if (member.kind === 'own' || replicaIds.includes(id)) member.kind = 'own'
-      else if (member.aliveAt > (member.unknownSince ??= now) + leavingMs) member.kind = 'stranger'
+      else if (member.aliveAt > (member.unknownSince ??= now) + leavingMs && member.signsOfLife >= leastSigns)
+        member.kind = 'stranger'
     }
   }
 
