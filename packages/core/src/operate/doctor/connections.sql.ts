@@ -4,7 +4,7 @@ import { namesOf } from '../../postgres/schema/names.ts'
 import type { FoundSchema } from '../../postgres/schema/vocabulary.ts'
 
 /**
- * Lists those of the schemas whose relays this role can read completely.
+ * Lists the given schemas whose relays this role can read completely.
  *
  * Parameters: $1 schemas. Reads the catalog. Locks: none.
  */

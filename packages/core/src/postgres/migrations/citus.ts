@@ -16,7 +16,7 @@ export function citusStep(kind: SchemaKind): Migration {
     isOptional: true,
     isUnrecorded: true,
     statements: (names) => [
-      // Transactions lock these tables before their triggers lock the others, so another order would cause deadlocks.
+      // Transactions lock these tables before their triggers lock the `citus_` tables, so another order would cause deadlocks.
       ...(kind === 'inbox' ? [lockInboxSql(names, 'share row exclusive')] : []),
       `do ${quoteBody(`begin lock table ${names.table('events')}, ${names.table('processed_events')} in share row exclusive mode; end`)}`,
       ...twoPhases(names, kind),
