@@ -20,7 +20,7 @@ it('verifies three outboxes against two inboxes, names the events that Redis los
   onTestFinished(() => server.stop())
   const redis = new Redis(server.url)
   onTestFinished(() => redis.disconnect())
-  const { shops, billing, cli, writeRoute } = await shardedEnds(3)
+  const { shops, billing, cli, env, writeRoute } = await shardedEnds(3)
 
   /** Publishes one event of each key. Every outbox has keys of both inboxes. */
   async function publish(step: number): Promise<void> {
@@ -61,6 +61,11 @@ it('verifies three outboxes against two inboxes, names the events that Redis los
   const sound = await cli('verify --grace 0')
   expect(sound.stdout).toMatch(/billing: verified: 30 events .* 30 handled\n$/)
   expect(sound.code).toBe(0)
+
+  const bothInboxes = env['INORDER_CONSUMERS']
+  env['INORDER_CONSUMERS'] = `billing=${billing.eu.url}`
+  expect((await cli('repair --consumer billing --yes')).stderr).toMatch(/another inbox of billing.*5 separate gaps/)
+  env['INORDER_CONSUMERS'] = bothInboxes
 
   for (const replica of replicas) await replica.stop()
   await publish(2)

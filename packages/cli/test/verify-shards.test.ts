@@ -124,6 +124,22 @@ it('changes nothing until it has every inbox and a right route, and then repairs
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1 c2'])
 })
 
+it('does not give a lone inbox the events of an outbox that it has never heard from, unless it is told to', async () => {
+  const ends = await delivered('a1 a2 b1 b2', 'c1 c2')
+  const { shops, billing, cli, env } = ends
+  env['INORDER_CONSUMERS'] = `billing=${billing.eu.url}`
+  const refused = await cli('repair --consumer billing --yes')
+  expect(refused.stderr).toMatch(/another inbox of billing.*none of those in the outbox s2.*--trust-inboxes/)
+  expect(refused.code).toBe(1)
+  const path = {
+    outboxes: shops.map(({ pool }) => ({ client: fromPg(pool) })),
+    inboxes: [{ consumer: 'billing', client: fromPg(billing.eu.pool) }],
+  }
+  await expect(repairShards(path, { actor: 'test', trustOutbox: true })).rejects.toThrow('set trustInboxes')
+  expect(await ends.effects()).toEqual(['a1 a2 b1 b2', 'c1 c2'])
+  expect((await cli('repair --consumer billing --yes --trust-inboxes')).stdout).toContain('2 events copied')
+})
+
 it('neither verifies nor copies the events that another inbox may have purged', async () => {
   const ends = await delivered('a1 a2', 'b1 b2 c1 c2')
   await ends.billing.us.pool.query('delete from inbox_billing.events')

@@ -8,6 +8,7 @@ import { splitBySize } from '../receive/message-size.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
+import { type ConsumerLayout, LeftOutInbox } from './left-out-inbox.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
@@ -29,7 +30,8 @@ export async function readExtent(outbox: ShardEnd): Promise<OutboxExtent> {
 }
 
 /** What all outboxes of one repair share. */
-interface RepairRun extends Pick<PlanRules, 'copiesHistory'> {
+interface RepairRun {
+  readonly layout: ConsumerLayout
   readonly all: AllInboxes
   readonly routing: Routing
   readonly totals: RepairTotals
@@ -43,6 +45,7 @@ interface RepairRun extends Pick<PlanRules, 'copiesHistory'> {
 export interface RepairedOutbox extends KeptOutbox {
   /** The topics of which an inbox lacks even the oldest event. */
   readonly missingTheirOldest: readonly string[]
+  readonly signsOfOtherInbox: readonly string[]
 }
 
 /** Reads one outbox once, and gives each inbox its missing events. */
@@ -51,16 +54,17 @@ export async function repairFromOutbox(
   run: RepairRun,
   onPage: (share: number) => void,
 ): Promise<RepairedOutbox> {
-  const [{ outbox, beganAt }, { all, routing, totals, copiesHistory, signal }] = [extent, run]
+  const [{ outbox, beganAt }, { all, routing, totals, layout, signal }] = [extent, run]
   const fromMicros = (run.from?.getTime() ?? -Infinity) * 1000
   const rules = {
     beganAt,
-    copiesHistory,
+    copiesHistory: layout.copiesHistory,
     isSelected: (sent: CandidateEvent) => all.isCompared(sent) && sent.at >= fromMicros,
   }
   const targets: RepairTarget[] = []
   for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, rules, run))
   const keptFrom = new Map<string, number>()
+  const leftOut = new LeftOutInbox(layout)
   for await (const { page, share } of pagesOf(extent)) {
     if (signal?.aborted === true) break
     const ofConsumer = page.filter(all.isOfTopics)
@@ -71,15 +75,18 @@ export async function repairFromOutbox(
       ...each,
       sent: ofConsumer[index] as CandidateEvent,
     }))
+    for (const event of judged) leftOut.add(event)
     const pages = routing.divide(outbox, judged, rules)
     for (const [index, { plan, copy }] of targets.entries()) await copy(plan.next(pages[index] ?? []))
     onPage(share)
   }
   for (const { finish } of targets) await finish()
+  const copiedKinds = targets.flatMap(({ plan }) => plan.totals().kinds)
   return {
     end: outbox,
     keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
     missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
+    signsOfOtherInbox: copiedKinds.flatMap(({ topic }) => leftOut.signFor(topic, outbox.label) ?? []),
   }
 }
 

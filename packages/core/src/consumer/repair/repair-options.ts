@@ -30,6 +30,11 @@ export interface RepairOptions {
    * suggests the wrong database. Set this if several producers write the topic, or if the outbox was restored. Default: `false`.
    */
   readonly trustOutbox?: boolean
+  /**
+   * A repair first reads the outbox once without copying, and refuses if the missing events look like the share of an inbox that it
+   * was not given. Set this if you have given every inbox of the consumer. Default: `false`.
+   */
+  readonly trustInboxes?: boolean
   /** If true, the call only reports what it would do, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
   /** Why you repair the consumer, in up to 1,024 bytes. The audit log records it. Default: none. */
@@ -52,6 +57,7 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   missingSince: verifyTable.publishedFrom,
   publishedFrom: verifyTable.publishedFrom,
   trustOutbox: { ...flagOption(), default: false },
+  trustInboxes: { ...flagOption(), default: false },
   dryRun: { ...flagOption(), default: false },
   reason: verbTable.reason,
   onProgress: verbTable.onProgress,
@@ -125,6 +131,8 @@ export interface RepairReport {
   readonly notCopied: Readonly<Record<NotCopied, number>>
   /** Events of the topics to copy that only the inbox has. If there are any, the repair needs `trustOutbox`. Only a dry run counts them. */
   readonly unlisted?: number
+  /** Why the missing events may be in an inbox that was not given. Only a dry run without `trustInboxes` reports it. */
+  readonly signOfOtherInbox?: string
   /** How the events were assigned to inboxes. It is present if there are several inboxes, or a `route`. */
   readonly routing?: RoutingReport
   /** The topics of the outbox of which no event was compared. */

@@ -26,6 +26,13 @@ export interface JudgedEvent extends JudgedDelivery {
   readonly sent: CandidateEvent
 }
 
+export function isCopyable(
+  outcome: JudgedEvent['outcome'],
+  { copiesHistory }: Pick<PlanRules, 'copiesHistory'>,
+): boolean {
+  return outcome === 'missing' || (copiesHistory && (outcome === 'beforeStart' || outcome === 'unknown'))
+}
+
 /** Decides which events a repair copies, and in which order. It gets the events of the outbox by rising id, and does no I/O. */
 export class RepairPlan {
   readonly #rules: PlanRules
@@ -129,8 +136,7 @@ export class RepairPlan {
   }
 
   #reasonToLeave({ sent: { hash }, outcome }: JudgedEvent): NotCopied | undefined {
-    const isHistory = outcome === 'beforeStart' || outcome === 'unknown'
-    if (outcome !== 'missing' && !(isHistory && this.#rules.copiesHistory)) return outcome as NotCopied
+    if (!isCopyable(outcome, this.#rules)) return outcome as NotCopied
     return hash !== null && this.#unpublished.of(hash) > 0 ? 'behindUnpublished' : undefined
   }
 

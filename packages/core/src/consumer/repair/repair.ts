@@ -11,12 +11,14 @@ import {
 import { listener } from '../../kit/user-functions.ts'
 import { noop } from '../../kit/waits.ts'
 import { named } from '../../kit/wording.ts'
+import { currentDeployments } from '../../operate/inspect/record.ts'
 import type { WatchedPath } from '../../operate/path-places.ts'
 import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched-outbox.ts'
 import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
 import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../../operate/verify/shards.ts'
 import { doubtsOf } from '../../operate/verify/unlisted.ts'
 import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
+import { type ConsumerLayout, refuseLeftOutInbox } from './left-out-inbox.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
 import {
   type RepairOptions,
@@ -35,7 +37,7 @@ import { refuseDoubtfulRouting, Routing } from './routing.ts'
  * Afterwards it requeues the held events that had failed without an earlier event of their key.
  *
  * It is safe while the consumer runs. After an interruption, call it again with the same options. It uses two connections.
- * If the consumer has several inboxes, use `repairShards`, because this function would copy the events of the other inboxes too.
+ * If the consumer has several inboxes, use `repairShards`, because the events of the other inboxes look lost to this function.
  *
  * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED, DATABASE_UNREACHABLE, STATEMENT_TIMEOUT.
  */
@@ -111,10 +113,10 @@ async function readExtents(
   return extents
 }
 
-/** Makes a dry run first if the outbox or the routing may be wrong, so that a refusal comes before the first change. */
+/** Makes a dry run first if the outbox, the inboxes or the routing may be wrong, so that a refusal comes before the first change. */
 async function refuseDoubts(opened: OpenedRepair, options: RepairShardsOptions): Promise<void> {
-  const [{ ends, all }, { trustOutbox = false, route, signal }] = [opened, options]
-  if (!new Routing(ends.inboxes, route).isNeeded) {
+  const [{ ends, all }, { trustOutbox = false, trustInboxes = false, route, signal }] = [opened, options]
+  if (trustInboxes && !new Routing(ends.inboxes, route).isNeeded) {
     const outboxes = ends.outboxes.map((end) => ({ end, keptFrom: () => 0 }))
     // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
     if (
@@ -126,14 +128,27 @@ async function refuseDoubts(opened: OpenedRepair, options: RepairShardsOptions):
   const preview = await repair(opened, { ...options, dryRun: true, onProgress: noop })
   if (!trustOutbox) refuseDoubtfulOutbox(preview)
   refuseDoubtfulRouting(preview.routing)
+  refuseLeftOutInbox(preview)
+}
+
+function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairShardsOptions): ConsumerLayout {
+  const histories = all.inboxes.map(({ history }) => history)
+  const sources = histories.flatMap((history) => currentDeployments(history)).flatMap((each) => each.sources ?? [])
+  return {
+    isCompared: all.isCompared,
+    copiesHistory: publishedFrom !== undefined,
+    sources: sources.map(({ name }) => name),
+    receivedTopics: histories.flatMap(({ arrivals }) => arrivals.map(({ topic }) => topic)),
+    hasSeveralOutboxes: ends.outboxes.length > 1,
+    hasRoute: route !== undefined,
+  }
 }
 
 /** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
-async function repair({ ends, extents, all }: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
-  const { actor, dryRun, trustOutbox, statementTimeoutMs, signal, onProgress, route, ...filter } = fillDefaults(
-    options,
-    repairShardsTable,
-  )
+async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
+  const { ends, extents, all } = opened
+  const { actor, dryRun, trustOutbox, trustInboxes, statementTimeoutMs, signal, onProgress, route, ...filter } =
+    fillDefaults(options, repairShardsTable)
   const entry = {
     action: randomUUID(),
     actor,
@@ -142,8 +157,17 @@ async function repair({ ends, extents, all }: OpenedRepair, options: RepairShard
   }
   const from = filter.publishedFrom ?? filter.missingSince
   const [routing, totals] = [new Routing(ends.inboxes, route), new RepairTotals()]
-  const copiesHistory = filter.publishedFrom !== undefined
-  const run = { all, routing, totals, entry, from, copiesHistory, dryRun, statementTimeoutMs, signal }
+  const run = {
+    all,
+    routing,
+    totals,
+    entry,
+    from,
+    layout: layoutOf(opened, options),
+    dryRun,
+    statementTimeoutMs,
+    signal,
+  }
   const progress = listener('onProgress', onProgress)
   const repaired: RepairedOutbox[] = []
   for (const [index, extent] of extents.entries()) {
@@ -161,12 +185,14 @@ async function repair({ ends, extents, all }: OpenedRepair, options: RepairShard
           signal,
         )
       : { certain: 0, possible: 0 }
+  const [signOfOtherInbox] = dryRun && !trustInboxes ? repaired.flatMap((each) => each.signsOfOtherInbox) : []
   return {
     action: entry.action,
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
     ...(dryRun && { unlisted: unlisted.certain }),
+    ...(signOfOtherInbox !== undefined && { signOfOtherInbox }),
     ...(routing.isNeeded && { routing: routing.report() }),
     unseen: [...doubtsOf(unlisted), ...(await unseenBy(all, repaired, from))],
   }

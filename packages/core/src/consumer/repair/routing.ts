@@ -7,7 +7,7 @@ import type { JointDelivery } from '../../operate/verify/joint-delivery.ts'
 import type { ShardEnd } from '../../operate/verify/shards.ts'
 import type { CandidateEvent } from './read-outbox.sql.ts'
 import type { EventToRoute, RoutingReport } from './repair-options.ts'
-import type { JudgedEvent, PlanRules } from './repair-plan.ts'
+import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
 
 interface JointEvent extends JointDelivery {
   readonly sent: CandidateEvent
@@ -115,9 +115,8 @@ export class Routing {
   }
 }
 
-function needsInbox({ sent, outcome }: JointEvent, { isSelected, beganAt, copiesHistory }: SelectionRules): boolean {
-  if (!isSelected(sent) || sent.at > beganAt) return false
-  return outcome === 'missing' || (copiesHistory && (outcome === 'beforeStart' || outcome === 'unknown'))
+function needsInbox({ sent, outcome }: JointEvent, rules: SelectionRules): boolean {
+  return rules.isSelected(sent) && sent.at <= rules.beganAt && isCopyable(outcome, rules)
 }
 
 const describe = (outbox: string, { eventId, topic, key }: CandidateEvent): string =>
