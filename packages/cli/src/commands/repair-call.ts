@@ -6,7 +6,7 @@ import { explainError, saysSchemaMissing } from '../explain-error.ts'
 import { CliError, exitCodes } from '../io.ts'
 import { messageOf } from '../message-of.ts'
 import type { NamedOutbox } from '../outboxes.ts'
-import { watchedPath } from '../places.ts'
+import { locationOf, watchedPath } from '../places.ts'
 import { absentSchema, outboxesLeftOut, type WholeConsumer } from '../whole-consumer.ts'
 
 /** Runs core's repair on the places of the command. Its errors say which database they are about. */
@@ -32,15 +32,9 @@ async function repairSeveral(
   const { outboxes } = context.places
   const opened: (Connection & { readonly label: string })[] = []
   try {
-    for (const { label, schema, url } of others) {
-      const place = {
-        ...(schema !== undefined && { schema }),
-        ...(url !== undefined && { url, urlSource: `the outbox ${label}` }),
-      }
-      opened.push({
-        ...(await connect({ ...context.options, ...place }, context.io, context.config, 'looking')),
-        label,
-      })
+    for (const other of others) {
+      const located = { ...context.options, ...locationOf(other) }
+      opened.push({ ...(await connect(located, context.io, context.config, 'looking')), label: other.label })
     }
     const choice = others.length > 0 && { fromOutboxes: outboxes.flatMap(({ label }) => label ?? []) }
     return await repairShards(watchedPath({ outboxes: [...outboxes, ...opened], inboxes }), { ...options, ...choice })
