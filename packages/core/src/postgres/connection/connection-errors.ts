@@ -41,6 +41,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     'Correct the host and the user of the address. At Supabase the user ends with the project, as in postgres.abc',
   ],
   [/^XX000 .*address not in tenant allow_list/, 'Allow this host in the network restrictions of the project'],
+  [/^XX000 .*not allowed on this node/, 'This server is a worker of Citus. Give the address of the coordinator'],
   [/^58000 .*No pool configured/, 'Correct the database or the user of the address, or add their pool to the pooler'],
   [
     /^28000 |^(08P01|XX000) .*(no such user|user not found|role .* (does not exist|is not permitted))/,

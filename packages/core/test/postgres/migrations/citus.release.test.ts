@@ -164,6 +164,35 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     expect(await fixture.rows()).toMatchObject({ a1: { attempts } })
   })
 
+  // In the first two cases the handler throws XX000 or 3B001, which a fault of its own can cause too.
+  test.each([
+    ['before a savepoint', 1, 'select', 'savepoint nested'],
+    ['before a savepoint is released', 1, 'savepoint nested', 'release savepoint nested'],
+    ['before a write inside a savepoint', 0, 'savepoint nested', "update effects set position = 0 where label = 'a1'"],
+  ])('a worker that crashes %s costs %i of the attempts, and doubles no effect', async (_, attempts, before, after) => {
+    const crashing = [await workerOf('a1')]
+    const replica = await started({
+      handlers: {
+        async orders(event, context) {
+          const [{ tx }, worker] = [context, crashing.pop()]
+          await effect(event, context)
+          await tx.query(before)
+          await worker?.kill()
+          await worker?.restart()
+          // The nested transactions of database libraries do the same.
+          await tx.query(after).catch(async (error: unknown) => {
+            if (before !== 'select') await tx.query('rollback to savepoint nested')
+            throw error
+          })
+        },
+      },
+    })
+    await replica.store([message('a1')])
+    await fixture.when(() => replica.counts().handled === 1)
+    expect(await fixture.rows()).toMatchObject({ a1: { attempts } })
+    expect(await fixture.effects()).toEqual(['a1'])
+  })
+
   test('the check of the previous effect opens no connection for each event', async () => {
     const logins = (): number => citus.workers.flatMap((each) => each.log().match(/authorized: user=app/g) ?? []).length
     const before = logins()
@@ -232,6 +261,11 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     const owner = clientOf('owner', citus.coordinator, '-c citus.enable_schema_based_sharding=on')
     await createMigrator({ client: owner, schema: 'tenant', kind: 'outbox' }).migrate()
     expect(await reportsOf(owner, 'tenant')).toMatchObject({ doctor: 'ok' })
+  })
+
+  test('a migration that a worker refuses says to use the coordinator', async () => {
+    const migrator = createMigrator({ client: clientOf('owner', citus.workers[0]), schema: 'refused', kind: 'outbox' })
+    await expect(migrator.migrate()).rejects.toThrow('Give the address of the coordinator')
   })
 
   test('an outbox on a worker still starts, with a warning', async () => {
