@@ -1,6 +1,6 @@
 import type { OpenOnPool } from './adopted-transaction.ts'
 import { type Begin, beginner } from './library-transaction.ts'
-import { isPgPool, type PgPool } from './pg-pool.ts'
+import { isPgPool, type PgPool, tolerateBreaks } from './pg-pool.ts'
 import type { Call } from './scope.ts'
 
 /** The internals of a Drizzle database or transaction that are used. */
@@ -14,7 +14,10 @@ export interface Parts {
 export const changed = (original: object, members: object): object =>
   Object.assign(Object.create(original) as object, members)
 
-/** Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. */
+/**
+ * Drizzle never releases a client of pg whose BEGIN failed. So it takes the client from a pool that remembers it. Drizzle also does
+ * not listen for the errors of that client, so a broken connection would end the process.
+ */
 export function beginOn<Tx>(given: object): Begin<Tx> {
   // The result of `withReplicas` passes its transactions on.
   const db: Parts = (given as { readonly $primary?: object }).$primary ?? given
@@ -29,6 +32,7 @@ export function beginOn<Tx>(given: object): Begin<Tx> {
       return client
     }
     const lending = changed(db, { session: changed(session, { client: changed(pool, { connect }) }) })
+    const stopTolerating = tolerateBreaks(pool)
     try {
       return await beginner<Tx>(
         lending,
@@ -43,6 +47,7 @@ export function beginOn<Tx>(given: object): Begin<Tx> {
       } catch {
         // This version of Drizzle has released it.
       }
+      stopTolerating()
     }
   }
 }

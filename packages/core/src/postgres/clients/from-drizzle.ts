@@ -63,8 +63,7 @@ export function fromDrizzle<D extends DrizzleDb>(
       refuseEnded(tx)
       return guardedSession(textQuery(tx), calls, driver(tx))
     },
-    transaction: (given, work) =>
-      libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed, connector: own }),
+    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed }),
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',

@@ -8,7 +8,7 @@ import postgres from 'postgres'
 import { expect, it } from 'vitest'
 import { fromDrizzle, fromPostgresJs } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
-import { type Library, openShop, patientPool } from './library.ts'
+import { consume, type Library, openShop, patientPool } from './library.ts'
 
 const orders = pgTable('orders', { id: bigint({ mode: 'number' }).primaryKey() })
 
@@ -45,6 +45,28 @@ it('Drizzle: a client whose BEGIN fails on a sound connection leaves the pool', 
   leaked.release()
   await expect(fromDrizzle(db).transaction(db, () => Promise.resolve())).rejects.toThrow('begin')
   expect(pool.totalCount).toBe(0)
+  await pool.end()
+})
+
+it.each(['writer', 'handler'])('Drizzle: a %s survives a broken connection of a second pool', async (user) => {
+  await using shop = await openShop(onPg, 8)
+  const pool = patientPool(shop.url, 2)
+  const db = drizzle(pool)
+  // If the application has replaced this method, Drizzle itself takes the connection of a handler.
+  db.transaction = db.transaction.bind(db)
+  let calls = 0
+  async function breakOnce(tx: unknown): Promise<void> {
+    if (++calls === 1) await shop.library.run(tx, 'select pg_terminate_backend(pg_backend_pid())')
+  }
+  if (user === 'writer') {
+    await expect(shop.outbox.transaction(db, breakOnce)).rejects.toThrow()
+    await shop.outbox.transaction(db, breakOnce)
+  } else {
+    const client = fromDrizzle(db, shop.library.client)
+    await using consumer = await consume(shop, ['a1'], (_, { tx }) => breakOnce(tx), { client, db })
+    await expect.poll(() => consumer.counts().handled).toBe(1)
+  }
+  expect(calls).toBe(2)
   await pool.end()
 })
 
