@@ -99,6 +99,13 @@ const exceptions: readonly Exception[] = [
   },
   {
     release: '04af1c61',
+    names: ['in inbox_billing the doctor prints and accepts exactly the rights of SECURITY.md for the use operator'],
+    kind: 'corrected wrong result',
+    reason:
+      'Its own `verify` already needed SELECT on `processed_events`, which these rights lack. The doctor warns and prints that grant, with the same exit code.',
+  },
+  {
+    release: '04af1c61',
     names: [
       ...['status', 'top --once', 'doctor --all'].map((line) => `golden.test.ts: inorder ${line}`),
       'of why describes the event with an id, and names the key that looks the same',

@@ -4,7 +4,7 @@ import { exampleEvent } from '@inorder/conformance'
 import { createInbox, createOutbox, fromPg, type Operator } from '@inorder/core'
 import { type Consumer, createConsumer } from '@inorder/core/consumer'
 import { type CheckFinding, diagnose, type RoleUse } from '@inorder/core/doctor'
-import { keyPath } from '@inorder/core/watch'
+import { keyPath, verifyConsumer } from '@inorder/core/watch'
 import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import pg from 'pg'
@@ -71,7 +71,8 @@ beforeAll(async () => {
     .replaceAll(/to (relay|operator);/g, 'to inbox_$1;')
   await as('postgres').query(`create role inbox_relay login; create role inbox_operator login; ${onInbox}
     grant insert on inbox_billing.events to inbox_relay; grant select, update, delete on inbox_billing.processed_events to inbox_relay;
-    grant select, insert, update on inbox_billing.sources, inbox_billing.positions to inbox_relay`)
+    grant select, insert, update on inbox_billing.sources, inbox_billing.positions to inbox_relay;
+    grant select on inbox_billing.processed_events to inbox_operator`)
 })
 
 afterAll(async () => {
@@ -91,9 +92,10 @@ test('the rights listed in SECURITY.md are sufficient for a consumer, and for an
   broker.addForeign('orders', 'hello')
   await broker.untilReceived('billing', { signal })
   expect(await consumer.drain()).toMatchObject({ handled: 1, failed: 1 })
-  const ends = [{ client: fromPg(as('operator')) }, { client: fromPg(as('inbox_operator')), schema: 'inbox_billing' }]
+  const role = await operatorWithoutProcessedEvents()
+  const ends = [{ client: fromPg(as('operator')) }, { client: fromPg(as(role)), schema: 'inbox_billing' }]
   expect((await keyPath(ends, 'traced')).places.map(({ error }) => error)).toEqual([undefined, undefined])
-  const operator = consumerAs('inbox_operator').operator({ actor: 'jane' })
+  const operator = consumerAs(role).operator({ actor: 'jane' })
   expect(await operator.discard({ topic: 'inorder.unreadable', status: 'held' })).toMatchObject({ changed: 1 })
 })
 
@@ -194,6 +196,28 @@ test.each([
     expect(await rightsFindings(schema, listed, use)).toMatchObject([{ severity: 'ok' }])
   },
 )
+
+/** Only `verify` and `repair` may need that table, because older releases did not document its grant. */
+async function operatorWithoutProcessedEvents(): Promise<string> {
+  const role = await newRole()
+  await follow(await rightsFindings('inbox_billing', role, 'operator'))
+  await as('postgres').query(`revoke select on inbox_billing.processed_events from ${role}`)
+  return role
+}
+
+test('the doctor warns of an operator who cannot verify a consumer, and its grant lets verify run', async () => {
+  const role = await operatorWithoutProcessedEvents()
+  await as('postgres').query(`insert into outbox.events (topic, key, payload, status, published_at)
+    values ('verified', 'a', '{}', 'published', now())`)
+  const inbox = { client: fromPg(as(role)), schema: 'inbox_billing' }
+  const verify = () => verifyConsumer({ client: fromPg(as('operator')) }, inbox, { topics: ['verified'] })
+  await expect(verify()).rejects.toThrow('processed_events')
+  const found = await rightsFindings('inbox_billing', role, 'operator')
+  expect(found).toMatchObject([{ severity: 'warning', evidence: { tables: ['processed_events'] } }])
+  expect((await diagnose(inbox)).findings.filter(({ id }) => id === 'rights')).toMatchObject([{ severity: 'info' }])
+  await follow(found)
+  await verify()
+})
 
 test('the doctor finds the column that a writer lacks, and only notes a sequence that a relay may not read', async () => {
   const [writer, relay] = [await newRole(), await newRole()]

@@ -68,6 +68,24 @@ export function judgeRights(
   return [{ severity: 'info', what: text, evidence: { role, use, sequences }, fix }]
 }
 
+/** An operator of an inbox needs these rights only for `verify` and `repair`. */
+export const rightsToVerify: readonly Access[] = [{ table: 'processed_events', privileges: ['SELECT'] }]
+
+/** This is never an error, because all other commands work without these rights. */
+export function judgeRightsToVerify(names: Names, rights: RoleRights, asked: 'by name' | 'by default'): Found[] {
+  const { role, lacking } = rights
+  if (lacking.length === 0) return []
+  return [
+    {
+      severity: asked === 'by name' ? 'warning' : 'info',
+      what: `The role ${role} may not read the table processed_events, so it cannot verify or repair this consumer.`,
+      evidence: { role, use: 'operator', tables: ['processed_events'] },
+      // `judgeRights` already prints the grant for the schema.
+      fix: sql(...grantRightsSql(names, { ...rights, usage: true })),
+    },
+  ]
+}
+
 /** This is only a warning, because a consumer also receives and handles events without these permissions. */
 export function judgeRecordAccess(role: string, { access, grant }: { access: RecordAccess; grant: string }): Found[] {
   if (access !== 'read-only') return []
