@@ -64,6 +64,17 @@ describe('relays', () => {
     expect(await fixture.look('relays')).toMatchObject(well)
   })
 
+  it.each([
+    ['a scheduled event', true, { status: `'scheduled'`, available_at: `now() + interval '1 hour'` }],
+    ['a ready event', false, {}],
+    ['a retry that is due', false, { attempts: '2', available_at: `now() - interval '1 hour'` }],
+  ])('may be absent on purpose only while no event is due: %s', async (_, isIdle, columns) => {
+    await using fixture = await doctorFixture(server)
+    expect((await fixture.look('relays'))[0]?.what).toMatch(/normal .*relayMany/)
+    await insertEvents(fixture.pool, 1, columns)
+    expect(JSON.stringify(await fixture.look('relays')).includes('relayMany')).toBe(isIdle)
+  })
+
   it('differ in version, in options, or in whether they reach the broker', async () => {
     await using fixture = await doctorFixture(server)
     await register(fixture, 'old', { version: '1.0.0', state: { maxAttempts: 10, publisher: 'ready' } })

@@ -39,6 +39,7 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       })),
     }
   }
+  const isIdle = !terms.isInbox && unserved.length === 0 && rowsIn(counted, 'ready').length === 0
   // A replica that stops in an orderly way leaves no lease.
   const last = lastPublishedAtMs === null ? '' : ` The last event was handled ${span(nowMs - lastPublishedAtMs)} ago.`
   return {
@@ -48,7 +49,7 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       : `No relay is running${effect}.`,
     action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}`,
     check: 'relays',
-    entries: [noneAlive(facts)],
+    entries: [{ ...noneAlive(facts), ...(isIdle && mayBeOnPurpose(terms)) }],
   }
 }
 
@@ -65,6 +66,14 @@ function noneAlive({ counted, lastLeaseMs, terms }: VerdictFacts): DoctorEntry {
       oldestMs: counted.oldestMs === null ? null : Math.round(counted.oldestMs),
       lastLease: lastLeaseMs === undefined ? null : time(lastLeaseMs),
     },
+  }
+}
+
+/** The finding stays a warning, because an idle outbox of `relayMany` looks the same as an outbox whose relay nobody has started. */
+function mayBeOnPurpose({ startRelayCommand }: Vocabulary): Pick<DoctorEntry, 'what' | 'advice'> {
+  return {
+    what: 'No relay is alive, and no event is due. That is normal with relayMany or relay run --schemas, which stop idle relays.',
+    advice: `If relayMany or relay run --schemas is running for this outbox, do nothing. Otherwise, new events will wait. ${startRelayCommand}`,
   }
 }
 
