@@ -206,6 +206,7 @@ describe('three outboxes and a consumer with two inboxes', () => {
     ['status --outbox eu=', 'has no address'],
     ['status --outbox eu --outbox eu="$US"', 'names eu twice'],
     ['status --outbox eu --outbox again:outbox', 'are both the schema "outbox"'],
+    ['status --outbox a="$EU" --outbox b="postgresql:${EU#*:}"', 'are both the schema "outbox"'],
     ['why a --consumer billing="$A" --consumer billing="$A"', 'are both the schema "inbox_billing"'],
   ])('refuses %s', async (line, expected) => {
     const { code, text } = await run(line)
@@ -233,4 +234,11 @@ describe.each(['settings', 'flags'])('with shards from %s, a printed command rea
     const ended = await run(`${commands.at(-1) ?? expect.fail(text)} --dry-run`, variables)
     expect(ended.text).toMatch(expected)
   })
+})
+
+it('the doctor counts the connections of the other databases on the same server', async () => {
+  const { stdout } = await run('doctor --json --outbox eu --consumer billing/a="postgresql:${A#*:}"')
+  expect(stdout.split('\n').find((line) => line.includes('"id":"connections"'))).toContain(
+    new URL(a.url).pathname.slice(1),
+  )
 })
