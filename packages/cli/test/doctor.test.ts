@@ -40,7 +40,7 @@ describe('inorder doctor', () => {
     expect(lines[1]).toMatch(
       /^error {5}id-sequence +The sequence outbox\.events_id_seq does not number events in order: its cache is 10,/,
     )
-    expect(lines[2]).toMatch(/^warning {3}relays +No relay is alive, and no event is due\./)
+    expect(lines[2]).toMatch(/^warning {3}relays +No relay is alive\.$/)
     expect(lines[3]).toMatch(/^warning {3}failed-events +2 events failed/)
     expect(stdout).toContain('alter table "outbox".events alter column id set cache 1 set increment by 1 set no cycle;')
     expect(stdout).toMatch(/^failed-events +command +inorder failed groups --url \S+$/m)

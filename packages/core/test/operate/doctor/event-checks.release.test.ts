@@ -70,7 +70,7 @@ describe('relays', () => {
     ['a retry that is due', false, { attempts: '2', available_at: `now() - interval '1 hour'` }],
   ])('may be absent on purpose only while no event is due: %s', async (_, isIdle, columns) => {
     await using fixture = await doctorFixture(server)
-    expect((await fixture.look('relays'))[0]?.what).toMatch(/normal .*relayMany/)
+    expect((await fixture.look('relays'))[0]?.fix?.lines.join()).toMatch(/relayMany .*do nothing/)
     await insertEvents(fixture.pool, 1, columns)
     expect(JSON.stringify(await fixture.look('relays')).includes('relayMany')).toBe(isIdle)
   })

@@ -49,7 +49,7 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       : `No relay is running${effect}.`,
     action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}`,
     check: 'relays',
-    entries: [{ ...noneAlive(facts), ...(isIdle && mayBeOnPurpose(terms)) }],
+    entries: [{ ...noneAlive(facts), ...(isIdle && { advice: adviceWhenIdle(terms) }) }],
   }
 }
 
@@ -70,11 +70,8 @@ function noneAlive({ counted, lastLeaseMs, terms }: VerdictFacts): DoctorEntry {
 }
 
 /** The finding stays a warning, because an idle outbox of `relayMany` looks the same as an outbox whose relay nobody has started. */
-function mayBeOnPurpose({ startRelayCommand }: Vocabulary): Pick<DoctorEntry, 'what' | 'advice'> {
-  return {
-    what: 'No relay is alive, and no event is due. That is normal with relayMany or relay run --schemas, which stop idle relays.',
-    advice: `If relayMany or relay run --schemas is running for this outbox, do nothing. Otherwise, new events will wait. ${startRelayCommand}`,
-  }
+function adviceWhenIdle({ startRelayCommand }: Vocabulary): string {
+  return `If relayMany or relay run --schemas is running for this outbox, do nothing, because they stop idle relays. Otherwise, new events will wait. ${startRelayCommand}`
 }
 
 export function whyNoRelay(
