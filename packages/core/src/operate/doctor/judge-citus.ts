@@ -14,3 +14,14 @@ export function judgeCitus(state: CitusState, terms: Vocabulary): Found[] {
   if (risk === undefined) return []
   return [{ severity: state === 'on worker' ? 'warning' : 'error', what: risk.what, evidence, fix: advice(risk.fix) }]
 }
+
+export function judgeSilentWorkers(workers: readonly string[]): Found[] {
+  return workers.map((worker) => ({
+    severity: 'warning',
+    what: `The Citus worker ${worker} does not answer, or does not let this role connect. Transactions that need a silent worker fail or wait.`,
+    evidence: { worker },
+    fix: advice(
+      'Check that worker first, and restart it if it hangs. Until then, it does not help to end waiting sessions, or to restart or add replicas.',
+    ),
+  }))
+}

@@ -66,13 +66,15 @@ export interface HorizonHolders {
  *
  * - Sessions that this role may not inspect are counted and not listed.
  * - Transactions of other databases are left out, because they do not delay vacuum here.
+ * - The daemon of Citus has no age, because it reports its own start as the start of each transaction.
  * - Texts of queries are not returned, because they can contain payloads.
  */
 export const horizonHoldersStatement: Statement = {
   text: `with sessions as materialized (select * from pg_stat_activity where pid <> pg_backend_pid()),
 holders as (
   select case backend_type when 'walsender' then 'standby' else 'session' end kind, pid::text holder, concat_ws(' ', usename, nullif(application_name, '')) who,
-    xact_start began_at, greatest(age(backend_xmin), age(backend_xid)) later_transactions, state, backend_xid is not null writes
+    case when application_name is distinct from 'Citus Maintenance Daemon' then xact_start end began_at,
+    greatest(age(backend_xmin), age(backend_xid)) later_transactions, state, backend_xid is not null writes
   from sessions where (backend_xmin is not null or backend_xid is not null) and backend_type <> 'autovacuum worker'
     and (datname = current_database() or backend_type = 'walsender')
   union all select 'prepared', gid, owner, prepared, age(transaction), null, true from pg_prepared_xacts where database = current_database()
