@@ -1,4 +1,4 @@
-import type { NotCopied, RepairedKind, RepairReport } from '@inorder/core/consumer'
+import type { NotCopied, RepairedKind, RepairReport, RoutingReport } from '@inorder/core/consumer'
 import { named, plural } from '@inorder/core/wording'
 import { events } from './change.ts'
 import type { Context } from './command.ts'
@@ -6,7 +6,7 @@ import { type Column, short } from './output.ts'
 
 /** Shows people what a repair of the events since `from` would do. */
 export function showPreview(
-  { output }: Context,
+  { output, places }: Context,
   consumer: string,
   preview: RepairReport,
   from: Date | undefined,
@@ -15,17 +15,18 @@ export function showPreview(
   if (!output.json && first !== undefined) {
     output.rows(preview.kinds, first.inbox === undefined ? columns : [...shardColumns, ...columns], '')
     output.line('')
-    output.line(routeLine(consumer, preview))
+    output.line(
+      `This assumes that ${consumer} has ${places.inboxes.length === 1 ? 'one inbox' : `${places.inboxes.length} inboxes`}. If it has more, name all of them, or their events take effect twice.`,
+    )
+    if (preview.routing !== undefined) output.line(routeLine(consumer, preview.routing))
   }
   for (const line of previewLines(consumer, preview, from)) output.line(line)
 }
 
-function routeLine(consumer: string, { routing }: RepairReport): string {
-  if (routing === undefined)
-    return `This assumes that ${consumer} has one inbox. If it has more, name all of them, or their events take effect twice.`
+function routeLine(consumer: string, routing: RoutingReport): string {
   return routing.confirmed === 0
     ? `Route: ${consumer} has no event by which the route could be checked, so check the table above yourself.`
-    : `Route: it names the right inbox for ${events(routing.confirmed)} that ${consumer} has, and never the wrong inbox.`
+    : `Route: it names the right inbox for ${events(routing.confirmed)} that ${consumer} has, and never the wrong inbox. It cannot be checked for the missing events, so compare it with your publisher's current rule.`
 }
 
 const shardColumns: readonly Column<RepairedKind>[] = [

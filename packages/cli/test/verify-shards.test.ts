@@ -8,14 +8,18 @@ import { published } from './both-ends.ts'
 import { type ShardedEnds, shardedEnds } from './sharded-ends.ts'
 import { objects } from './terminal.ts'
 
-/** The outbox s1 publishes `a1 a2 b1 b2`, and s2 publishes `c1 c2`. Each inbox then gets the listed events, without a broker. */
-async function delivered(eu: string, us: string): Promise<ShardedEnds & { effects(): Promise<string[]> }> {
+/** The outbox s1 publishes its listed events, and s2 publishes `c1 c2`. Each inbox then gets the listed events, without a broker. */
+async function delivered(
+  eu: string,
+  us: string,
+  s1 = 'a1 a2 b1 b2',
+): Promise<ShardedEnds & { effects(): Promise<string[]> }> {
   const ends = await shardedEnds(2)
   const { shops, billing } = ends
   const replicas = [await billing.eu.started(), await billing.us.started()]
   const sent = new Map<string, object>()
   for (const [index, { insert, pool }] of shops.entries())
-    for (const label of (index === 0 ? 'a1 a2 b1 b2' : 'c1 c2').split(' ')) {
+    for (const label of (index === 0 ? s1 : 'c1 c2').split(' ')) {
       await insert(1, { ...published, type: 'null', key: `'${label.charAt(0)}'`, payload: `'${label}'` })
       const text = 'select id, event_id "eventId", created_at "createdAt" from outbox.events where payload = $1'
       sent.set(label, (await pool.query<object>(text, [label])).rows[0] ?? {})
@@ -122,6 +126,27 @@ it('changes nothing until it has every inbox and a right route, and then repairs
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1'])
   expect((await cli(repair)).code).toBe(0)
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1 c2'])
+})
+
+it('mentions the events of an outbox that was not given, even if it finds nothing to copy', async () => {
+  const { cli, shops } = await delivered('a1 a2', 'b1 b2 c1')
+  const { stdout } = await cli(`repair --consumer billing --yes --url ${shops[0]?.url ?? ''}`)
+  expect(stdout).toMatch(/1 event that no given outbox has.*nothing to copy/s)
+})
+
+it.each([
+  ['accepts the loss of a period in one inbox', byKey, '8 events copied'],
+  [
+    'refuses a route that gives away the keys of a third inbox',
+    "({ key }) => (key === 'b' ? 'us' : 'eu')",
+    '4 separate gaps',
+  ],
+])('%s, while the other inbox went on receiving', async (_, route, expected) => {
+  const { cli, writeRoute } = await delivered('a1 a2 a3 a4', 'b1', 'b1 a1 d1 a2 d2 a3 d3 a4 d4 b2 b3')
+  writeRoute('route.mjs', route)
+  const { stdout, stderr } = await cli('repair --consumer billing --route route.mjs --yes')
+  expect(stdout).toContain('This assumes that billing has 2 inboxes')
+  expect(stdout + stderr).toContain(expected)
 })
 
 it('does not give a lone inbox the events of an outbox that it has never heard from, unless it is told to', async () => {

@@ -25,3 +25,11 @@ export function refuseDoubtfulOutbox({ unlisted = 0 }: RepairReport): void {
     `This may be the wrong outbox, because it lacks ${plural(unlisted, 'event')} that the inbox has of the same topics. Nothing was changed. Check the databases. If the producer has several outboxes, give all of them to repairShards. If other producers write these topics, or the outbox was restored, set trustOutbox.`,
   )
 }
+
+/** Explains why a repair that has found nothing to copy may not have looked everywhere. */
+export function otherOutboxLines({ certain }: UnlistedCounts): string[] {
+  if (certain === 0) return []
+  return [
+    `The consumer has ${plural(certain, 'event')} that no given outbox has. If there is another outbox, repair again with all outboxes, because the lost events may be there.`,
+  ]
+}

@@ -1,11 +1,9 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { EventKind } from '../../contract/handler-set.ts'
 import { plural } from '../../kit/wording.ts'
-import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
-import type { JointDelivery } from '../../operate/verify/joint-delivery.ts'
 import { KeyCounts } from './key-counts.ts'
 import type { RepairReport } from './repair-options.ts'
-import { isCopyable, type PlanRules } from './repair-plan.ts'
+import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
 
 /** What a repair knows about the consumer before it reads an outbox. */
 export interface ConsumerLayout extends Pick<PlanRules, 'copiesHistory'> {
@@ -18,8 +16,9 @@ export interface ConsumerLayout extends Pick<PlanRules, 'copiesHistory'> {
   readonly hasRoute: boolean
 }
 
-export interface SeenEvent extends Pick<JointDelivery, 'holder' | 'outcome'> {
-  readonly sent: Pick<SentRow, 'topic' | 'type' | 'hash'>
+interface SeenEvent extends Pick<JudgedEvent, 'outcome'> {
+  readonly sent: Pick<JudgedEvent['sent'], 'topic' | 'type' | 'hash'>
+  readonly received: Pick<JudgedEvent['received'], 'state'>
 }
 
 interface TopicPattern {
@@ -30,11 +29,17 @@ interface TopicPattern {
   readonly gapsByKey: KeyCounts
 }
 
+/**
+ * Keys travel at different speeds, so even one loss can leave several gaps. Many are accepted if the only inbox reads the topic under
+ * its own name, because another inbox is unlikely then.
+ */
+const gapsOfALoss = { wholeTopic: 100, otherwise: 2 }
+
 /** What follows the topic in names such as `orders.a`, `orders-eu`, `orders_shard_3` and `orders-0.fifo`. */
 const shardSuffix = /^[.:_-](shard[.:_-]?)?(\d{1,2}|[a-z]{1,2})(\.fifo)?$/i
 
 /**
- * Looks for signs that the missing events of one outbox are in an inbox that the repair was not given. It does no I/O.
+ * Looks for signs that the events which one inbox lacks of one outbox are in an inbox that the repair was not given. It does no I/O.
  *
  * An inbox does not know its siblings, so there is no proof. But a loss takes the events of a period, which leaves one gap. Another
  * inbox takes the events of some keys all the time, which leaves many gaps.
@@ -47,10 +52,10 @@ export class LeftOutInbox {
     this.#layout = layout
   }
 
-  /** Takes the events of the outbox by rising id, including those from before the period to repair. */
-  add({ sent, holder, outcome }: SeenEvent): void {
+  /** Takes the events that are meant for this inbox by rising id, including those from before the period to repair. */
+  add({ sent, received, outcome }: SeenEvent): void {
     const pattern = this.#patternOf(sent.topic)
-    if (holder !== undefined) {
+    if (received.state !== 'absent') {
       pattern.hasReceived = true
       pattern.isInGap = false
       if (sent.hash !== null) pattern.gaps -= pattern.gapsByKey.take(sent.hash)
@@ -66,23 +71,15 @@ export class LeftOutInbox {
     const { sources, receivedTopics, hasSeveralOutboxes, hasRoute } = this.#layout
     const { hasReceived, gaps } = this.#patternOf(topic)
     const ofTopic = `of the topic ${JSON.stringify(topic)}`
-    if (gaps > this.#gapsOfALoss(topic))
+    if (gaps > gapsOfALoss[sources.includes(topic) && !hasRoute ? 'wholeTopic' : 'otherwise'])
       return `The missing events ${ofTopic} lie in ${plural(gaps, 'separate gap')} between received events of other keys, while a loss usually leaves one gap.`
     if (hasRoute) return undefined
-    const shard = sources.find((name) => name.startsWith(topic) && shardSuffix.test(name.slice(topic.length)))
-    if (shard !== undefined) return `The inbox reads ${JSON.stringify(shard)}, which may be only one shard ${ofTopic}.`
+    const shards = sources.filter((name) => name.startsWith(topic) && shardSuffix.test(name.slice(topic.length)))
+    if (shards.length === 1)
+      return `The inbox reads ${JSON.stringify(shards[0])}, which may be only one shard ${ofTopic}.`
     if (hasSeveralOutboxes && !hasReceived && receivedTopics.includes(topic))
       return `The inbox has received events ${ofTopic}, but has none of those in the outbox ${outbox}.`
     return undefined
-  }
-
-  /**
-   * Keys travel at different speeds, so even one loss can leave several gaps. More gaps are accepted where another inbox is less
-   * likely: if the operator has written a route, and above all if the consumer reads the topic under its own name.
-   */
-  #gapsOfALoss(topic: string): number {
-    if (this.#layout.sources.includes(topic)) return 100
-    return this.#layout.hasRoute ? 10 : 2
   }
 
   #patternOf(topic: string): TopicPattern {

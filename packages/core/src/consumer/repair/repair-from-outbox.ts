@@ -10,7 +10,7 @@ import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
 import { type ConsumerLayout, LeftOutInbox } from './left-out-inbox.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
-import { type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
+import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
 import type { Routing } from './routing.ts'
 
@@ -64,7 +64,6 @@ export async function repairFromOutbox(
   const targets: RepairTarget[] = []
   for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, rules, run))
   const keptFrom = new Map<string, number>()
-  const leftOut = new LeftOutInbox(layout)
   for await (const { page, share } of pagesOf(extent)) {
     if (signal?.aborted === true) break
     const ofConsumer = page.filter(all.isOfTopics)
@@ -75,25 +74,26 @@ export async function repairFromOutbox(
       ...each,
       sent: ofConsumer[index] as CandidateEvent,
     }))
-    for (const event of judged) leftOut.add(event)
     const pages = routing.divide(outbox, judged, rules)
-    for (const [index, { plan, copy }] of targets.entries()) await copy(plan.next(pages[index] ?? []))
+    for (const [index, { take }] of targets.entries()) await take(pages[index] ?? [])
     onPage(share)
   }
   for (const { finish } of targets) await finish()
-  const copiedKinds = targets.flatMap(({ plan }) => plan.totals().kinds)
   return {
     end: outbox,
     keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
     missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
-    signsOfOtherInbox: copiedKinds.flatMap(({ topic }) => leftOut.signFor(topic, outbox.label) ?? []),
+    signsOfOtherInbox: targets.flatMap(({ plan, leftOut }) =>
+      plan.totals().kinds.flatMap(({ topic }) => leftOut.signFor(topic, outbox.label) ?? []),
+    ),
   }
 }
 
 /** The repair of one inbox from one outbox. */
 interface RepairTarget {
   readonly plan: RepairPlan
-  readonly copy: (copies: readonly PlannedCopy[]) => Promise<void>
+  readonly leftOut: LeftOutInbox
+  readonly take: (page: readonly JudgedEvent[]) => Promise<void>
   readonly finish: () => Promise<void>
 }
 
@@ -101,17 +101,23 @@ async function openTarget(
   outbox: ShardEnd,
   comparison: ComparedInbox,
   rules: Omit<PlanRules, 'held'>,
-  { totals, entry, dryRun, statementTimeoutMs, signal }: RepairRun,
+  { layout, totals, entry, dryRun, statementTimeoutMs, signal }: RepairRun,
 ): Promise<RepairTarget> {
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held })
+  const leftOut = new LeftOutInbox(layout)
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const isAborted = (): boolean => signal?.aborted === true
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
     for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
       if (!isAborted()) totals.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
+  }
+
+  function take(page: readonly JudgedEvent[]): Promise<void> {
+    for (const event of page) leftOut.add(event)
+    return copy(plan.next(page))
   }
 
   async function finish(): Promise<void> {
@@ -123,7 +129,7 @@ async function openTarget(
       if (!isAborted()) totals.requeued += dryRun ? ids.length : await changes.requeue(ids)
     totals.addPlan(plan, outbox.label, inbox.label)
   }
-  return { plan, copy, finish }
+  return { plan, leftOut, take, finish }
 }
 
 /** Reads the outbox from the oldest event to the newest. `share` is the part that has been read. */

@@ -17,7 +17,7 @@ import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched
 import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
 import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../../operate/verify/shards.ts'
 import { doubtsOf } from '../../operate/verify/unlisted.ts'
-import { countOnlyInInbox, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
+import { countOnlyInInbox, otherOutboxLines, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { type ConsumerLayout, refuseLeftOutInbox } from './left-out-inbox.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
 import {
@@ -137,7 +137,7 @@ function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairS
   return {
     isCompared: all.isCompared,
     copiesHistory: publishedFrom !== undefined,
-    sources: sources.map(({ name }) => name),
+    sources: [...new Set(sources.map(({ name }) => name))],
     receivedTopics: histories.flatMap(({ arrivals }) => arrivals.map(({ topic }) => topic)),
     hasSeveralOutboxes: ends.outboxes.length > 1,
     hasRoute: route !== undefined,
@@ -178,23 +178,26 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
   const found = totals.report()
   const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
   const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
-  const unlisted =
-    dryRun && copiedTopics.size > 0
-      ? await countOnlyInInbox(
-          { outboxes, inboxes: all.inboxes, isCounted: ({ topic }) => copiedTopics.has(topic) },
-          signal,
-        )
-      : { certain: 0, possible: 0 }
+  // Without copies there is nothing to refuse. But the lost events may then be in an outbox that was not given.
+  const hasCopies = copiedTopics.size > 0
+  const isCounted: AllInboxes['isOfTopics'] = hasCopies ? ({ topic }) => copiedTopics.has(topic) : all.isOfTopics
+  const unlisted = dryRun
+    ? await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted }, signal)
+    : { certain: 0, possible: 0 }
   const [signOfOtherInbox] = dryRun && !trustInboxes ? repaired.flatMap((each) => each.signsOfOtherInbox) : []
   return {
     action: entry.action,
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
-    ...(dryRun && { unlisted: unlisted.certain }),
+    ...(dryRun && { unlisted: hasCopies ? unlisted.certain : 0 }),
     ...(signOfOtherInbox !== undefined && { signOfOtherInbox }),
     ...(routing.isNeeded && { routing: routing.report() }),
-    unseen: [...doubtsOf(unlisted), ...(await unseenBy(all, repaired, from))],
+    unseen: [
+      ...doubtsOf(unlisted),
+      ...(hasCopies ? [] : otherOutboxLines(unlisted)),
+      ...(await unseenBy(all, repaired, from)),
+    ],
   }
 }
 

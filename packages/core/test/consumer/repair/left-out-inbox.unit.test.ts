@@ -15,7 +15,9 @@ function signOf(events: string, layout: Partial<ConsumerLayout>): string | undef
   for (const letter of events) {
     const sent = { topic: 'orders', type: null, hash: letter === '?' ? null : letter.toLowerCase().charCodeAt(0) }
     leftOut.add(
-      /[a-z]/.test(letter) ? { sent, holder: 0, outcome: 'handled' } : { sent, holder: undefined, outcome: 'missing' },
+      /[a-z]/.test(letter)
+        ? { sent, received: { state: 'published' }, outcome: 'handled' }
+        : { sent, received: { state: 'absent' }, outcome: 'missing' },
     )
   }
   return leftOut.signFor('orders', 'us')
@@ -25,7 +27,7 @@ it.each<[string, string, Partial<ConsumerLayout>, string]>([
   ['some keys never arrive', 'aBaBcD', {}, '3 separate gaps'],
   ['a key has stopped arriving', 'abab' + 'aBaBaB', {}, '3 separate gaps'],
   ['events without a key are missing again and again', 'a?a?a?', {}, '3 separate gaps'],
-  ['a route claims keys that never arrive', 'abC'.repeat(11), { hasRoute: true }, '11 separate gaps'],
+  ['a route claims keys that never arrive', 'aBaBaB', { hasRoute: true, sources: ['orders'] }, '3 separate gaps'],
   ['a shard has kept the name of the topic', 'aB'.repeat(101), { sources: ['orders'] }, '101 separate gaps'],
   ['an empty inbox reads the stream of a shard', 'AB', { sources: ['orders.a'] }, 'reads "orders.a"'],
   ['an empty inbox reads the queue of a shard', 'AB', { sources: ['orders-shard-3.fifo'] }, 'only one shard'],
@@ -38,7 +40,8 @@ it.each<[string, string, Partial<ConsumerLayout>]>([
   ['the inbox was restored', 'abcDEFG', {}],
   ['the broker has lost two periods', 'aBCdEFg', {}],
   ['the keys of scattered losses have arrived again', 'aBaBaCaCbc', {}],
-  ['a route places a few scattered losses', 'aBaCaDaE', { hasRoute: true, sources: ['orders.a', 'orders.b'] }],
+  ['a route names the inbox', 'AB', { hasRoute: true, hasSeveralOutboxes: true }],
+  ['one inbox reads the streams of several shards', 'aB', { sources: ['orders.a', 'orders.b'] }],
   ['the partitions of a topic stood at different events', 'aBaCaDaEFG', { sources: ['orders'] }],
   ['a filter leaves out the scattered events', 'aBaBaB', { isCompared: () => false }],
   ['a name only has a version or a purpose', 'AB', { sources: ['orders.v1', 'orders.fifo', 'orders.billing'] }],
