@@ -32,7 +32,8 @@ export function hotStatements(names: Names): Readonly<Record<string, Statement>>
       slots: [{ slot: 0, epoch: '0' }],
       entries: ids.map((id) => ({ id, eventId: '00000000-0000-4000-8000-000000000000', attempts: 0, requeues: 0 })),
     }),
-    purge: purgeStatement(names)({ retainMs: 0, isExcept: true, topics: [] }, 1000),
+    // A purge usually finds few expired events. If all had expired, it would be right to read a small table whole.
+    purge: purgeStatement(names)({ retainMs: 365 * 86_400_000, isExcept: true, topics: [] }, 1000),
   }
 }
 
