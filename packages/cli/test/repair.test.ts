@@ -238,7 +238,7 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
   await ends.replica.stop()
   const fixed = await billing.started({ handlers: { placed: effect } })
   const halt = new AbortController()
-  const options = { actor: 'test', signal: halt.signal, onProgress: () => halt.abort() }
+  const options = { actor: 'test', trustInboxes: true, signal: halt.signal, onProgress: () => halt.abort() }
   const first = await repairConsumer(
     { client: fromPg(shop.pool) },
     { client: fromPg(billing.pool), schema: fixed.schema },

@@ -1,7 +1,7 @@
 import { fromPg } from '@inorder/core'
 import { repairShards } from '@inorder/core/consumer'
 import { freePort } from '@inorder/harness'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { message } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
 import { published } from './both-ends.ts'
@@ -160,7 +160,9 @@ it('does not give a lone inbox the events of an outbox that it has never heard f
     outboxes: shops.map(({ pool }) => ({ client: fromPg(pool) })),
     inboxes: [{ consumer: 'billing', client: fromPg(billing.eu.pool) }],
   }
-  await expect(repairShards(path, { actor: 'test', trustOutbox: true })).rejects.toThrow('set trustInboxes')
+  const onProgress = vi.fn()
+  await expect(repairShards(path, { actor: 'test', trustOutbox: true, onProgress })).rejects.toThrow('set trustInboxes')
+  expect(onProgress).toHaveBeenLastCalledWith({ share: 0.5, copied: 0 })
   expect(await ends.effects()).toEqual(['a1 a2 b1 b2', 'c1 c2'])
   expect((await cli('repair --consumer billing --yes --trust-inboxes')).stdout).toContain('2 events copied')
 })

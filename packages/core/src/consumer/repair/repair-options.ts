@@ -44,7 +44,7 @@ export interface RepairOptions {
    * if your handlers may run for longer. Default: 30 seconds.
    */
   readonly statementTimeoutMs?: number
-  /** Called after every 1,000 events of the outbox. `share` is the part of the outbox that has been read, from 0 to 1. */
+  /** Called after every 1,000 events of the outbox. `share` is the part of the work that is done, from 0 to 1. */
   readonly onProgress?: (progress: { readonly share: number; readonly copied: number }) => void
   /** Aborting this signal stops the repair after its current transaction. Call it again to copy the remaining events. */
   readonly signal?: AbortSignal

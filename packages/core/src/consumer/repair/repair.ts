@@ -9,7 +9,6 @@ import {
   schemaOption,
 } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
-import { noop } from '../../kit/waits.ts'
 import { named } from '../../kit/wording.ts'
 import { currentDeployments } from '../../operate/inspect/record.ts'
 import type { WatchedPath } from '../../operate/path-places.ts'
@@ -86,8 +85,9 @@ function connectAndRepair(
       await requireRepairable(ends, { dryRun })
       const extents = await readExtents(caller, ends, options)
       const opened = { ends, extents, all: await openAllInboxes(ends, options) }
-      if (!dryRun) await refuseDoubts(opened, options)
-      return repair(opened, options)
+      return !dryRun && (await needsPreview(opened, options))
+        ? previewAndRepair(opened, options)
+        : repair(opened, options)
     }),
   )
 }
@@ -113,22 +113,31 @@ async function readExtents(
   return extents
 }
 
-/** Makes a dry run first if the outbox, the inboxes or the routing may be wrong, so that a refusal comes before the first change. */
-async function refuseDoubts(opened: OpenedRepair, options: RepairShardsOptions): Promise<void> {
-  const [{ ends, all }, { trustOutbox = false, trustInboxes = false, route, signal }] = [opened, options]
-  if (trustInboxes && !new Routing(ends.inboxes, route).isNeeded) {
-    const outboxes = ends.outboxes.map((end) => ({ end, keptFrom: () => 0 }))
-    // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
-    if (
-      trustOutbox ||
-      (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)).certain === 0
-    )
-      return
-  }
-  const preview = await repair(opened, { ...options, dryRun: true, onProgress: noop })
+/** Whether the outbox, the inboxes or the routing may be wrong. */
+async function needsPreview({ ends, all }: OpenedRepair, options: RepairShardsOptions): Promise<boolean> {
+  const { trustOutbox = false, trustInboxes = false, route, signal } = options
+  if (!trustInboxes || new Routing(ends.inboxes, route).isNeeded) return true
+  if (trustOutbox) return false
+  const outboxes = ends.outboxes.map((end) => ({ end, keptFrom: () => 0 }))
+  // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
+  return (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)).certain > 0
+}
+
+/** Makes a dry run first, so that a refusal comes before the first change. Each run is one half of the progress. */
+async function previewAndRepair(opened: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
+  const { trustOutbox = false, onProgress } = options
+  const preview = await repair(opened, {
+    ...options,
+    dryRun: true,
+    onProgress: ({ share }) => onProgress?.({ share: share / 2, copied: 0 }),
+  })
   if (!trustOutbox) refuseDoubtfulOutbox(preview)
   refuseDoubtfulRouting(preview.routing)
   refuseLeftOutInbox(preview)
+  return repair(opened, {
+    ...options,
+    onProgress: ({ share, copied }) => onProgress?.({ share: (1 + share) / 2, copied }),
+  })
 }
 
 function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairShardsOptions): ConsumerLayout {
