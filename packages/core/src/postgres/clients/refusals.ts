@@ -40,13 +40,17 @@ export function failedTransaction(cause?: unknown): OutboxError {
   )
 }
 
+const swallowedText =
+  'A statement of the transaction failed and its error was swallowed, so nothing can be committed. Let the error of that statement reach the caller.'
+
 /** @returns NOT_IN_TRANSACTION, for a commit that the server would answer with a rollback. */
 export function swallowedFailure(cause?: unknown): OutboxError {
-  return new OutboxError(
-    'NOT_IN_TRANSACTION',
-    'A statement of the transaction failed and its error was swallowed, so nothing can be committed. Let the error of that statement reach the caller.',
-    cause === undefined ? {} : { cause },
-  )
+  return new OutboxError('NOT_IN_TRANSACTION', swallowedText, cause === undefined ? {} : { cause })
+}
+
+/** Whether an error says only that the server has answered a COMMIT with ROLLBACK. */
+export function isRolledBackCommit(error: unknown): boolean {
+  return error instanceof OutboxError && error.message === swallowedText && error.cause === undefined
 }
 
 /** Takes the place of a `release` that would put an open transaction into the pool, where others would write in it. */

@@ -72,6 +72,7 @@ describe('a handler that fails', () => {
     ['runs a statement that fails', (_, { tx }) => tx.query('select 1 / 0'), /division by zero/],
     ['swallows the error of a statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => 0), /statement/],
     ['rolls back and begins again', (_, { tx }) => tx.query('rollback; begin'), /ran ROLLBACK/],
+    ['ends before its rollback is answered', (_, { tx }) => void tx.query('rollback'), /ran ROLLBACK/],
     [
       'writes after a rollback',
       (event, all) => all.tx.query('-- undo\nrollback').then(() => effect(event, all)),
