@@ -2,6 +2,7 @@ import { available, startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { describe, expect, it } from 'vitest'
 import { fromPg, type SqlConnector } from '../../../src/index.ts'
+import { sqlFault } from '../../../src/postgres/connection/sql-state.ts'
 import { type ManyFixture, manyFixture } from '../../support/many-fixture.ts'
 
 /** More than may start at the same time. */
@@ -21,21 +22,45 @@ const locks = {
   'the registration': (schema: string) => `select pg_advisory_xact_lock(hashtextextended('inorder:${schema}', 8))`,
 }
 
+/**
+ * These locks cause timeouts for as long as they last. The catalog names only locked tables, and a registration writes
+ * `slots` in a transaction, whose tables are not known before it runs.
+ */
+const retriedLocks: readonly (keyof typeof locks)[] = ['slots', 'the rows of relays', 'the registration']
+
+/** These timeouts outlast the test, so a statement that waits for a lock never makes room by giving up. */
+const neverGiveUp = { leaseMs: 600_000, statementTimeoutMs: 300_000 }
+
 type Phase = 'awake' | 'asleep' | 'starting' | 'stopping'
 
 /** The smallest pool, which leaves one connection for all relays. */
-function smallest(fixture: ManyFixture): SqlConnector {
+function smallest(fixture: ManyFixture, onLockTimeout: () => void): SqlConnector {
   const [listed] = fixture.listed('any')
   if (listed === undefined) throw new Error('No outbox is listed.')
-  return { ...listed.client, maxSessions: 3 }
+  return {
+    ...listed.client,
+    maxSessions: 3,
+    async connect() {
+      const connection = await listed.client.connect()
+      return {
+        ...connection,
+        run: (statement) =>
+          connection.run(statement).catch((error: unknown) => {
+            if (sqlFault(error) === 'locked') onLockTimeout()
+            throw error
+          }),
+      }
+    },
+  }
 }
 
 async function expectRoom(fixture: ManyFixture, phase: Phase, lock: keyof typeof locks): Promise<void> {
   await fixture.create(...all)
   for (const schema of all) await fixture.insert(schema, 'first')
-  const client = smallest(fixture)
+  let lockTimeouts = 0
+  const client = smallest(fixture, () => (lockTimeouts += 1))
   const idleMs = { awake: 60_000, asleep: 50, starting: 50, stopping: 1500 }[phase]
-  const serve = () => fixture.serve({ outboxes: all.map((schema) => ({ client, schema })), idleMs })
+  const serve = () => fixture.serve({ outboxes: all.map((schema) => ({ client, schema })), idleMs, ...neverGiveUp })
   const relays = phase === 'starting' ? undefined : await serve()
   const running = () => Object.values(relays?.health().relays ?? {}).filter(({ state }) => state === 'running')
   if (phase !== 'starting') await fixture.when(() => fixture.delivered.length === all.length)
@@ -43,13 +68,17 @@ async function expectRoom(fixture: ManyFixture, phase: Phase, lock: keyof typeof
   const locker = await fixture.pool.connect()
   try {
     await locker.query(`begin; ${stuck.map(locks[lock]).join('; ')}`)
+    // A timeout before this point could reveal only some of the locks.
+    lockTimeouts = 0
     if (phase === 'starting') await serve()
     if (phase === 'stopping') await expect.poll(running).toEqual([])
     // For longer than the interval of polls and searches.
     for (let n = 0, end = performance.now() + 600; performance.now() < end; n++) {
       await fixture.insert('healthy', String(n))
-      await expect.poll(() => fixture.delivered, { timeout: 4000 }).toContain(String(n))
+      await expect.poll(() => fixture.delivered).toContain(String(n))
     }
+    // One timeout reveals all locked tables, so the outboxes do not need one each.
+    if (!retriedLocks.includes(lock)) expect(lockTimeouts).toBeLessThan(stuck.length / 2)
   } finally {
     locker.release(true)
   }
