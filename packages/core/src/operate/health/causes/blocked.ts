@@ -5,7 +5,10 @@ import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { inFront, inSpan, lastError, times, toRetryNow } from '../phrases.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
-/** The verdict lists the event in front instead. */
+/**
+ * The verdict lists the event in front instead. Without a counted attempt, nothing shows that this event is the cause, so no discard
+ * is advised.
+ */
 export function whyBlocked(
   nowMs: number,
   stop: EventFacts,
@@ -30,7 +33,7 @@ export function whyBlocked(
     action:
       stop.status === 'held'
         ? afterHeld(stop, terms)
-        : `Fix the cause and wait for the next try of #${stop.id}, or discard it to unblock the key.${isCounted ? ` ${toRetryNow(stop, terms)}` : ''}`,
+        : `Fix the cause and wait for the next try of #${stop.id}${isCounted ? `, or discard it to unblock the key. ${toRetryNow(stop, terms)}` : '.'}`,
   }
 }
 

@@ -79,7 +79,7 @@ export function whyRetrying(
       action:
         retried === undefined
           ? `Fix the cause, and wait for the next attempt. ${toRetryNow(event, terms)}`
-          : 'Fix the cause and wait for that try, or discard it to unblock its key.',
+          : 'Fix the cause and wait for that try.',
     }
   return undefined
 }
