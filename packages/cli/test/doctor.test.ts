@@ -47,6 +47,14 @@ describe('inorder doctor', () => {
     expect(stdout).toMatch(/\n\d+ checks: 1 error, \d+ warnings, \d+ notes?\.\n$/)
   })
 
+  test('prints statements of several lines below the table, exactly as they must be run', async () => {
+    await fixture.pool.query('drop function outbox.enqueue')
+    const { code, stdout } = await cli('doctor')
+    const [statements = ''] = /^-- .*;$/ms.exec(stdout) ?? []
+    await fixture.pool.query(statements)
+    expect([code, (await cli('doctor')).code]).toEqual([1, 0])
+  })
+
   test('gives the same advice once', async () => {
     await aliveRelay()
     const unavailable = ['a', 'b'].map((destination) => ({ destination, forMs: 1, cause: 'the lookup failed' }))

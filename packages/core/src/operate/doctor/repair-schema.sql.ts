@@ -49,10 +49,9 @@ export function vacuumSql(names: Names, table: TableName): string {
 /**
  * Gives the table of events its pages again, as the migration did. A restore, TRUNCATE and VACUUM FULL remove them, and
  * ANALYZE adds none. The statement rolls its own work back, because the triggers of an inbox would record its rows. The pages stay.
- * It has one line, so that the command line can print it in a table.
  */
 export function unlessPagesSql(names: Names, prime: readonly string[]): string {
-  const work = prime.join('; ').replaceAll('\nselect ', ' select ')
+  const work = prime.join('; ')
   const small = `pg_relation_size(${quoteLiteral(names.table('events'))}) < 200 * 8192`
   return `do ${quoteBody(`begin if ${small} then ${work}; raise sqlstate 'UNDO0'; end if; exception when sqlstate 'UNDO0' then null; end`)}`
 }
