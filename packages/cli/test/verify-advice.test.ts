@@ -6,6 +6,7 @@ import { effect, labelOf, message } from '../../core/test/support/consumer-fixtu
 import { bothEnds, type Ends } from './both-ends.ts'
 import { databaseFixture } from './database.ts'
 import { type Ended, inorder, objects } from './terminal.ts'
+import { reportDamage } from './verify-cases.ts'
 
 const commandsOf = ({ stdout }: Ended): string[][] =>
   [...stdout.matchAll(/^ +inorder (.*)$/gm)].map(([, line = '']) => line.split(' '))
@@ -29,6 +30,29 @@ describe('the advice of verify', () => {
     for (const words of commandsOf(report)) await inorder([...words, '--yes'])
     await (await ends.billing.started()).drain()
     expect(await ends.billing.effects()).toEqual(['p0', 'p1'])
+  })
+
+  it.each<[string, string, string[], object?]>([
+    ['only one topic', 'a1', ['--topic', 'orders']],
+    ['only one type', 'a1', ['--type', 'placed']],
+    ['only one type, of which an event is missing', 'a1 a2', ['--type', 'placed']],
+    ['only a period', 'a1', ['--published-from', '2020-01-01']],
+    ['only one of the outboxes of a topic', 'a1', [], { topic: 'orders' }],
+    [
+      'no outbox of a quiet second topic',
+      'a1',
+      [],
+      { topic: 'payments', id: '7', createdAt: new Date(Date.now() - 60_000) },
+    ],
+  ])('keeps a report of damage if it has compared %s', async (_, sent, flags, stranger) => {
+    const ends = await bothEnds()
+    await ends.send(sent)
+    await ends.deliver('a1')
+    if (stranger !== undefined) await ends.replica.store([message('b1', stranger)])
+    await reportDamage(ends)
+    const { stdout } = await ends.verify(...flags)
+    expect(stdout).not.toContain('inorder discard')
+    expect(stdout).toContain('Keep this report')
   })
 
   it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {
@@ -146,8 +170,7 @@ describe('what the reports can see', () => {
     const ends = await bothEnds()
     await ends.send('a1')
     await ends.deliver('a1')
-    await ends.replica.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }])
-    await ends.replica.drain()
+    await reportDamage(ends)
     await inInbox(ends, 'discard', '--type', 'inorder.damage')
     expect(await why(ends, 'a')).not.toContain('discarded')
   })

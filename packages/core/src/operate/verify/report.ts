@@ -94,6 +94,11 @@ export interface DeliveryReport {
    * and complete counts as verified. `verifyConsumer` always sets this field and the following fields.
    */
   readonly isComplete?: boolean
+  /**
+   * Whether the consumer may receive events that were not compared, because of a filter or from another outbox. A report of damage
+   * may then be about those events.
+   */
+  readonly isPartial?: boolean
   /** Up to `maxProblems` of the events that are counted as `unknown`, the oldest first. */
   readonly unknownEvents?: readonly Omit<DeliveryFinding, 'kind'>[]
   /**
