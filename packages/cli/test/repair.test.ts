@@ -238,12 +238,11 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
   await ends.replica.stop()
   const fixed = await billing.started({ handlers: { placed: effect } })
   const halt = new AbortController()
-  const options = { actor: 'test', trustInboxes: true, signal: halt.signal, onProgress: () => halt.abort() }
-  const first = await repairConsumer(
-    { client: fromPg(shop.pool) },
-    { client: fromPg(billing.pool), schema: fixed.schema },
-    options,
-  )
+  const [outbox, inbox] = [{ client: fromPg(shop.pool) }, { client: fromPg(billing.pool), schema: fixed.schema }]
+  const preview = await repairConsumer(outbox, inbox, { actor: 'test', dryRun: true })
+  const options = { actor: 'test', preview, signal: halt.signal, onProgress: () => halt.abort() }
+  const first = await repairConsumer(outbox, inbox, options)
+  await expect(repairConsumer(outbox, inbox, { actor: 'test', preview: first })).rejects.toThrow('finished dry run')
   await fixed.drain()
   expect([first.finished, await billing.effects()]).toEqual([false, ['a1', 'p0']])
 

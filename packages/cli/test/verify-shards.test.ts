@@ -2,28 +2,37 @@ import { fromPg } from '@inorder/core'
 import { repairShards } from '@inorder/core/consumer'
 import { freePort } from '@inorder/harness'
 import { expect, it, vi } from 'vitest'
-import { message } from '../../core/test/support/consumer-fixture.ts'
+import { effect, message } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
-import { published } from './both-ends.ts'
 import { type ShardedEnds, shardedEnds } from './sharded-ends.ts'
 import { objects } from './terminal.ts'
 
-/** The outbox s1 publishes its listed events, and s2 publishes `c1 c2`. Each inbox then gets the listed events, without a broker. */
+/**
+ * The outbox s2 publishes the events of the keys c and s, and s1 publishes the others, one each second. The keys r and s belong to the topic
+ * `refunds`. Each inbox then gets its listed events, without a broker.
+ */
 async function delivered(
   eu: string,
   us: string,
-  s1 = 'a1 a2 b1 b2',
+  all = 'a1 a2 b1 b2 c1 c2',
 ): Promise<ShardedEnds & { effects(): Promise<string[]> }> {
   const ends = await shardedEnds(2)
   const { shops, billing } = ends
-  const replicas = [await billing.eu.started(), await billing.us.started()]
-  const sent = new Map<string, object>()
-  for (const [index, { insert, pool }] of shops.entries())
-    for (const label of (index === 0 ? s1 : 'c1 c2').split(' ')) {
-      await insert(1, { ...published, type: 'null', key: `'${label.charAt(0)}'`, payload: `'${label}'` })
-      const text = 'select id, event_id "eventId", created_at "createdAt" from outbox.events where payload = $1'
-      sent.set(label, (await pool.query<object>(text, [label])).rows[0] ?? {})
-    }
+  const handlers = { orders: effect, ...(/[rs]/.test(all) && { refunds: effect }) }
+  const replicas = [await billing.eu.started({ handlers }), await billing.us.started({ handlers })]
+  const [sent, startMs] = [new Map<string, object>(), Date.now() - 50_000]
+  for (const [index, label] of all.split(' ').entries()) {
+    const [key, at] = [label.charAt(0), new Date(startMs + 1000 * index)]
+    const inserted = await shops[/[cs]/.test(key) ? 1 : 0]?.pool.query<object>(
+      `insert into outbox.events (topic, key, payload, status, created_at, ready_at, published_at) values ($1, $2, $3, 'published', $4, $4, $4)
+      returning id, topic, event_id "eventId", created_at "createdAt"`,
+      [/[rs]/.test(key) ? 'refunds' : 'orders', key, label, at],
+    )
+    sent.set(label, inserted?.rows[0] ?? {})
+  }
+  for (const { pool } of Object.values(billing))
+    await pool.query(`update inbox_billing.record set since = since - interval '1 min';
+      update inbox_billing.deployments set since = since - interval '1 min'`)
   for (const [index, { store }] of replicas.entries())
     await store((index === 0 ? eu : us).split(' ').map((label) => message(label, sent.get(label))))
   async function effects(): Promise<string[]> {
@@ -34,6 +43,10 @@ async function delivered(
   return { ...ends, effects }
 }
 
+const pathOf = ({ shops, billing }: Pick<ShardedEnds, 'shops' | 'billing'>) => ({
+  outboxes: shops.map(({ pool }) => ({ client: fromPg(pool) })),
+  inboxes: Object.entries(billing).map(([label, { pool }]) => ({ label, consumer: 'billing', client: fromPg(pool) })),
+})
 const byKey = "({ key }) => (key === 'a' ? 'eu' : 'us')"
 const verify = async ({ cli }: ShardedEnds, flags = ''): Promise<unknown> =>
   objects(await cli(`verify --grace 0 --json${flags}`))[0]
@@ -106,10 +119,7 @@ it('changes nothing until it has every inbox and a right route, and then repairs
     expect.soft(ended.stderr, line).toContain(text)
     expect.soft(ended.code, line).toBe(code)
   }
-  const path = {
-    outboxes: shops.map(({ pool }) => ({ client: fromPg(pool) })),
-    inboxes: Object.entries(billing).map(([label, { pool }]) => ({ label, consumer: 'billing', client: fromPg(pool) })),
-  }
+  const path = pathOf(ends)
   await expect(repairShards(path, { actor: 'test', route: () => 'eu' })).rejects.toThrow('wrong inbox')
   await expect(repairShards({ ...path, inboxes: path.inboxes.slice(1) }, { actor: 'test' })).rejects.toThrow(
     'look lost',
@@ -128,23 +138,36 @@ it('changes nothing until it has every inbox and a right route, and then repairs
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1 c2'])
 })
 
-it('mentions the events of an outbox that was not given, even if it finds nothing to copy', async () => {
-  const { cli, shops } = await delivered('a1 a2', 'b1 b2 c1')
-  const { stdout } = await cli(`repair --consumer billing --yes --url ${shops[0]?.url ?? ''}`)
-  expect(stdout).toMatch(/1 event that no given outbox has.*nothing to copy/s)
+it.each([
+  ['finds nothing to copy', 'b1 r1 c1', 'a1 b1 r1 c1', 0],
+  ['copies events of another topic', 'b1 r1 c1', 'a1 b1 r1 r2 c1', 1],
+  ['has no outbox of their topic', 'b1 s1', 'a1 b1 s1', 0],
+])('mentions the events of an outbox that was not given, even if it %s', async (_, us, all, copied) => {
+  const { shops, billing } = await delivered('a1', us, all)
+  const path = pathOf({ shops: shops.slice(0, 1), billing })
+  const report = await repairShards(path, { actor: 'test', route: ({ key }) => (key === 'a' ? 'eu' : 'us') })
+  expect([report.copied, report.unseen.join()]).toEqual([
+    copied,
+    expect.stringContaining('1 event that no given outbox'),
+  ])
 })
 
+// The route gives the key a to the inbox eu, and all other keys to the inbox us. An event in capitals is in neither inbox.
 it.each([
-  ['accepts the loss of a period in one inbox', byKey, '8 events copied'],
-  [
-    'refuses a route that gives away the keys of a third inbox',
-    "({ key }) => (key === 'b' ? 'us' : 'eu')",
-    '4 separate gaps',
-  ],
-])('%s, while the other inbox went on receiving', async (_, route, expected) => {
-  const { cli, writeRoute } = await delivered('a1 a2 a3 a4', 'b1', 'b1 a1 d1 a2 d2 a3 d3 a4 d4 b2 b3')
-  writeRoute('route.mjs', route)
-  const { stdout, stderr } = await cli('repair --consumer billing --route route.mjs --yes')
+  ['one inbox has lost its latest events', 'b1 c1 D1 a1 C2 D2 a2 C3 D3 a3 B2', '', '6 events copied'],
+  ['one outbox was slightly ahead at a restore', 'a1 b1 c1 C2 b2 C3 B3 C4 B4 C5', '', '6 events copied'],
+  ['one outbox has been idle since a loss', 'a1 b1 c1 C2 B2 C3 b3 b4 b5', '', '3 events copied'],
+  ['a third inbox has some keys', 'a1 b1 D1 b2 D2 b3 D3 b4 D4', '', '4 separate gaps'],
+  ['a third inbox has one outbox', 'a1 b1 C1 C2', '', 'in the outbox s2'],
+  ['one outbox has moved to a third inbox', 'a1 b1 c1 C2 b2 C3', '', 'while other events still arrived'],
+  ['only the outbox that has moved is repaired', 'a1 b1 c1 C2 b2 C3', ' --outbox s2', 'while other events still'],
+  ['a third inbox has one topic', 'a1 b1 R1 R2', ' --topic refunds', 'none of the events of the topic "refunds"'],
+  ['one topic has moved to a third inbox', 'a1 b1 r1 R2 b2 R3', '', 'while other events still arrived'],
+])('tells a loss from an inbox that was left out, if %s', async (_, all, flags, expected) => {
+  const listed = (pattern: RegExp): string => all.match(pattern)?.join(' ') ?? ''
+  const { cli, writeRoute } = await delivered(listed(/a\d/g), listed(/[b-z]\d/g), all.toLowerCase())
+  writeRoute('route.mjs', byKey)
+  const { stdout, stderr } = await cli(`repair --consumer billing --route route.mjs --yes${flags}`)
   expect(stdout).toContain('This assumes that billing has 2 inboxes')
   expect(stdout + stderr).toContain(expected)
 })
@@ -154,7 +177,7 @@ it('does not give a lone inbox the events of an outbox that it has never heard f
   const { shops, billing, cli, env } = ends
   env['INORDER_CONSUMERS'] = `billing=${billing.eu.url}`
   const refused = await cli('repair --consumer billing --yes')
-  expect(refused.stderr).toMatch(/another inbox of billing.*none of those in the outbox s2.*--trust-inboxes/)
+  expect(refused.stderr).toMatch(/another inbox of billing.*none of the events .* in the outbox s2.*--trust-inboxes/)
   expect(refused.code).toBe(1)
   const path = {
     outboxes: shops.map(({ pool }) => ({ client: fromPg(pool) })),
@@ -165,6 +188,8 @@ it('does not give a lone inbox the events of an outbox that it has never heard f
   expect(onProgress).toHaveBeenLastCalledWith({ share: 0.5, copied: 0 })
   expect(await ends.effects()).toEqual(['a1 a2 b1 b2', 'c1 c2'])
   expect((await cli('repair --consumer billing --yes --trust-inboxes')).stdout).toContain('2 events copied')
+  const audit = await billing.eu.pool.query('select filter from inbox_billing.audit')
+  expect(audit.rows).toEqual([{ filter: { trustInboxes: true } }])
 })
 
 it('neither verifies nor copies the events that another inbox may have purged', async () => {

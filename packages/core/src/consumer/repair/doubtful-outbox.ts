@@ -1,20 +1,36 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { plural } from '../../kit/wording.ts'
-import { countUnlisted, type UnlistedCounts, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
+import { doubtsOf, type KeptOutbox, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
 import type { RepairReport } from './repair-options.ts'
+import { countOnlyInInbox } from './search-inbox.ts'
 
-/** An aborted repair changes nothing more, and resolves with its report. So an aborted count resolves too. */
-export async function countOnlyInInbox(
+/**
+ * Looks for events that only the inboxes have. In a topic that the repair would copy, they suggest a wrong outbox, and count as
+ * `unlisted`. In another topic they forbid nothing, but more lost events may be in the outbox that they came from.
+ */
+export async function checkOutboxes(
   search: UnlistedSearch,
+  copiedTopics: ReadonlySet<string>,
   signal: AbortSignal | undefined,
-): Promise<UnlistedCounts> {
-  const inboxes = search.inboxes.map(({ end, history }) => ({ end: { ...end, signal }, history }))
-  try {
-    return await countUnlisted({ ...search, inboxes })
-  } catch (error) {
-    if (signal?.aborted !== true) throw error
-    return { certain: 0, possible: 0 }
-  }
+): Promise<Pick<RepairReport, 'unlisted' | 'unseen'>> {
+  // The events of a topic that no outbox has count too. The search still leaves out those from before an outbox's oldest event.
+  const isForeign = (topic: string): boolean =>
+    search.outboxes.every(({ keptFrom }) => (keptFrom?.(topic) ?? Infinity) === Infinity)
+  const outboxes = search.outboxes.map(
+    ({ end, keptFrom }): KeptOutbox => ({
+      end,
+      keptFrom: (topic) => (isForeign(topic) ? 0 : (keptFrom?.(topic) ?? Infinity)),
+    }),
+  )
+  const counts = await countOnlyInInbox({ ...search, outboxes }, signal)
+  if (counts === undefined) return { unlisted: 0, unseen: [] }
+  const unlisted = [...copiedTopics].reduce((sum, topic) => sum + (counts.certainByTopic.get(topic) ?? 0), 0)
+  const unseen = doubtsOf(counts)
+  if (counts.certain > unlisted)
+    unseen.push(
+      `The consumer has ${plural(counts.certain - unlisted, 'event')} that no given outbox has. If there is another outbox, repair again with all outboxes, because lost events may be there.`,
+    )
+  return { unlisted, unseen }
 }
 
 /** Takes the report of a dry run. A repair from a staging copy would apply test events in production, and nothing can undo that. */
@@ -24,12 +40,4 @@ export function refuseDoubtfulOutbox({ unlisted = 0 }: RepairReport): void {
     'OPTIONS_INVALID',
     `This may be the wrong outbox, because it lacks ${plural(unlisted, 'event')} that the inbox has of the same topics. Nothing was changed. Check the databases. If the producer has several outboxes, give all of them to repairShards. If other producers write these topics, or the outbox was restored, set trustOutbox.`,
   )
-}
-
-/** Explains why a repair that has found nothing to copy may not have looked everywhere. */
-export function otherOutboxLines({ certain }: UnlistedCounts): string[] {
-  if (certain === 0) return []
-  return [
-    `The consumer has ${plural(certain, 'event')} that no given outbox has. If there is another outbox, repair again with all outboxes, because the lost events may be there.`,
-  ]
 }

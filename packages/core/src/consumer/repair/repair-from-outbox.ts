@@ -13,6 +13,7 @@ import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidat
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
 import type { Routing } from './routing.ts'
+import { hasEventBetween } from './search-inbox.ts'
 
 /** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
 const batchBytes = 1024 * 1024
@@ -38,6 +39,7 @@ interface RepairRun {
   readonly entry: AuditEntry
   readonly from: Date | undefined
   readonly dryRun: boolean
+  readonly seeksOtherInbox: boolean
   readonly statementTimeoutMs: number
   readonly signal: AbortSignal | undefined
 }
@@ -45,7 +47,7 @@ interface RepairRun {
 export interface RepairedOutbox extends KeptOutbox {
   /** The topics of which an inbox lacks even the oldest event. */
   readonly missingTheirOldest: readonly string[]
-  readonly signsOfOtherInbox: readonly string[]
+  readonly signOfOtherInbox: string | undefined
 }
 
 /** Reads one outbox once, and gives each inbox its missing events. */
@@ -83,16 +85,22 @@ export async function repairFromOutbox(
     end: outbox,
     keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
     missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
-    signsOfOtherInbox: targets.flatMap(({ plan, leftOut }) =>
-      plan.totals().kinds.flatMap(({ topic }) => leftOut.signFor(topic, outbox.label) ?? []),
-    ),
+    signOfOtherInbox: await firstSign(targets, outbox),
   }
+}
+
+async function firstSign(targets: readonly RepairTarget[], { label }: ShardEnd): Promise<string | undefined> {
+  let sign: string | undefined
+  for (const { plan, leftOut } of targets)
+    for (const topic of new Set(plan.totals().kinds.map((kind) => kind.topic)))
+      sign ??= await leftOut?.signFor(topic, label)
+  return sign
 }
 
 /** The repair of one inbox from one outbox. */
 interface RepairTarget {
   readonly plan: RepairPlan
-  readonly leftOut: LeftOutInbox
+  readonly leftOut: LeftOutInbox | undefined
   readonly take: (page: readonly JudgedEvent[]) => Promise<void>
   readonly finish: () => Promise<void>
 }
@@ -101,12 +109,14 @@ async function openTarget(
   outbox: ShardEnd,
   comparison: ComparedInbox,
   rules: Omit<PlanRules, 'held'>,
-  { layout, totals, entry, dryRun, statementTimeoutMs, signal }: RepairRun,
+  { layout, totals, entry, dryRun, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
 ): Promise<RepairTarget> {
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held })
-  const leftOut = new LeftOutInbox(layout)
+  const leftOut = seeksOtherInbox
+    ? new LeftOutInbox(layout, (question) => hasEventBetween(comparison, question, signal))
+    : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const isAborted = (): boolean => signal?.aborted === true
 
@@ -116,7 +126,7 @@ async function openTarget(
   }
 
   function take(page: readonly JudgedEvent[]): Promise<void> {
-    for (const event of page) leftOut.add(event)
+    for (const event of page) leftOut?.add(event)
     return copy(plan.next(page))
   }
 

@@ -31,12 +31,17 @@ export interface RepairOptions {
    */
   readonly trustOutbox?: boolean
   /**
-   * A repair first reads the outbox once without copying, and refuses if the missing events look like the share of an inbox that it
-   * was not given. Set this if you have given every inbox of the consumer. Default: `false`.
+   * A repair refuses if the missing events look like the share of an inbox that it was not given. Set this if you have given
+   * every inbox of the consumer. Default: `false`.
    */
   readonly trustInboxes?: boolean
   /** If true, the call only reports what it would do, and writes nothing. Default: `false`. */
   readonly dryRun?: boolean
+  /**
+   * The report of a dry run that you have just made with the same databases and options. The repair then does not repeat that run.
+   * Default: the repair makes its own dry run before it changes anything.
+   */
+  readonly preview?: RepairReport
   /** Why you repair the consumer, in up to 1,024 bytes. The audit log records it. Default: none. */
   readonly reason?: string
   /**
@@ -59,6 +64,12 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   trustOutbox: { ...flagOption(), default: false },
   trustInboxes: { ...flagOption(), default: false },
   dryRun: { ...flagOption(), default: false },
+  preview: {
+    check(value) {
+      const { dryRun, finished } = Object(value) as Partial<RepairReport>
+      return dryRun === true && finished === true ? undefined : 'must be the report of a finished dry run'
+    },
+  },
   reason: verbTable.reason,
   onProgress: verbTable.onProgress,
   signal: verbTable.signal,

@@ -10,13 +10,14 @@ import {
 } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
 import { named } from '../../kit/wording.ts'
+import type { AuditEntry } from '../../operate/actions/audit.sql.ts'
 import { currentDeployments } from '../../operate/inspect/record.ts'
 import type { WatchedPath } from '../../operate/path-places.ts'
 import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched-outbox.ts'
 import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
 import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../../operate/verify/shards.ts'
-import { doubtsOf } from '../../operate/verify/unlisted.ts'
-import { countOnlyInInbox, otherOutboxLines, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
+import { checkOutboxes, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { type ConsumerLayout, refuseLeftOutInbox } from './left-out-inbox.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
 import {
@@ -85,9 +86,7 @@ function connectAndRepair(
       await requireRepairable(ends, { dryRun })
       const extents = await readExtents(caller, ends, options)
       const opened = { ends, extents, all: await openAllInboxes(ends, options) }
-      return !dryRun && (await needsPreview(opened, options))
-        ? previewAndRepair(opened, options)
-        : repair(opened, options)
+      return dryRun ? repair(opened, options) : previewAndRepair(opened, options)
     }),
   )
 }
@@ -113,31 +112,26 @@ async function readExtents(
   return extents
 }
 
-/** Whether the outbox, the inboxes or the routing may be wrong. */
-async function needsPreview({ ends, all }: OpenedRepair, options: RepairShardsOptions): Promise<boolean> {
-  const { trustOutbox = false, trustInboxes = false, route, signal } = options
-  if (!trustInboxes || new Routing(ends.inboxes, route).isNeeded) return true
-  if (trustOutbox) return false
-  const outboxes = ends.outboxes.map((end) => ({ end, keptFrom: () => 0 }))
-  // This count is quick, and usually 0. Only a dry run can tell whether such events belong to the topics that would be copied.
-  return (await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }, signal)).certain > 0
-}
-
-/** Makes a dry run first, so that a refusal comes before the first change. Each run is one half of the progress. */
+/** Makes a dry run first unless the caller has made one, so that a refusal comes before the first change. */
 async function previewAndRepair(opened: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
-  const { trustOutbox = false, onProgress } = options
-  const preview = await repair(opened, {
-    ...options,
-    dryRun: true,
-    onProgress: ({ share }) => onProgress?.({ share: share / 2, copied: 0 }),
-  })
+  const { trustOutbox = false, trustInboxes = false, preview: given, onProgress } = options
+  const previewShare = given === undefined ? 0.5 : 0
+  const preview =
+    given ??
+    (await repair(opened, {
+      ...options,
+      dryRun: true,
+      onProgress: ({ share }) => onProgress?.({ share: share * previewShare, copied: 0 }),
+    }))
   if (!trustOutbox) refuseDoubtfulOutbox(preview)
   refuseDoubtfulRouting(preview.routing)
-  refuseLeftOutInbox(preview)
-  return repair(opened, {
+  if (!trustInboxes) refuseLeftOutInbox(preview)
+  const report = await repair(opened, {
     ...options,
-    onProgress: ({ share, copied }) => onProgress?.({ share: (1 + share) / 2, copied }),
+    onProgress: ({ share, copied }) => onProgress?.({ share: previewShare + share * (1 - previewShare), copied }),
   })
+  // Only a dry run works out what a repair cannot see.
+  return { ...report, unseen: preview.unseen }
 }
 
 function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairShardsOptions): ConsumerLayout {
@@ -147,24 +141,28 @@ function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairS
     isCompared: all.isCompared,
     copiesHistory: publishedFrom !== undefined,
     sources: [...new Set(sources.map(({ name }) => name))],
-    receivedTopics: histories.flatMap(({ arrivals }) => arrivals.map(({ topic }) => topic)),
+    receivedTopics: histories.flatMap(({ arrivals }) => arrivals.filter(isEvent).map(({ topic }) => topic)),
     hasSeveralOutboxes: ends.outboxes.length > 1,
     hasRoute: route !== undefined,
   }
 }
 
+function auditEntryOf(options: RepairShardsOptions): AuditEntry {
+  const { actor, topics, types, missingSince, publishedFrom, fromOutboxes, trustOutbox, trustInboxes, reason } = options
+  const trusted = { ...(trustOutbox === true && { trustOutbox }), ...(trustInboxes === true && { trustInboxes }) }
+  const filter = JSON.stringify({ topics, types, missingSince, publishedFrom, fromOutboxes, ...trusted, reason })
+  return { action: randomUUID(), actor, verb: 'repair', filter }
+}
+
 /** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
 async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
   const { ends, extents, all } = opened
-  const { actor, dryRun, trustOutbox, trustInboxes, statementTimeoutMs, signal, onProgress, route, ...filter } =
-    fillDefaults(options, repairShardsTable)
-  const entry = {
-    action: randomUUID(),
-    actor,
-    verb: 'repair',
-    filter: JSON.stringify({ ...filter, ...(trustOutbox && { trustOutbox }) }),
-  }
-  const from = filter.publishedFrom ?? filter.missingSince
+  const { dryRun, trustInboxes, statementTimeoutMs, signal, onProgress, route } = fillDefaults(
+    options,
+    repairShardsTable,
+  )
+  const entry = auditEntryOf(options)
+  const from = options.publishedFrom ?? options.missingSince
   const [routing, totals] = [new Routing(ends.inboxes, route), new RepairTotals()]
   const run = {
     all,
@@ -174,6 +172,7 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     from,
     layout: layoutOf(opened, options),
     dryRun,
+    seeksOtherInbox: dryRun && !trustInboxes,
     statementTimeoutMs,
     signal,
   }
@@ -187,26 +186,18 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
   const found = totals.report()
   const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
   const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
-  // Without copies there is nothing to refuse. But the lost events may then be in an outbox that was not given.
-  const hasCopies = copiedTopics.size > 0
-  const isCounted: AllInboxes['isOfTopics'] = hasCopies ? ({ topic }) => copiedTopics.has(topic) : all.isOfTopics
-  const unlisted = dryRun
-    ? await countOnlyInInbox({ outboxes, inboxes: all.inboxes, isCounted }, signal)
-    : { certain: 0, possible: 0 }
-  const [signOfOtherInbox] = dryRun && !trustInboxes ? repaired.flatMap((each) => each.signsOfOtherInbox) : []
+  const search = { outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }
+  const checked = dryRun ? await checkOutboxes(search, copiedTopics, signal) : undefined
+  const [signOfOtherInbox] = repaired.flatMap((each) => each.signOfOtherInbox ?? [])
   return {
     action: entry.action,
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
-    ...(dryRun && { unlisted: hasCopies ? unlisted.certain : 0 }),
+    ...checked,
     ...(signOfOtherInbox !== undefined && { signOfOtherInbox }),
     ...(routing.isNeeded && { routing: routing.report() }),
-    unseen: [
-      ...doubtsOf(unlisted),
-      ...(hasCopies ? [] : otherOutboxLines(unlisted)),
-      ...(await unseenBy(all, repaired, from)),
-    ],
+    unseen: checked === undefined ? [] : [...checked.unseen, ...(await unseenBy(all, repaired, from))],
   }
 }
 
