@@ -55,6 +55,14 @@ describe('the doctor reports as holding back vacuum', () => {
     await until(async () => expect(await fixture.look('horizon', anyAge)).toMatchObject(well), { timeoutMs: 10_000 })
   })
 
+  it("no transaction of Citus's daemon by its age, for which a session with that name stands in", async () => {
+    await using fixture = await doctorFixture(server)
+    const { client } = await session(fixture.url)
+    await client.query(`set application_name = 'Citus Maintenance Daemon'`)
+    await client.query('begin isolation level repeatable read; select pg_sleep(0.002)')
+    expect(await fixture.look('horizon', { limits: { transactionMs: 1 } })).toMatchObject(well)
+  })
+
   it('a short transaction when many others began since', async () => {
     await using fixture = await doctorFixture(server)
     const { client, pid } = await session(fixture.url)
