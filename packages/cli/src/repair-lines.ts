@@ -16,7 +16,7 @@ export function showPreview(
     output.rows(preview.kinds, first.inbox === undefined ? columns : [...shardColumns, ...columns], '')
     output.line('')
     output.line(
-      `This assumes that ${consumer} has ${places.inboxes.length === 1 ? 'one inbox' : `${places.inboxes.length} inboxes`}. If it has more, name all of them, or their events take effect twice.`,
+      `This assumes that ${consumer} has ${places.inboxes.length === 1 ? 'one inbox' : `${places.inboxes.length} inboxes`}. If it has or had more, name all of them, or their events take effect twice.`,
     )
     if (preview.routing !== undefined) output.line(routeLine(consumer, preview.routing))
   }

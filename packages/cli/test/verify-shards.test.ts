@@ -34,7 +34,7 @@ async function delivered(
     await pool.query(`update inbox_billing.record set since = since - interval '1 min';
       update inbox_billing.deployments set since = since - interval '1 min'`)
   for (const [index, { store }] of replicas.entries())
-    await store((index === 0 ? eu : us).split(' ').map((label) => message(label, sent.get(label))))
+    await store(((index === 0 ? eu : us).match(/\S+/g) ?? []).map((label) => message(label, sent.get(label))))
   async function effects(): Promise<string[]> {
     for (const replica of replicas) await replica.drain()
     return [await billing.eu.effects(), await billing.us.effects()].map((labels) => labels.sort().join(' '))
@@ -161,6 +161,9 @@ it.each([
   ['a third inbox has one outbox', 'a1 b1 C1 C2', '', 'in the outbox s2'],
   ['one outbox has moved to a third inbox', 'a1 b1 c1 C2 b2 C3', '', 'while other events still arrived'],
   ['only the outbox that has moved is repaired', 'a1 b1 c1 C2 b2 C3', ' --outbox s2', 'while other events still'],
+  ['a retired inbox had some keys', 'a1 b1 D1 b2 D2 b3 D3 b4 d4', '', '3 separate gaps'],
+  ['a retired inbox had one outbox', 'a1 b1 C1 b2 C2 c3', '', 'while other events still arrived'],
+  ['the route does not know a new inbox', 'b1 B2 D1', '', 'gives no event to the inbox eu'],
   ['a third inbox has one topic', 'a1 b1 R1 R2', ' --topic refunds', 'none of the events of the topic "refunds"'],
   ['one topic has moved to a third inbox', 'a1 b1 r1 R2 b2 R3', '', 'while other events still arrived'],
 ])('tells a loss from an inbox that was left out, if %s', async (_, all, flags, expected) => {
@@ -170,6 +173,16 @@ it.each([
   const { stdout, stderr } = await cli(`repair --consumer billing --route route.mjs --yes${flags}`)
   expect(stdout).toContain('This assumes that billing has 2 inboxes')
   expect(stdout + stderr).toContain(expected)
+})
+
+it('neither copies events from before the start of an inbox, nor advises their replay', async () => {
+  const { cli, writeRoute, billing } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
+  await billing.us.pool.query(`update inbox_billing.deployments set since = now();
+    insert into inbox_billing.sources (broker, name, began, began_at) values ('redis', 'orders', 'oldest', now())`)
+  writeRoute('route.mjs', byKey)
+  expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*If the event was lost/s)
+  expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).toContain('Do not replay')
+  expect((await cli('repair --consumer billing --route route.mjs --yes')).stderr).toContain('an earlier inbox')
 })
 
 it('does not give a lone inbox the events of an outbox that it has never heard from, unless it is told to', async () => {

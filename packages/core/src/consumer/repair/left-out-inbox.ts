@@ -21,22 +21,31 @@ interface SeenEvent extends Pick<JudgedEvent, 'outcome'> {
   readonly received: Pick<JudgedEvent['received'], 'state'>
 }
 
-/** Asks whether the inbox has an event that was created in a period. The times are in microseconds. */
-export interface InboxQuestion {
+/** The times are in microseconds. */
+export interface GapPeriod {
   readonly from: number
   readonly until: number
-  /** Without a topic, every event counts. */
-  readonly topic: string | undefined
+}
+
+/** What a repair can find out about the inbox into which it would copy. */
+export interface TargetInbox {
+  /** When its first replica started, in microseconds, if that is known. */
+  readonly startedAt: number | undefined
+  /** Whether it has an event that was created in a period. Without a topic, every event counts. */
+  readonly hasEvent: (period: GapPeriod, topic: string | undefined) => Promise<boolean>
 }
 
 interface TopicPattern {
   hasReceived: boolean
-  /** When the missing events after the last received event were published. */
-  lastGap?: { readonly from: number; readonly until: number } | undefined
-  /** A gap is a series of missing events. It no longer counts when a later event of its first key has arrived. */
+  firstMissingAt: number
+  /** A gap is a series of missing events. This one began after the last received event. */
+  openGap?: GapPeriod | undefined
+  longestGap?: GapPeriod
   gaps: number
   readonly gapsByKey: KeyCounts
 }
+
+const lengthOf = (gap: GapPeriod | undefined): number => (gap === undefined ? 0 : gap.until - gap.from)
 
 /**
  * Keys travel at different speeds, so even one loss can leave several gaps. Many are accepted if the only inbox reads the topic under
@@ -57,11 +66,11 @@ const shardSuffix = /^[.:_-](shard[.:_-]?)?(\d{1,2}|[a-z]{1,2})(\.fifo)?$/i
 export class LeftOutInbox {
   readonly #layout: ConsumerLayout
   readonly #topics = new Map<string, TopicPattern>()
-  readonly #hasEvent: (question: InboxQuestion) => Promise<boolean>
+  readonly #inbox: TargetInbox
 
-  constructor(layout: ConsumerLayout, hasEvent: (question: InboxQuestion) => Promise<boolean>) {
+  constructor(layout: ConsumerLayout, inbox: TargetInbox) {
     this.#layout = layout
-    this.#hasEvent = hasEvent
+    this.#inbox = inbox
   }
 
   /** Takes the events that are meant for this inbox by rising id, including those from before the period to repair. */
@@ -69,27 +78,25 @@ export class LeftOutInbox {
     const pattern = this.#patternOf(sent.topic)
     if (received.state !== 'absent') {
       pattern.hasReceived = true
-      pattern.lastGap = undefined
-      if (sent.hash !== null) pattern.gaps -= pattern.gapsByKey.take(sent.hash)
-    } else if (isCopyable(outcome, this.#layout) && this.#layout.isCompared(sent)) {
-      const { lastGap } = pattern
-      pattern.lastGap = { from: lastGap?.from ?? sent.at, until: sent.at }
-      if (lastGap !== undefined) return
-      pattern.gaps += 1
-      if (sent.hash !== null) pattern.gapsByKey.add(sent.hash)
-    }
+      pattern.openGap = undefined
+      // A later event shows that the first key of a gap belongs here. But among shards, that key may have moved here since.
+      if (sent.hash !== null && !this.#layout.hasRoute) pattern.gaps -= pattern.gapsByKey.take(sent.hash)
+    } else if (isCopyable(outcome, this.#layout) && this.#layout.isCompared(sent)) addMissing(pattern, sent)
   }
 
   /** Describes the sign that it has found for a topic of which the repair would copy events. */
   async signFor(topic: string, outbox = ''): Promise<string | undefined> {
-    const { sources, hasSeveralOutboxes, hasRoute } = this.#layout
-    const { gaps } = this.#patternOf(topic)
+    const { sources, hasSeveralOutboxes, hasRoute, copiesHistory } = this.#layout
+    const { gaps, firstMissingAt } = this.#patternOf(topic)
     const ofTopic = `of the topic ${JSON.stringify(topic)}`
     if (gaps > gapsOfALoss[sources.includes(topic) && !hasRoute ? 'wholeTopic' : 'otherwise'])
       return `The missing events ${ofTopic} lie in ${plural(gaps, 'separate gap')} between received events of other keys, while a loss usually leaves one gap.`
     const shards = sources.filter((name) => name.startsWith(topic) && shardSuffix.test(name.slice(topic.length)))
     if (!hasRoute && shards.length === 1)
       return `The inbox reads ${JSON.stringify(shards[0])}, which may be only one shard ${ofTopic}.`
+    const { startedAt = 0 } = this.#inbox
+    if (!copiesHistory && firstMissingAt < startedAt)
+      return `The inbox first ran at ${timeOf(startedAt)} and lacks older events ${ofTopic}, which an earlier inbox may have handled.`
     if (!hasSeveralOutboxes && !hasRoute) return undefined
     return this.#signOfWholeShare(topic, `the events ${ofTopic} in the outbox ${outbox}`)
   }
@@ -97,20 +104,19 @@ export class LeftOutInbox {
   /** A broker often loses only one topic. So other topics count as evidence only if a route could have divided the events by topic. */
   async #signOfWholeShare(topic: string, events: string): Promise<string | undefined> {
     const { receivedTopics, hasRoute } = this.#layout
-    const { hasReceived, lastGap } = this.#patternOf(topic)
+    const { hasReceived, openGap, longestGap } = this.#patternOf(topic)
     if (!hasReceived && receivedTopics.some((each) => hasRoute || each === topic))
       return `The inbox has none of ${events}, although the consumer has received other events.`
-    if (lastGap === undefined) return undefined
-    // Relays do not publish in step, so a loss begins and ends at slightly different times for each outbox.
-    const margin = (lastGap.until - lastGap.from) / 4
-    const middle = { from: lastGap.from + margin, until: lastGap.until - margin, topic: hasRoute ? undefined : topic }
-    if (!(await this.#hasEvent(middle))) return undefined
-    return `The inbox stopped receiving ${events} at ${new Date(lastGap.from / 1000).toISOString()}, while other events still arrived.`
+    for (const gap of new Set([openGap, longestGap]))
+      if (gap !== undefined && (await this.#inbox.hasEvent(middleOf(gap), hasRoute ? undefined : topic)))
+        return `The inbox lacks ${events} from ${timeOf(gap.from)} to ${timeOf(gap.until)}, while other events still arrived.`
+    return undefined
   }
 
   #patternOf(topic: string): TopicPattern {
     const pattern = this.#topics.get(topic) ?? {
       hasReceived: false,
+      firstMissingAt: Infinity,
       gaps: 0,
       gapsByKey: new KeyCounts(),
     }
@@ -119,11 +125,29 @@ export class LeftOutInbox {
   }
 }
 
+function addMissing(pattern: TopicPattern, { at, hash }: SeenEvent['sent']): void {
+  if (pattern.openGap === undefined) {
+    pattern.gaps += 1
+    if (hash !== null) pattern.gapsByKey.add(hash)
+  }
+  pattern.firstMissingAt = Math.min(pattern.firstMissingAt, at)
+  pattern.openGap = { from: pattern.openGap?.from ?? at, until: at }
+  if (lengthOf(pattern.openGap) > lengthOf(pattern.longestGap)) pattern.longestGap = pattern.openGap
+}
+
+/** Relays do not publish in step, so a loss begins and ends at slightly different times for each outbox. */
+function middleOf(gap: GapPeriod): GapPeriod {
+  const margin = lengthOf(gap) / 4
+  return { from: gap.from + margin, until: gap.until - margin }
+}
+
+const timeOf = (micros: number): string => new Date(micros / 1000).toISOString()
+
 /** Takes the report of a dry run. */
 export function refuseLeftOutInbox({ signOfOtherInbox }: RepairReport): void {
   if (signOfOtherInbox === undefined) return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `The missing events may be in another inbox of this consumer, and would then take effect twice. ${signOfOtherInbox} Nothing was changed. If the consumer has more inboxes, give all of them to repairShards. If it has no other inbox, set trustInboxes.`,
+    `The missing events may belong to another inbox of this consumer, and would then take effect twice. ${signOfOtherInbox} Nothing was changed. If the consumer has or had more inboxes, give all of them to repairShards, including retired ones. If no other inbox can have or receive these events, set trustInboxes.`,
   )
 }

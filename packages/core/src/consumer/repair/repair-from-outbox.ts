@@ -13,7 +13,7 @@ import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidat
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
 import type { Routing } from './routing.ts'
-import { hasEventBetween } from './search-inbox.ts'
+import { targetInboxOf } from './search-inbox.ts'
 
 /** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
 const batchBytes = 1024 * 1024
@@ -114,9 +114,7 @@ async function openTarget(
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held })
-  const leftOut = seeksOtherInbox
-    ? new LeftOutInbox(layout, (question) => hasEventBetween(comparison, question, signal))
-    : undefined
+  const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, targetInboxOf(comparison, signal)) : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const isAborted = (): boolean => signal?.aborted === true
 

@@ -188,7 +188,8 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
   const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
   const search = { outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }
   const checked = dryRun ? await checkOutboxes(search, copiedTopics, signal) : undefined
-  const [signOfOtherInbox] = repaired.flatMap((each) => each.signOfOtherInbox ?? [])
+  const signOfRoute = run.seeksOtherInbox && found.copied > 0 ? routing.signOfOutdatedRoute(all.inboxes) : undefined
+  const [signOfOtherInbox = signOfRoute] = repaired.flatMap((each) => each.signOfOtherInbox ?? [])
   return {
     action: entry.action,
     dryRun,

@@ -2,9 +2,11 @@ import { OutboxError } from '../../contract/errors.ts'
 import { reasonOf } from '../../kit/reason-of.ts'
 import { noop } from '../../kit/waits.ts'
 import { plural } from '../../kit/wording.ts'
+import type { ComparedInbox } from '../../operate/verify/all-inboxes.ts'
 import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
 import type { JointDelivery } from '../../operate/verify/joint-delivery.ts'
 import type { ShardEnd } from '../../operate/verify/shards.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { CandidateEvent } from './read-outbox.sql.ts'
 import type { EventToRoute, RoutingReport } from './repair-options.ts'
 import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
@@ -27,6 +29,7 @@ export class Routing {
   readonly #labels: readonly string[]
   readonly #route: ((event: EventToRoute) => unknown) | undefined
   readonly #counts = { confirmed: 0, contradicted: 0, unrouted: 0 }
+  readonly #named = new Set<string>()
   #firstUnrouted: string | undefined
   #lastContradicted: { readonly at: number; readonly text: string } | undefined
 
@@ -60,6 +63,18 @@ export class Routing {
       else pages[0]?.push(event)
     }
     return pages
+  }
+
+  /** An inbox that has received nothing cannot contradict a route, so a route from before its time would pass unnoticed. */
+  signOfOutdatedRoute(inboxes: readonly ComparedInbox[]): string | undefined {
+    if (this.#route === undefined) return undefined
+    const unused = inboxes.find(
+      ({ end: { label = '' }, history }) => !this.#named.has(label) && !history.arrivals.some(isEvent),
+    )
+    return (
+      unused &&
+      `The route gives no event to the inbox ${unused.end.label ?? ''}, which has received nothing yet. If the route is older than that inbox, some of the events may still wait for it at the broker.`
+    )
   }
 
   report(): RoutingReport {
@@ -111,6 +126,7 @@ export class Routing {
     }
     if (typeof answer !== 'string') throw refusal(`returned a value of the type ${typeof answer}.`)
     if (!this.#labels.includes(answer)) throw refusal(`returned ${JSON.stringify(answer)}.`)
+    this.#named.add(answer)
     return this.#labels.indexOf(answer)
   }
 }
@@ -127,6 +143,6 @@ export function refuseDoubtfulRouting(routing: RoutingReport | undefined): void 
   if (typeof routing?.problem !== 'string') return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `${routing.problem} Nothing was changed. Set route to a function that returns the label of each event's inbox. If that rule has changed, let the route decide by createdAt.`,
+    `${routing.problem} Nothing was changed. Set route to a function that returns the label of each event's inbox. If that rule has changed, the route needs both the old and the new rule, and must choose between them by createdAt.`,
   )
 }

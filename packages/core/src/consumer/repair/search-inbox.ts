@@ -1,7 +1,7 @@
 // An aborted repair changes nothing more, and resolves with its report. So an aborted search resolves too.
 import type { ComparedInbox } from '../../operate/verify/all-inboxes.ts'
 import { countUnlisted, type UnlistedCounts, type UnlistedSearch, walkStored } from '../../operate/verify/unlisted.ts'
-import type { InboxQuestion } from './left-out-inbox.ts'
+import type { TargetInbox } from './left-out-inbox.ts'
 
 export async function countOnlyInInbox(
   search: UnlistedSearch,
@@ -11,19 +11,20 @@ export async function countOnlyInInbox(
   return unlessAborted(countUnlisted({ ...search, inboxes }), signal)
 }
 
-export async function hasEventBetween(
-  { end, history }: ComparedInbox,
-  { from, until, topic }: InboxQuestion,
-  signal: AbortSignal | undefined,
-): Promise<boolean> {
-  let isFound = false
-  const search = walkStored({ end: { ...end, signal }, history }, new Date(from / 1000), (events) => {
-    isFound ||= events.some(
-      (each) => each.createdAt > from && each.createdAt < until && each.topic === (topic ?? each.topic),
-    )
-  })
-  await unlessAborted(search, signal)
-  return isFound
+export function targetInboxOf({ end, history }: ComparedInbox, signal: AbortSignal | undefined): TargetInbox {
+  return {
+    startedAt: history.hasEarlierPast ? undefined : history.deployments[0]?.since,
+    async hasEvent({ from, until }, topic) {
+      let isFound = false
+      const search = walkStored({ end: { ...end, signal }, history }, new Date(from / 1000), (events) => {
+        isFound ||= events.some(
+          (each) => each.createdAt > from && each.createdAt < until && each.topic === (topic ?? each.topic),
+        )
+      })
+      await unlessAborted(search, signal)
+      return isFound
+    },
+  }
 }
 
 async function unlessAborted<T>(search: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {

@@ -11,7 +11,7 @@ function signOf(events: string, layout: Partial<ConsumerLayout>): Promise<string
     hasSeveralOutboxes: false,
     hasRoute: false,
   }
-  const leftOut = new LeftOutInbox({ ...usual, ...layout }, () => Promise.resolve(false))
+  const leftOut = new LeftOutInbox({ ...usual, ...layout }, { startedAt: 0, hasEvent: () => Promise.resolve(false) })
   for (const letter of events) {
     const sent = {
       topic: 'orders',
