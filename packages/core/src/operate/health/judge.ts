@@ -5,6 +5,7 @@ import { full } from './causes/full.ts'
 import { held } from './causes/held.ts'
 import { lockPhrases, mayComeFromLock } from './causes/lock.ts'
 import { noRelay } from './causes/no-relay.ts'
+import { notAtomic } from './causes/not-atomic.ts'
 import { notReceiving } from './causes/not-receiving.ts'
 import { paused } from './causes/paused.ts'
 import { retrying } from './causes/retrying.ts'
@@ -34,6 +35,7 @@ const causes: readonly Cause[] = [
   retrying,
   paused,
   doubtfulSkips,
+  notAtomic,
 ]
 
 /** Everything that is wrong with an outbox or an inbox, for the verdict and the doctor. Pure. */

@@ -5,6 +5,7 @@ import { lockPhrases } from './causes/lock.ts'
 import { messagesAtBroker, sightedRows } from './facts.ts'
 import { readHealthFacts } from './read-facts.ts'
 import { decideVerdict, type Verdict } from './verdict.ts'
+import { citusStateStatement, readCitusState } from '../../postgres/migrations/citus-state.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { queryFacts } from '../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../inspect/list-relays.sql.ts'
@@ -46,7 +47,9 @@ export async function overview(parts: ReadingParts, options: CountsOptions): Pro
     )
     if (lock === undefined) throw error
     const { error: what, action } = lockPhrases(lock)
-    throw new OutboxError('STATEMENT_TIMEOUT', `Cannot read the outbox. ${what} ${action}`, { cause: error })
+    throw new OutboxError('STATEMENT_TIMEOUT', `Cannot read the schema "${parts.names.schema}". ${what} ${action}`, {
+      cause: error,
+    })
   }
 }
 
@@ -65,13 +68,14 @@ async function read(session: SqlSession, names: Names, options: CountsOptions): 
     events: fillDefaults(options, countsTable).limit,
     keys: listedKeys,
   })
+  const citus = readCitusState((await session.run(citusStateStatement(names, terms.isInbox ? 'inbox' : 'outbox'))).rows)
   const { nowMs, counted, skipped, blocked, relays } = facts
   // A sighted topic is listed with the age of its oldest event.
   const rows = [...counted.rows, ...sightedRows(facts).map((row) => ({ ...row, count: 0 }))]
   return {
     atMs: nowMs,
     isInbox: terms.isInbox,
-    verdict: decideVerdict(facts),
+    verdict: decideVerdict({ ...facts, citus }),
     counts: summarize({ ...counted, rows }, await estimatePublished(session, names, terms, options), skipped),
     blocked,
     relays,

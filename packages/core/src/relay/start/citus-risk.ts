@@ -7,7 +7,7 @@ export interface CitusRisk {
   readonly fix: string
 }
 
-/** What the start and the doctor say about a schema that Citus may commit apart from the rows on its other nodes. */
+/** What the start, the verdict and the doctor say about a schema that Citus may commit apart from the rows on its other nodes. */
 export function citusRiskOf(state: CitusState, target: FoundSchema): CitusRisk | undefined {
   if (state === 'no Citus' || state === 'protected') return undefined
   const kind = target.isInbox ? 'inbox' : 'outbox'
