@@ -40,16 +40,19 @@ export function citusAvailable(): boolean {
   return false
 }
 
-/** Starts a private Citus cluster of a coordinator and two workers. The options apply to every node. */
-export async function startCitus(options: Omit<PostgresOptions, 'major'> = {}): Promise<CitusCluster> {
+/** Starts a private Citus cluster of a coordinator and two workers. The options apply to every node, and `workerSettings` only to the workers. */
+export async function startCitus(
+  options: Omit<PostgresOptions, 'major'> = {},
+  workerSettings: PostgresOptions['settings'] = {},
+): Promise<CitusCluster> {
   const bin = binFolder()
   if (bin === '') throw new Error(`Citus cannot be started: ${HOW_TO_GET}.`)
   const binaries = { initdb: join(bin, 'initdb'), postgres: join(bin, 'postgres') }
-  const settings = { ...SETTINGS, ...options.settings }
   const disposal = createDisposal()
   const stop = (): Promise<void> => disposal.run()
 
-  async function startNode(): Promise<CitusNode> {
+  async function startNode(own: PostgresOptions['settings']): Promise<CitusNode> {
+    const settings = { ...SETTINGS, ...options.settings, ...own }
     const server = disposal.use(await startPrograms(() => binaries, { ...options, settings }))
     const query = <Row extends pg.QueryResultRow>(text: string, values?: unknown[]): Promise<Row[]> =>
       withClient(server.url(), async (client) => (await client.query<Row>(text, values)).rows)
@@ -57,7 +60,7 @@ export async function startCitus(options: Omit<PostgresOptions, 'major'> = {}): 
     return Object.assign(server, { query })
   }
 
-  const starts = [startNode(), startNode(), startNode()] as const
+  const starts = [startNode({}), startNode(workerSettings), startNode(workerSettings)] as const
   try {
     const [coordinator, ...workers] = await Promise.all(starts)
     await coordinator.query(`select citus_set_coordinator_host('127.0.0.1', $1)`, [coordinator.port])

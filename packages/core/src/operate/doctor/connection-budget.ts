@@ -1,5 +1,6 @@
 import { sessionsOfAConsumer, sessionsOfARelay, usualOfMany } from '../../postgres/connection/pool-budget.ts'
 import type { PoolReport } from '../../postgres/connection/pool-report.ts'
+import type { CitusWorker } from './citus-workers.sql.ts'
 import type { OpenConnections, PoolUser, ServerConnections } from './connections.sql.ts'
 
 /** A pool of relays or consumers. If it has no role, its processes reported nothing, and `most` is assumed. */
@@ -69,6 +70,20 @@ export function roleBudgets(pools: readonly CountedPool[], server: ServerConnect
     const open = server.sessions.filter(({ role }) => role === name)
     return budgetOf({ setting: `the connection limit of the role ${name}`, limit, reserved: 0, pools: ofRole }, open)
   })
+}
+
+/** Returns the budget of the smallest worker of Citus. Each connection to the coordinator can keep a connection to every worker. */
+export function workerBudgets(
+  pools: readonly CountedPool[],
+  { reserved, sessions }: ServerConnections,
+  workers: readonly CitusWorker[],
+): ConnectionBudget[] {
+  const limits = workers.flatMap(({ maxConnections }) => maxConnections ?? [])
+  if (limits.length === 0) return []
+  const open = sessions.filter(({ isHere }) => isHere)
+  return [
+    budgetOf({ setting: 'max_connections of the Citus workers', limit: Math.min(...limits), reserved, pools }, open),
+  ]
 }
 
 function budgetOf(

@@ -4,6 +4,7 @@ import { listSchemasStatement, readListedSchemas } from '../../postgres/schema/s
 import { readFacts } from '../inspect/event-facts.sql.ts'
 import { databaseIdentityStatement } from '../verify/shards.sql.ts'
 import { type Ask, createAsk } from './ask.ts'
+import type { CitusWorker } from './citus-workers.sql.ts'
 import {
   type PoolUser,
   poolUsersStatement,
@@ -29,6 +30,7 @@ interface DatabaseUsers {
 export async function lookAtConnections(
   ask: Ask,
   { otherDatabases, statementTimeoutMs }: DiagnoseSettings,
+  workers: readonly CitusWorker[],
 ): Promise<Found[]> {
   const own = await readUsers(ask)
   // The finding says if the server has databases that were not read, so a database that fails can be left out.
@@ -40,7 +42,7 @@ export async function lookAtConnections(
   for (const other of await Promise.all(otherDatabases.map(readOther)))
     if (other?.serverId === own.serverId && !onServer.has(other.name)) onServer.set(other.name, other)
   const ofOwn = await factsOf(ask, [own])
-  return judgeConnections(onServer.size === 1 ? ofOwn : await factsOf(ask, [...onServer.values()]), ofOwn)
+  return judgeConnections(onServer.size === 1 ? ofOwn : await factsOf(ask, [...onServer.values()]), ofOwn, workers)
 }
 
 async function readUsers(ask: Ask): Promise<DatabaseUsers> {

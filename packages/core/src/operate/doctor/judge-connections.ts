@@ -1,5 +1,6 @@
 import { named, plural } from '../../kit/wording.ts'
 import { sessionsOfAConsumer } from '../../postgres/connection/pool-budget.ts'
+import type { CitusWorker } from './citus-workers.sql.ts'
 import {
   type ConnectionBudget,
   type CountedPool,
@@ -9,6 +10,7 @@ import {
   roleBudgets,
   serverBudget,
   sumOf,
+  workerBudgets,
 } from './connection-budget.ts'
 import type { PoolUser, ServerConnections } from './connections.sql.ts'
 import { advice, type Fix, type Found } from './finding.ts'
@@ -40,6 +42,7 @@ const directPools = (users: readonly PoolUser[]): CountedPool[] =>
 export function judgeConnections(
   { databases, users, server, unreadSchemas }: ConnectionFacts,
   own: ConnectionFacts,
+  workers: readonly CitusWorker[],
 ): Found[] {
   const direct = directPools(users)
   const behindPooler = poolsOf(users).length - direct.length
@@ -47,6 +50,7 @@ export function judgeConnections(
   const problems = [
     ofServer,
     ...databaseBudgets(directPools(own.users), own.server).map((budget) => judgeBudget(budget, own.databases)),
+    ...workerBudgets(directPools(own.users), own.server, workers).map((budget) => judgeBudget(budget, own.databases)),
     ...roleBudgets(direct, server).map((budget) => judgeBudget(budget, databases)),
   ].filter(({ severity }) => severity !== 'ok')
   const unseen = [
@@ -103,7 +107,9 @@ function cures({ setting, reserved, others, available, pools }: ConnectionBudget
   const forEachPool = Math.floor(available / (pools.length + surgeOf(pools.length)))
   // A fifth stays free, because other clients can also grow.
   const forPooler = Math.floor(available * 0.8)
-  const restart = setting === 'max_connections' ? ' That needs a restart and more memory. Change standbys first.' : ''
+  const restart = setting.startsWith('max_connections')
+    ? ' That needs a restart and more memory. Change standbys first.'
+    : ''
   const lines = [`Raise ${setting} to at least ${reserved + others + inDeployment + spareConnections}.${restart}`]
   if (forEachPool >= smallestPool)
     lines.push(

@@ -127,10 +127,11 @@ export function outageText(error: unknown): string | undefined {
   return afterAdvice === '' ? `the database is unavailable (${errorText(reason.replace(cannotReach, ''))})` : undefined
 }
 
-/** A failover or a starting container ends these faults, but a wrong address causes them too. */
+/** These faults can end by themselves, but a wrong address or too many replicas cause them too. */
 const hints: Readonly<Record<string, string>> = {
   ENOTFOUND: 'Check the host of the address. ',
   '25006': 'Check that the address names the primary. ',
+  '53300': 'If that lasts, stop some replicas, or run the doctor as a superuser to see which limit you need. ',
 }
 
 /** The error of the server with the advice in its message and as its cause. It keeps its type and its SQLSTATE. */

@@ -153,6 +153,11 @@ describe('an outage', () => {
     ]
     expect(codes).toEqual([kept, kept, kept, wrapped, wrapped])
   })
+
+  it('for lack of connections says how to get one', async () => {
+    for (const { message } of await failuresOf(fromPg(poolOf(at('limited')))))
+      expect(message).toContain('as a superuser')
+  })
 })
 
 it('a running relay retries after a fault that waiting cannot fix', async () => {

@@ -3,6 +3,7 @@ import { citusAvailable, type CitusCluster, type CitusNode, startCitus } from '@
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { diagnose, readMigrationStatus } from '../../../src/entries/doctor.ts'
+import { overview } from '../../../src/entries/watch.ts'
 import { createInbox, createMigrator, createOutbox, fromPg } from '../../../src/index.ts'
 import {
   type ConsumerFixture,
@@ -74,7 +75,10 @@ const untilRefusals = (text: string, times: number) =>
 
 describe.skipIf(!citusAvailable())('on Citus', () => {
   beforeAll(async () => {
-    citus = await startCitus({ settings: { 'citus.recover_2pc_interval': '-1', log_connections: 'on' } })
+    citus = await startCitus(
+      { settings: { 'citus.recover_2pc_interval': '-1', log_connections: 'on' } },
+      { max_connections: '60' },
+    )
     await citus.coordinator.query(`create role owner login; create role app login; grant create on database postgres to owner;
       create table effects (position bigserial, label text); select create_distributed_table('effects', 'label');
       grant all on effects to app; grant all on sequence effects_position_seq to app`)
@@ -195,6 +199,17 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     expect(await fixture.effects()).toEqual(['a1'])
   })
 
+  test('the doctor warns of a worker that has fewer connections than the replicas can take', async () => {
+    const cures = async (): Promise<unknown[]> => {
+      const { findings } = await diagnose({ client: clientOf('app'), schema: 'inbox_billing' })
+      return findings.flatMap(({ id, fix }) => (id === 'connections' ? (fix?.lines[0] ?? []) : []))
+    }
+    await started()
+    expect(await cures()).toEqual([])
+    for (let replicas = 1; replicas < 4; replicas++) await started()
+    await expect.poll(cures).toEqual([expect.stringContaining('Raise max_connections of the Citus workers')])
+  })
+
   test('the check of the previous effect opens no connection for each event', async () => {
     const logins = (): number => citus.workers.flatMap((each) => each.log().match(/authorized: user=app/g) ?? []).length
     const before = logins()
@@ -225,6 +240,10 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     // A health probe fails for any other state.
     expect(state).toBe('current')
     expect(warning === undefined).toBe(notices.length === 0)
+    const { problems } = (await overview({ client: given, schema })).verdict
+    expect(problems.filter(({ cause }) => cause === 'not-atomic')).toMatchObject(
+      notices.map((action) => ({ severity: 'warning', action })),
+    )
     return { notice: notices[0], doctor: findings.find(({ evidence }) => 'citus' in evidence)?.severity, missing }
   }
 
