@@ -2,7 +2,7 @@ import { fromPg } from '@inorder/core'
 import { repairShards } from '@inorder/core/consumer'
 import { freePort } from '@inorder/harness'
 import { expect, it, vi } from 'vitest'
-import { effect, message } from '../../core/test/support/consumer-fixture.ts'
+import { effect, message, type Replica } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
 import { type ShardedEnds, shardedEnds } from './sharded-ends.ts'
 import { objects } from './terminal.ts'
@@ -15,7 +15,7 @@ async function delivered(
   eu: string,
   us: string,
   all = 'a1 a2 b1 b2 c1 c2',
-): Promise<ShardedEnds & { effects(): Promise<string[]> }> {
+): Promise<ShardedEnds & { replicas: Replica[]; effects(): Promise<string[]> }> {
   const ends = await shardedEnds(2)
   const { shops, billing } = ends
   const handlers = { orders: effect, ...(/[rs]/.test(all) && { refunds: effect }) }
@@ -40,7 +40,7 @@ async function delivered(
     return [await billing.eu.effects(), await billing.us.effects()].map((labels) => labels.sort().join(' '))
   }
   await effects()
-  return { ...ends, effects }
+  return { ...ends, replicas, effects }
 }
 
 const pathOf = ({ shops, billing }: Pick<ShardedEnds, 'shops' | 'billing'>) => ({
@@ -162,7 +162,8 @@ it.each([
   ['one outbox has moved to a third inbox', 'a1 b1 c1 C2 b2 C3', '', 'while other events still arrived'],
   ['only the outbox that has moved is repaired', 'a1 b1 c1 C2 b2 C3', ' --outbox s2', 'while other events still'],
   ['a retired inbox had some keys', 'a1 b1 D1 b2 D2 b3 D3 b4 d4', '', '3 separate gaps'],
-  ['a retired inbox had one outbox', 'a1 b1 C1 b2 C2 c3', '', 'while other events still arrived'],
+  ['a retired inbox had all keys of its successor', 'a1 B1 D1 b2 d2', '', 'The inbox us lacks the oldest'],
+  ['a retired inbox had one outbox for a while', 'a1 b1 c0 C1 b2 C2 c3', '', 'while other events still arrived'],
   ['the route does not know a new inbox', 'b1 B2 D1', '', 'gives no event to the inbox eu'],
   ['a third inbox has one topic', 'a1 b1 R1 R2', ' --topic refunds', 'none of the events of the topic "refunds"'],
   ['one topic has moved to a third inbox', 'a1 b1 r1 R2 b2 R3', '', 'while other events still arrived'],
@@ -175,14 +176,14 @@ it.each([
   expect(stdout + stderr).toContain(expected)
 })
 
-it('neither copies events from before the start of an inbox, nor advises their replay', async () => {
-  const { cli, writeRoute, billing } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
-  await billing.us.pool.query(`update inbox_billing.deployments set since = now();
-    insert into inbox_billing.sources (broker, name, began, began_at) values ('redis', 'orders', 'oldest', now())`)
-  writeRoute('route.mjs', byKey)
+it('advises nothing that would double the events of a key that has moved between inboxes', async () => {
+  const { cli, replicas } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
   expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*If the event was lost/s)
   expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).toContain('Do not replay')
-  expect((await cli('repair --consumer billing --route route.mjs --yes')).stderr).toContain('an earlier inbox')
+  await replicas[0]?.stop()
+  const { stdout } = await cli('verify --grace 0')
+  expect.soft(stdout).toMatch(/billing\/eu is stopped.*let it catch up first/)
+  expect(stdout).not.toMatch(/does no harm|Start the consumer after/)
 })
 
 it('does not give a lone inbox the events of an outbox that it has never heard from, unless it is told to', async () => {

@@ -22,22 +22,21 @@ interface SeenEvent extends Pick<JudgedEvent, 'outcome'> {
 }
 
 /** The times are in microseconds. */
-export interface GapPeriod {
+interface GapPeriod {
   readonly from: number
   readonly until: number
 }
 
-/** What a repair can find out about the inbox into which it would copy. */
-export interface TargetInbox {
-  /** When its first replica started, in microseconds, if that is known. */
-  readonly startedAt: number | undefined
-  /** Whether it has an event that was created in a period. Without a topic, every event counts. */
-  readonly hasEvent: (period: GapPeriod, topic: string | undefined) => Promise<boolean>
+/** A sign of another inbox. */
+export interface InboxSign {
+  readonly sentence: string
+  /** The sign counts only if the inbox has an event that was created in this period. Without a topic, any event will do. */
+  readonly needsEvent?: GapPeriod & { readonly topic: string | undefined }
 }
 
 interface TopicPattern {
   hasReceived: boolean
-  firstMissingAt: number
+  lacksOldest: boolean
   /** A gap is a series of missing events. This one began after the last received event. */
   openGap?: GapPeriod | undefined
   longestGap?: GapPeriod
@@ -57,7 +56,7 @@ const gapsOfALoss = { wholeTopic: 100, otherwise: 2 }
 const shardSuffix = /^[.:_-](shard[.:_-]?)?(\d{1,2}|[a-z]{1,2})(\.fifo)?$/i
 
 /**
- * Looks for signs that the events which one inbox lacks of one outbox are in an inbox that the repair was not given.
+ * Looks for signs that the events which one inbox lacks of one outbox are in an inbox that the repair was not given. It does no I/O.
  *
  * An inbox does not know its siblings, so there is no proof. But a loss takes all events of a period, which leaves one gap. Another
  * inbox takes its share while this inbox goes on receiving. If that share is some of the keys, it leaves many gaps. If it is an outbox or
@@ -66,11 +65,11 @@ const shardSuffix = /^[.:_-](shard[.:_-]?)?(\d{1,2}|[a-z]{1,2})(\.fifo)?$/i
 export class LeftOutInbox {
   readonly #layout: ConsumerLayout
   readonly #topics = new Map<string, TopicPattern>()
-  readonly #inbox: TargetInbox
+  readonly #theInbox: string
 
-  constructor(layout: ConsumerLayout, inbox: TargetInbox) {
+  constructor(layout: ConsumerLayout, label = '') {
     this.#layout = layout
-    this.#inbox = inbox
+    this.#theInbox = layout.hasRoute ? `The inbox ${label}` : 'The inbox'
   }
 
   /** Takes the events that are meant for this inbox by rising id, including those from before the period to repair. */
@@ -84,39 +83,47 @@ export class LeftOutInbox {
     } else if (isCopyable(outcome, this.#layout) && this.#layout.isCompared(sent)) addMissing(pattern, sent)
   }
 
-  /** Describes the sign that it has found for a topic of which the repair would copy events. */
-  async signFor(topic: string, outbox = ''): Promise<string | undefined> {
-    const { sources, hasSeveralOutboxes, hasRoute, copiesHistory } = this.#layout
-    const { gaps, firstMissingAt } = this.#patternOf(topic)
+  /** Lists the signs that it has found for a topic of which the repair would copy events. */
+  signsFor(topic: string, outbox = ''): InboxSign[] {
+    const { hasSeveralOutboxes, hasRoute } = this.#layout
+    const sentence = this.#signInAnyLayout(topic)
+    if (sentence !== undefined) return [{ sentence }]
+    return hasSeveralOutboxes || hasRoute ? this.#signsOfWholeShare(topic, outbox) : []
+  }
+
+  #signInAnyLayout(topic: string): string | undefined {
+    const { sources, hasRoute } = this.#layout
+    const { gaps } = this.#patternOf(topic)
     const ofTopic = `of the topic ${JSON.stringify(topic)}`
     if (gaps > gapsOfALoss[sources.includes(topic) && !hasRoute ? 'wholeTopic' : 'otherwise'])
       return `The missing events ${ofTopic} lie in ${plural(gaps, 'separate gap')} between received events of other keys, while a loss usually leaves one gap.`
     const shards = sources.filter((name) => name.startsWith(topic) && shardSuffix.test(name.slice(topic.length)))
     if (!hasRoute && shards.length === 1)
       return `The inbox reads ${JSON.stringify(shards[0])}, which may be only one shard ${ofTopic}.`
-    const { startedAt = 0 } = this.#inbox
-    if (!copiesHistory && firstMissingAt < startedAt)
-      return `The inbox first ran at ${timeOf(startedAt)} and lacks older events ${ofTopic}, which an earlier inbox may have handled.`
-    if (!hasSeveralOutboxes && !hasRoute) return undefined
-    return this.#signOfWholeShare(topic, `the events ${ofTopic} in the outbox ${outbox}`)
+    return undefined
   }
 
   /** A broker often loses only one topic. So other topics count as evidence only if a route could have divided the events by topic. */
-  async #signOfWholeShare(topic: string, events: string): Promise<string | undefined> {
-    const { receivedTopics, hasRoute } = this.#layout
-    const { hasReceived, openGap, longestGap } = this.#patternOf(topic)
+  #signsOfWholeShare(topic: string, outbox: string): InboxSign[] {
+    const { receivedTopics, hasRoute, copiesHistory } = this.#layout
+    const { hasReceived, lacksOldest, openGap, longestGap } = this.#patternOf(topic)
+    const events = `the events of the topic ${JSON.stringify(topic)} in the outbox ${outbox}`
     if (!hasReceived && receivedTopics.some((each) => hasRoute || each === topic))
-      return `The inbox has none of ${events}, although the consumer has received other events.`
-    for (const gap of new Set([openGap, longestGap]))
-      if (gap !== undefined && (await this.#inbox.hasEvent(middleOf(gap), hasRoute ? undefined : topic)))
-        return `The inbox lacks ${events} from ${timeOf(gap.from)} to ${timeOf(gap.until)}, while other events still arrived.`
-    return undefined
+      return [{ sentence: `${this.#theInbox} has none of ${events}, although the consumer has received other events.` }]
+    // Without a route this is usual, because a new consumer lacks the events that the broker had deleted before its start.
+    if (hasRoute && lacksOldest && !copiesHistory)
+      return [{ sentence: `${this.#theInbox} lacks the oldest of ${events}, which an earlier inbox may have handled.` }]
+    const gaps = [...new Set([openGap, longestGap])].filter((gap) => gap !== undefined)
+    return gaps.map((gap) => ({
+      sentence: `${this.#theInbox} lacks ${events} from ${timeOf(gap.from)} to ${timeOf(gap.until)}, while other events still arrived.`,
+      needsEvent: { ...middleOf(gap), topic: hasRoute ? undefined : topic },
+    }))
   }
 
   #patternOf(topic: string): TopicPattern {
     const pattern = this.#topics.get(topic) ?? {
       hasReceived: false,
-      firstMissingAt: Infinity,
+      lacksOldest: false,
       gaps: 0,
       gapsByKey: new KeyCounts(),
     }
@@ -130,7 +137,7 @@ function addMissing(pattern: TopicPattern, { at, hash }: SeenEvent['sent']): voi
     pattern.gaps += 1
     if (hash !== null) pattern.gapsByKey.add(hash)
   }
-  pattern.firstMissingAt = Math.min(pattern.firstMissingAt, at)
+  pattern.lacksOldest ||= !pattern.hasReceived
   pattern.openGap = { from: pattern.openGap?.from ?? at, until: at }
   if (lengthOf(pattern.openGap) > lengthOf(pattern.longestGap)) pattern.longestGap = pattern.openGap
 }

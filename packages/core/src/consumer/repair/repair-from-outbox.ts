@@ -8,12 +8,11 @@ import { splitBySize } from '../receive/message-size.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
-import { type ConsumerLayout, LeftOutInbox } from './left-out-inbox.ts'
+import { type ConsumerLayout, type InboxSign, LeftOutInbox } from './left-out-inbox.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
 import type { Routing } from './routing.ts'
-import { targetInboxOf } from './search-inbox.ts'
 
 /** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
 const batchBytes = 1024 * 1024
@@ -47,7 +46,8 @@ interface RepairRun {
 export interface RepairedOutbox extends KeptOutbox {
   /** The topics of which an inbox lacks even the oldest event. */
   readonly missingTheirOldest: readonly string[]
-  readonly signOfOtherInbox: string | undefined
+  /** The signs of another inbox, for each of the given inboxes. */
+  readonly signsByInbox: readonly (readonly InboxSign[])[]
 }
 
 /** Reads one outbox once, and gives each inbox its missing events. */
@@ -85,16 +85,11 @@ export async function repairFromOutbox(
     end: outbox,
     keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
     missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
-    signOfOtherInbox: await firstSign(targets, outbox),
+    signsByInbox: targets.map(({ plan, leftOut }) => {
+      const topics = new Set(plan.totals().kinds.map(({ topic }) => topic))
+      return [...topics].flatMap((topic) => leftOut?.signsFor(topic, outbox.label) ?? [])
+    }),
   }
-}
-
-async function firstSign(targets: readonly RepairTarget[], { label }: ShardEnd): Promise<string | undefined> {
-  let sign: string | undefined
-  for (const { plan, leftOut } of targets)
-    for (const topic of new Set(plan.totals().kinds.map((kind) => kind.topic)))
-      sign ??= await leftOut?.signFor(topic, label)
-  return sign
 }
 
 /** The repair of one inbox from one outbox. */
@@ -114,7 +109,7 @@ async function openTarget(
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held })
-  const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, targetInboxOf(comparison, signal)) : undefined
+  const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, inbox.label) : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   const isAborted = (): boolean => signal?.aborted === true
 

@@ -30,6 +30,7 @@ import {
 import { RepairTotals } from './repair-totals.ts'
 import { requireRepairable } from './require-repairable.ts'
 import { refuseDoubtfulRouting, Routing } from './routing.ts'
+import { confirmSign } from './search-inbox.ts'
 
 /**
  * Copies the events that a consumer lacks from the outbox straight into its inbox, in order. It needs no broker, and no other
@@ -188,8 +189,8 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
   const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
   const search = { outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }
   const checked = dryRun ? await checkOutboxes(search, copiedTopics, signal) : undefined
-  const signOfRoute = run.seeksOtherInbox && found.copied > 0 ? routing.signOfOutdatedRoute(all.inboxes) : undefined
-  const [signOfOtherInbox = signOfRoute] = repaired.flatMap((each) => each.signOfOtherInbox ?? [])
+  const signOfOtherInbox =
+    run.seeksOtherInbox && found.copied > 0 ? await findSign(all, repaired, routing, signal) : undefined
   return {
     action: entry.action,
     dryRun,
@@ -200,6 +201,20 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     ...(routing.isNeeded && { routing: routing.report() }),
     unseen: checked === undefined ? [] : [...checked.unseen, ...(await unseenBy(all, repaired, from))],
   }
+}
+
+async function findSign(
+  { inboxes }: AllInboxes,
+  repaired: readonly RepairedOutbox[],
+  routing: Routing,
+  signal: AbortSignal | undefined,
+): Promise<string | undefined> {
+  for (const [index, inbox] of inboxes.entries()) {
+    const signs = repaired.flatMap(({ signsByInbox }) => signsByInbox[index] ?? [])
+    const sign = await confirmSign(inbox, signs, signal)
+    if (sign !== undefined) return sign.sentence
+  }
+  return routing.signOfOutdatedRoute(inboxes)
 }
 
 async function unseenBy(

@@ -1,9 +1,9 @@
 // An aborted repair changes nothing more, and resolves with its report. So an aborted search resolves too.
 import type { ComparedInbox } from '../../operate/verify/all-inboxes.ts'
 import { countUnlisted, type UnlistedCounts, type UnlistedSearch, walkStored } from '../../operate/verify/unlisted.ts'
-import type { TargetInbox } from './left-out-inbox.ts'
+import type { InboxSign } from './left-out-inbox.ts'
 
-export async function countOnlyInInbox(
+export function countOnlyInInbox(
   search: UnlistedSearch,
   signal: AbortSignal | undefined,
 ): Promise<UnlistedCounts | undefined> {
@@ -11,20 +11,25 @@ export async function countOnlyInInbox(
   return unlessAborted(countUnlisted({ ...search, inboxes }), signal)
 }
 
-export function targetInboxOf({ end, history }: ComparedInbox, signal: AbortSignal | undefined): TargetInbox {
-  return {
-    startedAt: history.hasEarlierPast ? undefined : history.deployments[0]?.since,
-    async hasEvent({ from, until }, topic) {
-      let isFound = false
-      const search = walkStored({ end: { ...end, signal }, history }, new Date(from / 1000), (events) => {
-        isFound ||= events.some(
-          (each) => each.createdAt > from && each.createdAt < until && each.topic === (topic ?? each.topic),
-        )
-      })
-      await unlessAborted(search, signal)
-      return isFound
-    },
-  }
+/** Returns a sign that counts. It reads the inbox at most once, however many outboxes and topics have a gap. */
+export async function confirmSign(
+  { end, history }: ComparedInbox,
+  signs: readonly InboxSign[],
+  signal: AbortSignal | undefined,
+): Promise<InboxSign | undefined> {
+  let confirmed = signs.find(({ needsEvent }) => needsEvent === undefined)
+  if (confirmed !== undefined || signs.length === 0) return confirmed
+  const from = Math.min(...signs.flatMap(({ needsEvent }) => needsEvent?.from ?? []))
+  const search = walkStored({ end: { ...end, signal }, history }, new Date(from / 1000), (events) => {
+    confirmed ??= signs.find(({ needsEvent: needed }) =>
+      events.some(
+        ({ topic, createdAt }) =>
+          needed && createdAt > needed.from && createdAt < needed.until && topic === (needed.topic ?? topic),
+      ),
+    )
+  })
+  await unlessAborted(search, signal)
+  return confirmed
 }
 
 async function unlessAborted<T>(search: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {

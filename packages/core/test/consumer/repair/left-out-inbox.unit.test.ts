@@ -2,16 +2,16 @@ import { expect, it } from 'vitest'
 import { type ConsumerLayout, LeftOutInbox } from '../../../src/consumer/repair/left-out-inbox.ts'
 
 /** Each letter is an event with that letter as its key. A capital letter is a missing event, and `?` is a missing event without a key. */
-function signOf(events: string, layout: Partial<ConsumerLayout>): Promise<string | undefined> {
-  const usual = {
+function signOf(events: string, layout: Partial<ConsumerLayout>): string | undefined {
+  const leftOut = new LeftOutInbox({
     isCompared: () => true,
     copiesHistory: false,
     sources: ['billing'],
     receivedTopics: ['orders'],
     hasSeveralOutboxes: false,
     hasRoute: false,
-  }
-  const leftOut = new LeftOutInbox({ ...usual, ...layout }, { startedAt: 0, hasEvent: () => Promise.resolve(false) })
+    ...layout,
+  })
   for (const letter of events) {
     const sent = {
       topic: 'orders',
@@ -25,7 +25,7 @@ function signOf(events: string, layout: Partial<ConsumerLayout>): Promise<string
         : { sent, received: { state: 'absent' }, outcome: 'missing' },
     )
   }
-  return leftOut.signFor('orders', 'us')
+  return leftOut.signsFor('orders', 'us').find(({ needsEvent }) => needsEvent === undefined)?.sentence
 }
 
 it.each<[string, string, Partial<ConsumerLayout>, string]>([
@@ -37,8 +37,8 @@ it.each<[string, string, Partial<ConsumerLayout>, string]>([
   ['an empty inbox reads the stream of a shard', 'AB', { sources: ['orders.a'] }, 'reads "orders.a"'],
   ['an empty inbox reads the queue of a shard', 'AB', { sources: ['orders-shard-3.fifo'] }, 'only one shard'],
   ['nothing has arrived from one outbox', 'AB', { hasSeveralOutboxes: true }, 'in the outbox us'],
-])('suspects another inbox if %s', async (_, events, layout, sign) => {
-  expect(await signOf(events, layout)).toContain(sign)
+])('suspects another inbox if %s', (_, events, layout, sign) => {
+  expect(signOf(events, layout)).toContain(sign)
 })
 
 it.each<[string, string, Partial<ConsumerLayout>]>([
@@ -51,6 +51,6 @@ it.each<[string, string, Partial<ConsumerLayout>]>([
   ['a filter leaves out the scattered events', 'aBaBaB', { isCompared: () => false }],
   ['a name only has a version or a purpose', 'AB', { sources: ['orders.v1', 'orders.fifo', 'orders.billing'] }],
   ['nothing has arrived from any outbox', 'AB', { hasSeveralOutboxes: true, receivedTopics: [] }],
-])('suspects no other inbox if %s', async (_, events, layout) => {
-  expect(await signOf(events, layout)).toBeUndefined()
+])('suspects no other inbox if %s', (_, events, layout) => {
+  expect(signOf(events, layout)).toBeUndefined()
 })
