@@ -13,6 +13,8 @@ it.skipIf(!citusAvailable())(
     const unsafe = await migrate('status')
     expect(unsafe.stdout).toMatch(/citus +not applied.*NOT safe/s)
     expect(unsafe.code).toBe(0)
+    const { stdout } = await inorder(['status', '--url', citus.coordinator.url()])
+    expect(stdout).toMatch(/^warning +Citus commits.*inorder migrate up.*inorder doctor/ms)
     await migrate('up')
     expect((await migrate('status')).stdout).toContain('The schema is up to date.')
   },

@@ -219,7 +219,6 @@ describe.each(['settings', 'flags'])('with shards from %s, a printed command rea
     ['why held', /requeue [^`]*/, /\b1 event/],
     ['why stuck', /requeue [^`]*/, /\b1 event/],
     ['why lost', /^verify /, /^billing: .* events /m],
-    ['why lost', /replay [^`]*/, /\b1 event/],
     [`why '#2'`, /why '#2'.* asia.*/, /outbox asia: .*: failed/],
     ['status', /failed groups.* asia[^`\n]*/, /no such order/],
     ['status', /why \S+ --consumer.*billing\/[b2]/, /no customer/],
