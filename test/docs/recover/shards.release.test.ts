@@ -30,7 +30,11 @@ test.each([
   const route = new RegExp(`${rule} \\| \`export default (.*?)\``).exec(guide.text)?.[1] ?? ''
   writeRoute('route-billing.mjs', `${route}\nconst hash = Number`)
 
-  expect((await cli(`${repair} --yes`)).stdout).toContain('3 events copied')
+  // Empty inboxes may have replaced retired inboxes, so the operator must confirm that there are no others.
+  const refused = await cli(`${repair} --yes`)
+  expect(refused.stderr).toMatch(/lacks the oldest.*Nothing was changed.*add --trust-inboxes/)
+  expect(refused.code).toBe(1)
+  expect((await cli(`${repair} --yes --trust-inboxes`)).stdout).toContain('3 events copied')
   for (const replica of replicas) await replica.drain()
   expect(await Promise.all(inboxes.map(async (each) => (await each.effects()).sort()))).toEqual(expected)
   expect((await cli(verify)).stdout).toContain('billing: verified: 3 events')
