@@ -50,9 +50,10 @@ describe('the advice of verify', () => {
     await ends.deliver('a1')
     if (stranger !== undefined) await ends.replica.store([message('b1', stranger)])
     await reportDamage(ends)
-    const { stdout } = await ends.verify(...flags)
+    const { code, stdout } = await ends.verify(...flags)
+    expect(code).toBe(1)
     expect(stdout).not.toContain('inorder discard')
-    expect(stdout).toContain('Keep this report')
+    expect(stdout).toMatch(/Keep this report until you have verified every outbox.*\b1 handled/s)
   })
 
   it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {

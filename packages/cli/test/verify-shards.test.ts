@@ -8,8 +8,8 @@ import { type ShardedEnds, shardedEnds } from './sharded-ends.ts'
 import { objects } from './terminal.ts'
 
 /**
- * The outbox s2 publishes the events of the keys c and s, and s1 publishes the others, one each second. The keys r and s belong to the topic
- * `refunds`. Each inbox then gets its listed events, without a broker.
+ * Publishes the events of `all` one second apart, and gives each inbox its listed events, without a broker. The letter of an event is its key.
+ * The keys `c` and `s` are in the outbox s2, and all other keys are in the outbox s1. The keys `r` and `s` have the topic `refunds`.
  */
 async function delivered(
   eu: string,
@@ -136,6 +136,12 @@ it('changes nothing until it has every inbox and a right route, and then repairs
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1'])
   expect((await cli(repair)).code).toBe(0)
   expect(await ends.effects()).toEqual(['a1 a2', 'b1 b2 c1 c2'])
+})
+
+it('prints its hint about an outbox that was not given before it says that there is nothing to copy', async () => {
+  const { cli, shops } = await delivered('a1 a2', 'b1 b2 c1')
+  const { stdout } = await cli(`repair --consumer billing --yes --url ${shops[0]?.url ?? ''}`)
+  expect(stdout).toMatch(/1 event that no given outbox has.*nothing to copy/s)
 })
 
 it.each([
