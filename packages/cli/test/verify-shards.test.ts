@@ -2,10 +2,19 @@ import { fromPg } from '@inorder/core'
 import { repairShards } from '@inorder/core/consumer'
 import { freePort } from '@inorder/harness'
 import { expect, it, vi } from 'vitest'
-import { effect, message, type Replica } from '../../core/test/support/consumer-fixture.ts'
+import { type ConsumerFixture, effect, message, type Replica } from '../../core/test/support/consumer-fixture.ts'
 import { freshOutbox } from '../../core/test/support/fresh-outbox.ts'
 import { type ShardedEnds, shardedEnds } from './sharded-ends.ts'
 import { objects } from './terminal.ts'
+
+/** These tests have no broker. This trigger stands in for its count of waiting messages, which replicas put into their heartbeats. */
+const countAtBroker = ({ pool }: ConsumerFixture, messages: number | null): Promise<unknown> =>
+  pool.query(`create or replace function count_at_broker() returns trigger language plpgsql as $$ begin
+      new.state = jsonb_set(new.state, '{receiver,backlog}', '{"messages": ${messages}}');
+      return new;
+    end $$;
+    create or replace trigger count_at_broker before update on inbox_billing.relays for each row execute function count_at_broker();
+    update inbox_billing.relays set state = state`)
 
 /**
  * Publishes the events of `all` one second apart, and gives each inbox its listed events, without a broker. The letter of an event is its key.
@@ -40,6 +49,7 @@ async function delivered(
     return [await billing.eu.effects(), await billing.us.effects()].map((labels) => labels.sort().join(' '))
   }
   await effects()
+  for (const inbox of Object.values(billing)) await countAtBroker(inbox, 0)
   return { ...ends, replicas, effects }
 }
 
@@ -180,6 +190,46 @@ it.each([
   const { stdout, stderr } = await cli(`repair --consumer billing --route route.mjs --yes${flags}`)
   expect(stdout).toContain('This assumes that billing has 2 inboxes')
   expect(stdout + stderr).toContain(expected)
+})
+
+// The route gives the key a to the inbox eu, which lacks a2 and a3. But the publisher may have sent them to the inbox us.
+it.each([
+  ['is stopped', 'a1 b1 A2 A3', 'stopped', 'No replica of the consumer is running'],
+  ['is stopped, although it has later events', 'a1 b1 A2 A3 b2', 'stopped', 'No replica of the consumer is running'],
+  ['is behind', 'a1 b1 A2 b2 A3', 500, 'The broker had 500 messages for it'],
+  ['has not counted its messages yet', 'a1 b1 A2 A3', null, 'It has not reported how many messages'],
+  ['has caught up', 'a1 b1 A2 A3', 0, undefined],
+  ['is busy, but has received later events', 'a1 b1 A2 A3 b2', 500, undefined],
+] as const)(
+  'copies only events that cannot wait for the other inbox, if that inbox %s',
+  async (_, all, state, sign) => {
+    const ends = await delivered('a1', all.match(/b\d/g)?.join(' ') ?? '', all.toLowerCase())
+    await (state === 'stopped' ? ends.replicas.pop()?.stop() : countAtBroker(ends.billing.us, state))
+    ends.writeRoute('route.mjs', byKey)
+    const repair = 'repair --consumer billing --route route.mjs --yes'
+    const { code, stderr } = await ends.cli(repair)
+    expect([code, (await ends.effects())[0]]).toEqual(sign === undefined ? [0, 'a1 a2 a3'] : [1, 'a1'])
+    if (sign === undefined) return
+    const warning = `may still wait at the broker for the inbox us.*${sign}`
+    expect(stderr).toMatch(new RegExp(`${warning}.*let it catch up.*Nothing was changed`))
+    expect((await ends.cli(`${repair} --trust-inboxes`)).stdout).toMatch(new RegExp(`${warning}.*2 events copied`, 's'))
+  },
+)
+
+it('repairs a stopped inbox while the other inbox is up to date', async () => {
+  const { cli, replicas, writeRoute } = await delivered('a1', 'b1', 'a1 b1 a2 a3')
+  await replicas[0]?.stop()
+  writeRoute('route.mjs', byKey)
+  expect((await cli('repair --consumer billing --route route.mjs --yes')).stdout).toContain('2 events copied')
+})
+
+it('does not take the copies of an earlier repair for a sign that an inbox has caught up', async () => {
+  const { cli, billing, writeRoute } = await delivered('a1', 'b1 c1', 'a1 b1 c1 a2 c2')
+  await countAtBroker(billing.us, 500)
+  writeRoute('route.mjs', byKey)
+  const repair = 'repair --consumer billing --route route.mjs --yes'
+  expect((await cli(`${repair} --outbox s2`)).stdout).toContain('1 event copied')
+  expect((await cli(repair)).stderr).toContain('may still wait at the broker for the inbox us')
 })
 
 it('advises nothing that would double the events of a key that has moved between inboxes', async () => {

@@ -1,8 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { plural } from '../../kit/wording.ts'
-import { doubtsOf, type KeptOutbox, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
+import { countUnlisted, doubtsOf, type KeptOutbox, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
 import type { RepairReport } from './repair-options.ts'
-import { countOnlyInInbox } from './search-inbox.ts'
 
 /**
  * Looks for events that only the inboxes have. In a topic that the repair would copy, they suggest a wrong outbox, and count as
@@ -11,8 +10,7 @@ import { countOnlyInInbox } from './search-inbox.ts'
 export async function checkOutboxes(
   search: UnlistedSearch,
   copiedTopics: ReadonlySet<string>,
-  signal: AbortSignal | undefined,
-): Promise<Pick<RepairReport, 'unlisted' | 'unseen'>> {
+): Promise<Required<Pick<RepairReport, 'unlisted' | 'unseen'>>> {
   // The events of a topic that no outbox has count too. The search still leaves out those from before an outbox's oldest event.
   const isForeign = (topic: string): boolean =>
     search.outboxes.every(({ keptFrom }) => (keptFrom?.(topic) ?? Infinity) === Infinity)
@@ -22,8 +20,7 @@ export async function checkOutboxes(
       keptFrom: (topic) => (isForeign(topic) ? 0 : (keptFrom?.(topic) ?? Infinity)),
     }),
   )
-  const counts = await countOnlyInInbox({ ...search, outboxes }, signal)
-  if (counts === undefined) return { unlisted: 0, unseen: [] }
+  const counts = await countUnlisted({ ...search, outboxes })
   const unlisted = [...copiedTopics].reduce((sum, topic) => sum + (counts.certainByTopic.get(topic) ?? 0), 0)
   const unseen = doubtsOf(counts)
   if (counts.certain > unlisted)

@@ -1,6 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { EventKind } from '../../contract/handler-set.ts'
 import { plural } from '../../kit/wording.ts'
+import type { InboxEntry } from '../../operate/verify/unlisted.ts'
 import { KeyCounts } from './key-counts.ts'
 import type { RepairReport } from './repair-options.ts'
 import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
@@ -32,6 +33,14 @@ export interface InboxSign {
   readonly sentence: string
   /** The sign counts only if the inbox has an event that was created in this period. Without a topic, any event will do. */
   readonly needsEvent?: GapPeriod & { readonly topic: string | undefined }
+}
+
+/** Whether these events of the inbox include the event that a sign needs. */
+export function isConfirmedBy({ needsEvent: needed }: InboxSign, events: readonly InboxEntry[]): boolean {
+  return events.some(
+    ({ topic, createdAt }) =>
+      needed !== undefined && createdAt > needed.from && createdAt < needed.until && topic === (needed.topic ?? topic),
+  )
 }
 
 interface TopicPattern {

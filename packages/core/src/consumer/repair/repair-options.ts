@@ -31,8 +31,8 @@ export interface RepairOptions {
    */
   readonly trustOutbox?: boolean
   /**
-   * A repair refuses if the missing events look like the share of an inbox that it was not given. Set this if you have given
-   * every inbox of the consumer. Default: `false`.
+   * A repair refuses if the missing events look like the share of an inbox that it was not given, or may still wait at the broker
+   * for another inbox. Set this if you have given every inbox of the consumer, and have checked the route. Default: `false`.
    */
   readonly trustInboxes?: boolean
   /** If true, the call only reports what it would do, and writes nothing. Default: `false`. */
@@ -49,7 +49,7 @@ export interface RepairOptions {
    * if your handlers may run for longer. Default: 30 seconds.
    */
   readonly statementTimeoutMs?: number
-  /** Called after every 1,000 events of the outbox. `share` is the part of the work that is done, from 0 to 1. */
+  /** Called after every 1,000 events of an outbox, and while a dry run reads the inboxes. `share` is the part of the work that is done, from 0 to 1. */
   readonly onProgress?: (progress: { readonly share: number; readonly copied: number }) => void
   /** Aborting this signal stops the repair after its current transaction. Call it again to copy the remaining events. */
   readonly signal?: AbortSignal
@@ -142,7 +142,7 @@ export interface RepairReport {
   readonly notCopied: Readonly<Record<NotCopied, number>>
   /** Events of the topics to copy that only the inbox has. If there are any, the repair needs `trustOutbox`. Only a dry run counts them. */
   readonly unlisted?: number
-  /** Why the missing events may be in an inbox that was not given. Only a dry run without `trustInboxes` reports it. */
+  /** Why the missing events may belong to another inbox. Only a dry run without `trustInboxes` reports it. */
   readonly signOfOtherInbox?: string
   /** How the events were assigned to inboxes. It is present if there are several inboxes, or a `route`. */
   readonly routing?: RoutingReport

@@ -9,7 +9,6 @@ import {
   schemaOption,
 } from '../../kit/option-table.ts'
 import { listener } from '../../kit/user-functions.ts'
-import { named } from '../../kit/wording.ts'
 import type { AuditEntry } from '../../operate/actions/audit.sql.ts'
 import { currentDeployments } from '../../operate/inspect/record.ts'
 import type { WatchedPath } from '../../operate/path-places.ts'
@@ -17,8 +16,9 @@ import { partsOf, type WatchedOutbox, watchedTable } from '../../operate/watched
 import { type AllInboxes, openAllInboxes } from '../../operate/verify/all-inboxes.ts'
 import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../../operate/verify/shards.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
-import { checkOutboxes, refuseDoubtfulOutbox } from './doubtful-outbox.ts'
+import { refuseDoubtfulOutbox } from './doubtful-outbox.ts'
 import { type ConsumerLayout, refuseLeftOutInbox } from './left-out-inbox.ts'
+import { findDoubts } from './preview-doubts.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
 import {
   type RepairOptions,
@@ -30,7 +30,6 @@ import {
 import { RepairTotals } from './repair-totals.ts'
 import { requireRepairable } from './require-repairable.ts'
 import { refuseDoubtfulRouting, Routing } from './routing.ts'
-import { confirmSign } from './search-inbox.ts'
 
 /**
  * Copies the events that a consumer lacks from the outbox straight into its inbox, in order. It needs no broker, and no other
@@ -177,58 +176,24 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     statementTimeoutMs,
     signal,
   }
-  const progress = listener('onProgress', onProgress)
+  // A dry run reads the inboxes after the outboxes.
+  const tables = extents.length + (dryRun ? ends.inboxes.length : 0)
+  const tell = listener('onProgress', onProgress)
+  const progress = (done: number): void => tell({ share: done / tables, copied: totals.copied })
   const repaired: RepairedOutbox[] = []
-  for (const [index, extent] of extents.entries()) {
-    const onPage = (share: number): void => progress({ share: (index + share) / extents.length, copied: totals.copied })
-    repaired.push(await repairFromOutbox(extent, run, onPage))
-  }
+  for (const [index, extent] of extents.entries())
+    repaired.push(await repairFromOutbox(extent, run, (share) => progress(index + share)))
 
   const found = totals.report()
   const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
-  const outboxes = ends.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end })
-  const search = { outboxes, inboxes: all.inboxes, isCounted: all.isOfTopics }
-  const checked = dryRun ? await checkOutboxes(search, copiedTopics, signal) : undefined
-  const signOfOtherInbox =
-    run.seeksOtherInbox && found.copied > 0 ? await findSign(all, repaired, routing, signal) : undefined
+  const comparison = { outboxes: ends.outboxes, repaired, all, routing, copiedTopics, from, trustInboxes, signal }
+  const doubts = dryRun ? await findDoubts(comparison, (done) => progress(extents.length + done)) : { unseen: [] }
   return {
     action: entry.action,
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
-    ...checked,
-    ...(signOfOtherInbox !== undefined && { signOfOtherInbox }),
+    ...doubts,
     ...(routing.isNeeded && { routing: routing.report() }),
-    unseen: checked === undefined ? [] : [...checked.unseen, ...(await unseenBy(all, repaired, from))],
   }
-}
-
-async function findSign(
-  { inboxes }: AllInboxes,
-  repaired: readonly RepairedOutbox[],
-  routing: Routing,
-  signal: AbortSignal | undefined,
-): Promise<string | undefined> {
-  for (const [index, inbox] of inboxes.entries()) {
-    const signs = repaired.flatMap(({ signsByInbox }) => signsByInbox[index] ?? [])
-    const sign = await confirmSign(inbox, signs, signal)
-    if (sign !== undefined) return sign.sentence
-  }
-  return routing.signOfOutdatedRoute(inboxes)
-}
-
-async function unseenBy(
-  all: AllInboxes,
-  repaired: readonly RepairedOutbox[],
-  from: Date | undefined,
-): Promise<string[]> {
-  const { unseen, expired } = await all.unseen(from)
-  const topics = new Set(
-    repaired.flatMap(({ end, missingTheirOldest }) => (expired.includes(end) ? missingTheirOldest : [])),
-  )
-  if (topics.size === 0) return unseen
-  return [
-    ...unseen,
-    `Even the oldest event of ${named('topic', [...topics])} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
-  ]
 }

@@ -30,6 +30,8 @@ export class Routing {
   readonly #route: ((event: EventToRoute) => unknown) | undefined
   readonly #counts = { confirmed: 0, contradicted: 0, unrouted: 0 }
   readonly #named = new Set<string>()
+  /** For each inbox that the route gives missing events, when the newest of them was published. */
+  readonly #newestMissing = new Map<number, number>()
   #firstUnrouted: string | undefined
   #lastContradicted: { readonly at: number; readonly text: string } | undefined
 
@@ -55,14 +57,23 @@ export class Routing {
         continue
       }
       const inbox = this.#ask(outbox, sent)
-      // The rule may have been different when the event was published, so a purge in any inbox forbids the copy.
-      if (inbox !== undefined)
-        pages[inbox]?.push(outcome === 'purged' ? event : { ...(byInbox[inbox] as JudgedDelivery), sent })
-      else if (needsInbox(event, rules)) this.#noteUnrouted(outbox, sent)
+      if (inbox !== undefined) {
+        // The rule may have been different when the event was published, so a purge in any inbox forbids the copy.
+        const routed = outcome === 'purged' ? event : { ...(byInbox[inbox] as JudgedDelivery), sent }
+        pages[inbox]?.push(routed)
+        if (needsInbox(routed, rules))
+          this.#newestMissing.set(inbox, Math.max(sent.at, this.#newestMissing.get(inbox) ?? 0))
+      } else if (needsInbox(event, rules)) this.#noteUnrouted(outbox, sent)
       // No plan would copy this event, so the first plan can count it.
       else pages[0]?.push(event)
     }
     return pages
+  }
+
+  /** Returns when the newest missing event was published that the route gives to any inbox except this one, in microseconds. */
+  newestMissingOutside(inbox: number): number | undefined {
+    const times = [...this.#newestMissing].flatMap(([other, at]) => (other === inbox ? [] : at))
+    return times.length === 0 ? undefined : Math.max(...times)
   }
 
   /** An inbox that has received nothing cannot contradict a route, so a route from before its time would pass unnoticed. */
@@ -73,7 +84,7 @@ export class Routing {
     )
     return (
       unused &&
-      `The route gives no event to the inbox ${unused.end.label ?? ''}, which has received nothing yet. If the route is older than that inbox, some of the events may still wait for it at the broker.`
+      `The route gives no event to the inbox ${unused.end.label ?? ''}, which has received nothing yet. If the route is older than that inbox, some of the events may belong there.`
     )
   }
 
@@ -131,7 +142,7 @@ export class Routing {
   }
 }
 
-function needsInbox({ sent, outcome }: JointEvent, rules: SelectionRules): boolean {
+function needsInbox({ sent, outcome }: JudgedEvent, rules: SelectionRules): boolean {
   return rules.isSelected(sent) && sent.at <= rules.beganAt && isCopyable(outcome, rules)
 }
 

@@ -1,0 +1,79 @@
+import { named } from '../../kit/wording.ts'
+import type { AllInboxes } from '../../operate/verify/all-inboxes.ts'
+import type { ShardEnd } from '../../operate/verify/shards.ts'
+import type { UnlistedSearch } from '../../operate/verify/unlisted.ts'
+import { checkOutboxes } from './doubtful-outbox.ts'
+import { isConfirmedBy } from './left-out-inbox.ts'
+import type { RepairedOutbox } from './repair-from-outbox.ts'
+import type { RepairReport } from './repair-options.ts'
+import type { Routing } from './routing.ts'
+import { signsOfWaitingEvents } from './waiting-events.ts'
+
+/** What a dry run knows when it has read the outboxes. */
+interface FinishedComparison {
+  /** All given outboxes, including those from which the repair copies nothing. */
+  readonly outboxes: readonly ShardEnd[]
+  readonly repaired: readonly RepairedOutbox[]
+  readonly all: AllInboxes
+  readonly routing: Routing
+  readonly copiedTopics: ReadonlySet<string>
+  readonly from: Date | undefined
+  readonly trustInboxes: boolean
+  readonly signal: AbortSignal | undefined
+}
+
+type Doubts = Pick<RepairReport, 'unlisted' | 'signOfOtherInbox' | 'unseen'>
+
+/**
+ * Reads each inbox once, and looks for reasons why a repair could be wrong or incomplete. `onProgress` gets the number of inboxes
+ * that have been read, with a fraction.
+ */
+export async function findDoubts(comparison: FinishedComparison, onProgress: (done: number) => void): Promise<Doubts> {
+  const { repaired, all, routing, copiedTopics, from, trustInboxes, signal } = comparison
+  const inboxes = all.inboxes.map(({ end, history }) => ({ end: { ...end, signal }, history }))
+  const possible = inboxes.map((_, index) => repaired.flatMap(({ signsByInbox }) => signsByInbox[index] ?? []))
+  let confirmed = possible.flat().find(({ needsEvent }) => needsEvent === undefined)
+  const search: UnlistedSearch = {
+    outboxes: comparison.outboxes.map((end) => repaired.find((each) => each.end === end) ?? { end }),
+    inboxes,
+    isCounted: all.isOfTopics,
+    onPage({ inbox, events, share }) {
+      confirmed ??= possible[inbox]?.find((sign) => isConfirmedBy(sign, events))
+      onProgress(inbox + share)
+    },
+  }
+  try {
+    const { unlisted, unseen } = await checkOutboxes(search, copiedTopics)
+    onProgress(inboxes.length)
+    const ends = inboxes.map(({ end }) => end)
+    const waiting = copiedTopics.size === 0 ? [] : await signsOfWaitingEvents(ends, routing)
+    const leftOut = confirmed?.sentence ?? routing.signOfOutdatedRoute(all.inboxes) ?? []
+    // The operator must see both kinds of sign, because `trustInboxes` overrules both.
+    const signs = copiedTopics.size === 0 || trustInboxes ? [] : [leftOut, waiting].flat()
+    return {
+      unlisted,
+      ...(signs.length > 0 && { signOfOtherInbox: signs.join(' ') }),
+      unseen: [...(trustInboxes ? waiting : []), ...unseen, ...(await unseenBy(all, repaired, from))],
+    }
+  } catch (error) {
+    // An aborted repair resolves with its report, which says that it has not finished.
+    if (signal?.aborted !== true) throw error
+    return { unlisted: 0, unseen: [] }
+  }
+}
+
+async function unseenBy(
+  all: AllInboxes,
+  repaired: readonly RepairedOutbox[],
+  from: Date | undefined,
+): Promise<string[]> {
+  const { unseen, expired } = await all.unseen(from)
+  const topics = new Set(
+    repaired.flatMap(({ end, missingTheirOldest }) => (expired.includes(end) ? missingTheirOldest : [])),
+  )
+  if (topics.size === 0) return unseen
+  return [
+    ...unseen,
+    `Even the oldest event of ${named('topic', [...topics])} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
+  ]
+}
