@@ -56,6 +56,22 @@ describe('the advice of verify', () => {
     expect(stdout).toMatch(/Keep this report until you have verified every outbox.*\b1 handled/s)
   })
 
+  it('advises no discard of a held event if it has left out a configured outbox', async () => {
+    const [ends, other] = [await bothEnds(), await databaseFixture()]
+    onTestFinished(() => other.pool.end())
+    await ends.send('p0', { type: `'refunded'` })
+    await ends.send('p1')
+    await ends.deliver('p0 p1')
+    await inInbox(ends, 'erase', '--skipped', '--type', 'refunded')
+    const env = {
+      INORDER_OUTBOXES: `s1=${ends.shop.url} s2=${other.url}`,
+      INORDER_CONSUMERS: `billing=${ends.billing.url}`,
+    }
+    const verify = async (...flags: string[]) => (await inorder(['verify', '--grace', '0', ...flags], { env })).stdout
+    expect(await verify()).toContain('discard it too')
+    expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*Do not discard/s)
+  })
+
   it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {
     const { shop, billing, replica, send } = await bothEnds()
     await replica.stop()
