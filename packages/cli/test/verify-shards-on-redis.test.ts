@@ -13,21 +13,21 @@ const regionOf = ({ key }: { key: string | null }): string => (Number(key) % 2 =
 const keys = Array.from({ length: 30 }, (_, index) => String(index + 1))
 const waiting = { timeout: 60_000 }
 
-it('verifies three outboxes against two inboxes, names the events that Redis lost, and repairs them as printed', {
-  timeout: 180_000,
-}, async () => {
+/** Three outboxes, and two inboxes that each read their own stream. */
+async function shardsOnRedis() {
   const server = await startRedis()
   onTestFinished(() => server.stop())
   const redis = new Redis(server.url)
   onTestFinished(() => redis.disconnect())
-  const { shops, billing, cli, env, writeRoute } = await shardedEnds(3)
+  const ends = await shardedEnds(3)
+  const { shops, billing } = ends
 
   /** Publishes one event of each key. Every outbox has keys of both inboxes. */
-  async function publish(step: number): Promise<void> {
+  async function publish(step: number, stream = regionOf): Promise<void> {
     for (const [index, { pool, insert }] of shops.entries()) {
       const key = `(n + ${10 * index})::text`
       await insert(10, { key, payload: `(${key} || '.${step}')::bytea`, content_type: `'text/plain'` })
-      const publisher = redisStreamsPublisher({ connection: server.url, stream: regionOf })
+      const publisher = redisStreamsPublisher({ connection: server.url, stream })
       await using relay = createOutbox({ client: fromPg(pool) }).relay({ publisher })
       await relay.start()
       await relay.drain()
@@ -39,9 +39,9 @@ it('verifies three outboxes against two inboxes, names the events that Redis los
     if (rowCount !== Number(step) - 1) throw new Error('An earlier step is missing.')
     await effect(event, context)
   }
-  const start = () =>
+  const start = (streams: readonly (typeof regions)[number][] = regions) =>
     Promise.all(
-      regions.map((stream) =>
+      streams.map((stream) =>
         billing[stream].started({
           receiver: redisStreamsReceiver({ connection: server.url, stream }),
           handlers: { orders: afterItsPredecessor },
@@ -54,7 +54,13 @@ it('verifies three outboxes against two inboxes, names the events that Redis los
     return rows.filter(({ status, error }) => status === 'published' || error?.includes('earlier step') === true).length
   }
   const effects = async (): Promise<number> => (await billing.eu.effects()).length + (await billing.us.effects()).length
+  return { ...ends, redis, publish, start, settled, effects }
+}
 
+it('verifies three outboxes against two inboxes, names the events that Redis lost, and repairs them as printed', {
+  timeout: 180_000,
+}, async () => {
+  const { billing, cli, env, writeRoute, redis, publish, start, settled, effects } = await shardsOnRedis()
   const replicas = await start()
   await publish(1)
   await expect.poll(effects, waiting).toBe(30)
@@ -97,4 +103,36 @@ it('verifies three outboxes against two inboxes, names the events that Redis los
   for (const [, dismissal = ''] of (await cli('verify --grace 0')).stdout.matchAll(/`inorder (discard .*?)`/g))
     expect((await cli(`${dismissal} --yes`)).code).toBe(0)
   expect((await cli('verify --grace 0')).stdout).toMatch(/billing: verified: 90 events .* 90 handled\n$/)
+})
+
+it('refuses an outdated route until the inbox that its events wait for has contradicted it', async () => {
+  const { billing, cli, writeRoute, publish, start, effects } = await shardsOnRedis()
+  const [, us] = await start()
+  await publish(1)
+  await expect.poll(effects, waiting).toBe(30)
+  await us?.stop()
+  await publish(2, () => 'us')
+  writeRoute('old.mjs', String(regionOf))
+  const repair = 'repair --consumer billing --route old.mjs --yes'
+  expect((await cli(repair)).stderr).toContain('may still wait at the broker for the inbox us')
+
+  expect((await cli('pause --topic orders --reason repair --consumer billing/us --yes')).code).toBe(0)
+  await start(['us'])
+  await expect.poll(async () => Object.keys(await billing.us.rows()).length, waiting).toBe(45)
+  expect((await cli(repair)).stderr).toContain('The route names the wrong inbox for 15 events')
+  expect(await effects()).toBe(30)
+})
+
+it('repairs one inbox once the idle other inbox has counted no message at Redis', async () => {
+  const { cli, writeRoute, redis, publish, start, effects } = await shardsOnRedis()
+  const [eu] = await start()
+  await publish(1)
+  await expect.poll(effects, waiting).toBe(30)
+  await eu?.stop()
+  await publish(2, ({ key }) => (regionOf({ key }) === 'eu' ? 'lost' : 'us'))
+  await redis.del('lost')
+  writeRoute('route.mjs', String(regionOf))
+  await expect.poll(effects, waiting).toBe(45)
+  await expect.poll(async () => (await cli('status --consumer billing/us')).stdout, waiting).toMatch(/at the broker +0/)
+  expect((await cli('repair --consumer billing --route route.mjs --yes')).stdout).toContain('15 events copied')
 })
