@@ -1,3 +1,4 @@
+import { named } from '../../kit/wording.ts'
 import { sessionsOfAConsumer, sessionsOfARelay, usualOfMany } from '../../postgres/connection/pool-budget.ts'
 import type { PoolReport } from '../../postgres/connection/pool-report.ts'
 import type { CitusWorker } from './citus-workers.sql.ts'
@@ -54,10 +55,20 @@ export function serverBudget(pools: readonly CountedPool[], server: ServerConnec
   return budgetOf({ setting: 'max_connections', limit, reserved, pools }, sessions)
 }
 
+const areOfSuperusers = (pools: readonly CountedPool[], { superusers }: ServerConnections): boolean =>
+  pools.every(({ role = '' }) => superusers.includes(role))
+
+/** Returns the budget of the limit that Citus sets for all clients of the server, if that applies to one of the pools. */
+export function citusClientBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
+  const { citusClientLimit: limit, sessions } = server
+  if (limit === null || areOfSuperusers(pools, server)) return []
+  return [budgetOf({ setting: 'citus.max_client_connections', limit, reserved: 0, pools }, sessions)]
+}
+
 /** Returns the budget of the database's own limit, if that applies to one of its pools. */
 export function databaseBudgets(pools: readonly CountedPool[], server: ServerConnections): ConnectionBudget[] {
-  const { database, databaseLimit: limit, superusers, sessions } = server
-  if (limit === null || pools.every(({ role = '' }) => superusers.includes(role))) return []
+  const { database, databaseLimit: limit, sessions } = server
+  if (limit === null || areOfSuperusers(pools, server)) return []
   const open = sessions.filter(({ isHere }) => isHere)
   return [budgetOf({ setting: `the connection limit of the database ${database}`, limit, reserved: 0, pools }, open)]
 }
@@ -72,18 +83,23 @@ export function roleBudgets(pools: readonly CountedPool[], server: ServerConnect
   })
 }
 
-/** Returns the budget of the smallest worker of Citus. Each connection to the coordinator can keep a connection to every worker. */
+/** Returns a budget for each limit that workers of Citus have. Each connection to the coordinator can keep a connection to every worker. */
 export function workerBudgets(
   pools: readonly CountedPool[],
   { reserved, sessions }: ServerConnections,
   workers: readonly CitusWorker[],
 ): ConnectionBudget[] {
-  const limits = workers.flatMap(({ maxConnections }) => maxConnections ?? [])
-  if (limits.length === 0) return []
   const open = sessions.filter(({ isHere }) => isHere)
-  return [
-    budgetOf({ setting: 'max_connections of the Citus workers', limit: Math.min(...limits), reserved, pools }, open),
-  ]
+  return [...new Set(workers.flatMap(({ maxConnections }) => maxConnections ?? []))].map((limit) => {
+    const setting = `max_connections of ${nameWorkers(workers, limit)}`
+    return budgetOf({ setting, limit, reserved, pools }, open)
+  })
+}
+
+/** Names the workers that have this limit. Null stands for the workers that did not answer. */
+export function nameWorkers(workers: readonly CitusWorker[], limit: number | null): string {
+  const addresses = workers.filter(({ maxConnections }) => maxConnections === limit).map(({ address }) => address)
+  return named('Citus worker', addresses)
 }
 
 function budgetOf(

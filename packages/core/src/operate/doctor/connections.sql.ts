@@ -49,10 +49,12 @@ export interface OpenConnections {
 export interface ServerConnections {
   readonly maxConnections: number
   readonly reserved: number
+  /** The setting `citus.max_client_connections`, or null if it sets no limit. */
+  readonly citusClientLimit: number | null
   readonly database: string
   readonly databaseLimit: number | null
   readonly roleLimits: Readonly<Record<string, number>>
-  /** The limits of roles and databases do not apply to these roles. */
+  /** The limits of roles, databases and Citus do not apply to these roles. */
   readonly superusers: readonly string[]
   readonly sessions: readonly OpenConnections[]
 }
@@ -69,6 +71,7 @@ export function serverConnectionsStatement(recentFromMs: number | null, database
   return {
     text: `select jsonb_build_object('maxConnections', current_setting('max_connections')::int,
   'reserved', (select sum(setting::int) from pg_settings where name in ('superuser_reserved_connections', 'reserved_connections')),
+  'citusClientLimit', (select nullif(setting::int, -1) from pg_settings where name = 'citus.max_client_connections'),
   'database', datname, 'databaseLimit', nullif(datconnlimit, -1),
   'roleLimits', (select coalesce(jsonb_object_agg(rolname, rolconnlimit), '{}') from pg_roles where rolconnlimit >= 0),
   'superusers', array(select rolname from pg_roles where rolsuper),

@@ -2,10 +2,12 @@ import { named, plural } from '../../kit/wording.ts'
 import { sessionsOfAConsumer } from '../../postgres/connection/pool-budget.ts'
 import type { CitusWorker } from './citus-workers.sql.ts'
 import {
+  citusClientBudgets,
   type ConnectionBudget,
   type CountedPool,
   databaseBudgets,
   isAssumed,
+  nameWorkers,
   poolsOf,
   roleBudgets,
   serverBudget,
@@ -37,7 +39,7 @@ const directPools = (users: readonly PoolUser[]): CountedPool[] =>
 
 /**
  * Compares the connections that live relays and replicas can take with each limit. Nothing has failed yet, so no finding is an error.
- * A check that passes still shows its figures, because only the operator can add the databases that were not read.
+ * A check that passes still shows the limit with the least room, because only the operator can add the databases that were not read.
  */
 export function judgeConnections(
   { databases, users, server, unreadSchemas }: ConnectionFacts,
@@ -46,24 +48,34 @@ export function judgeConnections(
 ): Found[] {
   const direct = directPools(users)
   const behindPooler = poolsOf(users).length - direct.length
-  const ofServer = judgeBudget(serverBudget(direct, server), databases)
-  const problems = [
-    ofServer,
-    ...databaseBudgets(directPools(own.users), own.server).map((budget) => judgeBudget(budget, own.databases)),
-    ...workerBudgets(directPools(own.users), own.server, workers).map((budget) => judgeBudget(budget, own.databases)),
-    ...roleBudgets(direct, server).map((budget) => judgeBudget(budget, databases)),
-  ].filter(({ severity }) => severity !== 'ok')
+  const ownPools = directPools(own.users)
+  const ofAll = [serverBudget(direct, server), ...citusClientBudgets(direct, server), ...roleBudgets(direct, server)]
+  const ofOwn = [...databaseBudgets(ownPools, own.server), ...workerBudgets(ownPools, own.server, workers)]
+  const judged = [...ofAll, ...ofOwn]
+    .sort((a, b) => roomOf(a) - roomOf(b))
+    .map((budget) => judgeBudget(budget, ofOwn.includes(budget) ? own.databases : databases))
+  const problems = [...judged.filter(({ severity }) => severity !== 'ok'), ...uncheckedWorkers(ownPools, workers)]
   const unseen = [
     behindPooler > 0 && `${plural(behindPooler, 'pool')} behind a pooler, whose size the doctor cannot see`,
     unreadSchemas.length > 0 && `${named('schema', unreadSchemas)}, which this role may not read`,
     server.sessions.some(({ isHere }) => !isHere) && 'the other databases of the server',
   ].filter((each) => each !== false)
   const caveat = unseen.length === 0 ? '' : ` Only the open connections were counted for ${unseen.join(', and for ')}.`
-  return (problems.length > 0 ? problems : [ofServer]).map((found) => ({
+  return (problems.length > 0 ? problems : judged.slice(0, 1)).map((found) => ({
     ...found,
     what: found.what + caveat,
     evidence: { ...found.evidence, behindPooler, unreadSchemas },
   }))
+}
+
+const roomOf = ({ available, needed }: ConnectionBudget): number => available - needed
+
+/** A worker without a free connection cannot tell its limit, so its silence must not let the check pass. */
+function uncheckedWorkers(pools: readonly CountedPool[], workers: readonly CitusWorker[]): Found[] {
+  if (workers.every(({ maxConnections }) => maxConnections !== null)) return []
+  const needed = sumOf(pools, ({ most }) => most)
+  const what = `Not checked for ${nameWorkers(workers, null)}, which did not answer and may have no free connection. Under a backlog, the relays and consumers can take ${needed} connections of each worker.`
+  return [{ severity: 'info', what, evidence: { needed } }]
 }
 
 function judgeBudget(budget: ConnectionBudget, databases: readonly string[]): Found {
@@ -117,7 +129,7 @@ function cures({ setting, reserved, others, available, pools }: ConnectionBudget
     )
   if (forPooler >= smallestPool)
     lines.push(
-      `Or connect through PgBouncer, with pool_mode = transaction, and with default_pool_size and max_db_connections at ${forPooler} or less. If it serves several databases of this server, divide that number among them.`,
+      `Or connect through PgBouncer, with pool_mode = transaction, and with default_pool_size and max_db_connections at ${forPooler} or less. If it serves several databases of this server, divide that number among them. If your handlers are slow, keep the concurrency of all replicas together below that number.`,
     )
   return advice(...lines)
 }

@@ -145,6 +145,9 @@ it.each(['role', 'database'])('the limit of a %s gets a warning, and the advised
   expect(found).toMatchObject([{ severity: 'warning', evidence: { setting, limit: 12, needed: 15 } }])
   await sql(`alter ${kind} ${name} connection limit ${cureIn(found, /at least (\d+)/)}`)
   expect(await look()).toMatchObject([{ severity: 'ok' }])
+  // A check that passes shows the limit with the least room, because that is the figure to plan with.
+  await sql(`alter ${kind} ${name} connection limit 35`)
+  expect(await look()).toMatchObject([{ severity: 'ok', evidence: { setting } }])
 })
 
 it('live replicas that report no pool get only a note, which names its assumption', async () => {

@@ -165,7 +165,11 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     await untilRefusals(error, 3)
     const { findings } = await diagnose({ client: clientOf('app'), schema: 'inbox_billing' })
     await worker[end]()
-    expect(findings.flatMap(({ evidence }) => evidence['worker'] ?? [])).toEqual([`127.0.0.1:${String(worker.port)}`])
+    const address = `127.0.0.1:${String(worker.port)}`
+    expect(findings.filter(({ evidence }) => 'worker' in evidence)).toMatchObject([{ evidence: { worker: address } }])
+    expect(findings.filter(({ id }) => id === 'connections')).toMatchObject([
+      { severity: 'info', what: expect.stringContaining(`Not checked for the Citus worker ${address}`) as string },
+    ])
     await fixture.when(() => replica.counts().handled === 1)
     expect(await fixture.rows()).toMatchObject({ a1: { attempts } })
   })
@@ -199,11 +203,23 @@ describe.skipIf(!citusAvailable())('on Citus', () => {
     expect(await fixture.effects()).toEqual(['a1'])
   })
 
-  test('the doctor warns of a worker that has fewer connections than the replicas can take', async () => {
-    const cures = async (): Promise<unknown[]> => {
-      const { findings } = await diagnose({ client: clientOf('app'), schema: 'inbox_billing' })
-      return findings.flatMap(({ id, fix }) => (id === 'connections' ? (fix?.lines[0] ?? []) : []))
+  async function cures(): Promise<unknown[]> {
+    const { findings } = await diagnose({ client: clientOf('app'), schema: 'inbox_billing' })
+    return findings.flatMap(({ id, fix }) => (id === 'connections' ? (fix?.lines[0] ?? []) : []))
+  }
+
+  test("the doctor warns if the replicas can take more than Citus's own limit for clients", async () => {
+    const change = async (command: string): Promise<void> => {
+      await citus.coordinator.query(`alter system ${command}`)
+      await citus.coordinator.query('select pg_reload_conf()')
     }
+    onTestFinished(() => change('reset citus.max_client_connections'))
+    await started()
+    await change('set citus.max_client_connections = 25')
+    await expect.poll(cures).toEqual([expect.stringContaining('Raise citus.max_client_connections to at least')])
+  })
+
+  test('the doctor warns of a worker that has fewer connections than the replicas can take', async () => {
     await started()
     expect(await cures()).toEqual([])
     for (let replicas = 1; replicas < 4; replicas++) await started()
