@@ -30,6 +30,8 @@ test('an event that is retried without counted attempts is named with its last e
       stdout: expect.stringMatching(/#1 of orders blocks its key: tried .*did not answer/) as string,
     })
   expect(await said('doctor')).toMatch(/#1 of orders was tried .*did not answer/)
+  await pool.query(`update outbox.events set attempts = 2, last_error = 'Error: no stock' where id = 1`)
+  expect(await said('why', '1')).toMatch(/did not answer.*Only its 2 earlier attempts count.*no stock/)
 })
 
 test('an event whose timeouts count is not named as uncounted', async () => {

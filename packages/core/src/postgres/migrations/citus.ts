@@ -156,7 +156,7 @@ function requirePreviousEffect(commits: string, probe: string): string {
       end if;
       if not is_finished then
         raise object_not_in_prerequisite_state using message = format(
-          'The previous effect of this key is not yet visible on the Citus worker %s:%s. If the worker runs, Citus finishes that commit within citus.recover_2pc_interval. To finish it now, run this as a superuser on the coordinator: select recover_prepared_transactions()',
+          'The previous effect of this key is not yet visible on the Citus worker %s:%s. If the worker runs, Citus finishes that commit within citus.recover_2pc_interval, and the next retry of the event then succeeds. To finish the commit now, run this as a superuser on the coordinator: select recover_prepared_transactions()',
           previous.nodename, previous.nodeport);
       end if;
     end loop;

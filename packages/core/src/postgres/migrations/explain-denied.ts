@@ -35,6 +35,9 @@ from (select) one left join pg_namespace n on n.nspname = $1`,
       : `grant usage, create on schema ${names.quotedSchema} to ${role};`
   return advised(
     error,
-    new OutboxError('SCHEMA_DENIED', `The role ${role} may not create the outbox. As an administrator, run: ${sql}`),
+    new OutboxError(
+      'SCHEMA_DENIED',
+      `The role ${role} may not create the ${vocabularyOf(names).outbox}. As an administrator, run: ${sql}`,
+    ),
   )
 }

@@ -32,7 +32,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
   // Without a counted attempt, nothing shows that the event is the cause.
   const advice =
     count === blocked.uncounted.length
-      ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They have counted no attempt of these events, so they count as ready.`
+      ? `Fix what the error names, or check whether ${terms.callee} hangs or is overloaded. The ${terms.relay}s keep trying. They do not count these tries as attempts, so the events count as ready.`
       : `Fix the cause, and the next attempt unblocks the key.${example === undefined ? '' : ` ${toRetryNow(example, terms)}`}`
   const isOne = count === 1 && !counted.more.inLine
   const subject = first === undefined ? 'An event' : capital(eventName(first))
@@ -90,7 +90,11 @@ function asCounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
   // The row is newer, and so is the fact that no event is in front of this one.
   if (first === undefined || event.availableAtMs !== null || (first.id !== event.id && line?.before === 0))
     return undefined
-  const error = `${first.cause} (no attempt was counted)`
+  const earlier =
+    first.id === event.id && event.attempts > 0
+      ? `. Only its ${plural(event.attempts, 'earlier attempt counts', 'earlier attempts count')}, and the last error of an attempt was: ${lastError(event)}`
+      : ' (no attempt was counted)'
+  const error = first.cause + earlier
   const availableAtMs = (line?.owner?.state.atMs ?? nowMs) + (first.nextInMs ?? 0)
   return { ...event, id: first.id, attempts: first.tries, availableAtMs, lastError: error }
 }
