@@ -114,7 +114,7 @@ it('refuses an outdated route until the inbox that its events wait for has contr
   await publish(2, () => 'us')
   writeRoute('old.mjs', String(regionOf))
   const repair = 'repair --consumer billing --route old.mjs --yes'
-  expect((await cli(repair)).stderr).toContain('may still wait at the broker for the inbox us')
+  expect((await cli(repair)).stderr).toContain('The inbox us is stopped')
 
   expect((await cli('pause --topic orders --reason repair --consumer billing/us --yes')).code).toBe(0)
   await start(['us'])

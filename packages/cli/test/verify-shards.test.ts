@@ -192,29 +192,60 @@ it.each([
   expect(stdout + stderr).toContain(expected)
 })
 
+type Delivered = Awaited<ReturnType<typeof delivered>>
+const stop = ({ replicas }: Delivered) => replicas.pop()?.stop()
+const counted = (messages: number | null) => (ends: Delivered) => countAtBroker(ends.billing.us, messages)
+const reportLoss = ({ replicas }: Delivered) =>
+  replicas[1]
+    ?.store([{ raw: 1, isDamage: true, decode: () => expect.fail('trimmed') }])
+    .then(() => replicas[1]?.drain())
+/** Leaves the row of a replica that sent its last heartbeat before the missing events, and whose lease has yet to end. */
+async function crash(ends: Delivered): Promise<void> {
+  const { pool } = ends.billing.us
+  await pool.query('create table crashed as select * from inbox_billing.relays')
+  await stop(ends)
+  await pool.query(`update crashed set expires_at = now() + interval '5 s',
+      state = jsonb_set(state, '{atMs}', to_jsonb((state ->> 'atMs')::float8 - 60000));
+    insert into inbox_billing.relays select * from crashed`)
+}
+
 // The route gives the key a to the inbox eu, which lacks a2 and a3. But the publisher may have sent them to the inbox us.
-it.each([
-  ['is stopped', 'a1 b1 A2 A3', 'stopped', 'No replica of the consumer is running'],
-  ['is stopped, although it has later events', 'a1 b1 A2 A3 b2', 'stopped', 'No replica of the consumer is running'],
-  ['is behind', 'a1 b1 A2 b2 A3', 500, 'The broker had 500 messages for it'],
-  ['has not counted its messages yet', 'a1 b1 A2 A3', null, 'It has not reported how many messages'],
-  ['has caught up', 'a1 b1 A2 A3', 0, undefined],
-  ['is busy, but has received later events', 'a1 b1 A2 A3 b2', 500, undefined],
-] as const)(
-  'copies only events that cannot wait for the other inbox, if that inbox %s',
-  async (_, all, state, sign) => {
-    const ends = await delivered('a1', all.match(/b\d/g)?.join(' ') ?? '', all.toLowerCase())
-    await (state === 'stopped' ? ends.replicas.pop()?.stop() : countAtBroker(ends.billing.us, state))
-    ends.writeRoute('route.mjs', byKey)
-    const repair = 'repair --consumer billing --route route.mjs --yes'
-    const { code, stderr } = await ends.cli(repair)
-    expect([code, (await ends.effects())[0]]).toEqual(sign === undefined ? [0, 'a1 a2 a3'] : [1, 'a1'])
-    if (sign === undefined) return
-    const warning = `may still wait at the broker for the inbox us.*${sign}`
-    expect(stderr).toMatch(new RegExp(`${warning}.*let it catch up.*Nothing was changed`))
-    expect((await ends.cli(`${repair} --trust-inboxes`)).stdout).toMatch(new RegExp(`${warning}.*2 events copied`, 's'))
-  },
-)
+it.each<[string, string, (ends: Delivered) => unknown, string?]>([
+  ['is stopped', 'a1 b1 A2 A3', stop, 'is stopped.*pause its topics, start it'],
+  ['is stopped, although it has later events', 'a1 b1 A2 A3 b2', stop, 'is stopped'],
+  ['has just crashed', 'a1 b1 A2 A3', crash, 'is stopped'],
+  ['is behind', 'a1 b1 A2 b2 A3', counted(500), 'has 500 messages waiting.*when every inbox has caught up'],
+  ['has not counted its messages yet', 'a1 b1 A2 A3', counted(null), 'has not counted its messages'],
+  ['is the only one that has reported a loss', 'a1 b1 A2 A3', reportLoss, 'has reported a loss'],
+  ['has caught up', 'a1 b1 A2 A3', counted(0)],
+  ['is busy, but has received later events', 'a1 b1 A2 A3 b2', counted(500)],
+])('copies only events that are not meant for the other inbox, if that inbox %s', async (_, all, prepare, sign) => {
+  const ends = await delivered('a1', all.match(/b\d/g)?.join(' ') ?? '', all.toLowerCase())
+  await prepare(ends)
+  ends.writeRoute('route.mjs', byKey)
+  const repair = 'repair --consumer billing --route route.mjs --yes'
+  const { code, stderr } = await ends.cli(repair)
+  expect([code, (await ends.effects())[0]]).toEqual(sign === undefined ? [0, 'a1 a2 a3'] : [1, 'a1'])
+  if (sign === undefined) return
+  expect(stderr).toMatch(new RegExp(`The inbox us ${sign}.*Nothing was changed`))
+  const trusted = await ends.cli(`${repair} --trust-inboxes`)
+  expect(trusted.stdout).toMatch(new RegExp(`The inbox us ${sign}.*2 events copied`, 's'))
+})
+
+it('prints the pauses with which several stopped inboxes can be started before a repair', async () => {
+  const { cli, replicas, billing, writeRoute } = await delivered('a1', 'b1', 'a1 b1 a2 b2')
+  for (const replica of replicas) await replica.stop()
+  const pauses = [...(await cli('verify --grace 0')).stdout.matchAll(/`inorder (pause .*?)`/g)]
+  expect(pauses).toHaveLength(2)
+  for (const [, pause = ''] of pauses) expect((await cli(`${pause} --yes`)).code).toBe(0)
+  for (const inbox of Object.values(billing)) {
+    await inbox.started()
+    await countAtBroker(inbox, 0)
+  }
+  writeRoute('route.mjs', byKey)
+  expect((await cli('repair --consumer billing --route route.mjs --yes')).stdout).toContain('2 events copied')
+  expect([await billing.eu.effects(), await billing.us.effects()]).toEqual([['a1'], ['b1']])
+})
 
 it('repairs a stopped inbox while the other inbox is up to date', async () => {
   const { cli, replicas, writeRoute } = await delivered('a1', 'b1', 'a1 b1 a2 a3')
@@ -229,12 +260,12 @@ it('does not take the copies of an earlier repair for a sign that an inbox has c
   writeRoute('route.mjs', byKey)
   const repair = 'repair --consumer billing --route route.mjs --yes'
   expect((await cli(`${repair} --outbox s2`)).stdout).toContain('1 event copied')
-  expect((await cli(repair)).stderr).toContain('may still wait at the broker for the inbox us')
+  expect((await cli(repair)).stderr).toContain('The inbox us has 500 messages waiting')
 })
 
 it('advises nothing that would double the events of a key that has moved between inboxes', async () => {
   const { cli, replicas } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
-  expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*If the event was lost/s)
+  expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*If the event was lost.*more inboxes/s)
   expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).toContain('Do not replay')
   await replicas[0]?.stop()
   const { stdout } = await cli('verify --grace 0')

@@ -4,10 +4,10 @@ import type { ShardEnd } from '../../operate/verify/shards.ts'
 import type { UnlistedSearch } from '../../operate/verify/unlisted.ts'
 import { checkOutboxes } from './doubtful-outbox.ts'
 import { isConfirmedBy } from './left-out-inbox.ts'
+import { signInOtherInboxes } from './other-inboxes.ts'
 import type { RepairedOutbox } from './repair-from-outbox.ts'
 import type { RepairReport } from './repair-options.ts'
 import type { Routing } from './routing.ts'
-import { signsOfWaitingEvents } from './waiting-events.ts'
 
 /** What a dry run knows when it has read the outboxes. */
 interface FinishedComparison {
@@ -44,16 +44,16 @@ export async function findDoubts(comparison: FinishedComparison, onProgress: (do
   }
   try {
     const { unlisted, unseen } = await checkOutboxes(search, copiedTopics)
-    onProgress(inboxes.length)
     const ends = inboxes.map(({ end }) => end)
-    const waiting = copiedTopics.size === 0 ? [] : await signsOfWaitingEvents(ends, routing)
-    const leftOut = confirmed?.sentence ?? routing.signOfOutdatedRoute(all.inboxes) ?? []
-    // The operator must see both kinds of sign, because `trustInboxes` overrules both.
-    const signs = copiedTopics.size === 0 || trustInboxes ? [] : [leftOut, waiting].flat()
+    const ofLeftOut = trustInboxes ? undefined : (confirmed?.sentence ?? routing.signOfOutdatedRoute(all.inboxes))
+    // The operator must see both kinds of sign at once, because `trustInboxes` overrules both.
+    const found = copiedTopics.size === 0 ? [] : [ofLeftOut, await signInOtherInboxes(ends, routing)]
+    const signs = found.filter((sign) => sign !== undefined)
+    onProgress(inboxes.length)
     return {
       unlisted,
-      ...(signs.length > 0 && { signOfOtherInbox: signs.join(' ') }),
-      unseen: [...(trustInboxes ? waiting : []), ...unseen, ...(await unseenBy(all, repaired, from))],
+      ...(signs.length > 0 && !trustInboxes && { signOfOtherInbox: signs.join(' ') }),
+      unseen: [...(trustInboxes ? signs : []), ...unseen, ...(await unseenBy(all, repaired, from))],
     }
   } catch (error) {
     // An aborted repair resolves with its report, which says that it has not finished.

@@ -70,10 +70,10 @@ export class Routing {
     return pages
   }
 
-  /** Returns when the newest missing event was published that the route gives to any inbox except this one, in microseconds. */
-  newestMissingOutside(inbox: number): number | undefined {
+  /** Returns when the newest missing event was published that the route gives to this inbox, and to any other inbox, in microseconds. */
+  newestMissing(inbox: number): { readonly own: number | undefined; readonly others: number | undefined } {
     const times = [...this.#newestMissing].flatMap(([other, at]) => (other === inbox ? [] : at))
-    return times.length === 0 ? undefined : Math.max(...times)
+    return { own: this.#newestMissing.get(inbox), others: times.length === 0 ? undefined : Math.max(...times) }
   }
 
   /** An inbox that has received nothing cannot contradict a route, so a route from before its time would pass unnoticed. */
