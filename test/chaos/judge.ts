@@ -188,7 +188,7 @@ function findUnfinished({ states, transactions }: Evidence): string[] {
   const deadly = deadlyEvents(transactions)
   return states
     .filter(({ eventId, status }) => status !== (deadly.has(eventId) ? 'failed' : 'published'))
-    .map(({ eventId, status }) => `${eventId} (${status})`)
+    .map(({ eventId, status, error }) => `${eventId} (${status}, last error: ${error ?? 'none'})`)
 }
 
 /**

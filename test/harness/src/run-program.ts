@@ -70,7 +70,8 @@ export async function runCommand(
   const signal = AbortSignal.timeout(longestMs)
   const { end, printed } = startCommand(words, { NO_COLOR: '1', FORCE_COLOR: undefined, ...env }, { cwd, signal })
   function fail(cause: unknown): never {
-    throw new Error(`${words.join(' ')} failed in ${cwd}:\n${printed()}`, { cause })
+    const how = signal.aborted ? `did not end within ${longestMs / 1000} s` : 'failed'
+    throw new Error(`${words.join(' ')} ${how} in ${cwd}:\n${printed()}`, { cause })
   }
   const ended = await end.catch(fail)
   return ended.how === 0 ? ended.stdout : fail(ended)
