@@ -31,7 +31,7 @@ test('an event that is retried without counted attempts is named with its last e
     })
   expect(await said('doctor')).toMatch(/#1 of orders was tried .*did not answer/)
   await pool.query(`update outbox.events set attempts = 2, last_error = 'Error: no stock' where id = 1`)
-  expect(await said('why', '1')).toMatch(/did not answer.*Only its 2 earlier attempts count.*no stock/)
+  expect(await said('why', '1')).toMatch(/did not answer.*had used 2 attempts before.*no stock/)
 })
 
 test('an event whose timeouts count is not named as uncounted', async () => {

@@ -90,11 +90,11 @@ function asCounted(nowMs: number, event: EventFacts, line: LineFacts | undefined
   // The row is newer, and so is the fact that no event is in front of this one.
   if (first === undefined || event.availableAtMs !== null || (first.id !== event.id && line?.before === 0))
     return undefined
-  const earlier =
+  const remark =
     first.id === event.id && event.attempts > 0
-      ? `. Only its ${plural(event.attempts, 'earlier attempt counts', 'earlier attempts count')}, and the last error of an attempt was: ${lastError(event)}`
+      ? ` (these tries were not counted). The event had used ${plural(event.attempts, 'attempt')} before, with this error: ${lastError(event)}`
       : ' (no attempt was counted)'
-  const error = first.cause + earlier
+  const error = first.cause + remark
   const availableAtMs = (line?.owner?.state.atMs ?? nowMs) + (first.nextInMs ?? 0)
   return { ...event, id: first.id, attempts: first.tries, availableAtMs, lastError: error }
 }
