@@ -115,7 +115,7 @@ async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json
   }
   if (save) {
     await writeResult(bench, document, tables)
-    say(`written to benchmarks/results/${bench}.json`)
+    say(`written to benchmarks/results/${bench}.md`)
   }
   for (const figure of missed) console.error(colours.red(`MISSED ${describe(figure)}`))
   if (json) console.log(JSON.stringify(document))

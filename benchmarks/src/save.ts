@@ -6,14 +6,14 @@ import { formatTable, type Table } from './table.ts'
 const folder = join(dirname(dirname(fileURLToPath(import.meta.url))), 'results')
 const lineWidth = 120
 
-/** Writes a result to `benchmarks/results` as JSON, in the repository's format, and its tables as Markdown. */
+/** Writes the tables of a result to `benchmarks/results`. A result with charts is also saved as JSON, from which they are drawn. */
 export async function save(
   name: string,
-  document: { readonly commit: string | undefined },
+  document: { readonly commit: string | undefined; readonly charts?: unknown },
   tables: readonly Table[],
 ): Promise<void> {
   await mkdir(folder, { recursive: true })
-  await writeFile(join(folder, `${name}.json`), `${format(document)}\n`)
+  if (document.charts !== undefined) await writeFile(join(folder, `${name}.json`), `${format(document)}\n`)
   const origin = document.commit === undefined ? 'an unknown commit' : `commit \`${document.commit}\``
   await writeFile(join(folder, `${name}.md`), `Measured at ${origin}.\n\n${tables.map(formatTable).join('\n\n')}\n`)
 }
