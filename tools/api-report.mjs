@@ -29,7 +29,7 @@ function writeReport(folder, entry, target) {
       projectFolder: folder,
       mainEntryPointFilePath: join(folder, `${entry.file}.d.ts`),
       // The build already checks the declarations of the clients.
-      compiler: { overrideTsconfig: { extends: './tsconfig.json', compilerOptions: { skipLibCheck: true } } },
+      compiler: { overrideTsconfig: { extends: './tsconfig.build.json', compilerOptions: { skipLibCheck: true } } },
       newlineKind: 'lf',
       apiReport: {
         enabled: true,

@@ -10,9 +10,10 @@ const entryPoints = Object.values(exports).flatMap((conditions) => conditions.de
 
 // Otherwise the output of deleted sources would be published.
 rmSync('dist', { recursive: true, force: true })
-// With `isolatedDeclarations` each file compiles alone, so no other package has to be installed or built. `typecheck` checks types.
+// With `isolatedDeclarations` each file compiles alone, so no other package has to be installed or built.
+// `npm run check -- types` checks the same sources with the same options.
 const alone = ['--noCheck', '--noResolve']
-const problem = await runTool('tsc', ['-p', 'tsconfig.json', ...alone], { cwd: process.cwd() })
+const problem = await runTool('tsc', ['-p', 'tsconfig.build.json', ...alone], { cwd: process.cwd() })
 if (problem !== '') {
   console.error(problem)
   process.exit(1)

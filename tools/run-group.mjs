@@ -1,4 +1,4 @@
-// Runs `npm run check`, `generate` or `nightly`. Each is a group of tasks in turbo.json, such as `check:lint` and `check:types`.
+// Runs `npm run check` or `npm run generate`. Each is a group of tasks in turbo.json, such as `check:lint` and `check:types`.
 // `npm run check` runs the group's default tasks, and `npm run check -- lint types` runs only these two. Further arguments go to
 // the task. With `check --json`, progress goes to stderr, and the last line of stdout is one JSON object.
 import { spawnSync } from 'node:child_process'
@@ -13,9 +13,7 @@ const defaults = tasks[`${prefix}default`].dependsOn
 const json = group === 'check' && given.includes('--json')
 const words = given.filter((word) => !json || word !== '--json')
 const named = []
-// In the release run, a second name belongs to the first task: `nightly effects kafka` is one campaign.
-while (Object.hasOwn(tasks, prefix + words[0]) && (group !== 'nightly' || named.length === 0))
-  named.push(prefix + words.shift())
+while (Object.hasOwn(tasks, prefix + words[0])) named.push(prefix + words.shift())
 
 if (words.length > 0 && (named.length !== 1 || group === 'check')) {
   const asksForHelp = ['--help', '-h'].includes(words[0])
@@ -27,7 +25,7 @@ if (words.length > 0 && (named.length !== 1 || group === 'check')) {
   process.exit(asksForHelp ? 0 : 2)
 }
 
-// A single generator or campaign runs without turbo, so that its own last line and exit code reach the caller.
+// A single generator runs without turbo, so that its own last line and exit code reach the caller.
 if (named.length === 1 && group !== 'check') {
   const script = named[0].slice('//#'.length)
   process.exit(
@@ -37,19 +35,9 @@ if (named.length === 1 && group !== 'check') {
 
 const summaries = join(root, '.turbo', 'runs')
 rmSync(summaries, { recursive: true, force: true })
-// The parts of the release run take turns, because each of them keeps all cores busy.
-const manner = group === 'nightly' ? ['--concurrency=1', '--log-prefix=none'] : []
 const { status } = spawnSync(
   'turbo',
-  [
-    'run',
-    ...(named.length > 0 ? named : defaults),
-    '--only',
-    '--continue=always',
-    '--summarize',
-    '--log-order=stream',
-    ...manner,
-  ],
+  ['run', ...(named.length > 0 ? named : defaults), '--only', '--continue=always', '--summarize', '--log-order=stream'],
   { ...toolOptions(), stdio: ['ignore', json ? 2 : 'inherit', 'inherit'] },
 )
 

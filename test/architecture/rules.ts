@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path/posix'
-import { literalsIn, statementsBesideReExports } from './source-text.ts'
+import { literalsIn, statementsBesideReExports, testSwitchesIn } from './source-text.ts'
 
 // Every rule is a pure function of a path and a content, and returns what is wrong with it in words.
 export type Rule = (path: string, content: string) => string[]
@@ -47,7 +47,7 @@ const CAPITALS = /^([A-Z]+(_[A-Z]+)*(\.md)?|Dockerfile)$/
 const SAYS_NOTHING = /^(utils?|helpers?|common|misc|jobs?|tasks?|managers?|services?|data|infos?)$/
 const SAYS_NOTHING_ALONE = /^(types?|lib|libs|shared|constants|functions)$/
 
-/** The places of vitest.config.ts, and the samples that other tests run. */
+/** The folders of test/tiers/projects.ts, and the samples that other tests run. */
 const IN_A_TIER =
   /^(packages\/[^/]+\/test|test|examples|benchmarks\/test|docs\/samples)\/[^.]+(\.unit|\.release)?\.test\.ts$/
 
@@ -69,4 +69,16 @@ export const nameFaults: Rule = (path) => {
 export const indexFaults: Rule = (path, content) => {
   if (basename(path) !== 'index.ts') return []
   return statementsBesideReExports(content).map((line) => `${path}: an index only re-exports, but has: ${line}`)
+}
+
+const FORBIDDEN_SWITCH = /^(only|skip|todo|fails|retry|repeats)$/
+
+export const switchFaults: Rule = (path, content) => {
+  if (!/(^|\/)test\/|\.test\.ts$/.test(path)) return []
+  return [...testSwitchesIn(content)]
+    .filter((name) => FORBIDDEN_SWITCH.test(name))
+    .map(
+      (name) =>
+        `${path}: remove "${name}", because a test always runs, and runs once. For a missing server, use skipIf.`,
+    )
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lockFileFaults, machinePathFaults } from '../../tools/text-checks.mjs'
 import { packageFaults } from './package-rules.ts'
-import { indexFaults, markFaults, nameFaults, sqlFaults } from './rules.ts'
+import { indexFaults, markFaults, nameFaults, sqlFaults, switchFaults } from './rules.ts'
 
 const somewhere = 'packages/core/src/relay/read/reader.ts'
 
@@ -86,6 +86,21 @@ describe('the index rule', () => {
     expect(indexFaults(path, "export * from './a.ts'\nexport type { B } from './b.ts'")).toEqual([])
     expect(indexFaults(path, 'export const a = 1')).toHaveLength(1)
     expect(indexFaults(path, "import { a } from './a.ts'\nexport { a }")).toHaveLength(2)
+  })
+})
+
+describe('the rule for the switches of tests', () => {
+  test.each([
+    ["test.only('a', run)", 1],
+    ["describe.concurrent.skip('a', run)", 1],
+    ["it.skip.each([1])('a', run)", 1],
+    ["test.todo('a')", 1],
+    ["test.fails('a', run)", 1],
+    ["test('a', { retry: 2 }, run)", 1],
+    ["test.each([1])('a', { timeout: 1, repeats: 2 }, run)", 1],
+    ["test.skipIf(missing)('a', { timeout: 1 }, () => connect({ retry: 2 }))", 0],
+  ])('finds in %s this many faults: %i', (content, count) => {
+    expect(switchFaults('test/a.test.ts', content)).toHaveLength(count)
   })
 })
 

@@ -1,5 +1,5 @@
 import { readFile, rm, writeFile, mkdir } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runCommand } from '@inorder/harness'
 import { expect, test } from 'vitest'
@@ -11,11 +11,11 @@ const sample = 'packages/relay-memory'
 
 async function scriptsOf(folder: string): Promise<unknown> {
   const manifest = await readFile(join(folder, 'package.json'), 'utf8')
-  return (JSON.parse(manifest.replaceAll(`packages/${basename(folder)}/`, 'OWN/')) as { scripts: unknown }).scripts
+  return (JSON.parse(manifest) as { scripts: unknown }).scripts
 }
 
 // pnpm reports success for a script that a package lacks.
-test('all packages have the same scripts, each for its own folder', async () => {
+test('all packages have the same scripts', async () => {
   for (const folder of publicPackages())
     expect(await scriptsOf(folder), folder).toEqual(await scriptsOf(join(root, sample)))
 })

@@ -342,7 +342,7 @@ describe.each(Object.entries(awaitedOnes))('%s is awaited', (_, play) => {
   })
 
   it('for 30 s at most', async () => {
-    // eslint-disable-next-line no-restricted-syntax -- The deadline is fixed, and the test would wait 30 s for it.
+    // eslint-disable-next-line no-restricted-properties -- The deadline is fixed, and the test would wait 30 s for it.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     const ended = play(ways.hangs).catch(String)
     await vi.advanceTimersByTimeAsync(30_000)

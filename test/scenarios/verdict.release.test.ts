@@ -349,7 +349,8 @@ it.each([
 
 it('an outbox is well only with a connected relay and no late event', async () => {
   const { cli, insert, relay, page } = await fixtureOf()
-  const level = async (): Promise<unknown> => (objects(await cli('status', '--json'))[0]?.['verdict'] as Verdict).level
+  const level = async (): Promise<unknown> =>
+    (objects(await cli('status', '--json'))[0]?.['verdict'] as Verdict | undefined)?.level
   expect(await level()).toBe('unknown')
   expect(await page()).toContain('class="verdict quiet"')
   await insert(3)

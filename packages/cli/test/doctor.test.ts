@@ -221,7 +221,7 @@ describe('inorder purge', () => {
     expect(await cli('purge', '--dry-run')).toMatchObject({ code: 0, stdout: `purge would delete 30 events.\n${used}` })
     expect(await cli('purge')).toMatchObject({ code: 2 })
     expect(await left()).toBe(35)
-    const [line = ''] = (finding?.fix as { lines: string[] }).lines
+    const [line = ''] = (finding as { fix: { lines: string[] } }).fix.lines
     const { code, stdout } = await cli(...line.split(' ').slice(1), '--yes')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^purge: 30 events deleted\. Audit: /)

@@ -24,4 +24,4 @@ async function run() {
   await pool.end()
 }
 
-run()
+void run()

@@ -182,9 +182,9 @@ describe('the types of enqueue', () => {
     outbox.enqueue(tx, { type: 'profiles', payload: null }),
     // @ts-expect-error no payload at all
     outbox.enqueue(tx, { type: 'order.placed' }),
-    // @ts-expect-error one bad event in a list
     outbox.enqueue(tx, [
       { type: 'order.placed', payload: { id: 'a' } },
+      // @ts-expect-error one bad event in a list
       { type: 'stock', payload: {} },
     ]),
     // @ts-expect-error no such option

@@ -50,8 +50,10 @@ export function sortClientOptions<Given extends object>(
     else if (rule === 'ignored') ignored.push(prefix + name)
     else problems.push({ path: prefix + name, message: rule.refused })
   }
-  const valueOf = (name: string): unknown =>
-    methods.has(name) ? (values?.[name] as () => unknown).bind(values) : values?.[name]
+  const valueOf = (name: string): unknown => {
+    const value = values?.[name]
+    return methods.has(name) ? (value as () => unknown).bind(values) : value
+  }
   const passed = (): Partial<Given> =>
     Object.fromEntries(
       names.map((name) => [name, valueOf(name)] as const).filter(([, value]) => value !== undefined),

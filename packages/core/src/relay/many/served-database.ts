@@ -110,6 +110,7 @@ export function serveDatabase(
         await pace.wait(settings.pollMaxMs)
       } catch {
         await sleep(retryPauseMs(failures), stopped.signal)
+        // eslint-disable-next-line no-useless-assignment -- The next failure reads the count, which the linter does not see.
         failures += 1
       }
     }
