@@ -5,7 +5,8 @@ import { freshDatabase } from '@inorder/harness'
 import { expect, test } from 'vitest'
 import { hasReleasedCores, latestRelease } from '../chaos/released-core.ts'
 import { documentedDefaults } from './documented-defaults.ts'
-import { exceptedIn } from './exceptions.ts'
+import { exceptionsOf } from './exceptions.ts'
+import { excuse } from './excuse.ts'
 import { copyRelease, root } from './release-copy.ts'
 import { differences, fieldsOf, type Surface } from './surface.ts'
 
@@ -35,11 +36,12 @@ test.skipIf(!hasReleasedCores())(
       'inorder demo',
       'inorder completion',
     ])
-    const excepted = exceptedIn(latestRelease)
+    const { breaks, unused } = excuse(differences(released, today), exceptionsOf(latestRelease, 'surface'))
     expect(
-      differences(released, today).filter(({ name }) => !excepted.includes(name)),
+      breaks,
       'Keep what was released, and add the new behaviour next to it. For a wrong result or a security fix, see test/compatibility/exceptions.ts.',
     ).toEqual([])
+    expect(unused, 'These exceptions excuse nothing. Remove them from test/compatibility/exceptions.ts.').toEqual([])
   },
 )
 

@@ -10,7 +10,7 @@ import { memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-me
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { hasReleasedCores, releases } from '../chaos/released-core.ts'
-import { exceptedIn } from '../compatibility/exceptions.ts'
+import { exceptionsOf } from '../compatibility/exceptions.ts'
 import { releasedFile } from '../compatibility/release-copy.ts'
 
 const page = readFileSync(new URL('../../SECURITY.md', import.meta.url), 'utf8')
@@ -331,11 +331,16 @@ async function recover(operator: Operator): Promise<unknown> {
 const actions = documents
   .flatMap((of) => Object.entries(calls).map(([name, call]) => [of, name, call] as const))
   // The first release had no erase.
-  .filter(([of, name]) => !(of === 'f8c6282' && name === 'erase') && !exceptedIn(of).includes(`grants for ${name}`))
+  .filter(([of, name]) => !(of === 'f8c6282' && name === 'erase'))
+
+test('every exception for grants names an operator action', () => {
+  const names = releases.flatMap((of) => exceptionsOf(of, 'grants')).flatMap((each) => each.names)
+  expect(Object.keys(calls)).toEqual(expect.arrayContaining(names))
+})
 
 test.each(actions)(
   'the rights of %s are sufficient for every operator action except that of the owner: %s',
-  async (of, _, [call, result]) => {
+  async (of, name, [call, result]) => {
     await as(
       'postgres',
     ).query(`truncate outbox.retentions; delete from outbox.events; delete from outbox.failures; delete from outbox.holds;
@@ -347,7 +352,10 @@ insert into outbox.events (event_id, topic, key, payload, status, attempts, last
 insert into outbox.failures select id, now(), 0, 10, 'relay', status, last_error from outbox.events where attempts > 0;
 insert into outbox.holds (topic) values ('paused')`)
     await using outbox = createOutbox({ client: fromPg(rolesOf(of)('operator')) })
-    expect(await call(outbox.operator({ actor: 'jane' }))).toMatchObject(result)
+    const called = call(outbox.operator({ actor: 'jane' }))
+    if (exceptionsOf(of, 'grants').some(({ names }) => names.includes(name)))
+      await expect(called, 'An exception that excuses nothing must be removed.').rejects.toThrow(/permission denied/)
+    else expect(await called).toMatchObject(result)
   },
 )
 

@@ -83,7 +83,7 @@ grant select, update, delete on processed_events to ${role}`
 
 type Version = typeof current & typeof currentConsumer & typeof currentRedis
 
-/** Loads the core of a release together with the Redis adapter of the same release, which knows nothing of positions. */
+/** Loads the core of a release together with the Redis adapter of the same release. */
 async function loadRelease(commit: string, open: Disposal): Promise<Version> {
   const packages = ['core', 'relay-redis-streams']
   const folder = await extractCommit(
@@ -98,6 +98,13 @@ async function loadRelease(commit: string, open: Disposal): Promise<Version> {
   const entry = join(folder, 'release.ts')
   await writeFile(entry, [...packages, 'core/consumer'].map((name) => `export * from '@inorder/${name}'`).join('\n'))
   return (await import(entry)) as Version
+}
+
+/** The migrations that an inbox of each release lacks. */
+const missingSteps: Readonly<Record<string, readonly string[]>> = {
+  c042da9e: ['inbox-0002', 'inbox-0003', 'inbox-0004', 'inbox-0005'],
+  '04af1c61': ['inbox-0003', 'inbox-0004', 'inbox-0005'],
+  bea39935: [],
 }
 
 const canRunConsumers = hasReleasedCores() && available('redis', { own: true })
@@ -229,10 +236,11 @@ describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the releas
         (ids) => outbox.operator({ actor: 'jane' }).replay({ ids }),
       )
     }
+    /** A replica that records positions also has a row for the empty stream, whose position is 0. */
     const storedPosition = async (): Promise<bigint> =>
       BigInt(
-        (await owner.query<{ position: string }>('select position from inbox_billing.positions')).rows[0]?.position ??
-          0,
+        (await owner.query<{ position: string }>('select max(position) as position from inbox_billing.positions'))
+          .rows[0]?.position ?? 0,
       )
 
     async function deploy(version: Version, replaced: readonly currentConsumer.Consumer[]) {
@@ -252,12 +260,13 @@ describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the releas
 
     await oldOwner.migrate()
     await owner.query(consumerGrants(role))
+    // The step inbox-0004 gives this right to the roles that exist. Releases that have the step document it for new roles.
+    if (missingSteps[commit]?.includes('inbox-0004') !== true)
+      await owner.query(`grant select, insert, update on inbox_billing.sources, inbox_billing.positions to ${role}`)
     const writing = Promise.all([...written].map(write))
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
-    expect(await newOwner.migrate()).toEqual({
-      applied: [...(commit === 'c042da9e' ? ['inbox-0002'] : []), 'inbox-0003', 'inbox-0004', 'inbox-0005'],
-    })
+    expect(await newOwner.migrate()).toEqual({ applied: missingSteps[commit] })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
     await Promise.all([...recordedFrom].map(([key, number]) => applied(key, number + 1)))
@@ -272,7 +281,7 @@ describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the releas
     await repairLate('after the rollback')
     await oldOwner.operator({ actor: 'jane' }).replay({ topic: 'orders', key: 'refund' })
     await applied('refund', 1)
-    // The old replicas have moved the group past the stored position, which looks like a restore to the new replicas.
+    // Replicas that store no positions have moved the group past the stored position, which looks like a restore to the new replicas.
     const fourth = await deploy(upgraded, third)
     isWriting = false
     await writing

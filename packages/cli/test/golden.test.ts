@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { failed, databaseFixture, type DatabaseFixture } from './database.ts'
+import { type GoldenParts, splitGolden } from './golden-file.ts'
 import { inorder } from './terminal.ts'
 
 // Every reading command, on one outbox with faults: on a terminal, in a pipe and as JSON. After an intended change of
@@ -57,7 +58,7 @@ async function fill({ insert, pool, cli }: DatabaseFixture): Promise<void> {
   await cli('hold', '--topic', 'bills', '--reason', 'the printer is out of paper', '--actor', 'jane', '--yes')
 }
 
-test.each(commands.map((command) => [command.join(' '), command] as const))('inorder %s', async (name, command) => {
+async function outputOf(command: readonly string[]): Promise<GoldenParts> {
   const fixture = await databaseFixture()
   try {
     await fill(fixture)
@@ -73,8 +74,25 @@ test.each(commands.map((command) => [command.join(' '), command] as const))('ino
       return `# ${form}, exit code ${ended.code}\n${ended.stdout}${errors}`
     }
     const forms = [await run('on a terminal', true), await run('on a pipe', false), await run('JSON', false, '--json')]
-    await expect(settled(forms.join('\n'))).toMatchFileSnapshot(`golden/${name.split(' --')[0]?.replace(' ', '-')}.txt`)
+    return splitGolden(settled(forms.join('\n')))
   } finally {
     await fixture.pool.end()
   }
+}
+
+// Scripts rely on exit codes and JSON, while texts for people may change. So each has its own file and its own test.
+describe.each(commands.map((command) => [command.join(' '), command] as const))('inorder %s', (name, command) => {
+  const file = `golden/${name.split(' --')[0]?.replace(' ', '-')}`
+  let output: Promise<GoldenParts> | undefined
+
+  test('keeps its exit codes and its JSON', async () => {
+    const { exitCodes, json } = await (output ??= outputOf(command))
+    const lines = [...exitCodes, ...json.map((each) => JSON.stringify(each))]
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`${file}.json.txt`)
+  })
+
+  test('keeps its wording', async () => {
+    const { wording } = await (output ??= outputOf(command))
+    await expect(wording).toMatchFileSnapshot(`${file}.txt`)
+  })
 })

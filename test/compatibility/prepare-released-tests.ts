@@ -1,0 +1,64 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { appendFile, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { ownFiles } from '../../tools/text-checks.mjs'
+import { latestRelease } from '../chaos/released-core.ts'
+import { exceptionsOf } from './exceptions.ts'
+import { redirectImports, type Sources } from './redirect-imports.ts'
+import { root } from './release-copy.ts'
+import { readReports } from './released-types.ts'
+
+/** These tests of the release cannot say whether a user's program still works. */
+const leftOut = [
+  // Their subject is the release's own repository, harness or tools.
+  /^test\/(architecture|harness|releases?|install|compatibility)\//,
+  /\/(example-command|newcomer)\.test\.ts$/,
+  // Their subject is an inner statement or the inner state of a relay.
+  /^packages\/core\/.*\/(plans|statements|random-scripts)\//,
+]
+
+const isSource = (path: string): boolean => /^packages\/[^/]+\/src\//.test(path)
+
+function sourcesSince(releaseFolder: string): Sources {
+  const diff = ['diff', '--find-renames=30%', '-l0', '--name-status', latestRelease, '--', 'packages/*/src/*']
+  const renames = execFileSync('git', diff, { cwd: root, encoding: 'utf8' }).matchAll(/^R\d+\t(.+)\t(.+)$/gm)
+  const reports = [...readReports(releaseFolder).values()].join('\n')
+  return {
+    today: new Map(
+      ownFiles(root)
+        .filter(isSource)
+        .map((path) => [path, readFileSync(join(root, path), 'utf8')]),
+    ),
+    renamed: new Map([...renames].map(([, from = '', to = '']) => [from, to])),
+    publicNames: new Set(reports.match(/(?<=^export (function|const|class) )\w+/gm)),
+  }
+}
+
+/** A test ends at its first failed expectation. If an exception excuses that one, the later expectations must still be checked. */
+function goingOnAfterTexts(path: string, content: string): string {
+  const names = exceptionsOf(latestRelease, 'tests').flatMap((each) => (each.kind === 'wording' ? each.names : []))
+  return names.some((name) => name.startsWith(`${path}: `))
+    ? content.replaceAll(/\bexpect\(/g, 'expect.soft(')
+    : content
+}
+
+/** Puts today's sources under the tests in this copy of the latest release. */
+export async function prepareReleasedTests(folder: string): Promise<void> {
+  const sources = sourcesSince(folder)
+  for (const path of ownFiles(folder).filter((each) => each.endsWith('.ts') && !isSource(each))) {
+    const file = join(folder, path)
+    if (path.endsWith('.test.ts') && leftOut.some((pattern) => pattern.test(path))) await rm(file)
+    else await writeFile(file, goingOnAfterTexts(path, redirectImports(path, await readFile(file, 'utf8'), sources)))
+  }
+  for (const name of await readdir(join(folder, 'packages'))) {
+    await rm(join(folder, 'packages', name, 'src'), { recursive: true })
+    for (const part of ['src', 'package.json'])
+      await cp(join(root, 'packages', name, part), join(folder, 'packages', name, part), { recursive: true })
+  }
+  // The harness of bea39935 keeps every database until the run ends, which takes 16 GB. Its only setup file gets today's hooks.
+  // An import would not do, because vitest runs an imported file only once in each process.
+  const harness = (repository: string, name: string): string => join(repository, 'test/harness/src', name)
+  await cp(harness(root, 'fresh-database.ts'), harness(folder, 'fresh-database.ts'))
+  await appendFile(harness(folder, 'capture-warnings.ts'), await readFile(harness(root, 'drop-databases.ts')))
+}
