@@ -32,9 +32,11 @@ const wantedPart = wanted + (filter ?? '')
 
 if (installed !== wantedPart) {
   const windows = process.platform === 'win32'
-  // The output of the installation goes to stderr, because scripts parse the stdout of `--json`.
-  const only = filter === undefined ? [] : ['--prod', '--filter', filter]
+  // With an empty cache, a partial installation stood still for two minutes after pnpm had checked the whole lock file against its
+  // policies. The full installation of CI makes that check for every change, and pnpm always checks the hash of each package.
+  const only = filter === undefined ? [] : ['--prod', '--filter', filter, '--trust-lockfile']
   const args = ['--yes', packageManager, 'install', '--frozen-lockfile', ...only]
+  // The output of the installation goes to stderr, because scripts parse the stdout of `--json`.
   const install = spawnSync(windows ? 'npx.cmd' : 'npx', args, {
     cwd: root,
     stdio: ['ignore', 2, 2],
