@@ -5,8 +5,8 @@ import { available, createServerFolder, currentCommit, runtimeProgram } from '@i
 import { campaignsPage, campaignsPageFile } from '../test/chaos/campaigns-page.ts'
 import { packPackages } from './pack-packages.mjs'
 
-// Runs the projects `release*` of vitest.config.ts on Node 24 with RabbitMQ 4. Arguments go to `npm test`. A run without
-// arguments plays all campaigns, so it also writes their table.
+// Runs release tests on Node 24 with RabbitMQ 4. The first argument names their projects, and further arguments go to `npm test`.
+// A run of the whole part `campaigns` also writes the table of the campaigns.
 
 if (!available('micromamba')) process.exit(2)
 const [given, commit, folder] = [process.argv.slice(2), currentCommit(), createServerFolder('release').path]
@@ -17,8 +17,7 @@ writeFileSync(campaignRows, '')
 // The tests share these tarballs, so they must exist before the first test starts.
 await packPackages((process.env.INORDER_TARBALLS ??= join(folder, 'tarballs')))
 
-const projects = given.some((word) => word.startsWith('--project')) ? [] : ['--project=release*']
-const { status } = spawnSync(node, ['tools/test.mjs', ...projects, ...given], {
+const { status } = spawnSync(node, ['tools/test.mjs', ...given], {
   stdio: 'inherit',
   env: {
     // `.ci/run` has already tested the RabbitMQ of the operating system.
@@ -32,6 +31,7 @@ const { status } = spawnSync(node, ['tools/test.mjs', ...projects, ...given], {
   },
 })
 const rows = readFileSync(campaignRows, 'utf8').match(/.+/g)
-if (rows !== null && given.length === 0) writeFileSync(campaignsPageFile, campaignsPage(commit, rows))
+if (rows !== null && given.join() === '--project=release-campaigns*')
+  writeFileSync(campaignsPageFile, campaignsPage(commit, rows))
 else if (rows !== null) console.log(campaignsPage(commit, rows))
 process.exitCode = status ?? 1

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { createVitest, type TestRunResult, type TestSpecification } from 'vitest/node'
+import { projectsOfMutants } from '../tiers/projects.ts'
 import type { NamedTest } from './mutant.ts'
 
 /** One test that ran. */
@@ -31,7 +32,7 @@ export async function openRunner(folder: string, signal: AbortSignal): Promise<R
   const vitest = await createVitest('test', {
     root: folder,
     watch: false,
-    project: ['unit', 'integration', 'release'],
+    project: [...projectsOfMutants],
     // Many mutants make their test hang. Without a mutant, each test has to pass in this time too.
     testTimeout: 30_000,
     reporters: [{}],
