@@ -1,5 +1,5 @@
-// `npm test` runs the tests of every change: the projects `unit` and `integration` of vitest.config.ts.
-// `npm test -- proxy` runs every file whose path contains "proxy", `npm test -- --project=NAME` a project of vitest.config.ts.
+// `npm test` runs the quick tier, which needs only Node.js: the projects `unit` and `quick` of test/tiers/projects.ts.
+// `npm test -- proxy` runs the files of every tier whose path contains "proxy", and `npm test -- --project=NAME` runs one project.
 // In the folder of a package it runs that package's files, of every tier.
 // All other arguments go to vitest. With --json: progress on stderr, and {passed, failed, skipped, seconds, ok} as the last
 // line on stdout.
@@ -10,20 +10,20 @@ import { constants } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { closingText } from './closing-text.mjs'
+import { closingText, durationText } from './closing-text.mjs'
 import { buildPackages } from './pack-packages.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const json = process.argv.includes('--json')
 const given = process.argv.slice(2).filter((argument) => argument !== '--json')
 const choosesItself = given.some((argument) => !argument.startsWith('-') || argument.startsWith('--project'))
-const quick = choosesItself ? [] : ['--project=unit', '--project=integration']
+const quick = choosesItself ? [] : ['--project=unit', '--project=quick']
 const isInPackage = dirname(process.cwd()) === join(root, 'packages')
 const args = isInPackage ? ofPackage(given) : [...quick, ...given]
 const vitest = join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs')
 const began = performance.now()
 // Otherwise one test would build while another one packs.
-if (given.includes('--project=release*')) await buildPackages()
+if (given.some((argument) => argument.startsWith('--project=release'))) await buildPackages()
 const run = spawn(process.execPath, [vitest, 'run', ...args], {
   cwd: root,
   // The closing-line reporter writes its counts to the fourth one, a pipe.
@@ -41,7 +41,11 @@ run.on('close', async (code, signal) => {
   if (status !== 0 && tally.failed === 0) tally.failed = 1
   const ok = tally.failed === 0
   const seconds = Math.round((performance.now() - began) / 1000)
-  console.log(json ? JSON.stringify({ ...tally, seconds, ok }) : `${closingText(tally)}\nTime: ${inWords(seconds)}`)
+  console.log(
+    json ? JSON.stringify({ ...tally, seconds, ok }) : `${closingText(tally)}\nTime: ${durationText(seconds)}`,
+  )
+  if (!json && !isInPackage && !choosesItself)
+    console.log('These were the quick tests. `npm run test:integration` runs the others, including those with brokers.')
   process.exitCode = ok ? 0 : status || 1
 })
 
@@ -52,11 +56,7 @@ function ofPackage(all) {
   const files = readdirSync('test', { recursive: true })
     .map((file) => resolve('test', file))
     .filter((file) => file.endsWith('.test.ts') && (words.length === 0 || words.some((word) => file.includes(word))))
-  if (files.length > 0) return ['--project=!*postgres-14', ...files, ...all.slice(words.length)]
+  if (files.length > 0) return [...files, ...all.slice(words.length)]
   console.error(`No test file of this package has ${words.join(' or ')} in its path.`)
   process.exit(1)
-}
-
-function inWords(seconds) {
-  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`
 }

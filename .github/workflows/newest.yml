@@ -26,9 +26,12 @@ jobs:
           node-version: 24
           package-manager-cache: false
       # The runner already has Java and Maven.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer nats-server rabbitmq-server
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer rabbitmq-server
       - run: node tools/install-newest.mjs
       - run: npm test
+      - name: Test with the brokers
+        if: ${{ !cancelled() }}
+        run: npm run test:integration
       - name: Test the database libraries and the instrumentations
         if: ${{ !cancelled() }}
         run: npm test -- packages/core/test/postgres/clients test/scenarios/tracing

@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { ownFiles } from '../../tools/text-checks.mjs'
+import { projectsOf } from '../tiers/projects.ts'
 import { type Manifest, packageFaults } from './package-rules.ts'
-import { indexFaults, markFaults, nameFaults, type Rule, sqlFaults } from './rules.ts'
+import { indexFaults, markFaults, nameFaults, type Rule, sqlFaults, switchFaults } from './rules.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const files = ownFiles(root)
@@ -56,6 +57,10 @@ test('no two types of core share a name', () => {
 
 test('an index only re-exports', () => {
   expect(faults(indexFaults, sources)).toEqual([])
+})
+
+test('no test is switched off, singled out or retried', () => {
+  expect(faults(switchFaults, sources)).toEqual([])
 })
 
 test('every public package has a README and the license', () => {
@@ -114,6 +119,19 @@ test('every guarantee is listed with a test that exists', () => {
   const missing = listed.filter(([, name = '', title = '']) => !named(name).some((content) => content.includes(title)))
   expect(missing.map(([row]) => row)).toEqual([])
 })
+
+test.each(['P1', 'P2', 'P3', 'P4', 'P5', 'P6', 'P7', 'P8', 'P9'])(
+  'npm test runs a test of the promise %s',
+  (promise) => {
+    const row = new RegExp(`^\\| ${promise}:.*\\| \`(.+?)\`: (.+) \\|$`, 'gm')
+    const quick = files.filter((path) => projectsOf(path).includes('quick'))
+    // A row can name a file of shared cases, which the test files import.
+    const isRun = (name: string, title: string): boolean =>
+      quick.some((path) => (path.endsWith(`/${name}`) ? read(path).includes(title) : read(path).includes(`/${name}'`)))
+    const rows = [...read('docs/contributing/tested-guarantees.md').matchAll(row)]
+    expect(rows.filter(([, name = '', title = '']) => isRun(name, title))).not.toEqual([])
+  },
+)
 
 test('every option that takes a function has a test of its faults, and is on the page about functions', () => {
   /** Webhooks and NestJS describe and test their own functions. */

@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { available } from '@inorder/harness'
 import { Webhook } from 'standardwebhooks'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { publish, publisherFor, receiverFor, secrets } from './fixture.ts'
@@ -90,7 +91,7 @@ describe('a delivery', () => {
     expect(await publish(await publisherFor(url))).toMatchObject({ acknowledged: 1 })
   })
 
-  test('by TLS needs a certificate that is trusted', async () => {
+  test.skipIf(!available('openssl'))('by TLS needs a certificate that is trusted', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'inorder-tls-'))
     onTestFinished(() => rm(folder, { recursive: true }))
     const files = ['cert.pem', 'key.pem'].map((name) => join(folder, name)) as [string, string]

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { exampleEvent as event } from '@inorder/conformance'
 import type { Publisher, RunResult } from '@inorder/core'
-import { available, type KafkaServer, startKafka } from '@inorder/harness'
+import { type KafkaServer, startKafka } from '@inorder/harness'
 import type { SASLCustomAuthenticator } from '@platformatic/kafka'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -14,7 +14,7 @@ const soon = (): AbortSignal => AbortSignal.timeout(20_000)
 const passwords = { shop: 'open-sesame', guest: 'let-me-in' }
 type User = keyof typeof passwords
 
-describe.skipIf(!available('kafka'))('kafkaPublisher and kafkaReader', () => {
+describe('kafkaPublisher and kafkaReader', () => {
   let server: KafkaServer
   let direct: Observer
 

@@ -1,5 +1,5 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { available, type KafkaServer, startKafka } from '@inorder/harness'
+import { type KafkaServer, startKafka } from '@inorder/harness'
 import { type CloudEvent, Kafka } from 'cloudevents'
 import type { KafkaMessage } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -10,7 +10,7 @@ import { observe, type Observer } from './fixture.ts'
 const source = 'https://shop.example/orders'
 const traceparent = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01'
 
-describe.skipIf(!available('kafka'))('kafkaPublisher with cloudEvents', () => {
+describe('kafkaPublisher with cloudEvents', () => {
   let server: KafkaServer
   let direct: Observer
 

@@ -1,6 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import type { Publisher } from '@inorder/core'
-import { available, type KafkaServer, startKafka } from '@inorder/harness'
+import { type KafkaServer, startKafka } from '@inorder/harness'
 import type { ConsumerRunConfig, KafkaMessage } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { decodeRecord } from '../src/index.ts'
@@ -27,7 +27,7 @@ const ways: [string, (work: Work) => ConsumerRunConfig, number[]][] = [
   ],
 ]
 
-describe.skipIf(!available('kafka'))('the order of a key in a partition', () => {
+describe('the order of a key in a partition', () => {
   let server: KafkaServer
   let direct: Observer
 

@@ -2,7 +2,7 @@ import { cpSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { exampleEvent as event } from '@inorder/conformance'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { available, type KafkaServer, startKafka, startProxy, type TcpProxy, until } from '@inorder/harness'
+import { type KafkaServer, startKafka, startProxy, type TcpProxy, until } from '@inorder/harness'
 import kafkajs from 'kafkajs'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { clientName, kafkaPublisher, type KafkaPublisherOptions } from './clients.ts'
@@ -15,7 +15,7 @@ const within = (ms: number): AbortSignal => AbortSignal.timeout(ms)
 /** Before a request of the client times out, which takes 5 s, or its attempts end, which takes 15 s. */
 const soonMs = 4500
 
-describe.skipIf(!available('kafka'))('kafkaPublisher', () => {
+describe('kafkaPublisher', () => {
   let proxy: TcpProxy
   let server: KafkaServer
   /** Past the proxy, as a user that nothing is denied to. */

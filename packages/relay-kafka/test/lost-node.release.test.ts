@@ -1,6 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { available, createKafkaTopics, type KafkaServer, startKafkaCluster, until } from '@inorder/harness'
+import { createKafkaTopics, type KafkaServer, startKafkaCluster, until } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { partitionOf } from '../src/record.ts'
 import { kafkaPublisher } from './clients.ts'
@@ -16,7 +16,7 @@ function eventFor(topic: string, partition: number): OutboxEvent {
   }
 }
 
-describe.skipIf(!available('kafka'))('kafkaPublisher, while one node of the cluster is down,', () => {
+describe('kafkaPublisher, while one node of the cluster is down,', () => {
   let nodes: readonly KafkaServer[] = []
   let direct: Observer
   const opened: Publisher[] = []

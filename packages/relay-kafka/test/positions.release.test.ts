@@ -1,4 +1,4 @@
-import { available, startKafka } from '@inorder/harness'
+import { startKafka } from '@inorder/harness'
 import { afterAll, beforeAll, describe } from 'vitest'
 import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
 import { clients } from './clients.ts'
@@ -12,7 +12,7 @@ async function startBroker() {
 
 type Broker = Awaited<ReturnType<typeof startBroker>>
 
-describe.skipIf(!available('kafka'))('the positions of an inbox', () => {
+describe('the positions of an inbox', () => {
   let brokers: [Broker, Broker]
 
   beforeAll(async () => {

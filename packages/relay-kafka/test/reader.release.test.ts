@@ -1,6 +1,6 @@
 import { exampleEvent as event } from '@inorder/conformance'
 import type { Arrival, OutboxEvent, Publisher } from '@inorder/core'
-import { available, type KafkaServer, startKafka, startProxy, type TcpProxy } from '@inorder/harness'
+import { type KafkaServer, startKafka, startProxy, type TcpProxy } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as kafkaJs from '../src/index.ts'
 import { clientName, kafkaPublisher, kafkaReader } from './clients.ts'
@@ -8,7 +8,7 @@ import { all, observe, type Observer } from './fixture.ts'
 
 const soon = (): AbortSignal => AbortSignal.timeout(20_000)
 
-describe.skipIf(!available('kafka'))('kafkaReader', () => {
+describe('kafkaReader', () => {
   let proxy: TcpProxy
   let server: KafkaServer
   let direct: Observer

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { exampleEvent, receiverCases } from '@inorder/conformance'
 import { fromPg, type OutboxEvent, type Receiver } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { available, freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
+import { freshDatabase, startKafka, startProxy, until } from '@inorder/harness'
 import kafkajs, { type KafkaConfig } from 'kafkajs'
 import pg from 'pg'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -33,7 +33,7 @@ async function check(receiver: Receiver): Promise<string[]> {
   return notices
 }
 
-describe.skipIf(!available('kafka'))('kafkaReceiver', { timeout: 90_000 }, async () => {
+describe('kafkaReceiver', { timeout: 90_000 }, async () => {
   const proxy = await startProxy(1)
   const server = await startKafka({
     advertisedPort: proxy.port,

@@ -1,5 +1,4 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { available } from '@inorder/harness'
 import { type CloudEvent, Kafka } from 'cloudevents'
 import type { GetMessage } from 'amqplib'
 import { describe, expect, test } from 'vitest'
@@ -9,7 +8,7 @@ import { publish, setUpBench } from './fixture.ts'
 const source = 'https://shop.example/orders'
 const traceparent = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01'
 
-describe.skipIf(!available('rabbitmq'))('rabbitMqPublisher with cloudEvents', async () => {
+describe('rabbitMqPublisher with cloudEvents', async () => {
   const { observer, connected } = await setUpBench()
 
   async function throughRabbitMq(queue: string, part: Parameters<typeof event>[0]): Promise<GetMessage> {

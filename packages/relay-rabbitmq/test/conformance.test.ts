@@ -1,10 +1,10 @@
 import { conformanceCases } from '@inorder/conformance'
-import { available, startProxy, startRabbitMq } from '@inorder/harness'
+import { startProxy, startRabbitMq } from '@inorder/harness'
 import { afterAll, describe, expect, test } from 'vitest'
 import { rabbitMqPublisher, type RabbitMqPublisherOptions } from '../src/index.ts'
 import { observe } from './fixture.ts'
 
-describe.skipIf(!available('rabbitmq'))('rabbitMqPublisher keeps the publish contract', async () => {
+describe('rabbitMqPublisher keeps the publish contract', async () => {
   const server = await startRabbitMq()
   const proxy = await startProxy(server.port)
   const direct = await observe(server.url)

@@ -2,12 +2,12 @@ import { getEventListeners } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { exampleEvent as event } from '@inorder/conformance'
 import type { OutboxEvent, Publisher } from '@inorder/core'
-import { available, startProxy } from '@inorder/harness'
+import { startProxy } from '@inorder/harness'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { RabbitMqPublisherOptions } from '../src/index.ts'
 import { eventually, idsOf, observe, publish, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
 
-describe.skipIf(!available('rabbitmq'))('faults of RabbitMQ', async () => {
+describe('faults of RabbitMQ', async () => {
   const bench = await setUpBench()
   const { server, idsIn } = bench
   const proxy = await startProxy(server.port)

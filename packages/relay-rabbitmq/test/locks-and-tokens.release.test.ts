@@ -3,11 +3,11 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { exampleEvent as event } from '@inorder/conformance'
-import { available, startProxy } from '@inorder/harness'
+import { startProxy } from '@inorder/harness'
 import { afterAll, describe, expect, test } from 'vitest'
 import { addUser, eventually, idsOf, publish, publishUntilAcknowledged, run, setUpBench } from './fixture.ts'
 
-describe.skipIf(!available('rabbitmq'))('a publisher that reconnects', async () => {
+describe('a publisher that reconnects', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'inorder-keys-'))
   afterAll(() => rmSync(folder, { recursive: true }))
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })

@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net'
 import { exampleEvent as event } from '@inorder/conformance'
-import { available } from '@inorder/harness'
 import { connect } from 'amqplib'
 import { describe, expect, test } from 'vitest'
 import { decodeMessage, rabbitMqReader } from '../src/index.ts'
@@ -9,7 +8,7 @@ import { arrivalsOf, idsOf, publish, publishUntilAcknowledged, run, setUpBench }
 
 const classic = { arguments: {} }
 
-describe.skipIf(!available('rabbitmq'))('queues of RabbitMQ', async () => {
+describe('queues of RabbitMQ', async () => {
   const bench = await setUpBench({ plugins: ['rabbitmq_consistent_hash_exchange'] })
   const { server, observer, connected, idsIn } = bench
   const { channel } = observer

@@ -1,6 +1,6 @@
 import { receiverCases } from '@inorder/conformance'
 import type { ReceivedMessage } from '@inorder/core'
-import { available, startProxy } from '@inorder/harness'
+import { startProxy } from '@inorder/harness'
 import type { Options } from 'amqplib'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { expectCount } from '../../core/test/support/broker-count.ts'
@@ -13,7 +13,7 @@ const single = { 'x-single-active-consumer': true }
 const quorum = { ...single, 'x-queue-type': 'quorum' }
 const delayed = (type: string): object => ({ 'x-delayed-retry-type': type, 'x-delayed-retry-min': 1000 })
 
-describe.skipIf(!available('rabbitmq'))('rabbitMqReceiver', async () => {
+describe('rabbitMqReceiver', async () => {
   const { server, observer, connected } = await setUpBench()
   const proxy = await startProxy(server.port)
   const proxied = `amqp://guest:guest@127.0.0.1:${proxy.port}`

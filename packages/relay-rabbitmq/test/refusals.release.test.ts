@@ -1,5 +1,5 @@
 import { exampleEvent as event } from '@inorder/conformance'
-import { available, startProxy } from '@inorder/harness'
+import { startProxy } from '@inorder/harness'
 import { describe, expect, test } from 'vitest'
 import type { RabbitMqPublisherOptions } from '../src/index.ts'
 import { messageRefusals } from './message-refusals.ts'
@@ -8,7 +8,7 @@ import { addUser, idsOf, publish, publishUntilAcknowledged, refusal, run, setUpB
 const maxMessageBytes = 300_000
 const frameBytes = 16_384
 
-describe.skipIf(!available('rabbitmq'))('a setting that RabbitMQ refuses', async () => {
+describe('a setting that RabbitMQ refuses', async () => {
   const settings = { max_message_size: String(maxMessageBytes), frame_max: String(frameBytes) }
   const bench = await setUpBench({ settings, tls: true })
   const { server, observer, create, connected } = bench

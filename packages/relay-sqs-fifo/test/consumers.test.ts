@@ -7,7 +7,7 @@ import {
   SendMessageCommand,
 } from '@aws-sdk/client-sqs'
 import type { OutboxEvent, Publisher } from '@inorder/core'
-import { available, startElasticMq, startFauxqs } from '@inorder/harness'
+import { startElasticMq, startFauxqs } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { decodeMessage, sqsFifoPublisher, type SqsFifoPublisherOptions } from '../src/index.ts'
 import { configFor, type Observer, patience, publishAll, run } from './fixture.ts'
@@ -142,7 +142,7 @@ describe('the order of a key in SQS', async () => {
 })
 
 /** It delivers several messages of a group at the same time, as SQS does. */
-describe.skipIf(!available('elasticmq'))('several messages of a key in one call', async () => {
+describe('several messages of a key in one call', async () => {
   const { direct, sqsProxy } = await emulatorFixture(startElasticMq)
 
   test('stay in order when the consumer stops at the first failure, and do not when it continues', async () => {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { OutboxEvent, Publisher, RunResult } from '@inorder/core'
-import { available, startElasticMq } from '@inorder/harness'
+import { startElasticMq } from '@inorder/harness'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { decodeMessage, groupOf, sqsFifoPublisher, type SqsFifoPublisherOptions } from '../src/index.ts'
 import { type SqsProxy, type SentEntry } from './sqs-proxy.ts'
@@ -8,7 +8,7 @@ import { configFor, patience, publishAll, run } from './fixture.ts'
 import { emulatorFixture } from './emulator-fixture.ts'
 
 /** ElasticMQ holds messages to the limits of SQS. */
-describe.skipIf(!available('elasticmq'))('a message of sqsFifoPublisher on ElasticMQ', async () => {
+describe('a message of sqsFifoPublisher on ElasticMQ', async () => {
   const { direct, sqsProxy } = await emulatorFixture(startElasticMq)
   let created = 0
 

@@ -1,7 +1,7 @@
 import { DeleteMessageCommand, ReceiveMessageCommand, SendMessageCommand } from '@aws-sdk/client-sqs'
 import { exampleEvent } from '@inorder/conformance'
 import type { Arrival } from '@inorder/core'
-import { available, startElasticMq, startFauxqs } from '@inorder/harness'
+import { startElasticMq, startFauxqs } from '@inorder/harness'
 import { afterAll, describe, expect, test } from 'vitest'
 import { sqsFifoPublisher, sqsFifoReader } from '../src/index.ts'
 import { configFor, observe, publishAll, readAll, run } from './fixture.ts'
@@ -19,12 +19,12 @@ describe('sqsFifoReader', () => {
 })
 
 const emulators = [
-  ['ElasticMQ', available('elasticmq'), startElasticMq],
-  ['fauxqs', true, startFauxqs],
+  ['ElasticMQ', startElasticMq],
+  ['fauxqs', startFauxqs],
 ] as const
 
-describe.each(emulators)('on %s', (_, present, start) => {
-  describe.skipIf(!present)('sqsFifoReader', async () => {
+describe.each(emulators)('on %s', (_, start) => {
+  describe('sqsFifoReader', async () => {
     const server = await start()
     const direct = observe(server.endpoint)
     const config = configFor(server.endpoint)

@@ -3,7 +3,7 @@ import { CreateQueueCommand, GetQueueAttributesCommand, SendMessageCommand, SQSC
 import { receiverCases } from '@inorder/conformance'
 import { fromPg, type OutboxEvent, type Receiver, type ReceiverContext } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
-import { available, freshDatabase, startElasticMq, startFauxqs, startProxy } from '@inorder/harness'
+import { freshDatabase, startElasticMq, startProxy } from '@inorder/harness'
 import pg from 'pg'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { expectCount } from '../../core/test/support/broker-count.ts'
@@ -15,9 +15,6 @@ import {
 } from '../src/index.ts'
 import { emulatorFixture } from './emulator-fixture.ts'
 import { configFor, patience, publishAll, run } from './fixture.ts'
-
-/** fauxqs delivers one message of a group at a time, so it shows less. */
-const start = available('elasticmq') ? startElasticMq : startFauxqs
 
 /** One connection. `ended` resolves with its error. */
 function connect(
@@ -47,7 +44,7 @@ const idsOf = (events: readonly OutboxEvent[]): string[] => events.map(({ eventI
 const check = async (receiver: Receiver): Promise<void> => receiver.check?.({ name: 'billing', signal: patience() })
 
 describe('sqsFifoReceiver', async () => {
-  const server = await start()
+  const server = await startElasticMq()
   const { direct, sqsProxy } = await emulatorFixture(() => Promise.resolve(server))
   const config = configFor(server.endpoint)
   const through = { config: { ...configFor(sqsProxy.endpoint), maxAttempts: 1 } }
@@ -106,8 +103,7 @@ describe('sqsFifoReceiver', async () => {
     })
   })
 
-  // fauxqs refuses characters above U+FFFF in a body.
-  test.skipIf(!available('elasticmq')).each<[string, Partial<SqsFifoPublisherOptions>]>([
+  test.each<[string, Partial<SqsFifoPublisherOptions>]>([
     ['a structured body', { format: 'structured', binary: 'base64' }],
     ['CloudEvents', { cloudEvents: { source: '/shop' } }],
   ])('decodes %s byte for byte', async (_, form) => {

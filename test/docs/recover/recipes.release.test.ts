@@ -316,8 +316,9 @@ test('every command of the guide to recovery belongs to a tested recipe', () => 
 describe.each(Object.entries(recipes))(
   'the recipe "%s"',
   (heading, { brokers = ['redis'] as const, leavesFindings, follow }) => {
+    // One recipe moves from its broker to Redis.
     for (const name of brokers)
-      test.skipIf(!canStartBroker(name))(
+      test.skipIf(!canStartBroker(name) || !canStartBroker('redis'))(
         `gives each wanted event one effect, in order, on ${name}`,
         { timeout: 300_000 },
         async () => {

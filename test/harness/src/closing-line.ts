@@ -15,7 +15,12 @@ export function closingLine(): Reporter {
     onInit() {
       // The exit event is the last moment: vitest prints its own summary after onTestRunEnd.
       process.once('exit', (code) => {
-        if (tally.failed === 0 && (code !== 0 || !finished || tally.passed === 0)) tally.failed = 1
+        if (tally.failed === 0 && (code !== 0 || !finished || tally.passed === 0)) {
+          tally.failed = 1
+          console.error(
+            `The run counts as one failure, because ${finished && tally.passed === 0 ? 'no test has passed' : 'it did not end normally'}.`,
+          )
+        }
         if (tally.failed > 0) process.exitCode = code === 0 ? 1 : code
         const pipe = process.env.INORDER_TALLY_FD
         if (pipe === undefined) console.log(closingText(tally))

@@ -17,9 +17,9 @@ declare module 'vitest' {
  * Gives a project's tests one PostgreSQL: the one in INORDER_TEST_POSTGRES, else a private one. The projects for
  * PostgreSQL 14 always have a private one of that version.
  */
-export async function setup(project: TestProject): Promise<(() => Promise<void>) | undefined> {
-  // INORDER_REQUIRE=all needs every server. Fetch them here, where no test has a time limit.
-  if (process.env.INORDER_REQUIRE === 'all') await fetchServers()
+export async function setup(project: TestProject): Promise<() => Promise<void>> {
+  // INORDER_REQUIRE=all needs every server. Fetch them here, where no test has a time limit. The quick tier uses none of them.
+  if (process.env.INORDER_REQUIRE === 'all' && project.name !== 'quick') await fetchServers()
   const databasePrefix = `inorder_${randomBytes(4).toString('hex')}_`
   project.provide('databasePrefix', databasePrefix)
   const oldest = project.name.endsWith('postgres-14')
@@ -28,10 +28,12 @@ export async function setup(project: TestProject): Promise<(() => Promise<void>)
     project.provide('postgresUrl', given)
     return () => dropDatabases(given, databasePrefix)
   }
-  // Autovacuum would visit each of a thousand abandoned databases every minute.
-  const server = await startPostgres({ settings: { autovacuum_naptime: '1d' }, ...(oldest ? { major: 14 } : {}) })
+  // Autovacuum would change the statistics under a test, and its visits would delay the drop of a database. By default the
+  // write-ahead log could take 1 GB of the temporary folder.
+  const server = await startPostgres({
+    settings: { autovacuum_naptime: '1d', max_wal_size: '96MB' },
+    ...(oldest ? { major: 14 } : {}),
+  })
   project.provide('postgresUrl', server.url())
-  // Its watchdog ends it after this process. Here it would take up to two minutes on a busy machine: hundreds of databases
-  // are tens of thousands of files.
-  return undefined
+  return () => server.stop()
 }

@@ -27,7 +27,15 @@ export {
   startRedisCluster,
   startSentinel,
 } from './redis.ts'
-export { available, borrowRedis, givenUrl, lacking, missingPrograms, type ServerName } from './require-server.ts'
+export {
+  available,
+  borrowRedis,
+  givenUrl,
+  lacking,
+  missingPrograms,
+  missingServers,
+  type ServerName,
+} from './require-server.ts'
 export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'
 export { createServerFolder } from './server-folder.ts'
 export { type StandbyOptions, type StandbyServer, startStandby, takeBaseBackup } from './standby.ts'

@@ -1,12 +1,12 @@
 import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-/** Debian's folder for administration programs, which is not in the PATH of ordinary users. */
-const systemFolder = '/usr/sbin'
-
 /** The path of an installed program, or undefined. */
 export function programOnPath(name: string): string | undefined {
-  const folders = [...(process.env.PATH ?? '').split(delimiter), systemFolder].filter((folder) => folder !== '')
+  const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '')
+  // Debian has some servers in /usr/sbin, which is not in the PATH of ordinary users. A PATH without /usr/bin leaves out the
+  // programs of the system on purpose.
+  if (folders.includes('/usr/bin')) folders.push('/usr/sbin')
   return folders.map((folder) => join(folder, name)).find(isExecutable)
 }
 

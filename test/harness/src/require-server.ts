@@ -9,6 +9,8 @@ export type ServerName =
   | 'pg_dump'
   | 'redis'
   | 'pgbouncer'
+  | 'openssl'
+  | 'prlimit'
   | 'nginx'
   | 'chromium'
   | 'promtool'
@@ -57,6 +59,14 @@ const SOURCES: Record<ServerName, Source> = {
     programs: ['pgbouncer'],
     howToGet: 'apt-get install pgbouncer',
   },
+  openssl: {
+    programs: ['openssl'],
+    howToGet: 'apt-get install openssl',
+  },
+  prlimit: {
+    programs: ['prlimit'],
+    howToGet: 'apt-get install util-linux',
+  },
   nginx: {
     programs: ['nginx', 'openssl'],
     howToGet: 'apt-get install nginx openssl',
@@ -87,6 +97,11 @@ const SOURCES: Record<ServerName, Source> = {
 /** Programs that are not on the PATH, without which this server cannot be started here. */
 export function missingPrograms(server: ServerName): string[] {
   return SOURCES[server].programs.filter((program) => programOnPath(program) === undefined)
+}
+
+/** The servers that cannot be started here. */
+export function missingServers(): ServerName[] {
+  return (Object.keys(SOURCES) as ServerName[]).filter((server) => !isInstalled(server))
 }
 
 function isInstalled(server: ServerName): boolean {

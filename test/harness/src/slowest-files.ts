@@ -1,6 +1,6 @@
 import type { Reporter, TestModule } from 'vitest/node'
 
-/** Prints the files that took longest, with their imports and servers. SLOWEST_FILES sets how many; the default is ten. */
+/** Prints the files that took longest, with their imports and servers. SLOWEST_FILES sets how many; the default is none. */
 export function slowestFiles(): Reporter {
   const began = new Map<string, number>()
   const files: { name: string; seconds: number }[] = []
@@ -15,8 +15,8 @@ export function slowestFiles(): Reporter {
     },
     onTestRunEnd() {
       const ended = files.splice(0).sort((a, b) => b.seconds - a.seconds)
-      if (ended.length <= 10) return
-      const slowest = ended.slice(0, Number(process.env.SLOWEST_FILES ?? 10))
+      const slowest = ended.slice(0, Number(process.env.SLOWEST_FILES ?? 0))
+      if (slowest.length === 0) return
       console.log('The slowest files:')
       for (const { name, seconds } of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`)
     },

@@ -1,5 +1,5 @@
 import { type Arrival, createOutbox, type DestinationReader, fromPg } from '@inorder/core'
-import { type OwnServer, runCommand, type TcpProxy } from '@inorder/harness'
+import { available, type OwnServer, runCommand, type TcpProxy } from '@inorder/harness'
 import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
 import pg from 'pg'
@@ -35,7 +35,7 @@ async function* replay(arrivals: readonly Arrival[]): AsyncGenerator<Arrival> {
   yield* arrivals
 }
 
-const kafka: BrokerRow = ['kafka', [kill, freeze, fillDisk]]
+const kafka: BrokerRow = ['kafka', [kill, freeze, ...(available('prlimit') ? [fillDisk] : [])]]
 /** ElasticMQ keeps everything in memory, so it is not killed. */
 const brokers: BrokerRow[] = [['redis', [kill, freeze]], kafka, ['rabbitmq', [kill, freeze]], ['sqs', [freeze]]]
 

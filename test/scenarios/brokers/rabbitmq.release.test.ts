@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { createOutbox, type EventInput, fromPg, type Outbox, type Relay, type RelayOptions } from '@inorder/core'
-import { available, startProxy, startRabbitMq } from '@inorder/harness'
+import { startProxy, startRabbitMq } from '@inorder/harness'
 import { rabbitMqPublisher, type RabbitMqPublisherOptions, rabbitMqReader } from '@inorder/relay-rabbitmq'
 import { type Channel, connect } from 'amqplib'
 import pg from 'pg'
@@ -20,7 +20,7 @@ interface RabbitMqFixture {
   readonly published: (count: number) => Promise<void>
 }
 
-describe.skipIf(!available('rabbitmq'))('a relay to RabbitMQ', async () => {
+describe('a relay to RabbitMQ', async () => {
   const server = await startRabbitMq()
   const proxy = await startProxy(server.port)
   const proxied = server.url.replace(String(server.port), String(proxy.port))

@@ -123,6 +123,8 @@ async function rabbitMq(folder: string): Promise<Broker> {
   return { server, variables, reader: rabbitMqReader({ url, queues }) }
 }
 
+const canStart = (name: ServerName): boolean => available(name, { own: true }) && available('openssl')
+
 /** It demands a certificate of the client. */
 async function redis(folder: string): Promise<Broker> {
   const [cert, key, secret] = [join(folder, 'cert.pem'), join(folder, 'key.pem'), join(folder, 'password')]
@@ -154,7 +156,7 @@ describe.each<[ServerName | 'fauxqs', (folder: string) => Promise<Broker>]>([
   ['rabbitmq', rabbitMq],
   ['redis', redis],
 ])('a relay of variables alone, with %s,', (name, start) => {
-  const isInstalled = name === 'fauxqs' || available(name, { own: true })
+  const isInstalled = name === 'fauxqs' || canStart(name)
   test.skipIf(!isInstalled)('publishes its topics in order, and shows no password', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -195,7 +197,7 @@ describe.each<[ServerName, (folder: string) => Promise<Broker>, string]>([
   ['rabbitmq', rabbitMq, 'INORDER_BROKER_URL'],
   ['redis', redis, 'INORDER_BROKER_PASSWORD'],
 ])('the publisher of variables, with %s,', (name, start, secret) => {
-  test.skipIf(!available(name, { own: true }))('reads rotated files again, and outlasts their removal', async () => {
+  test.skipIf(!canStart(name))('reads rotated files again, and outlasts their removal', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'inorder-variables-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const { server, variables } = await start(folder)

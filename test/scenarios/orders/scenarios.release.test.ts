@@ -13,12 +13,15 @@ async function play(name: string, broker: OrdersBroker): Promise<unknown> {
   return lastJson(end)
 }
 
-/** Redis has all of them, because it starts soonest; the others those in which the broker itself is the subject. */
+/**
+ * Redis has all scenarios, because it starts soonest. On the other brokers, one scenario shows that the example is wired correctly.
+ * Their faults are played by chaos/effects/brokers.release.test.ts and brokers/outage.release.test.ts.
+ */
 const inShort: Partial<Record<OrdersBroker, readonly string[]>> = {
   redis: catalogue.map(({ name }) => name),
-  kafka: ['broker-down', 'relay-dies-after-ack'],
-  rabbitmq: ['no-fault', 'broker-down'],
-  sqs: ['no-fault', 'broker-down'],
+  kafka: ['no-fault'],
+  rabbitmq: ['no-fault'],
+  sqs: ['no-fault'],
 }
 
 for (const [broker, names = []] of Object.entries(inShort) as [OrdersBroker, readonly string[]][]) {

@@ -2,14 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { chownSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
-import {
-  available,
-  freePort,
-  type PostgresServer,
-  programOnPath,
-  startPgBouncer,
-  startPostgres,
-} from '@inorder/harness'
+import { available, freePort, type PostgresServer, startPgBouncer, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { explainConnection } from '../../../src/postgres/connection/connection-errors.ts'
@@ -119,12 +112,11 @@ describe('a fault that waiting cannot fix names what to change', () => {
     await pool.end()
   })
 
-  const openssl = programOnPath('openssl') ?? ''
-  it.skipIf(openssl === '')('an untrusted certificate', async () => {
+  it.skipIf(!available('openssl'))('an untrusted certificate', async () => {
     await using secure = await startPostgres()
     const [key, certificate] = [join(secure.folder, 'tls.key'), join(secure.folder, 'tls.crt')]
     const request = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=localhost']
-    execFileSync(openssl, [...request, '-keyout', key, '-out', certificate], { stdio: 'ignore' })
+    execFileSync('openssl', [...request, '-keyout', key, '-out', certificate], { stdio: 'ignore' })
     const { uid, gid } = statSync(secure.folder)
     chownSync(key, uid, gid)
     const admin = poolOf(secure.url())

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import pg from 'pg'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, describe, expect, inject, onTestFinished, test, vi } from 'vitest'
 import { freshDatabase, startPostgres } from '../src/index.ts'
 import { descendantsOf, isAlive } from '../src/process-tree.mjs'
 
@@ -54,4 +54,22 @@ test('callers that request the same contents at the same time get a copy each', 
 
 test('contents that could not be created leave no template', async () => {
   for (const _ of [1, 2]) await expect(freshDatabase('CREATE TABLE kept (id int); SELECT 1/0')).rejects.toThrow('zero')
+})
+
+describe('a database from freshDatabase', () => {
+  const urls = new Map<string, string>()
+  async function exists(owner: string): Promise<boolean> {
+    const name = new URL(urls.get(owner) ?? '').pathname.slice(1)
+    return (await query(inject('postgresUrl'), `SELECT FROM pg_database WHERE datname = '${name}'`)).length === 1
+  }
+  beforeAll(async () => void urls.set('file', await freshDatabase()))
+
+  test.concurrent.for(['first', 'second'])('exists while its concurrent test runs: %s', async (owner, { expect }) => {
+    urls.set(owner, await freshDatabase())
+    expect(await exists(owner)).toBe(true)
+  })
+
+  test('is dropped when its test has ended, but not if it was taken outside a test', async () => {
+    expect(await Promise.all(['first', 'second', 'file'].map(exists))).toEqual([false, false, true])
+  })
 })
