@@ -19,3 +19,11 @@ export async function requireWritable(session: SqlSession): Promise<ServerState>
       : `The database ${place} is read-only for this session, but a relay must write. Set default_transaction_read_only to off for its role and database.`,
   )
 }
+
+/** For an answer that came from a standby, although its session was writable when it was checked. */
+export function answeredByStandby(): OutboxError {
+  return new OutboxError(
+    'DATABASE_UNREACHABLE',
+    'A statement was answered by a replica, but a relay or consumer must read on the primary. If no failover is under way, a proxy balances reads. Turn that off for these connections.',
+  )
+}

@@ -1,5 +1,6 @@
 import { slotOf } from '../../postgres/schema/lane.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
+import { answeredByStandby } from '../../postgres/connection/require-writable.ts'
 import { sqlFault } from '../../postgres/connection/sql-state.ts'
 import { within } from '../../kit/waits.ts'
 import { beginSlotsStatement } from './begin-slots.sql.ts'
@@ -7,6 +8,7 @@ import { dueStatement } from './due.sql.ts'
 import type { EventRow } from './event-row.sql.ts'
 import { type Polled, type PollParameters, pollStatement, readPolled } from './poll.sql.ts'
 import type { Swept } from './read-keys.sql.ts'
+import { isStandby } from './server-name.sql.ts'
 import { isOrdinary, type LastPoll, readShortPoll, shortPollStatement } from './short-poll.sql.ts'
 import type { Key } from '../schedule/key.ts'
 import { KeyReader, type KeyReaderOptions } from './key-reader.ts'
@@ -169,6 +171,8 @@ export class Reader {
     this.#sweeps.forgetDueTimes()
     this.#survey = this.#ordinary = this.#look = undefined
     this.#lastId = { isEstimate: false, id: null }
+    // If only some statements reach a standby, the check of the session passes, and the relay would begin again without end.
+    if (isStandby(name)) throw answeredByStandby()
     return false
   }
 

@@ -1,9 +1,17 @@
 import type { Row } from '../../contract/sql-client.ts'
 import { type Names, quoteLiteral } from '../../postgres/schema/names.ts'
 
-/** Tells one database from another behind the same address. A server loses its statistics in a crash, so their start counts too. */
-export const databaseSql = `concat_ws(' ', extract(epoch from pg_postmaster_start_time()), extract(epoch from pg_stat_get_bgwriter_stat_reset_time()),
-    current_database())`
+/**
+ * Tells one database from another behind the same address. A server loses its statistics in a crash, so their start counts too.
+ *
+ * `pg_is_in_recovery` is a volatile function, so Pgpool-II sends every statement with this expression to the primary.
+ */
+export const databaseSql = `concat_ws(' ', case when pg_is_in_recovery() then 'standby' end, extract(epoch from pg_postmaster_start_time()),
+    extract(epoch from pg_stat_get_bgwriter_stat_reset_time()), current_database())`
+
+export function isStandby(name: string): boolean {
+  return name.startsWith('standby ')
+}
 
 /** Tells one table of events from another behind the same address: by its database, and by its number, which a restore changes. */
 export function serverSql(names: Names): string {

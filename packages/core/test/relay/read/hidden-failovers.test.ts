@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { startPostgres, startProxy, startStandby } from '@inorder/harness'
 import pg from 'pg'
 import { expect, it } from 'vitest'
@@ -68,3 +69,37 @@ it('a relay behind a pooler that silently switches servers finds what is committ
   await Promise.all(onPromoted.map((connection) => connection.close()))
   await pool.end()
 }, 60_000)
+
+it('a relay says so if a proxy sends some of its reads to a standby', async () => {
+  await using primary = await startPostgres()
+  let onStandby: SqlConnection | undefined
+  await using fixture = await outboxFixture(undefined, {
+    alter: (client) => ({
+      ...client,
+      async connect() {
+        const connection = await client.connect()
+        // Only the survey of new slots is balanced, so each session still passes the check that it can write.
+        const isSurvey = (text: string): boolean => text.includes('from last_event')
+        return {
+          ...connection,
+          run: (statement) => ((isSurvey(statement.text) && onStandby) || connection).run(statement),
+        }
+      },
+    }),
+    url: await primary.createDatabase('shop'),
+  })
+  await using standby = await startStandby(primary)
+  const pool = new pg.Pool({ connectionString: standby.url('shop') }).on('error', () => undefined)
+  const connection = (onStandby = await fromPg(pool).connect())
+  await fixture.enqueue({ payload: 'waits' })
+  await using relay = fixture.relay()
+  await relay.start()
+  await expect
+    .poll(() => inspect(fixture.signals, { depth: 5 }))
+    .toMatch(/answered by a replica.*a proxy balances reads/)
+  onStandby = undefined
+  await fixture.deliveries(1)
+  await relay.stop()
+  await connection.close()
+  await pool.end()
+})
