@@ -26,7 +26,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       # The runner already has Java and Maven.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer rabbitmq-server
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer pgpool2 rabbitmq-server
       - run: node tools/install-newest.mjs
       - run: npm test
       - name: Test with the brokers

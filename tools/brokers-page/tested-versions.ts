@@ -38,7 +38,8 @@ export const testedVersions: readonly TestedVersions[] = [
   },
   {
     system: 'Poolers and hosted PostgreSQL',
-    suite: 'PgBouncer in transaction mode, and the texts of login errors from Neon and Supabase',
+    suite:
+      'PgBouncer in transaction mode, Pgpool-II with a standby, and the texts of login errors from Neon and Supabase',
     untested: 'RDS Proxy, Neon, Supabase and its pooler Supavisor',
   },
   {

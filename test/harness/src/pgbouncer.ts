@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type OwnServer, startServer } from './own-server.ts'
@@ -10,6 +11,8 @@ const SUPERUSER = 'postgres'
 export interface PgBouncerOptions {
   /** The port of the PostgreSQL behind it, on this machine. */
   port: number
+  /** With false, it keeps no prepared statements, whatever its version. Default: as its version does, which is true since 1.24. */
+  keepsStatements?: false
   /** More settings, as in the section [pgbouncer] of its file. */
   settings?: Record<string, string>
 }
@@ -26,6 +29,11 @@ export async function startPgBouncer(options: PgBouncerOptions): Promise<PgBounc
     throw new Error('pgbouncer is not on PATH. Install it (apt-get install pgbouncer) and run again.')
   }
   const user = unprivilegedUser()
+  const settings = { ...options.settings }
+  // Versions before 1.21 keep no prepared statements, and refuse the setting.
+  const minorVersion = (): number =>
+    Number(/ 1\.(\d+)/.exec(execFileSync(program, ['--version'], { encoding: 'utf8' }))?.[1] ?? Infinity)
+  if (options.keepsStatements === false && minorVersion() >= 21) settings.max_prepared_statements = '0'
   const server = await startServer({
     name: 'pgbouncer',
     user,
@@ -33,7 +41,7 @@ export async function startPgBouncer(options: PgBouncerOptions): Promise<PgBounc
     cleanStop: 'SIGTERM',
     quickStop: 'SIGTERM',
     command(folder, port) {
-      writeFileSync(fileIn(folder), configuration(options, port))
+      writeFileSync(fileIn(folder), configuration({ ...options, settings }, port))
       return { program, args: [fileIn(folder)], user }
     },
     async answers(folder, port) {

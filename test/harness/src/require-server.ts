@@ -9,6 +9,7 @@ export type ServerName =
   | 'pg_dump'
   | 'redis'
   | 'pgbouncer'
+  | 'pgpool'
   | 'openssl'
   | 'prlimit'
   | 'nginx'
@@ -58,6 +59,10 @@ const SOURCES: Record<ServerName, Source> = {
   pgbouncer: {
     programs: ['pgbouncer'],
     howToGet: 'apt-get install pgbouncer',
+  },
+  pgpool: {
+    programs: ['pgpool'],
+    howToGet: 'apt-get install pgpool2',
   },
   openssl: {
     programs: ['openssl'],

@@ -16,11 +16,11 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
     test: 'runs no handler for an event that another replica has handled since it was read',
   },
   {
-    name: 'failed-commit-taken-for-a-failed-claim',
-    breaks: 'An event whose COMMIT has failed counts as handled, and the next event of its key overtakes it.',
-    text: "if (first.text !== 'COMMIT') throw error",
-    becomes: '',
-    test: 'charges a COMMIT that fails at',
+    name: 'commit-of-postgres-js-stays-prepared',
+    breaks: 'Behind a pooler, the COMMIT of postgres.js 3 fails its own transaction.',
+    text: '{ ...query.options, prepare: false }',
+    becomes: '{ ...query.options }',
+    test: 'on postgres.js 3 commits through a pooler whose next session does not know its statements',
   },
   {
     name: 'handler-without-its-claim',

@@ -55,7 +55,7 @@ export async function deliver<Tx, Db, Given extends Tx = Tx, Schemas extends Eve
     isolationLevel,
     timeoutMs,
     signal,
-    claim: { statement: probeStatement, transaction: (on, work) => client.transaction(on, (tx) => work(tx)) },
+    claim: { statement: probeStatement },
     events: 1,
     handlers: [(tx) => chosen.call({ tx, signal })],
     isDatabaseAnswering: () => true,

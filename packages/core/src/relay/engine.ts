@@ -87,9 +87,6 @@ export class Engine {
   }
 
   run(): void {
-    this.#options.rules.schedule.onStart?.((id) =>
-      this.#mayPublish() ? this.stages.scheduler.reserveTurnAfter(id, performance.now()) : undefined,
-    )
     this.stages.link.start()
     this.stages.purger.start()
     this.#timer.expectMore()

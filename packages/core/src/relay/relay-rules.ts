@@ -4,7 +4,6 @@ import { stackOf } from '../kit/stack.ts'
 import { noop } from '../kit/waits.ts'
 import type { Heartbeat } from './lease/slots.sql.ts'
 import type { InFlightRules } from './schedule/in-flight.ts'
-import type { ReserveTurn } from './schedule/next-turns.ts'
 import type { Acknowledgement } from './settle/settle.sql.ts'
 import type { Settlement } from './settle/settler.ts'
 
@@ -28,8 +27,6 @@ export interface RelayRules {
   readonly schedule: InFlightRules & {
     /** If true, a key sends its next batch only after the outcome of its previous batch is stored. */
     readonly waitsUntilStored: boolean
-    /** At each start of the relay, this gets the function with which a publisher can learn its next event in advance. */
-    readonly onStart?: (reserveTurn: ReserveTurn) => void
   }
   readonly publish: {
     /** If true, calls can queue behind each other on their way, so the timeout of one call may be the fault of another. */

@@ -29,7 +29,7 @@ export function roundTripBudget(name: string, open: OpenLibrary): void {
     )
     await consumer.drain()
 
-    // The least count leaves out the setup of a connection, and the end of a chain, which depends on the speed of the machine.
+    // The least count leaves out the setup of a connection.
     const counted = { writer: Math.min(...writers), handler: Math.min(...handlers) }
     expect(counted).toEqual((budgets as Record<string, unknown>)[name])
   })

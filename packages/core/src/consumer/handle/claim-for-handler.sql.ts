@@ -22,7 +22,7 @@ export type Claimed = Pick<OutboxEvent, 'id' | 'eventId' | 'attempt' | 'requeues
  * - `otherwise` gets no event for which a replica has a named handler, also one that started since the last heartbeat.
  * - No other index can serve these forms of the conditions, as in `acknowledge`.
  * - The inbox's trigger `mark_skipped` searches the running query for `owned_slots as materialized`. If those words were in this
- *   statement, or in another that is sent in the same message, handled events would be marked as skipped.
+ *   statement, handled events would be marked as skipped.
  */
 export function claimStatement(
   names: Names,
@@ -66,7 +66,7 @@ export function readHasFunction([mayCall]: Row): boolean {
 /**
  * Does what `claimStatement` does for one event of a named handler, through the function of the migration `inbox-0005`.
  *
- * It has no parameters, because only then can it share a message with BEGIN and COMMIT. Its literals are numbers and a UUID that the
+ * It has no parameters, because they would cost postgres.js one more round trip. Its literals are numbers and a UUID that the
  * server has sent, and never a text from a message.
  */
 export function claimByFunctionStatement(names: Names, timeoutMs: number): (event: Claimed) => Statement {
@@ -79,11 +79,6 @@ export function claimByFunctionStatement(names: Names, timeoutMs: number): (even
 
 function afterClaimSql(timeout: string): string {
   return `set_config('idle_in_transaction_session_timeout', ${timeout}, true), set_config('statement_timeout', ${timeout}, true), txid_current() % 4294967296, pg_backend_pid()`
-}
-
-/** BEGIN and a claim without parameters, as one message. */
-export function openingSql(claim: Statement, level: string | undefined): string {
-  return `${level === undefined ? 'begin' : `begin isolation level ${level}`}; ${claim.text}`
 }
 
 /** Must be the first statement of its transaction, so it can have no guard. The claim that follows has one. */

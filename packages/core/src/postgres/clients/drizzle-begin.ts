@@ -1,7 +1,5 @@
-import type { OpenOnPool } from './adopted-transaction.ts'
 import { type Begin, beginner } from './library-transaction.ts'
 import { isPgPool, type PgPool, tolerateBreaks } from './pg-pool.ts'
-import type { Call } from './scope.ts'
 
 /** The internals of a Drizzle database or transaction that are used. */
 export interface Parts {
@@ -48,58 +46,6 @@ export function beginOn<Tx>(given: object): Begin<Tx> {
         // This version of Drizzle has released it.
       }
       stopTolerating()
-    }
-  }
-}
-
-/** These databases did something other than a plain BEGIN before their work, so they begin their transactions themselves. */
-const unusual = new WeakSet<object>()
-
-/**
- * Runs Drizzle's own `transaction`, so that its logger and its errors stay the same, but lets `open` send BEGIN, COMMIT and ROLLBACK.
- * If the application has replaced that method, for example to add settings, Drizzle sends everything itself.
- */
-export function beginWith<Tx extends object>(db: Parts, open: OpenOnPool): Begin<Tx> {
-  const { session: real = {} } = db
-  const pool = real.client
-  const isReplaced = [db, real].some((each) => Object.hasOwn(each, 'transaction'))
-  if (!isPgPool(pool) || isReplaced || unusual.has(db)) return beginOn(db)
-
-  return async (work) => {
-    const session: { client?: object } = changed(real, { client: { query } })
-    const state: { opened?: Awaited<ReturnType<OpenOnPool>>; hasWorked?: true } = {}
-
-    function refuse(): never {
-      unusual.add(db)
-      throw new Error('This Drizzle database has its own way to begin a transaction, so the transaction starts again')
-    }
-
-    /** Gets what Drizzle sends before and after the work. */
-    async function query(...given: unknown[]): Promise<unknown> {
-      const { text } = given[0] as { readonly text?: string }
-      const { opened } = state
-      if (opened === undefined) return text === 'begin' || text === 'rollback' ? { rows: [] } : refuse()
-      if (text !== 'commit' && text !== 'rollback') return (opened.client as { query: Call }).query(...given)
-      await (text === 'commit' ? opened.commit() : opened.rollBack())
-      delete state.opened
-      return { rows: [] }
-    }
-
-    const begin = beginner<Tx>(changed(db, { session }), 'transaction')
-    try {
-      return await begin(async (tx) => {
-        if ((tx as Parts).session !== session) refuse()
-        state.hasWorked = true
-        state.opened = await open(pool)
-        session.client = state.opened.client
-        return work(tx).finally(() => (session.client = { query }))
-      })
-    } catch (error) {
-      if (state.hasWorked) throw error
-      unusual.add(db)
-      return await beginOn<Tx>(db)(work)
-    } finally {
-      await state.opened?.rollBack()
     }
   }
 }

@@ -1,7 +1,6 @@
 import { refuseEnded, resultOf } from '../connection/handle.ts'
 import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
-import { allowAdoption } from './adopted-transaction.ts'
-import { beginOn, beginWith, changed, type Parts } from './drizzle-begin.ts'
+import { beginOn, changed, type Parts } from './drizzle-begin.ts'
 import { fromPg } from './from-pg.ts'
 import { guardPg } from './guard-pg.ts'
 import { guardPostgresJs } from './guard-postgres-js.ts'
@@ -10,6 +9,7 @@ import { lentSessions } from './lent-sessions.ts'
 import { type Begin, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { isPgPool } from './pg-pool.ts'
+import { postgresJsTransaction } from './postgres-js-commit.ts'
 import { type Calls, notATransaction } from './refusals.ts'
 import { type Guard, handleOf, inScope, revocableBy } from './scope.ts'
 
@@ -49,7 +49,7 @@ export function fromDrizzle<D extends DrizzleDb>(
   const { $client: client } = db as { readonly $client?: unknown }
   const own = isPgPool(client) ? fromPg(client) : undefined
 
-  const made: ReturnType<typeof fromDrizzle<D>> = {
+  return {
     name: 'drizzle',
     db,
     revocable: revocableBy(guard, calls),
@@ -63,23 +63,23 @@ export function fromDrizzle<D extends DrizzleDb>(
       refuseEnded(tx)
       return guardedSession(textQuery(tx), calls, driver(tx))
     },
-    transaction: (given, work) => libraryTransaction(beginOn(given), { calls, work, guard, check, driver, isSealed }),
+    transaction(given, work) {
+      // Only a transaction has `rollback`, and inside it this is a savepoint.
+      const run = isOnPostgresJs(given) && !('rollback' in given) ? postgresJsTransaction : libraryTransaction
+      return run(beginOn(given), { calls, work, guard, check, driver, isSealed: isOnPostgresJs })
+    },
     ...lentSessions(
       connector ?? own,
       'fromDrizzle(db) on this driver',
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),
   }
-  allowAdoption<Parts, DrizzleTransaction>(made, (given, work, open) =>
-    libraryTransaction(beginWith(given, open), { calls, work, guard, check, driver, isSealed }),
-  )
-  return made
 }
 
 const driver = (tx: object): unknown => (tx as Parts).session?.client
 
 /** The driver is a function if it is postgres.js. */
-const isSealed = (tx: object): boolean => typeof driver(tx) === 'function'
+const isOnPostgresJs = (tx: object): boolean => typeof driver(tx) === 'function'
 
 /** Drizzle sends statements to the client of a session, and its own COMMIT too. So the handle gets another session. */
 const guard: Guard = (tx, scope) => {

@@ -3,7 +3,6 @@ import { unlessCursorBlocks } from '../connection/forgotten-cursor.ts'
 import { behindHandle } from '../connection/handle.ts'
 import type { SqlClient, SqlSession } from '../../contract/sql-client.ts'
 import { sqlState } from '../connection/sql-state.ts'
-import { allowAdoption } from './adopted-transaction.ts'
 import { guardPg } from './guard-pg.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
 import { saysConnectionLost } from './lost-connection.ts'
@@ -48,7 +47,7 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
   /** Clients whose transaction is being ended here: until the server answers, they report it as open. */
   const ending = new WeakSet<PgClient>()
 
-  const made: ReturnType<typeof fromPg<P>> = {
+  return {
     name: 'pg',
     db: pool,
     pool,
@@ -81,18 +80,6 @@ export function fromPg<P extends PgPool>(pool: P): SqlClient<PgClient, PgPool | 
     },
     connect: () => connectPg(pool),
   }
-  allowAdoption<PgPool | PgClient, PgClient>(made, async (db, work, open) => {
-    if (!isPgPool(db)) return made.transaction(db, work)
-    const opened = await open(db)
-    try {
-      const result = await runWork(opened.client, work)
-      await opened.commit()
-      return result
-    } finally {
-      await opened.rollBack()
-    }
-  })
-  return made
 }
 
 function refuseNoClient(tx: PgClient): void {
@@ -165,16 +152,6 @@ const nested: Bounds = {
   rollback: ['rollback to savepoint inorder_work', 'release savepoint inorder_work'],
 }
 
-function runWork<T>(client: PgClient, work: (tx: PgClient) => Promise<T>): Promise<T> {
-  const watched = { cursors: new Set([pgCursors(client)]) }
-  return inScope({ calls, watched }, async (scope) => {
-    const returned = await work(guardPg(client, scope))
-    // A COMMIT cannot be taken back once it is queued, so a harmless statement waits behind the cursors first.
-    if (openCursors(client).length > 0) await unlessCursorBlocks(watched, refuseSwallowed(textQuery(client)))
-    return returned
-  })
-}
-
 /** Calls `onEnded` once the server has confirmed the end, so that the connection can serve another transaction. */
 async function inTransaction<T>(
   client: PgClient,
@@ -186,7 +163,13 @@ async function inTransaction<T>(
   const { begin, commit, rollback } = bounds
   await runPg(client, { text: begin, values: [] })
   try {
-    const result = await runWork(client, work)
+    const watched = { cursors: new Set([pgCursors(client)]) }
+    const result = await inScope({ calls, watched }, async (scope) => {
+      const returned = await work(guardPg(client, scope))
+      // A COMMIT cannot be taken back once it is queued, so a harmless statement waits behind the cursors first.
+      if (openCursors(client).length > 0) await unlessCursorBlocks(watched, refuseSwallowed(textQuery(client)))
+      return returned
+    })
     if (bounds === whole) ending.add(client)
     // COMMIT of a failed transaction answers ROLLBACK without an error: nothing was committed.
     const failed =

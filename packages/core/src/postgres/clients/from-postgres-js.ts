@@ -5,6 +5,7 @@ import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-sessi
 import { lentSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
+import { postgresJsTransaction } from './postgres-js-commit.ts'
 import {
   connectPostgresJs,
   type PostgresJsFactory,
@@ -57,15 +58,11 @@ export function fromPostgresJs<S extends PostgresJs>(
     session,
     revocable: revocableBy(guard, calls),
     saysConnectionLost,
-    transaction: (db, work) =>
-      // A savepoint, inside a transaction of the caller.
-      libraryTransaction(beginner(db, 'savepoint' in db ? 'savepoint' : 'begin'), {
-        calls,
-        work,
-        guard,
-        check,
-        isSealed: () => true,
-      }),
+    transaction(db, work) {
+      // Inside a transaction of the caller, it is a savepoint.
+      const [run, method] = 'savepoint' in db ? [libraryTransaction, 'savepoint'] : [postgresJsTransaction, 'begin']
+      return run(beginner(db, method), { calls, work, guard, check, isSealed: () => true })
+    },
     ...(typeof postgres === 'function'
       ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),

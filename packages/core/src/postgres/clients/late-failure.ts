@@ -1,12 +1,12 @@
 import { sqlState } from '../connection/sql-state.ts'
 import { swallowedFailure } from './refusals.ts'
 
-type OnAnswer = (message: { readonly status?: string; readonly text?: string }) => void
+type OnReady = (message: { readonly status?: string }) => void
 
 /** The protocol of a client of pg. */
 interface Wire {
-  on?(event: 'readyForQuery' | 'commandComplete', listener: OnAnswer): void
-  off?(event: 'readyForQuery' | 'commandComplete', listener: OnAnswer): void
+  on?(event: 'readyForQuery', listener: OnReady): void
+  off?(event: 'readyForQuery', listener: OnReady): void
 }
 
 /**
@@ -24,18 +24,12 @@ export class LateFailure {
     this.#isWatching = true
     this.#wire = (client as { readonly connection?: Wire } | undefined)?.connection
     this.#wire?.on?.('readyForQuery', this.#onReady)
-    this.#wire?.on?.('commandComplete', this.#onCommand)
   }
 
-  readonly #onReady: OnAnswer = ({ status }) => {
+  readonly #onReady: OnReady = ({ status }) => {
     if (status === 'I' && this.#status === 'E') this.#found ??= {}
     if (status === 'I') this.stop()
     this.#status = status
-  }
-
-  /** The message of a COMMIT may also begin the next transaction, whose failure says nothing about this transaction. */
-  readonly #onCommand: OnAnswer = ({ text }) => {
-    if (text === 'COMMIT') this.stop()
   }
 
   readonly onError = (cause: unknown): void => {
@@ -44,7 +38,6 @@ export class LateFailure {
 
   stop(): void {
     this.#wire?.off?.('readyForQuery', this.#onReady)
-    this.#wire?.off?.('commandComplete', this.#onCommand)
   }
 
   /** @throws OutboxError NOT_IN_TRANSACTION */

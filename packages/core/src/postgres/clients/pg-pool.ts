@@ -96,26 +96,6 @@ function tolerateOn(client: PgPoolClient): void {
   client.on('error', tolerate)
 }
 
-/**
- * Whether a client may serve another transaction without going back to the pool. It may not if somebody waits for it, or if the
- * application acts on each checkout, for example to reset a setting of the session.
- */
-export function mayKeepClient(
-  pool: PgPool & Partial<Pick<EventEmitter, 'listeners'>> & { waitingCount?: number },
-): boolean {
-  if (pool.waitingCount !== 0 || pool.ending === true || pool.listeners === undefined) return false
-  const { maxUses = Infinity } = pool.options as { readonly maxUses?: number }
-  const hooks = [...pool.listeners('acquire'), ...pool.listeners('release')]
-  return maxUses === Infinity && hooks.every((hook) => hook === tolerateOn || hook === watchEnd) && hasConnectOfPg(pool)
-}
-
-/** The pool class of pg is recognised by another of its methods, because core does not import pg. */
-function hasConnectOfPg(pool: object | null): boolean {
-  if (pool === null) return false
-  if (Object.hasOwn(pool, 'connect')) return Object.hasOwn(pool, 'newClient')
-  return hasConnectOfPg(Object.getPrototypeOf(pool) as object | null)
-}
-
 type TakeClient = (error: Error | undefined, client: PgPoolClient | undefined) => void
 
 /**
@@ -133,8 +113,9 @@ export function takeClient(pool: PgPool): Promise<PgPoolClient> {
       if (client === undefined) reject(error ?? new Error('the pool returned no client'))
       else taken(client)
     })
-    // A custom pool may support promises only.
-    if (given instanceof Promise) (given as Promise<PgPoolClient>).then(taken, reject)
+    // A custom pool may support promises only. An async wrapper that passes the callback on resolves without a client.
+    if (given instanceof Promise)
+      (given as Promise<PgPoolClient | undefined>).then((client) => client && taken(client), reject)
   })
 }
 

@@ -3,7 +3,7 @@ import { type Watched, watchedHandle, watchedOf } from '../connection/handle.ts'
 const listener = Symbol.for('inorder.statement-listener')
 
 interface Driver {
-  query: (...given: unknown[]) => unknown
+  query(...given: unknown[]): unknown
   [listener]?: Watched['onStatement']
 }
 
@@ -29,25 +29,16 @@ export function watchDriver(tx: object, watched: Watched, driver: () => unknown)
   Object.defineProperty(tx, watchedHandle, { value, configurable: true })
 }
 
-const ownWrappers = new WeakSet<object>()
-
-/** Whether the application has replaced `query` on this client of pg. */
-export function hasForeignWrapper(client: { readonly query: object }): boolean {
-  return Object.hasOwn(client, 'query') && !ownWrappers.has(client.query)
-}
-
 /** The wrapper stays on the client, and calls the listener of the latest transaction that had a savepoint. */
 async function listen(driver: () => unknown, call: Watched['onStatement']): Promise<void> {
   const client = (await driver()) as Driver | undefined
   if (client === undefined) return
   if (client[listener] === undefined) {
-    const isForeign = hasForeignWrapper(client)
     const query = client.query.bind(client)
     client.query = (...given) => {
       client[listener]?.()
       return query(...given)
     }
-    if (!isForeign) ownWrappers.add(client.query)
   }
   client[listener] = call
 }

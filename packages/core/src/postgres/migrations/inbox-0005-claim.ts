@@ -6,7 +6,7 @@ import type { Migration } from './migration.ts'
  * or a pooler, where the consumer cannot prepare a statement. `claim-for-handler.sql.ts` explains the conditions.
  *
  * - Its arguments are the id, the event id, the attempts and the requeues of the row. It returns whether it has claimed the row.
- * - It does not wait long for a locked table, because the answer to the previous event's COMMIT may be waiting behind it.
+ * - It does not wait long for a locked table, because consumers of 0.3 send it in one message with the previous event's COMMIT.
  * - It runs with the rights of its caller, so the grant gives no role more than it had.
  */
 export const inboxClaim: Migration = {

@@ -9,7 +9,6 @@ import { type Breakers, createBreakers, wholePublisher } from './breaker.ts'
 import { type Batch, createInFlight, type InFlight, type InFlightLimits } from './in-flight.ts'
 import type { Key, Route } from './key.ts'
 import { createKeys, type Keys, type Stop } from './keys.ts'
-import { NextTurns, type ReservedTurn } from './next-turns.ts'
 import { firstOf, type Line } from './places.ts'
 import type { RateBudget } from './rate-budget.ts'
 import { createRateLimits, type RateLimits } from './rate-limits.ts'
@@ -55,7 +54,6 @@ export class Scheduler {
   readonly inFlight: InFlight
   readonly rates: RateLimits
   readonly #options: SchedulerOptions
-  readonly #turns: NextTurns
   /** Lines whose next events were too large for their room. To read more of their keys would only fill memory. */
   readonly #tooLarge = new WeakMap<Line, { readonly bytes: number; readonly keys: number; readonly at: number }>()
   /** Only of destinations with uncounted tries, which this number decides about. */
@@ -82,15 +80,6 @@ export class Scheduler {
     this.breakers = createBreakers({ minMs, maxMs })
     this.rates = createRateLimits({ budget, slots: () => slots.size, now })
     this.inFlight = createInFlight({ ...options, slowMs: limits.slowMs }, now, this.rates)
-    this.#turns = new NextTurns({
-      places: this.keys.places,
-      longestMs: limits.slowMs,
-      roomFor: (destination) => this.inFlight.roomFor(destination),
-      routeOf: (row) => this.#route(options.destinationOf(row), row),
-      isUnhindered: ({ destination, topic }) =>
-        topic === undefined && !this.rates.has(destination) && this.breakers.closed(destination),
-      isReady: (key) => this.#isCurrent(key) && !slots.isolated(key.slot),
-    })
   }
 
   /** How many batches are at the publisher. */
@@ -129,7 +118,6 @@ export class Scheduler {
     this.#now = now
     const batches: Batch[] = []
     if (now >= this.#restingUntil) this.#resumeDue()
-    for (const { line, key } of this.#turns.takeDue(now)) this.#takeTurns(line, batches, [key])
     let probeAt = Infinity
     // A copy, because a line that starts a key moves to the end.
     for (const line of [...this.keys.places.active]) {
@@ -138,20 +126,8 @@ export class Scheduler {
     }
     return {
       batches,
-      nextAt: Math.min(
-        probeAt,
-        this.#restingUntil,
-        this.#options.isolation.waitsUntil(now),
-        this.rates.nextAt(),
-        this.#turns.nextAt,
-      ),
+      nextAt: Math.min(probeAt, this.#restingUntil, this.#options.isolation.waitsUntil(now), this.rates.nextAt()),
     }
-  }
-
-  /** Reserves the room of the running batch that begins with this event, for the key whose turn is next. */
-  reserveTurnAfter(id: string, now: number): ReservedTurn | undefined {
-    this.#now = now
-    return this.#turns.reserveAfter(id, now)
   }
 
   /** Whether a batch may make its next call, to this destination. */
@@ -191,7 +167,6 @@ export class Scheduler {
     if (decision.unknown !== undefined) this.#acknowledged.set(batch.destination, decision.unknown.acknowledgedThen)
     this.keys.tried(batch.key, decision.unknown)
     this.keys.answered(batch.key, this.#stopOf(batch, outcome, decision, now))
-    this.#turns.ended(batch)
     this.#publishing -= 1
   }
 
@@ -207,15 +182,14 @@ export class Scheduler {
     return { destination, topic: this.#options.budget.limitedTopic(topic, destination) }
   }
 
-  #takeTurns(line: Line, batches: Batch[], candidates: Iterable<Key> = line.loaded): void {
+  #takeTurns(line: Line, batches: Batch[]): void {
     const { keys, inFlight } = this
     const { destination, topic } = line
     if (this.#isStillTooLarge(line)) return
     const passed: Key[] = []
     const before = batches.length
-    for (const key of candidates) {
+    for (const key of line.loaded) {
       if (inFlight.roomFor(destination, topic) <= 0 || passed.length >= maxPassed) break
-      if (this.#turns.isWaiting(key)) continue
       const fitting = this.#mayStart(key) ? inFlight.fitting(key, destination) : undefined
       if (fitting === undefined) passed.push(key)
       else if (fitting.length === 0) {
@@ -324,7 +298,6 @@ export class Scheduler {
     if (isIsolated && rows[0] !== undefined) isolation.start(key.slot, rows[0].eventId)
     this.keys.started(key, rows.length)
     this.inFlight.add(batch)
-    this.#turns.started(batch)
     this.#publishing += 1
     return batch
   }

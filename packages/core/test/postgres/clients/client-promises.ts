@@ -8,6 +8,7 @@ import { handlerPromises } from './handler-promises.ts'
 import type { Features, OpenLibrary } from './library.ts'
 import { refusalPromises } from './refusal-promises.ts'
 import { sessionPromises } from './session-promises.ts'
+import { stackNames, stackPromise } from './stack-promises.ts'
 import { transactionPromises } from './transaction-promises.ts'
 
 /** What every client promises, kept with the real library and a real server. */
@@ -41,4 +42,5 @@ export function clientPromises(name: string, features: Features, open: OpenLibra
   describe(`${name}: the connections of migrate and relays`, () => {
     sessionPromises(open, features)
   })
+  for (const stack of stackNames) stackPromise(name, stack, open)
 }

@@ -1,41 +1,13 @@
 import { freshDatabase } from '@inorder/harness'
-import { sql } from 'drizzle-orm'
 import { drizzle, type NodePgDatabase } from 'drizzle-orm/node-postgres'
-import { bigint, pgTable } from 'drizzle-orm/pg-core'
-import { drizzle as drizzleJs, type PostgresJsDatabase } from 'drizzle-orm/postgres-js'
 import pg from 'pg'
-import postgres from 'postgres'
 import { expect, it } from 'vitest'
-import { fromDrizzle, fromPostgresJs } from '../../../src/index.ts'
+import { fromDrizzle } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
-import { consume, type Library, openShop, patientPool } from './library.ts'
+import { drizzleOnPg, drizzleOnPostgresJs, lazyInsert, type orders, savepoints } from './drizzle-libraries.ts'
+import { consume, openShop, patientPool } from './library.ts'
 
-const orders = pgTable('orders', { id: bigint({ mode: 'number' }).primaryKey() })
-
-type Db = NodePgDatabase | PostgresJsDatabase
-const inside = (tx: unknown): NodePgDatabase => tx as NodePgDatabase
-const savepoints = (tx: unknown, work: (tx: unknown) => Promise<void>): Promise<void> =>
-  inside(tx).transaction((inner) => work(inner))
-
-const lazyInsert = (tx: unknown, id: number) => inside(tx).insert(orders).values({ id })
-
-function usual(db: Db): Pick<Library, 'db' | 'begin' | 'insertOrder' | 'run' | 'outside'> {
-  return {
-    db,
-    begin: (work) => db.transaction((tx) => work(tx)),
-    insertOrder: lazyInsert,
-    run: (tx, text) => inside(tx).execute(sql.raw(text)),
-    outside: { db: ['NOT_A_TRANSACTION', db] },
-  }
-}
-
-function onPg(url: string, max: number): Promise<Library> {
-  const pool = patientPool(url, max)
-  const db = drizzle(pool, { schema: { orders } })
-  return Promise.resolve({ ...usual(db as unknown as Db), client: fromDrizzle(db), close: () => pool.end() })
-}
-
-clientPromises('Drizzle on pg', { sessions: 'own', savepoints, lazyInsert }, onPg)
+clientPromises('Drizzle on pg', { sessions: 'own', savepoints, lazyInsert }, drizzleOnPg)
 
 it('Drizzle: a client whose BEGIN fails on a sound connection leaves the pool', async () => {
   const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 1 })
@@ -49,11 +21,9 @@ it('Drizzle: a client whose BEGIN fails on a sound connection leaves the pool', 
 })
 
 it.each(['writer', 'handler'])('Drizzle: a %s survives a broken connection of a second pool', async (user) => {
-  await using shop = await openShop(onPg, 8)
+  await using shop = await openShop(drizzleOnPg, 8)
   const pool = patientPool(shop.url, 2)
   const db = drizzle(pool)
-  // If the application has replaced this method, Drizzle itself takes the connection of a handler.
-  db.transaction = db.transaction.bind(db)
   let calls = 0
   async function breakOnce(tx: unknown): Promise<void> {
     if (++calls === 1) await shop.library.run(tx, 'select pg_terminate_backend(pg_backend_pid())')
@@ -71,7 +41,7 @@ it.each(['writer', 'handler'])('Drizzle: a %s survives a broken connection of a 
 })
 
 it('Drizzle: a relational query ends with its transaction', async () => {
-  await using shop = await openShop(onPg)
+  await using shop = await openShop(drizzleOnPg)
   const query = await shop.outbox.transaction(shop.library.db, async (tx) => {
     const { query } = tx as NodePgDatabase<{ orders: typeof orders }>
     expect(await query.orders.findMany()).toEqual([])
@@ -80,13 +50,4 @@ it('Drizzle: a relational query ends with its transaction', async () => {
   await expect(query.orders.findMany()).rejects.toMatchObject({ cause: { code: 'NOT_IN_TRANSACTION' } })
 })
 
-clientPromises('Drizzle on postgres.js', { sessions: 'lent', savepoints, lazyInsert }, (url, max) => {
-  const client = postgres(url, { max, onnotice: () => undefined })
-  const db = drizzleJs(client)
-  return Promise.resolve({
-    ...usual(db),
-    client: fromDrizzle(db, fromPostgresJs(client, postgres)),
-    alone: fromDrizzle(db),
-    close: () => client.end({ timeout: 1 }),
-  })
-})
+clientPromises('Drizzle on postgres.js', { sessions: 'lent', savepoints, lazyInsert }, drizzleOnPostgresJs)

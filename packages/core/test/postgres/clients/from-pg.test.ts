@@ -218,6 +218,22 @@ describe('a client of the pool', () => {
     expect(idleCount).toBe(1)
   })
 
+  it.each<[string, (connect: (...given: unknown[]) => unknown) => unknown]>([
+    [
+      'is async, and passes a callback on',
+      (connect) =>
+        async (...given: unknown[]) =>
+          connect(...given),
+    ],
+    ['knows only promises', (connect) => () => connect()],
+  ])('comes through a wrapper of connect that %s', async (_, wrap) => {
+    const pool = new pg.Pool({ connectionString: await freshOutbox(), max: 1 })
+    onTestFinished(() => pool.end())
+    Object.assign(pool, { connect: wrap(pool.connect.bind(pool) as () => unknown) })
+    await using outbox = createOutbox({ client: fromPg(pool) })
+    expect(await outbox.transaction((tx) => outbox.enqueue(tx, event))).toMatchObject({ duplicate: false })
+  })
+
   it('cannot be released by the work of outbox.transaction', async () => {
     await using fixture = await outboxFixture()
     const { outbox, pool } = fixture

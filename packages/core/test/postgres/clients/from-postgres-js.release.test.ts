@@ -4,12 +4,10 @@ import { fileURLToPath } from 'node:url'
 import older from 'postgres'
 import newer from 'postgres-4'
 import { describe, expect, it } from 'vitest'
-import { fromPostgresJs } from '../../../src/index.ts'
 import { clientPromises } from './client-promises.ts'
 import { cursorPromises } from './cursor-promises.ts'
-import { type Library, openShop, orderIds } from './library.ts'
-
-const inside = (tx: unknown): older.TransactionSql => tx as older.TransactionSql
+import { openShop, orderIds } from './library.ts'
+import { inside, postgresJsLibrary } from './postgres-js-library.ts'
 
 /** What version 4 adds to a transaction. */
 const inNewer = (tx: unknown): newer.TransactionSql => tx as newer.TransactionSql
@@ -18,19 +16,7 @@ for (const [name, postgres] of [
   ['postgres.js 3', older],
   ['postgres.js 4', newer as unknown as typeof older],
 ] as const) {
-  function open(url: string, max: number): Promise<Library> {
-    const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel })
-    return Promise.resolve({
-      client: fromPostgresJs(sql, postgres),
-      alone: fromPostgresJs(sql),
-      db: sql,
-      begin: (work) => sql.begin((tx) => work(tx)),
-      insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
-      run: (tx, text) => inside(tx).unsafe(text),
-      outside: { sql: ['NOT_A_TRANSACTION', sql] },
-      close: () => sql.end({ timeout: 1 }),
-    })
-  }
+  const open = postgresJsLibrary(postgres)
 
   clientPromises(
     name,

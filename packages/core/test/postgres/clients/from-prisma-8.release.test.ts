@@ -29,7 +29,7 @@ function opener(options: PostgresOptionsBase = {}, pools: 'separate' | 'shared' 
       db,
       begin: (work) => db.transaction(work),
       insertOrder: (tx, id) => inside(tx).orm.public.Order.create({ id: BigInt(id) }),
-      run: (tx, text) => inside(tx).execute(raw(tx, text).affectedCount().build()),
+      run: async (tx, text) => inside(tx).query(raw(tx, text).affectedCount().build()),
       outside: { db: ['NOT_A_TRANSACTION', db] },
       async close() {
         await db.close()

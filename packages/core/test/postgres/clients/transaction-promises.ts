@@ -70,6 +70,20 @@ export function transactionPromises(open: OpenLibrary, { savepoints, isUnguarded
       expect(await shop.take()).toMatchObject({ events: 0 })
     })
 
+  it('a COMMIT that fails rejects its own call, and leaves the transactions that wait for its connection whole', async () => {
+    await using narrow = await openShop(open, 1)
+    await narrow.admin.query('create table seats (seat int unique deferrable initially deferred)')
+    const book = (seats: string): Promise<unknown> =>
+      narrow.outbox.transaction(narrow.library.db, async (tx) => {
+        await narrow.library.run(tx, `insert into seats values ${seats}`)
+        await narrow.outbox.enqueue(tx, event)
+      })
+    const ends = await Promise.allSettled(['(1), (1)', '(2)', '(3), (3)', '(4)'].map(book))
+    expect(ends.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'rejected', 'fulfilled'])
+    expect((await narrow.admin.query('select seat from seats order by seat')).rows).toEqual([{ seat: 2 }, { seat: 4 }])
+    expect(await narrow.take()).toMatchObject({ events: 2 })
+  })
+
   it('a pool with a single connection is enough', async () => {
     await using narrow = await openShop(open, 1)
     for (let round = 0; round < 3; round++) {

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { firstLane, slotCount } from '../../../src/postgres/schema/lane.ts'
 import { Isolation } from '../../../src/relay/lease/isolation.ts'
 import { createSlotTable } from '../../../src/relay/lease/slot-table.ts'
@@ -109,50 +109,4 @@ it('an unavailable destination costs nothing until its probe is due', () => {
   expect(startedLanes(scheduler, 60)).toEqual([healthy.lane])
   expect(startedLanes(scheduler, 101)).toEqual(dead.slice(0, 2).map(({ lane }) => lane))
   expect(asked).toHaveBeenCalledTimes(2)
-})
-
-describe('a turn that a running batch reserves', () => {
-  /** The events 1 and 2 are running, and use all room. The events 3 and 4 of two more keys wait. */
-  function busyScheduler(options: Partial<SchedulerOptions> = {}) {
-    const scheduler = someScheduler({ maxInFlight: 2, maxInFlightPerDestination: 2, ...options })
-    for (const n of [1, 2, 3, 4]) keyWith(scheduler.keys, [eventRow(String(n))], firstLane(n))
-    const { batches } = scheduler.next(0)
-    function endSecondAndStart(now: number): unknown[] {
-      for (const batch of batches.slice(1)) scheduler.release(batch, scheduler.answered(batch, 1, now))
-      return scheduler.next(now).batches.map(({ rows }) => rows[0]?.id)
-    }
-    return { scheduler, endSecondAndStart }
-  }
-
-  it('goes to the first waiting key that no other batch has reserved', () => {
-    const { scheduler } = busyScheduler()
-    expect(['1', '2'].map((id) => scheduler.reserveTurnAfter(id, 0)?.row.id)).toEqual(['3', '4'])
-  })
-
-  it.each([
-    ['keeps its key from starting in the room of another batch', 0, '4', true],
-    ['ends if the batch is slow', usualLimits.slowMs, '3', false],
-  ])('%s', (_, now, started, isKept) => {
-    const { scheduler, endSecondAndStart } = busyScheduler()
-    const turn = scheduler.reserveTurnAfter('1', 0)
-    expect([endSecondAndStart(now), turn?.release()]).toEqual([[started], isKept])
-  })
-
-  it('starts nothing that an operator may have paused since', () => {
-    const { scheduler, endSecondAndStart } = busyScheduler()
-    scheduler.reserveTurnAfter('2', 0)?.release()
-    scheduler.keys.changed([], 1)
-    expect(endSecondAndStart(1)).toEqual([])
-  })
-
-  it('is refused while another destination waits with nothing running', () => {
-    const { scheduler } = busyScheduler()
-    keyWith(scheduler.keys, [{ ...eventRow('5'), topic: 'other' }], firstLane(5))
-    expect(scheduler.reserveTurnAfter('1', 0)).toBeUndefined()
-  })
-
-  it('is refused under a rate limit', () => {
-    const { scheduler } = busyScheduler({ budget: createRateBudget(1000) })
-    expect([scheduler.publishing > 0, scheduler.reserveTurnAfter('1', 0)]).toEqual([true, undefined])
-  })
 })

@@ -6,13 +6,8 @@ import { describe, expect, it } from 'vitest'
 import { fromDrizzle, fromPg, type OutboxEvent } from '../../../src/index.ts'
 import { consumerFixture, labelOf, message, type Options, type Replica } from '../../support/consumer-fixture.ts'
 
-const points = {
-  'BEGIN and the claim': /^begin.*claim_event/,
-  'COMMIT and the next claim': /^commit; begin.*claim_event/,
-  'the last COMMIT of a chain': /^commit$/,
-}
+const points = { BEGIN: /^begin$/, 'the claim': /claim_event\(/, COMMIT: /^commit$/ }
 type Point = keyof typeof points
-const chained: Point = 'COMMIT and the next claim'
 
 /** After a test has set a sequence to 0, its trigger fails once. */
 const faultsSql = `create sequence commit_fault minvalue 0 start 2; create sequence claim_fault minvalue 0 start 2;
@@ -38,16 +33,18 @@ async function openBacklog(library: 'pg' | 'Drizzle', keys = ['a', 'b', 'c']) {
   let awaited: { point: Point; hold: (send: () => void) => void } | undefined
 
   pool.on('connect', (client) => {
-    const { connection } = client as unknown as pg.Client
-    const send = connection.query.bind(connection)
-    connection.query = (text) => {
+    const { query } = client as unknown as { query: (...given: unknown[]) => unknown }
+    async function watched(given: string | pg.QueryConfig, ...rest: unknown[]): Promise<unknown> {
+      const text = typeof given === 'string' ? given : given.text
       sent.push(text)
-      if (awaited === undefined || !points[awaited.point].test(text)) send(text)
-      else {
-        awaited.hold(() => send(text))
+      if (awaited !== undefined && points[awaited.point].test(text)) {
+        const { hold } = awaited
         awaited = undefined
+        await new Promise<void>((send) => hold(send))
       }
+      return query.call(client, given, ...rest)
     }
+    Object.assign(client, { query: watched })
   })
 
   async function orders(event: OutboxEvent, { tx }: { tx: unknown }): Promise<unknown> {
@@ -106,47 +103,43 @@ async function openBacklog(library: 'pg' | 'Drizzle', keys = ['a', 'b', 'c']) {
 
 describe.each(['pg', 'Drizzle'] as const)('a backlog with %s', (library) => {
   it.each([[['a']], [['a', 'b', 'c']]])(
-    'of the keys %j sends the next claim with a COMMIT, at the chosen isolation level',
+    'of the keys %j sends each BEGIN and COMMIT alone, and has the chosen isolation level',
     async (keys) => {
       await using backlog = await openBacklog(library, keys)
       await backlog.expectAllHandled(await backlog.start({ isolationLevel: 'repeatable read' }))
-      expect(backlog.count(chained)).toBeGreaterThan(0)
+      expect([backlog.count('BEGIN'), backlog.count('the claim'), backlog.count('COMMIT')]).toEqual([24, 24, 24])
+      expect(backlog.sent.filter((text) => text.includes(';'))).toEqual([])
       expect(backlog.calls.slice(0, keys.length).toSorted()).toEqual(keys.map((key) => `${key}0`))
       expect(await backlog.rowsOf('select distinct level from effects')).toEqual([{ level: 'repeatable read' }])
     },
   )
 
-  it.each<Point>([chained, 'the last COMMIT of a chain'])(
-    'charges a COMMIT that fails at "%s" to its own event',
-    async (point) => {
-      await using backlog = await openBacklog(library, ['a'])
-      const { consumer, send } = await backlog.startUntil(point)
-      const guilty = backlog.calls.at(-1) ?? ''
-      await backlog.rowsOf(`select setval('commit_fault', 0)`)
-      send()
-      await backlog.expectAllHandled(consumer, 1)
-      expect(await backlog.fixture.rows()).toMatchObject({ [guilty]: { attempts: 1 } })
-      expect(backlog.calls).toHaveLength(25)
-    },
-  )
+  it('charges a COMMIT that fails to its own event', async () => {
+    await using backlog = await openBacklog(library, ['a'])
+    const { consumer, send } = await backlog.startUntil('COMMIT')
+    const guilty = backlog.calls.at(-1) ?? ''
+    await backlog.rowsOf(`select setval('commit_fault', 0)`)
+    send()
+    await backlog.expectAllHandled(consumer, 1)
+    expect(await backlog.fixture.rows()).toMatchObject({ [guilty]: { attempts: 1 } })
+    expect(backlog.calls).toHaveLength(25)
+  })
 
-  it.each<[Point, number]>([
-    ['BEGIN and the claim', 1],
-    [chained, 0],
-  ])('spends no attempt and repeats no handler if the claim fails at "%s"', async (point, failures) => {
+  it('spends no attempt and repeats no handler if the claim fails', async () => {
     await using backlog = await openBacklog(library)
-    const { consumer, send } = await backlog.startUntil(point)
+    const { consumer, send } = await backlog.startUntil('the claim')
     await backlog.rowsOf(`select setval('claim_fault', 0)`)
     send()
     await backlog.expectAllHandled(consumer)
-    expect([backlog.calls.length, consumer.counts().handled, backlog.failures().length]).toEqual([24, 24, failures])
+    expect([backlog.calls.length, consumer.counts().handled, backlog.failures().length]).toEqual([24, 24, 1])
   })
 
   describe.each(Object.keys(points) as Point[])('handles each event once if at "%s"', (point) => {
     it('the request is lost', async () => {
       await using backlog = await openBacklog(library)
-      const { consumer } = await backlog.startUntil(point)
+      const { consumer, send } = await backlog.startUntil(point)
       backlog.proxy.reset()
+      send()
       await backlog.expectAllHandled(consumer)
     })
 
@@ -171,43 +164,27 @@ describe.each(['pg', 'Drizzle'] as const)('a backlog with %s', (library) => {
     )
     const consumer = await backlog.start()
     expect(await consumer.drain()).toMatchObject({ handled: 24 })
-    expect([backlog.count('BEGIN and the claim'), backlog.failures()]).toEqual([1, []])
+    expect([backlog.count('the claim'), backlog.failures()]).toEqual([1, []])
     expect(await consumer.migrate()).toEqual({ applied: ['inbox-0005'] })
     await consumer.store([message('d1'), message('d2')])
     expect(await consumer.drain()).toMatchObject({ handled: 26 })
-    expect(backlog.count('BEGIN and the claim')).toBe(2)
+    expect(backlog.count('the claim')).toBe(2)
   })
 })
 
-describe('a claim that goes with the previous COMMIT', () => {
-  it('does not hold back the answer to that COMMIT while the inbox is locked', async () => {
-    await using backlog = await openBacklog('pg')
-    const { consumer, send } = await backlog.startUntil(chained)
-    const other = await backlog.fixture.pool.connect()
-    const locked = other.query('begin; lock inbox_billing.events in share mode')
-    await expect.poll(() => backlog.sessions(`wait_event = 'relation' and query like 'begin; lock%'`)).toHaveLength(1)
-    send()
-    await locked
-    await expect
-      .poll(() => consumer.counts().handled)
-      .toBe(backlog.calls.length)
-      .finally(() => other.release(true))
-    await backlog.expectAllHandled(consumer)
-    expect(backlog.failures()).toEqual([])
-  })
-
-  it('does not make its key wait for a COMMIT that hangs', async () => {
+describe('a COMMIT that does not end', () => {
+  it('does not hold back other keys', async () => {
     await using backlog = await openBacklog('pg', Array.from('abcdefghijklmnopqrstuvwx'))
-    const { consumer, send } = await backlog.startUntil(chained, { concurrency: 2, handlerTimeoutMs: 60_000 })
+    const { consumer, send } = await backlog.startUntil('COMMIT', { concurrency: 2, handlerTimeoutMs: 60_000 })
     await backlog.fixture.when(() => consumer.counts().handled === 23)
     send()
     await backlog.expectAllHandled(consumer)
     expect(backlog.calls).toHaveLength(24)
   })
 
-  it('is ended by the server if the connection goes silent, and its event is then handled', async () => {
+  it('because its connection goes silent, takes effect once', async () => {
     await using backlog = await openBacklog('pg')
-    const { consumer, send } = await backlog.startUntil(chained, { handlerTimeoutMs: 2000 })
+    const { consumer, send } = await backlog.startUntil('COMMIT', { handlerTimeoutMs: 2000 })
     backlog.proxy.dropReplies = true
     send()
     await expect.poll(() => backlog.fixture.effects()).toEqual([...backlog.calls])
@@ -216,33 +193,6 @@ describe('a claim that goes with the previous COMMIT', () => {
     await backlog.fixture.when(() => consumer.counts().handled === 23)
     backlog.proxy.reset()
     await backlog.expectAllHandled(consumer)
-  })
-
-  it('is rolled back if the consumer stops meanwhile', async () => {
-    await using backlog = await openBacklog('pg')
-    const { consumer, send } = await backlog.startUntil(chained)
-    const before = [...backlog.calls]
-    const stopped = consumer.stop()
-    send()
-    await stopped
-    expect([backlog.calls, backlog.sent.at(-1), backlog.pool.idleCount]).toEqual([
-      before,
-      'rollback',
-      backlog.pool.totalCount,
-    ])
-    await consumer.start()
-    await backlog.expectAllHandled(consumer)
-  })
-
-  it('runs no handler for an event that an operator has discarded meanwhile', async () => {
-    await using backlog = await openBacklog('pg', ['a'])
-    const { consumer, send } = await backlog.startUntil(chained)
-    const next = `a${String(backlog.calls.length)}`
-    await backlog.rowsOf('delete from inbox_billing.events where payload = $1', [next])
-    send()
-    await backlog.fixture.when(() => backlog.calls.includes('a23'))
-    await consumer.stop()
-    expect(backlog.calls).not.toContain(next)
   })
 })
 

@@ -1,0 +1,108 @@
+import { OutboxError } from '../../contract/errors.ts'
+import { sqlFault } from '../connection/sql-state.ts'
+import { refuseSwallowed } from './guarded-session.ts'
+import { type Begin, type LibraryTransaction, libraryTransaction } from './library-transaction.ts'
+import { swallowedFailure } from './refusals.ts'
+
+/** A query of postgres.js 3 on its way to a connection. */
+interface Query extends PromiseLike<{ readonly command: string }> {
+  readonly strings: readonly string[]
+  options: object
+}
+
+interface Connection {
+  execute(query: Query): unknown
+  [onCommit]?: ((query: Query) => void) | undefined
+}
+
+/** A transaction of postgres.js 3. The option `onexecute` is how `sql.begin` itself learns its connection. */
+interface Transaction {
+  unsafe(text: string, values: [], options: { onexecute(connection: Connection): true }): PromiseLike<unknown>
+}
+
+const onCommit = Symbol.for('inorder.commit-listener')
+
+/**
+ * Runs an outermost transaction on postgres.js, alone or under Drizzle, and resolves only if the server has answered its COMMIT with
+ * COMMIT. Version 4 checks that itself. Version 3 ignores the answer, and sends its COMMIT as a prepared statement. A pooler may pass
+ * that to a session which does not know the statement. The error fails the transaction, the driver's retry is answered with ROLLBACK,
+ * and `sql.begin` resolves. So our last check finds the connection, on which the driver's own COMMIT is then sent unprepared.
+ *
+ * Our own `commit and chain` before the driver's COMMIT would need no connection, but it was rejected for two reasons:
+ *
+ * - If it fails, as after a deferred constraint, the driver gives the idle connection to the next transaction and then rolls that back.
+ * - It commits too early for a wrapper of `begin` that runs a last statement, and for `tx.prepare`.
+ */
+export async function postgresJsTransaction<Tx extends object, T>(
+  begin: Begin<Tx>,
+  parts: LibraryTransaction<Tx, T>,
+): Promise<T> {
+  const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
+  let commit: Query | 'awaited' | undefined
+
+  async function check(tx: Tx): Promise<void> {
+    const driver = driverOf(tx)
+    if (!isVersion3(driver)) return parts.check(tx)
+    const connection = await checkAndFindConnection(driver)
+    commit = 'awaited'
+    listen(connection, (query) => void (commit = query))
+  }
+
+  const isSealed = (tx: Tx): boolean => !isVersion3(driverOf(tx)) && parts.isSealed?.(tx) === true
+  const result = await libraryTransaction(begin, { ...parts, check, isSealed }).catch(explainUnknownStatement)
+  if (commit === 'awaited') throw unseenCommit()
+  if ((await commit)?.command === 'ROLLBACK') throw swallowedFailure()
+  return result
+}
+
+/** In version 4 a transaction has `begin` too. The drivers of Drizzle that only resemble postgres.js have no `typed`. */
+function isVersion3(tx: unknown): tx is Transaction {
+  return typeof tx === 'function' && 'savepoint' in tx && 'typed' in tx && !('begin' in tx)
+}
+
+async function checkAndFindConnection(tx: Transaction): Promise<Connection> {
+  let found: Connection | undefined
+  const onexecute = (connection: Connection): true => ((found = connection), true)
+  const check = (): Promise<void> => refuseSwallowed(async (text) => (await tx.unsafe(text, [], { onexecute }), []))
+  await check()
+  // The driver does not call `onexecute` while statements that nobody has awaited fill its pipeline. They have ended by now.
+  if (found === undefined) await check()
+  if (found !== undefined) return found
+  throw new OutboxError(
+    'OPTIONS_INVALID',
+    'This version of postgres.js does not show the connection of a transaction, so its COMMIT could not be checked. Nothing was committed. Use postgres.js 3.4 or newer.',
+  )
+}
+
+/** The wrapper stays on the connection. It changes only the statement that ends a transaction of ours. */
+function listen(connection: Connection, listener: (query: Query) => void): void {
+  if (!(onCommit in connection)) {
+    const execute = connection.execute.bind(connection)
+    connection.execute = (query) => {
+      const call = connection[onCommit]
+      if (call !== undefined && /^(commit$|rollback$|prepare transaction ')/.test(query.strings[0] ?? '')) {
+        connection[onCommit] = undefined
+        query.options = { ...query.options, prepare: false }
+        call(query)
+      }
+      return execute(query)
+    }
+  }
+  connection[onCommit] = listener
+}
+
+function unseenCommit(): OutboxError {
+  return new OutboxError(
+    'NOT_IN_TRANSACTION',
+    'postgres.js has ended the transaction without the expected COMMIT, so it is not known whether it has committed. Let `sql.begin` end the transaction, and send no COMMIT or ROLLBACK of your own.',
+  )
+}
+
+const cure = 'A pooler in transaction mode may keep no prepared statements. Give postgres.js the option prepare: false.'
+
+/** The error stays the same object, because callers compare its class and its code. */
+function explainUnknownStatement(error: unknown): never {
+  if (error instanceof Error && sqlFault(error) === 'unprepared' && !error.message.endsWith(cure))
+    error.message = `${error.message}. ${cure}`
+  throw error
+}

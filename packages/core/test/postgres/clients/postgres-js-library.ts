@@ -1,0 +1,22 @@
+import type Postgres from 'postgres'
+import { fromPostgresJs } from '../../../src/index.ts'
+import type { OpenLibrary } from './library.ts'
+
+export const inside = (tx: unknown): Postgres.TransactionSql => tx as Postgres.TransactionSql
+
+/** Opens version 3 or 4 of postgres.js. */
+export function postgresJsLibrary(postgres: typeof Postgres, options: { prepare?: boolean } = {}): OpenLibrary {
+  return (url, max) => {
+    const sql = postgres(url, { max, onnotice: () => undefined, transform: postgres.camel, ...options })
+    return Promise.resolve({
+      client: fromPostgresJs(sql, postgres),
+      alone: fromPostgresJs(sql),
+      db: sql,
+      begin: (work) => sql.begin((tx) => work(tx)),
+      insertOrder: (tx, id) => inside(tx)`insert into orders values (${id})`,
+      run: (tx, text) => inside(tx).unsafe(text),
+      outside: { sql: ['NOT_A_TRANSACTION', sql] },
+      close: () => sql.end({ timeout: 1 }),
+    })
+  }
+}

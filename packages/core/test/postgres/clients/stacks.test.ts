@@ -1,0 +1,63 @@
+import { available } from '@inorder/harness'
+import type { NodePgDatabase } from 'drizzle-orm/node-postgres'
+import postgres from 'postgres'
+import { describe, expect, it } from 'vitest'
+import { drizzleOnPg, drizzleOnPostgresJs } from './drizzle-libraries.ts'
+import { event, type OpenLibrary, openShop } from './library.ts'
+import { postgresJsLibrary } from './postgres-js-library.ts'
+import { stackPromise, startForgetfulPooler } from './stack-promises.ts'
+
+// These rows of the table of stacks have each found a fault. The rows of pg are in from-pg.test.ts, and the release run has all rows.
+
+/** The application counts its queries, with a wrapper that calls the bound original. */
+const withWrappedSession: OpenLibrary = async (url, max) => {
+  const library = await drizzleOnPg(url, max)
+  const { session } = (library.db as NodePgDatabase)._
+  session.prepareQuery = session.prepareQuery.bind(session)
+  return library
+}
+
+const postgresJs3 = postgresJsLibrary(postgres)
+
+stackPromise('postgres.js 3', 'behind PgBouncer with four server connections', postgresJs3)
+stackPromise('Drizzle on postgres.js', 'behind PgBouncer with four server connections', drizzleOnPostgresJs)
+stackPromise('Drizzle on pg', 'behind Pgpool-II with a lagging standby', drizzleOnPg)
+stackPromise('Drizzle with a wrapper on its session', 'on a direct connection', withWrappedSession)
+
+describe.skipIf(!available('pgbouncer'))('a writer', () => {
+  /** Opens a shop whose one client alternates between two sessions of the server. */
+  async function behindPooler(open: OpenLibrary) {
+    let pooler: Awaited<ReturnType<typeof startForgetfulPooler>> | undefined
+    const shop = await openShop(async (url, max) => {
+      pooler = await startForgetfulPooler(url, 2)
+      const pooled = pooler.url(new URL(url).pathname.slice(1))
+      const sql = postgres(pooled, { max: 2, fetch_types: false })
+      await Promise.all([1, 2].map(() => sql.unsafe('select pg_sleep(0.2)')))
+      await sql.end()
+      return open(pooled, max)
+    }, 1)
+    return { ...shop, [Symbol.asyncDispose]: async () => (await shop[Symbol.asyncDispose](), pooler?.stop()) }
+  }
+
+  it('on postgres.js 3 commits through a pooler whose next session does not know its statements', async () => {
+    await using shop = await behindPooler(postgresJs3)
+    for (let round = 0; round < 8; round++) await shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event))
+    expect(await shop.take()).toMatchObject({ events: 8 })
+  })
+
+  it.each([
+    [true, /does not exist.*prepare: false/],
+    [false, undefined],
+  ])('whose own queries have prepare: %s is told the cure if one of them fails', async (prepare, refusal) => {
+    await using shop = await behindPooler(postgresJsLibrary(postgres, { prepare }))
+    const errors: unknown[] = []
+    for (let id = 0; id < 8; id++)
+      await shop.outbox
+        .transaction((tx) => shop.library.insertOrder(tx, id))
+        .catch((error: unknown) => errors.push(error))
+    expect(await shop.take()).toMatchObject({ orders: 8 - errors.length })
+    expect(errors.length > 0).toBe(refusal !== undefined)
+    for (const error of errors)
+      expect(error).toMatchObject({ code: '26000', message: expect.stringMatching(refusal ?? '') as string })
+  })
+})
