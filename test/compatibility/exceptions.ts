@@ -31,6 +31,20 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
+  {
+    release: 'bea39935',
+    guard: 'tests',
+    names: [
+      ['from-pg', 'pg'],
+      ['from-postgres-js', 'postgres.js 3'],
+    ].map(
+      ([file, library]) =>
+        `packages/core/test/postgres/clients/${file}.test.ts: ${library}: with one statement of the application > a writer and a handler in a backlog take the round trips of their budget`,
+    ),
+    kind: 'corrected wrong result',
+    reason:
+      'The round trips that pg saved hid the claim from Pgpool-II, so handlers read old data. postgres.js 3 needs one more, without which a rollback counted as a commit.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

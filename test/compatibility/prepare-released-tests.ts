@@ -16,6 +16,9 @@ const leftOut = [
   /\/(example-command|newcomer)\.test\.ts$/,
   // Their subject is an inner statement or the inner state of a relay.
   /^packages\/core\/.*\/(plans|statements|random-scripts)\//,
+  // Its tests wait for messages that carried a COMMIT and the next claim, and that hid transactions from proxies.
+  // transaction-steps.test.ts checks the same faults and hooks with separate messages.
+  /\/transaction-chain\.test\.ts$/,
 ]
 
 const isSource = (path: string): boolean => /^packages\/[^/]+\/src\//.test(path)
