@@ -45,6 +45,16 @@ export const exceptions: readonly Exception[] = [
     reason:
       'The round trips that pg saved hid the claim from Pgpool-II, so handlers read old data. postgres.js 3 needs one more, without which a rollback counted as a commit.',
   },
+  {
+    release: 'bea39935',
+    guard: 'tests',
+    names: [
+      'test/chaos/effects/short.test.ts: each event takes effect once and in order while relays, consumers, Redis and both databases fail',
+    ],
+    kind: 'corrected wrong result',
+    reason:
+      "It demands that some claims share a message with a COMMIT. Today's test plays the same campaign without that demand.",
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

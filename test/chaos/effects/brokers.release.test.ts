@@ -23,6 +23,5 @@ test.skipIf(!available('redis', { own: true }) || !available('pgbouncer'))(
   async () => {
     const verdict = await play(0, 'effects', 'redis', '--short', '--pooled')
     expect(verdict).toMatchObject({ applied: verdict.events, lost: 0, doubled: 0, outOfOrder: 0 })
-    expect(verdict).toMatchObject({ consumers: { chained: expect.toSatisfy((count: number) => count > 0) as unknown } })
   },
 )

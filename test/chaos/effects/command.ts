@@ -86,7 +86,6 @@ async function play(broker: EffectsPlan['broker'], options: Options, program: Pr
       ['received', `${consumers.received} messages, ${consumers.duplicates} of them duplicates`],
       ['behind the poison event', `${judged.poison.waited}, of other keys ${zero(judged.poison.otherKeysWaited)}`],
       ['applied', String(judged.applied)],
-      ['claimed with a COMMIT', String(consumers.chained)],
       ['lost', zero(judged.lost)],
       ['doubled', zero(judged.doubled)],
       ['out of order', zero(judged.outOfOrder)],

@@ -90,15 +90,6 @@ const handle: ConsumerHandler<unknown> = async ({ eventId, headers }, { tx }) =>
 
 const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 16, application_name: orders.name })
 pool.on('error', () => undefined)
-pool.on('connect', (client) => {
-  // A wrapper of the client's own `query` would turn off the path that this counts.
-  const { connection } = client as unknown as pg.Client
-  const send = connection.query.bind(connection)
-  connection.query = (text) => {
-    if (text.startsWith('commit; begin')) tell({ kind: 'chained' })
-    send(text)
-  }
-})
 const library = orders.library === 'drizzle' ? await withDrizzle() : withPg()
 const consumer = createConsumer({
   name: consumerName,

@@ -35,7 +35,6 @@ export type FromConsumer =
   | { readonly kind: 'reached'; readonly place: Place }
   | { readonly kind: 'received'; readonly messages: number; readonly duplicates: number }
   | { readonly kind: 'lease-lost' }
-  | { readonly kind: 'chained' }
   | { readonly kind: 'waiting'; readonly eventIds: readonly string[] }
   | { readonly kind: 'fault' | 'note'; readonly what: string }
 
@@ -46,8 +45,6 @@ export interface ConsumerCounts {
   received: number
   duplicates: number
   leasesLost: number
-  /** How many COMMITs carried the claim of the next event. */
-  chained: number
 }
 
 /** The replicas of the consumer, as processes. */
@@ -78,7 +75,7 @@ export async function createConsumers(
   const running = new Set<Replica>()
   /** How a replica is expected to end. */
   const ends = new Map<Replica, string>()
-  const counts: ConsumerCounts = { received: 0, duplicates: 0, leasesLost: 0, chained: 0 }
+  const counts: ConsumerCounts = { received: 0, duplicates: 0, leasesLost: 0 }
   const unexpected: string[] = []
   const waiting = new Set<string>()
   let next: { readonly place: Place; readonly strike: (replica: Replica) => void } | undefined
@@ -97,7 +94,6 @@ export async function createConsumers(
       counts.received += news.messages
       counts.duplicates += news.duplicates
     } else if (news.kind === 'lease-lost') counts.leasesLost += 1
-    else if (news.kind === 'chained') counts.chained += 1
     else if (news.kind === 'waiting') for (const eventId of news.eventIds) waiting.add(eventId)
     else {
       say(`${replica.name} ${news.what}`)

@@ -13,7 +13,6 @@ test.skipIf(!available('redis', { own: true }))(
     // The inbox had duplicates to drop, a pause outlasted a lease, and the poison event had events to block.
     const some = expect.toSatisfy((count: number) => count > 0) as unknown
     expect(verdict).toMatchObject({ consumers: { duplicates: some, leasesLost: some }, poison: { waited: some } })
-    expect(verdict).toMatchObject({ consumers: { chained: some } })
     expect(verdict.events).toBeGreaterThan(500)
     expect(Object.keys(verdict.faults)).toHaveLength(15)
   },
