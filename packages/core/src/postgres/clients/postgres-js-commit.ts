@@ -1,6 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { sqlFault } from '../connection/sql-state.ts'
 import { refuseSwallowed } from './guarded-session.ts'
+import { refuseUndone } from './late-failure.ts'
 import { type Begin, type LibraryTransaction, libraryTransaction } from './library-transaction.ts'
 import { swallowedFailure } from './refusals.ts'
 
@@ -12,7 +13,7 @@ interface Query extends PromiseLike<{ readonly command: string }> {
 
 interface Connection {
   execute(query: Query): unknown
-  [onCommit]?: ((query: Query) => void) | undefined
+  [collected]?: Query[] | undefined
 }
 
 /** A transaction of postgres.js 3. The option `onexecute` is how `sql.begin` itself learns its connection. */
@@ -20,7 +21,7 @@ interface Transaction {
   unsafe(text: string, values: [], options: { onexecute(connection: Connection): true }): PromiseLike<unknown>
 }
 
-const onCommit = Symbol.for('inorder.commit-listener')
+const collected = Symbol.for('inorder.collected-queries')
 
 /**
  * Runs an outermost transaction on postgres.js, alone or under Drizzle, and resolves only if the server has answered its COMMIT with
@@ -38,20 +39,22 @@ export async function postgresJsTransaction<Tx extends object, T>(
   parts: LibraryTransaction<Tx, T>,
 ): Promise<T> {
   const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
-  let commit: Query | 'awaited' | undefined
+  /** The queries that follow our last check. It stays undefined unless the driver is version 3. */
+  let later: Query[] | undefined
 
   async function check(tx: Tx): Promise<void> {
     const driver = driverOf(tx)
     if (!isVersion3(driver)) return parts.check(tx)
-    const connection = await checkAndFindConnection(driver)
-    commit = 'awaited'
-    listen(connection, (query) => void (commit = query))
+    later = collectUntilEnd(await checkAndFindConnection(driver))
   }
 
   const isSealed = (tx: Tx): boolean => !isVersion3(driverOf(tx)) && parts.isSealed?.(tx) === true
   const result = await libraryTransaction(begin, { ...parts, check, isSealed }).catch(explainUnknownStatement)
-  if (commit === 'awaited') throw unseenCommit()
-  if ((await commit)?.command === 'ROLLBACK') throw swallowedFailure()
+  if (later === undefined) return result
+  refuseUndone(later.map(textOf))
+  const end = later.at(-1)
+  if (end === undefined || !isEnd(end)) throw unseenCommit()
+  if ((await end).command === 'ROLLBACK') throw swallowedFailure()
   return result
 }
 
@@ -74,21 +77,26 @@ async function checkAndFindConnection(tx: Transaction): Promise<Connection> {
   )
 }
 
-/** The wrapper stays on the connection. It changes only the statement that ends a transaction of ours. */
-function listen(connection: Connection, listener: (query: Query) => void): void {
-  if (!(onCommit in connection)) {
+const textOf = ({ strings }: Query): string => strings[0] ?? ''
+const isEnd = (query: Query): boolean => /^(commit$|rollback$|prepare transaction ')/.test(textOf(query))
+
+/**
+ * Returns a list that gets the connection's queries up to the end of its transaction. The wrapper stays on the connection, and changes
+ * only the statement that ends a transaction of ours.
+ */
+function collectUntilEnd(connection: Connection): Query[] {
+  if (!(collected in connection)) {
     const execute = connection.execute.bind(connection)
     connection.execute = (query) => {
-      const call = connection[onCommit]
-      if (call !== undefined && /^(commit$|rollback$|prepare transaction ')/.test(query.strings[0] ?? '')) {
-        connection[onCommit] = undefined
+      connection[collected]?.push(query)
+      if (connection[collected] !== undefined && isEnd(query)) {
+        connection[collected] = undefined
         query.options = { ...query.options, prepare: false }
-        call(query)
       }
       return execute(query)
     }
   }
-  connection[onCommit] = listener
+  return (connection[collected] = [])
 }
 
 function unseenCommit(): OutboxError {

@@ -48,6 +48,14 @@ export function swallowedFailure(cause?: unknown): OutboxError {
   return new OutboxError('NOT_IN_TRANSACTION', swallowedText, cause === undefined ? {} : { cause })
 }
 
+/** @returns NOT_IN_TRANSACTION, if the library has reported success for work that was rolled back after its end. */
+export function undoneAfterWork(): OutboxError {
+  return new OutboxError(
+    'NOT_IN_TRANSACTION',
+    'The work of this transaction was rolled back after it had ended, but the database library reported no error. If you wrap its transaction method, let the error that caused the rollback reach the caller.',
+  )
+}
+
 /** Whether an error says only that the server has answered a COMMIT with ROLLBACK. */
 export function isRolledBackCommit(error: unknown): boolean {
   return error instanceof OutboxError && error.message === swallowedText && error.cause === undefined

@@ -61,3 +61,32 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
       expect(error).toMatchObject({ code: '26000', message: expect.stringMatching(refusal ?? '') as string })
   })
 })
+
+describe.each([
+  ['pg', drizzleOnPg],
+  ['postgres.js', drizzleOnPostgresJs],
+])("a wrapper of Drizzle's transaction on %s that ignores an error in its savepoint", (_, open) => {
+  type Tx = Pick<NodePgDatabase, 'transaction' | 'execute'>
+  type Work = (tx: Tx) => Promise<unknown>
+  const failAfter = (tx: Tx, work?: Work): Promise<unknown> =>
+    tx.transaction(async (inner) => (await work?.(inner), inner.execute('select 1 / 0'))).catch(() => undefined)
+
+  it.each<[string, (tx: Tx, work: Work) => Promise<unknown>, string, number]>([
+    ['makes the call reject if the work was in that savepoint', failAfter, 'rolled back after it had ended', 0],
+    [
+      'lets the call resolve if the savepoint came after the work',
+      (tx, work) => work(tx).then(() => failAfter(tx)),
+      'resolved',
+      1,
+    ],
+  ])('%s', async (_, around, outcome, events) => {
+    await using shop = await openShop(open)
+    const db = shop.library.db as NodePgDatabase
+    const transaction = db.transaction.bind(db)
+    Object.assign(db, { transaction: (work: Work) => transaction((tx) => around(tx, work)) })
+    expect(
+      await shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event)).then(() => 'resolved', String),
+    ).toContain(outcome)
+    expect(await shop.take()).toMatchObject({ events })
+  })
+})
