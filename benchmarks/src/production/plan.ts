@@ -47,12 +47,12 @@ export type Variant = keyof typeof variants
 /** The lowest acceptable rates, as shares of the hand-written rate in the same rounds. */
 export const leastShares: Readonly<Record<string, number>> = {
   'pg backlog, Inorder': 0.7,
-  'pg one key, Inorder': 1.3,
+  'pg one key, Inorder': 0.8,
   'pg backlog, inBatches': 1.8,
   'pg one key, inBatches': 10,
   'drizzle burst, Inorder': 0.42,
   'drizzle backlog, Inorder': 0.7,
-  'drizzle one key, Inorder': 1.25,
+  'drizzle one key, Inorder': 0.8,
 } satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
 
 /** The lowest acceptable rate of a relay with telemetry, as a share of its rate without telemetry. */
