@@ -6,19 +6,19 @@ import { type Begin, type LibraryTransaction, libraryTransaction } from './libra
 import { swallowedFailure } from './refusals.ts'
 
 /** A query of postgres.js 3 on its way to a connection. */
-interface Query extends PromiseLike<{ readonly command: string }> {
+interface DriverQuery extends PromiseLike<{ readonly command: string }> {
   readonly strings: readonly string[]
   options: object
 }
 
-interface Connection {
-  execute(query: Query): unknown
-  [collected]?: Query[] | undefined
+interface DriverConnection {
+  execute(query: DriverQuery): unknown
+  [collected]?: DriverQuery[] | undefined
 }
 
 /** A transaction of postgres.js 3. The option `onexecute` is how `sql.begin` itself learns its connection. */
-interface Transaction {
-  unsafe(text: string, values: [], options: { onexecute(connection: Connection): true }): PromiseLike<unknown>
+interface DriverTransaction {
+  unsafe(text: string, values: [], options: { onexecute(connection: DriverConnection): true }): PromiseLike<unknown>
 }
 
 const collected = Symbol.for('inorder.collected-queries')
@@ -40,7 +40,7 @@ export async function postgresJsTransaction<Tx extends object, T>(
 ): Promise<T> {
   const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
   /** The queries that follow our last check. It stays undefined unless the driver is version 3. */
-  let later: Query[] | undefined
+  let later: DriverQuery[] | undefined
 
   async function check(tx: Tx): Promise<void> {
     const driver = driverOf(tx)
@@ -59,13 +59,13 @@ export async function postgresJsTransaction<Tx extends object, T>(
 }
 
 /** In version 4 a transaction has `begin` too. The drivers of Drizzle that only resemble postgres.js have no `typed`. */
-function isVersion3(tx: unknown): tx is Transaction {
+function isVersion3(tx: unknown): tx is DriverTransaction {
   return typeof tx === 'function' && 'savepoint' in tx && 'typed' in tx && !('begin' in tx)
 }
 
-async function checkAndFindConnection(tx: Transaction): Promise<Connection> {
-  let found: Connection | undefined
-  const onexecute = (connection: Connection): true => ((found = connection), true)
+async function checkAndFindConnection(tx: DriverTransaction): Promise<DriverConnection> {
+  let found: DriverConnection | undefined
+  const onexecute = (connection: DriverConnection): true => ((found = connection), true)
   const check = (): Promise<void> => refuseSwallowed(async (text) => (await tx.unsafe(text, [], { onexecute }), []))
   await check()
   // The driver does not call `onexecute` while statements that nobody has awaited fill its pipeline. They have ended by now.
@@ -77,14 +77,14 @@ async function checkAndFindConnection(tx: Transaction): Promise<Connection> {
   )
 }
 
-const textOf = ({ strings }: Query): string => strings[0] ?? ''
-const isEnd = (query: Query): boolean => /^(commit$|rollback$|prepare transaction ')/.test(textOf(query))
+const textOf = ({ strings }: DriverQuery): string => strings[0] ?? ''
+const isEnd = (query: DriverQuery): boolean => /^(commit$|rollback$|prepare transaction ')/.test(textOf(query))
 
 /**
  * Returns a list that gets the connection's queries up to the end of its transaction. The wrapper stays on the connection, and changes
  * only the statement that ends a transaction of ours.
  */
-function collectUntilEnd(connection: Connection): Query[] {
+function collectUntilEnd(connection: DriverConnection): DriverQuery[] {
   if (!(collected in connection)) {
     const execute = connection.execute.bind(connection)
     connection.execute = (query) => {
