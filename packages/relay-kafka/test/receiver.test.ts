@@ -260,7 +260,9 @@ describe('kafkaReceiver', { timeout: 90_000 }, async () => {
     })
 
     test('it says when a record was sent or appended, and nothing if its time is none', async (context) => {
-      const [topic, stamped] = [await newTopic(), await newTopic(1, { 'message.timestamp.type': 'LogAppendTime' })]
+      // With the default retention, Kafka would delete the records from 1970 at its next check.
+      const topic = await newTopic(1, { 'retention.ms': '-1' })
+      const stamped = await newTopic(1, { 'message.timestamp.type': 'LogAppendTime' })
       const startedAt = Date.now()
       const messages = ['1000', '5000', '-1'].map((timestamp) => ({ value: '', timestamp }))
       await plainProducer.send({ topic, messages })
