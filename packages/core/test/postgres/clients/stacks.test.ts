@@ -41,7 +41,10 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
 
   it('on postgres.js 3 commits through a pooler whose next session does not know its statements', async () => {
     await using shop = await behindPooler(postgresJs3)
-    for (let round = 0; round < 8; round++) await shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event))
+    for (let round = 0; round < 8; round++) {
+      const [end] = await Promise.allSettled([shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event))])
+      expect(end).toMatchObject({ status: 'fulfilled' })
+    }
     expect(await shop.take()).toMatchObject({ events: 8 })
   })
 
