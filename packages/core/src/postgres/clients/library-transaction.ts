@@ -57,10 +57,14 @@ export async function libraryTransaction<Tx extends object, T>(
 ): Promise<T> {
   let over = false
   let failure: { readonly error: unknown } | undefined
-  const late = new LateFailure()
+  let lastWatch = new LateFailure()
   const stopTolerating = connector?.tolerateBreaks?.()
   try {
     const committed = await begin<T>((tx) => {
+      // A wrapper of the library may run the work again after a rollback. Only the last run decides.
+      lastWatch.stop()
+      const late = (lastWatch = new LateFailure())
+      failure = undefined
       const done = inScope({ calls, isOver: () => over }, async (scope) => {
         const own = { ...scope, onError: late.onError }
         const handle = guard?.(tx, own) ?? tx
@@ -91,14 +95,19 @@ export async function libraryTransaction<Tx extends object, T>(
         )
       })
     })
-    // Knex resolves if the work has rejected without an error.
-    if (failure !== undefined && failure.error === undefined)
-      throw new Error('The transaction was rolled back, because its work rejected with undefined. Reject with an error')
-    late.refuse()
+    // A wrapper of the library may swallow the error of the work, and Knex resolves if that error is undefined.
+    if (failure !== undefined) throw errorOf(failure)
+    lastWatch.refuse()
     return committed
   } finally {
     stopTolerating?.()
-    late.stop()
+    lastWatch.stop()
     over = true
   }
+}
+
+function errorOf({ error }: { readonly error: unknown }): unknown {
+  return error === undefined
+    ? new Error('The transaction was rolled back, because its work rejected with undefined. Reject with an error')
+    : error
 }

@@ -68,28 +68,48 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
 describe.each([
   ['pg', drizzleOnPg],
   ['postgres.js', drizzleOnPostgresJs],
-])("a wrapper of Drizzle's transaction on %s that ignores an error in its savepoint", (_, open) => {
+])("a wrapper of Drizzle's transaction on %s that ignores an error", (_, open) => {
   type Tx = Pick<NodePgDatabase, 'transaction' | 'execute'>
   type Work = (tx: Tx) => Promise<unknown>
   const failAfter = (tx: Tx, work?: Work): Promise<unknown> =>
     tx.transaction(async (inner) => (await work?.(inner), inner.execute('select 1 / 0'))).catch(() => undefined)
 
+  async function wrappedShop(wrapper: (transaction: (work: Work) => Promise<unknown>, work: Work) => Promise<unknown>) {
+    const shop = await openShop(open)
+    const db = shop.library.db as NodePgDatabase
+    const transaction = db.transaction.bind(db)
+    Object.assign(db, { transaction: (work: Work) => wrapper(transaction, work) })
+    return shop
+  }
+
   it.each<[string, (tx: Tx, work: Work) => Promise<unknown>, string, number]>([
-    ['makes the call reject if the work was in that savepoint', failAfter, 'rolled back after it had ended', 0],
+    ['makes the call reject if the work was in the savepoint that failed', failAfter, 'rolled back after it had ended', 0],
     [
-      'lets the call resolve if the savepoint came after the work',
+      'lets the call resolve if the savepoint that failed came after the work',
       (tx, work) => work(tx).then(() => failAfter(tx)),
       'resolved',
       1,
     ],
   ])('%s', async (_, around, outcome, events) => {
-    await using shop = await openShop(open)
-    const db = shop.library.db as NodePgDatabase
-    const transaction = db.transaction.bind(db)
-    Object.assign(db, { transaction: (work: Work) => transaction((tx) => around(tx, work)) })
+    await using shop = await wrappedShop((transaction, work) => transaction((tx) => around(tx, work)))
     expect(
       await shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event)).then(() => 'resolved', String),
     ).toContain(outcome)
     expect(await shop.take()).toMatchObject({ events })
+  })
+
+  it('makes the call reject with the error of the work, if that is the ignored error', async () => {
+    await using shop = await wrappedShop((transaction, work) => transaction((tx) => failAfter(tx, work)))
+    const ended = shop.outbox.transaction(() => Promise.reject(new Error('out of stock')))
+    expect(await ended.then(() => 'resolved', String)).toContain('out of stock')
+  })
+
+  it('lets the call resolve if it runs the work again after a rollback, and then commits', async () => {
+    await using shop = await wrappedShop((transaction, work) =>
+      transaction((tx) => work(tx).then(() => tx.execute('select 1 / 0'))).catch(() => transaction(work)),
+    )
+    const ended = shop.outbox.transaction((tx) => shop.outbox.enqueue(tx, event))
+    expect(await ended.then(() => 'resolved', String)).toBe('resolved')
+    expect(await shop.take()).toMatchObject({ events: 1 })
   })
 })
