@@ -37,7 +37,7 @@ function visibleCommands(parent: Command): Command[] {
 }
 
 function inHelpOrder(commands: readonly Command[]): Command[] {
-  const names = Object.values(commandGroups).flat()
+  const names = Object.values(commandGroups).flatMap((group) => Object.keys(group))
   const grouped = names.flatMap((name) => commands.filter((command) => command.name() === name))
   return [...new Set([...grouped, ...commands])]
 }

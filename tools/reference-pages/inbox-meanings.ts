@@ -40,16 +40,17 @@ export const inboxMeanings: TableMeanings = {
       name: 'The name of the source at the broker.',
       began:
         'Where reading began: at the `oldest` message, at the `time` of `startAt`, at the `position` of an existing group or queue, or `unknown`.',
-      began_at: 'With `time` and `position`, messages before this time were not meant for the consumer.',
+      began_at:
+        'With `time` and `position`, messages before this time were not meant for the consumer. It is set anew when someone else has moved the group forward.',
       read_from: 'When a replica first recorded the source.',
     },
   },
   positions: {
-    text: 'How far the inbox has stored each partition or stream. The consumer goes back to these positions [after a restore](../how-to/consume.md#after-a-restore). Delete rows only to [move a group forward](../how-to/recover.md#move-a-consumer-group-forward).',
+    text: 'How far the inbox has stored each partition or stream. The consumer goes back to these positions [after a restore](../how-to/consume.md#after-a-restore).',
     columns: {
       broker,
       source: 'The `name` in the table `sources`.',
-      part: 'The number of the Kafka partition, or the key of the Redis stream.',
+      part: 'The number of the Kafka partition, or the key of the Redis stream. A row such as `0 marked` has no position, and says that Inorder has marked its commits in that partition.',
       origin:
         'The id of the Kafka cluster, or the id that the receiver has given to the Redis group. The position is valid only there.',
       consumer_group: 'The name of the group at the broker.',

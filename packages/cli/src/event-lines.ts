@@ -3,6 +3,7 @@ import { isEvent, plural, stateName, stateOfRow } from '@inorder/core/wording'
 import type { Context } from './command.ts'
 import { time } from './output.ts'
 import { loadShortError } from './short-error.ts'
+import { adviceLines } from './verdict-lines.ts'
 
 /** How much of an unreadable message is shown. */
 const shownBytes = 1000
@@ -14,7 +15,7 @@ export async function explainEvent(context: Context, answer: Why): Promise<void>
   const terms = await context.terms()
   const { state, sentence, action, event } = answer
   output.line(`${stateName(state, terms)}: ${sentence}`)
-  output.line(`next: ${shell.advice(action)}`)
+  for (const line of adviceLines('next: ', shell.advice(action))) output.line(line)
   if (event !== undefined) {
     output.line('')
     const type = event.type === null ? '' : `  ${event.type}`

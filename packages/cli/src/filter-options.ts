@@ -11,7 +11,11 @@ const texts = {
   eventId: ['eventIds', '<uuid...>', 'only the events with these event ids (UUIDs)'],
   topic: ['topic', '<topic>', 'only events of this topic'],
   key: ['key', '<key>', 'only events with this key'],
-  lane: ['lane', '<number>', 'only events of this lane: the number that `inorder blocked` shows for a topic and key'],
+  lane: [
+    'lane',
+    '<number>',
+    'only events of this lane: the number that `inorder blocked --json` shows for a topic and key',
+  ],
   type: ['type', '<type>', 'only events of this type'],
   error: ['cause', '<text>', 'only events whose last error contains this text'],
   outcome: [
@@ -43,7 +47,7 @@ export function addFilterOptions(command: Command, names: readonly FilterOption[
       command.addOption(new Option(`${flag} <time>`, about).argParser(parseTime))
     } else {
       const [, value, about] = texts[name as keyof typeof texts]
-      command.option(`${flag} ${value}`, about)
+      command.addOption(new Option(`${flag} ${value}`, about).hideHelp(name === 'lane'))
       // Its name in earlier versions.
       if (name === 'error') command.addOption(new Option('--cause <text>').conflicts('error').hideHelp())
     }

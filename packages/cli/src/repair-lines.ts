@@ -44,7 +44,7 @@ const columns: readonly Column<RepairedKind>[] = [
 const givesHistory = 'If no program has applied such events to its tables, --published-from copies them.'
 const reasons: Readonly<Record<NotCopied, string>> = {
   beforeStart: `from before the consumer began. ${givesHistory}`,
-  unknown: `from a time of which the inbox has no record, for example because it was restored from a backup that is older than its first start or a handler. ${givesHistory}`,
+  unknown: `of which nothing proves that the consumer was meant to get them, for example because it added their topic or handler later, or someone moved its group. ${givesHistory}`,
   purged: 'that may have taken effect, because the inbox has purged events of that age.',
   discarded: 'that an operator discarded.',
   erased: 'whose content is erased.',
@@ -60,8 +60,11 @@ export const overtakenLine = (consumer: string, overtaken: number): string =>
 function previewLines(consumer: string, report: RepairReport, from: Date | undefined): string[] {
   const { copied, kinds, overtaken, history, afterGap, requeued, notCopied, otherTopics, unseen } = report
   return [
-    copied > 0 && overtaken === 0 && `Order: ${consumer} has handled no later event of these keys so far.`,
-    overtaken > 0 && overtakenLine(consumer, overtaken),
+    copied > 0 &&
+      overtaken === 0 &&
+      `Order: ${consumer} has so far handled no event that comes after one of these copies.`,
+    overtaken > 0 &&
+      `${overtakenLine(consumer, overtaken)} A handler that stores the latest state would overwrite newer data. --only-in-order leaves such events out.`,
     afterGap > 0 &&
       `Order: ${events(afterGap)} will take effect without an earlier event of the same key, which is not copied. If your filters leave that event out, repair without them. If that event may still wait at the broker, let ${consumer} receive it first.`,
     history > 0 &&

@@ -1,7 +1,7 @@
 import { redact } from '@inorder/core/redact'
 import { printable } from '@inorder/core/wording'
 import { Command, CommanderError, InvalidArgumentError } from 'commander'
-import { checkFlags, obeyedFlagsOf } from './check-flags.ts'
+import { checkFlags } from './check-flags.ts'
 import { addBackoffCommand } from './commands/backoff.ts'
 import { addBlockedCommand } from './commands/blocked.ts'
 import { addChangeCommands } from './commands/change-events.ts'
@@ -68,7 +68,7 @@ export function createProgram(io: Io, words: readonly string[], ended: (code: nu
     .option('--statement-timeout <ms>', 'how long one SQL statement may take', parseTimeout)
     .option('--no-color', 'print without colours')
     .exitOverride()
-    .configureHelp({ ...groupedHelp, showGlobalOptions: true, visibleGlobalOptions: obeyedFlagsOf })
+    .configureHelp(groupedHelp)
     .configureOutput({ writeOut: (text) => io.stdout.write(text), writeErr: (text) => io.stderr.write(redact(text)) })
     .showHelpAfterError('(inorder --help lists the commands)')
   const runner = createRunner(io, words, ended)
@@ -110,7 +110,7 @@ function withoutFileMarks(word: string, index: number, words: readonly string[])
   const bare = word.replaceAll(/^\uFEFF|\r+$/g, '')
   if (bare !== word && (words[index - 1] === '--key' || word.startsWith('--key=')))
     throw new CliError(
-      `The key ${bare.replace('--key=', '')} has a carriage return (CRLF) or a byte order mark. Remove it, or name the events by their ids or by --lane.`,
+      `The key ${bare.replace('--key=', '')} has a carriage return (CRLF) or a byte order mark. Remove it, or name the events by their ids.`,
       exitCodes.usage,
     )
   return bare

@@ -136,9 +136,11 @@ describe('completion', () => {
 
   test('covers every command in every shell', async () => {
     const { stdout } = await inorder(['--help'])
-    const commands = [...(stdout.split('Commands:')[1] ?? '').matchAll(/^ {2}([a-z]+)/gm)].map(([, name]) => name ?? '')
+    const commands = [...(stdout.split('When something is wrong:')[1] ?? '').matchAll(/^ {2}([a-z]+)/gm)].map(
+      ([, name]) => name ?? '',
+    )
     expect(commands.length).toBeGreaterThan(15)
-    expect(commands.slice(0, 5)).toEqual(['status', 'why', 'requeue', 'doctor', 'dashboard'])
+    expect(commands.slice(0, 5)).toEqual(['status', 'why', 'requeue', 'verify', 'repair'])
     for (const shell of ['bash', 'zsh', 'fish']) {
       const script = await inorder(['completion', shell])
       for (const command of commands.filter((name) => name !== 'help')) expect(script.stdout).toContain(command)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { lacking } from '@inorder/harness'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { bothEnds } from './both-ends.ts'
 import { failed, databaseFixture, type DatabaseFixture } from './database.ts'
 import { folderWithConfig } from './program.ts'
 
@@ -92,6 +93,23 @@ describe.skipIf(!hasTerminal)('on a terminal', { timeout: 120_000 }, () => {
     const end = await terminal.end
     expect(end, end.screen).toMatchObject({ code })
     expect(await failedCount()).toBe(left)
+  })
+
+  test.each([
+    ['\r', 'leaves the late event out by default', ['a2', 'b1']],
+    ['\u001b[B\r', 'copies the late event too if the operator chooses that', ['a1', 'a2', 'b1']],
+  ])('a repair that is answered with %j %s', async (keys, _, stored) => {
+    const { shop, billing, send, deliver } = await bothEnds()
+    await send('a1 a2 b1')
+    await deliver('a2')
+    const terminal = atTerminal(
+      ['--url', shop.url, 'repair', '--consumer', `billing=${billing.url}`],
+      folderWithConfig(),
+    )
+    await terminal.shows('including 1 late event')
+    terminal.type(keys)
+    const end = await terminal.end
+    expect([end.code, Object.keys(await billing.rows()).sort()], end.screen).toEqual([0, stored])
   })
 
   test('init asks for the broker', async () => {

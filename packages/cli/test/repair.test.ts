@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { fromPg } from '@inorder/core'
 import { repairConsumer, type RepairReport } from '@inorder/core/consumer'
 import { freePort } from '@inorder/harness'
-import { expect, it } from 'vitest'
-import { effect, message } from '../../core/test/support/consumer-fixture.ts'
+import { expect, it, vi } from 'vitest'
+import { effect, labelOf, message } from '../../core/test/support/consumer-fixture.ts'
 import { bothEnds, type Ends, published } from './both-ends.ts'
 import { type Ended, objects } from './terminal.ts'
 
@@ -50,6 +50,36 @@ const cases: Readonly<Record<string, Case>> = {
     deliver: 'b1 a2',
     report: { copied: 2, overtaken: 1, kinds: [{ topic: 'orders', type: 'placed', missing: 2, inInbox: 2 }] },
     effects: 'a2 a1 a3 b1',
+  },
+  'with --only-in-order leaves out the events that would come after a later event of their key': {
+    send: 'b1 a1 a2 a3',
+    deliver: 'b1 a2',
+    flags: ['--only-in-order'],
+    report: { copied: 1, overtaken: 0, leftOut: 1 },
+    effects: 'a2 a3 b1',
+  },
+  'with --only-in-order still copies what a held event lacks': {
+    send: 'a1 p0 p1',
+    deliver: 'a1 p1',
+    flags: ['--only-in-order'],
+    report: { copied: 1, leftOut: 0, requeued: 1 },
+    effects: 'a1 p0 p1',
+  },
+  'with --only-in-order leaves out an event that a delayed event with a lower row id has overtaken': {
+    send: 'a2 a1',
+    change: 'ready_at = now(), published_at = now() where id = 1',
+    deliver: 'a2',
+    flags: ['--only-in-order'],
+    report: { copied: 0, leftOut: 1 },
+    effects: 'a2',
+  },
+  'with --only-in-order leaves out a delayed event that was due before a handled event was written': {
+    send: 'a1 a2',
+    change: `ready_at = created_at + interval '1 microsecond' where id = 1`,
+    deliver: 'a2',
+    flags: ['--only-in-order'],
+    report: { copied: 0, leftOut: 1 },
+    effects: 'a2',
   },
   'puts copies before and between waiting events, and requeues the held event': {
     send: 'a1 p0 p1 p2 p3 p4',
@@ -258,6 +288,36 @@ it('an interrupted repair keeps the key held, and the next repair finishes it in
     { affected: '1', filter: {} },
     { affected: '1', filter: { reason: 'a lost queue' } },
   ])
+})
+
+it('a repair with onlyInOrder leaves out an event if a handler that is running overtakes it', async () => {
+  const ends = await bothEnds()
+  const { shop, billing } = ends
+  await ends.send('b1 a1 a2 b2')
+  await ends.deliver('b1')
+  await ends.replica.stop()
+  const isBlocked = "select from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()"
+  let hasBegun = false
+  const replica = await billing.started({
+    handlerTimeoutMs: 30_000,
+    handlers: {
+      async placed(event, context) {
+        await effect(event, context)
+        if (labelOf(event) !== 'a2') return
+        hasBegun = true
+        await vi.waitUntil(async () => (await billing.pool.query(isBlocked)).rowCount === 1, 20_000)
+      },
+    },
+  })
+  const { rows } = await shop.pool.query<object>(
+    `select event_id "eventId", type from outbox.events where payload = 'a2'`,
+  )
+  await replica.store([message('a2', rows[0])])
+  await vi.waitUntil(() => hasBegun, 20_000)
+  const [outbox, inbox] = [{ client: fromPg(shop.pool) }, { client: fromPg(billing.pool), schema: replica.schema }]
+  const report = await repairConsumer(outbox, inbox, { actor: 'test', onlyInOrder: true })
+  await replica.drain()
+  expect([report.copied, report.leftOut, await billing.effects()]).toEqual([1, 1, ['b1', 'a2', 'b2']])
 })
 
 it('a doubtful outbox is named by repair, gets a warning from verify, and is refused by the library', async () => {

@@ -24,7 +24,7 @@ describe('the advice of verify', () => {
     await ends.send('p0 p1')
     await ends.deliver(delivered)
     const [report, answer] = [await ends.verify(), await why(ends, 'p')]
-    expect(answer).toContain('the repair that it prints')
+    expect(answer).toContain('applies both in order, run `inorder verify ')
     expect(report.stdout + answer).not.toContain('discard')
     await ends.replica.stop()
     for (const words of commandsOf(report)) await inorder([...words, '--yes'])
@@ -69,27 +69,48 @@ describe('the advice of verify', () => {
     }
     const verify = async (...flags: string[]) => (await inorder(['verify', '--grace', '0', ...flags], { env })).stdout
     expect(await verify()).toContain('discard it too')
-    expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*Do not discard/s)
+    expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*inorder requeue/s)
   })
 
   it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {
-    const { shop, billing, replica, send } = await bothEnds()
+    const { shop, billing, replica, send, deliver } = await bothEnds()
+    await send('b1')
+    await deliver('b1')
     await replica.stop()
     await send('a1')
     const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `billing=${billing.url}?password=hush` }
     const report = await inorder(['verify', '--type', 'placed', '--published-from', '2020-01-01'], { env })
-    expect(report.stdout).toMatch(/BEFORE you start.* --type placed --missing-since 2020-.*Start the consumer after/s)
+    expect(report.stdout).toMatch(/Start the consumer after.*BEFORE you start.* --type placed --missing-since 2020-/s)
     expect(report.stdout).not.toMatch(/hush|PGPASSWORD/)
     expect((await inorder(['repair', '--consumer', 'billing', '--dry-run'], { env })).stdout).toContain('copy 1 event')
     expect((await inorder([...commandsOf(report).flat(), '--yes'], { env })).stdout).toContain('1 event copied')
   })
 
-  it('replays in the database that it has verified', async () => {
-    const { shop, send, verify } = await bothEnds()
-    await send('a1')
-    const replay = /xargs .*?@inorder\/cli (.*?)`/.exec((await verify()).stdout)?.[1] ?? ''
-    expect(replay).toBe(`replay --yes --url ${shop.url}`)
-    expect(await inorder([...replay.split(' '), '1'])).toMatchObject({ code: 0 })
+  it('leaves the warnings about a discard and a replay to the previews of those commands', async () => {
+    const ends = await bothEnds()
+    await ends.send('p1 a1')
+    await ends.deliver('p1')
+    const advice = [
+      (await inInbox(ends, 'status')).stdout,
+      await why(ends, 'p'),
+      await why(ends, 'a'),
+      (await ends.verify()).stdout,
+    ]
+    for (const text of advice) expect(text).not.toMatch(/discard|replay/)
+    expect((await inInbox(ends, 'discard', '--all', '--dry-run')).stdout).toMatch(/verify .* earlier event of its key/)
+    expect((await ends.shop.cli('replay', '2', '--dry-run')).stdout).toContain('reaches every consumer')
+  })
+
+  it('is named by a healthy verdict, which cannot see that an event is missing', async () => {
+    const ends = await bothEnds()
+    await ends.send('a1 b1')
+    await ends.deliver('a1')
+    for (const words of [['status'], ['top', '--once']])
+      await expect
+        .poll(async () => (await inInbox(ends, ...words)).stdout)
+        .toMatch(
+          /healthy:? +All received events are handled\. To check that no event is missing, run `inorder verify --consumer billing/,
+        )
   })
 
   it('begins with the migration for an inbox without a record', async () => {
@@ -105,14 +126,14 @@ describe('the advice of verify', () => {
     expect(await billing.rows()).toHaveProperty('b1')
   })
 
-  it('names a later consumer that a replay would harm, and prints no command for its history', async () => {
+  it('prints no command for the history of a later consumer', async () => {
     const { billing, send, verify } = await bothEnds()
     await send('a1')
     const mail = billing.replica({ name: 'mail' })
     await mail.migrate()
     await mail.start()
-    const report = await verify('--consumer', `mail=${billing.url}`)
-    expect(report.stdout).toMatch(/can harm mail.*\nbilling: .*\nunknown +#1 .*--published-from .* twice/s)
+    const report = await verify('--consumer', `mail=${billing.url}`, '--topic', 'orders')
+    expect(report.stdout).toMatch(/\nbilling: .*\nunknown +#1 .*--published-from /s)
     expect(commandsOf(report)).toHaveLength(1)
   })
 
@@ -135,7 +156,7 @@ describe('the advice of verify', () => {
     const { stdout } = await ends.verify()
     expect(stdout).toMatch(/skipped 1 event of type refunded that had a handler.* Deploy the handler again/)
     const again = await billing.started({ handlers: { placed: effect, refunded: effect } })
-    await inInbox(ends, ...(/`inorder (replay .*?)`/.exec(stdout)?.[1]?.split(' ') ?? []))
+    await inInbox(ends, ...(/^ +inorder (replay .*)/m.exec(stdout)?.[1]?.split(' ') ?? []))
     await inInbox(ends, 'requeue', '--all')
     await again.drain()
     expect((await billing.effects()).filter((label) => label !== 'q1')).toEqual(['p0', 'p1'])

@@ -4,11 +4,12 @@ import { verifyConsumer } from '@inorder/core/watch'
 import { freePort } from '@inorder/harness'
 import { describe, expect, it, vi } from 'vitest'
 import { bothEnds, published } from './both-ends.ts'
+import { proofCases } from './proof-cases.ts'
 import { objects } from './terminal.ts'
 import { cases, swapped } from './verify-cases.ts'
 
 describe('verify with a consumer', () => {
-  it.each(Object.entries(cases))(
+  it.each(Object.entries({ ...cases, ...proofCases }))(
     'when %s',
     async (_, { send, columns, first, deliver, last, flags = [], code, counts, report = {}, says }) => {
       const ends = await bothEnds()
@@ -72,15 +73,30 @@ describe('verify with a consumer', () => {
     expect((await verify('--grace', '600000')).stdout).toContain('billing: nothing wrong so far: ')
   })
 
-  it('prints a repair of exactly the missing events, and its effect on the order', async () => {
-    const { shop, replica, send, deliver, verify } = await bothEnds()
-    await send('a1 a2 b1')
+  it('prints a repair that keeps the order, and lets the operator choose what happens to late events', async () => {
+    const { shop, billing, replica, send, deliver, verify } = await bothEnds()
+    const obey = async (output: string, command: RegExp): Promise<string> => {
+      const { stdout } = await shop.cli(...(command.exec(output)?.[1]?.split(' ') ?? []), '--yes')
+      await replica.drain()
+      return stdout
+    }
+    await send('a1 a2')
+    await send('b1', { published_at: `clock_timestamp() + interval '2 ms'` })
     await deliver('a2')
     const { stdout } = await verify()
-    expect(stdout).toMatch(/Order: 1 of them .*\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n$/s)
-    await shop.cli(...(/^ {2}inorder (repair .*)/m.exec(stdout)?.[1]?.split(' ') ?? []), '--yes')
-    await replica.drain()
-    expect((await verify()).stdout).toMatch(/billing: verified: .*: 3 handled, 1 requeued late\n$/)
+    expect(stdout).toMatch(
+      /\nbilling: NOT verified: 3 events .*: 1 handled, 2 missing\n.*\n {2}inorder repair --only-in-order /,
+    )
+    const repaired = await obey(stdout, /inorder (repair .*)/)
+    expect(await billing.effects()).toEqual(['a2', 'b1'])
+    expect(await obey(repaired, /`inorder (verify .*)`\.\n$/)).toMatch(/^billing: verified: /m)
+    await obey(stdout, /`inorder (repair .*)`/)
+    expect(await verify()).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(
+        /billing: nothing is missing, but 1 event took effect late: .*: 3 handled, 1 requeued late\n$/,
+      ) as string,
+    })
   })
 
   it('reads past pages and gaps in the ids, and gives many ids to a pipe', async () => {
@@ -90,7 +106,11 @@ describe('verify with a consumer', () => {
     await shop.insert(4500, published)
     await send('a2')
     await deliver('a2 a1')
-    expect((await verify()).stdout).toMatch(/--missing-ids \| xargs .*2 handled, 4500 missing, 1 out of order\n$/s)
+    const { stdout } = await verify()
+    expect(stdout).toContain('2 handled, 4500 missing, 1 out of order\n')
+    expect([stdout, (await verify('--limit', '100')).stdout].map((text) => text.match(/^missing /gm)?.length)).toEqual([
+      10, 100,
+    ])
     const ids = Array.from({ length: 4500 }, (_, index) => `${9007199254740994n + BigInt(index)}\n`)
     await shop.cli('migrate', 'up', '--schema', 'inbox_mail', '--yes')
     expect((await verify('--missing-ids', '--consumer', 'mail')).stdout).toBe(ids.join(''))
@@ -99,7 +119,7 @@ describe('verify with a consumer', () => {
   it('prints the oldest 100,000 ids of a larger loss, and says so', async () => {
     const { shop, verify } = await bothEnds()
     await shop.insert(100_005, published)
-    const { stdout, stderr } = await verify('--missing-ids')
+    const { stdout, stderr } = await verify('--missing-ids', '--topic', 'orders')
     expect(stdout).toBe(Array.from({ length: 100_000 }, (_, index) => `${index + 1}\n`).join(''))
     expect(stderr).toContain('billing lacks 100005 events')
   })

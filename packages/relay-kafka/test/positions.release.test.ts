@@ -62,6 +62,11 @@ describe('the positions of an inbox', () => {
           withOwn(async ({ admin }) =>
             admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) }),
           ),
+        removeMarks: (groupId: string) =>
+          withOwn(async ({ admin }) => {
+            const [committed] = await admin.fetchOffsets({ groupId, topics: [topic] })
+            await admin.setOffsets({ groupId, topic, partitions: committed?.partitions ?? [] })
+          }),
         deleteMessages: () =>
           withOwn(async ({ admin }) =>
             admin.deleteTopicRecords({ topic, partitions: await admin.fetchTopicOffsets(topic) }),

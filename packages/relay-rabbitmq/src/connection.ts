@@ -77,11 +77,16 @@ async function connectTo(
   } catch (error) {
     opening.then(discard, noop)
     for (const signal of signals) signal.throwIfAborted()
-    const what = /CERT|UNABLE_TO_VERIFY/.test(String((error as { code?: unknown }).code))
-      ? 'The certificate is not trusted: give its authority in socket.ca'
-      : 'Check the option url (address, virtual host, user, password, amqp or amqps) and TLS in the option socket'
-    throw new Error(`${reasonOf(error)}. ${what}`, { cause: error })
+    throw new Error(`${reasonOf(error)}. ${adviceFor(String((error as { code?: unknown }).code))}`, { cause: error })
   }
+}
+
+function adviceFor(code: string): string {
+  if (/CERT|UNABLE_TO_VERIFY/.test(code)) return 'The certificate is not trusted: give its authority in socket.ca'
+  // No server has answered, so the password and TLS cannot be the cause.
+  if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(code))
+    return 'Check that RabbitMQ is running at that address of the option url'
+  return 'Check the option url (address, virtual host, user, password, amqp or amqps) and TLS in the option socket'
 }
 
 /** The address without user and password, for messages. */

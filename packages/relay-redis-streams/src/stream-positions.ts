@@ -34,7 +34,7 @@ const visitEveryMs = 4000
 const leastCheckDistanceMs = 250
 
 /**
- * Stores the batches of one connection with their positions, and first reads whatever the inbox lacks before them.
+ * Stores the batches of one connection with their positions, and first reads what Inorder has acknowledged and the inbox lacks.
  *
  * It reads a gap past the group, which it never moves back. So a copy of a database cannot make production read old entries again.
  */
@@ -54,8 +54,13 @@ export class StreamPositions {
    */
   async begin(): Promise<void> {
     const { inbox, context } = this.#options
-    const spans = (await this.#visit()).map(({ stream, delivered }) => this.#spanOf(stream, delivered))
-    await orAbort(inbox.advance(spans), context.signal)
+    const spans = (await this.#visit()).map(({ stream, delivered, ownFrom }): StreamSpan => {
+      // This also tells a group that someone else has created anew from a lost group, which a receiver creates at its start.
+      const isForeign = ownFrom === delivered && Number.parseInt(delivered, 10) > (context.startAt?.getTime() ?? 0)
+      return { ...this.#spanOf(stream, delivered), ...(isForeign && { acknowledged: 'foreign' }) }
+    })
+    // This must come before the first batch, which overwrites a note of version 0.3.
+    for (const gap of await orAbort(inbox.advance(spans), context.signal)) await this.#passForeign(gap)
   }
 
   store(messages: readonly ReceivedMessage[], answers: readonly (Answer & { stream: string })[]): Promise<void> {
@@ -113,11 +118,24 @@ export class StreamPositions {
     }
   }
 
+  /** Moves the inbox's position over the part of a gap that Inorder has not acknowledged itself, and resolves with where the rest begins. */
+  async #passForeign(gap: PositionSpan): Promise<bigint> {
+    const { link, inbox, context } = this.#options
+    const visit = { stream: gap.part, groupId: this.#groupIds.get(gap.part), replicaId: undefined }
+    const [{ ownFrom, olderBatch }] = (await visitGroup(link, context.name, [visit])) as [VisitedGroup]
+    // An inbox that has the latest batch has lost nothing.
+    const hasLatest = olderBatch !== undefined && positionOf(olderBatch) <= gap.from
+    const to = hasLatest || positionOf(ownFrom) > gap.to ? gap.to : positionOf(ownFrom)
+    if (to <= gap.from) return gap.from
+    await orAbort(inbox.advance([{ ...gap, from: to, to, acknowledged: 'foreign' }]), context.signal)
+    return to
+  }
+
   /** It returns early if the inbox goes back once more, because the caller then finds the larger gap. */
   async #fill(gap: StreamSpan): Promise<void> {
     const { link, inbox, context, layout } = this.#options
     const { part: stream, source, isEstimate = false } = gap
-    for (let { from } = gap; from < gap.to; ) {
+    for (let from = await this.#passForeign(gap); from < gap.to; ) {
       const { entries, to, mayLackEntries } = await readGapPage(link, stream, { ...gap, from }, layout)
       const messages = entries.map(([id, fields]) => receivedOf(stream, String(id), fields))
       if (entries.length > 0) inbox.reportGap(source)

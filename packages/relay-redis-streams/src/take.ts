@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { noteFunctions } from './batch-note.ts'
 import { type Link, replyOf } from './link.ts'
 
 /** What a replica asks of one stream. */
@@ -50,10 +51,7 @@ end
  * oldest entry that is not stored, whichever replica gets it. It is a script so that no trim falls between the look for
  * a gap and the read. XPENDING and XRANGE replace XAUTOCLAIM, which forgets pending entries that were trimmed.
  *
- * Redis does not keep where a group stood before its pending entries, and after a trim the stream does not show that either. So
- * the script notes it in the name of an idle member, `inorder-batch:FIRST:PREVIOUS:STATE`. Reading continues if Redis refuses the note.
- * The state becomes `shared` when a replica takes the batch over. The next replica then waits until the note is 3 seconds old, so that
- * a slow database does not get the same batch from every replica.
+ * Each batch leaves the note that `batch-note.ts` describes. Reading continues if Redis refuses the note.
  *
  * A batch ends at 500 entries or after 1 MiB. Redis limits only the number, so the script reads ten at a time.
  */
@@ -62,6 +60,7 @@ local group = ARGV[1]
 local room, bytes = 500, 1048576
 
 ${streamFunctions}
+${noteFunctions}
 local function isFull() return room <= 0 or bytes <= 0 end
 
 local function add(entries, id, fields)
@@ -70,26 +69,16 @@ local function add(entries, id, fields)
   for _, field in ipairs(fields or {}) do bytes = bytes - #field end
 end
 
-local function readNote(stream)
-  local members = redis.pcall('XINFO', 'CONSUMERS', stream, group)
-  for _, flat in ipairs(members) do
-    local first, previous, state = string.match(flat[2], '^inorder%-batch:(.+):(.*):(.+)')
-    if first then
-      return {name = flat[2], first = first, previous = previous, isReserved = state == 'shared' and named(flat).idle < 3000}
-    end
-  end
-  return {isRefused = members.err}
-end
-
-local function writeNote(stream, first, previous, state)
-  local old = readNote(stream)
+local function writeNote(stream, first, previous, state, movedFrom, movedTo)
+  local old = readNote(stream, group)
+  local range = movedTo and '/' .. ownFrom(old, movedFrom) .. '/' .. movedTo or old.range
   -- Notes would pile up if the old note could not be found or deleted.
   if old.isRefused or old.name and type(redis.pcall('XGROUP', 'DELCONSUMER', stream, group, old.name)) ~= 'number' then return end
-  redis.pcall('XGROUP', 'CREATECONSUMER', stream, group, table.concat({'inorder-batch', first, previous, state}, ':'))
+  redis.pcall('XGROUP', 'CREATECONSUMER', stream, group, table.concat({'inorder-batch', first, previous, state .. range}, ':'))
 end
 
 local function noteAbout(stream, first)
-  local note = readNote(stream)
+  local note = readNote(stream, group)
   return note.first == first and note or {previous = ''}
 end
 
@@ -110,17 +99,18 @@ local function takePending(stream)
 end
 
 local function takeNew(stream, last)
-  local entries = {}
+  local entries, delivered = {}, last
   repeat
     local count = math.min(10, room)
     local reply = redis.call('XREADGROUP', 'GROUP', group, 'inorder', 'COUNT', count, 'STREAMS', stream, '>')
     local page = reply and reply[1][2] or {}
     for _, entry in ipairs(page) do
+      delivered = entry[1]
       if not isFull() then add(entries, entry[1], entry[2]) end
     end
   until #page < count or isFull()
   if #entries == 0 then return {'idle', last} end
-  writeNote(stream, entries[1][1], last, 'new')
+  writeNote(stream, entries[1][1], last, 'new', last, delivered)
   return {'entries', last, entries}
 end
 
@@ -158,7 +148,10 @@ local function take(stream, mark, stored)
     local lost = removed and read and math.max(0, removed - read) or 0
     if lost > 0 or not first or before(last, about['max-deleted-entry-id'] or '0-0') then
       if mark ~= 'gap ' .. last then return {'gap', last, {}, lost} end
-      if not first then last = newest end
+      if not first then
+        writeNote(stream, newest, last, 'new', last, newest)
+        last = newest
+      end
       moveTo(last, removed)
     end
   end

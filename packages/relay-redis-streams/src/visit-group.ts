@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { noteFunctions } from './batch-note.ts'
 import type { Link } from './link.ts'
 import { streamFunctions } from './take.ts'
 
@@ -12,6 +13,7 @@ import { streamFunctions } from './take.ts'
  * replica or an empty text. A receiver must also work if Redis refuses these notes, which `GroupClaims` reports.
  */
 const visitScript = `${streamFunctions}
+${noteFunctions}
 local group = ARGV[1]
 
 local function visit(stream, newId, replica)
@@ -22,7 +24,9 @@ local function visit(stream, newId, replica)
   for _, flat in ipairs(redis.call('XINFO', 'GROUPS', stream)) do
     if flat[2] == group then delivered = named(flat)['last-delivered-id'] end
   end
-  if members.err then return {'', delivered, replicas} end
+  local note = readNote(stream, group)
+  local own, olderBatch = ownFrom(note, delivered), note.last and '' or note.first
+  if members.err then return {'', delivered, replicas, own, olderBatch} end
   for _, flat in ipairs(members) do
     local member = named(flat)
     local other = string.match(member.name, '^inorder%-replica:(.+)')
@@ -31,9 +35,9 @@ local function visit(stream, newId, replica)
     elseif other then replicas[#replicas + 1] = {other, member.idle} end
   end
   if not id and change('CREATECONSUMER', 'inorder-group:' .. newId) then id = newId end
-  local own = 'inorder-replica:' .. replica
-  if replica ~= '' and change('DELCONSUMER', own) then change('CREATECONSUMER', own) end
-  return {id or '', delivered, replicas}
+  local announced = 'inorder-replica:' .. replica
+  if replica ~= '' and change('DELCONSUMER', announced) then change('CREATECONSUMER', announced) end
+  return {id or '', delivered, replicas, own, olderBatch}
 end
 
 local answers = {}
@@ -53,17 +57,25 @@ export interface VisitedGroup {
   /** It is undefined if Redis refuses to keep an id. */
   readonly groupId: string | undefined
   readonly delivered: string
+  /** After this id, only Inorder has moved the group. */
+  readonly ownFrom: string
+  /** If version 0.3 has taken the latest batch, only the first id of that batch is known. */
+  readonly olderBatch: string | undefined
   readonly replicas: readonly { readonly id: string; readonly idleMs: number }[]
 }
+
+type Reply = [groupId: Buffer, delivered: Buffer, replicas: [Buffer, number][], ownFrom: Buffer, olderBatch: Buffer]
 
 export async function visitGroup(link: Link, group: string, visits: readonly Visit[]): Promise<VisitedGroup[]> {
   const streams = visits.map(({ stream }) => stream)
   const ids = visits.flatMap(({ groupId = randomUUID().slice(0, 13), replicaId = '' }) => [groupId, replicaId])
   const replies = await link.call('EVAL', [visitScript, streams.length, ...streams, group, ...ids])
-  return (replies as [Buffer, Buffer, [Buffer, number][]][]).map(([groupId, delivered, replicas], index) => ({
+  return (replies as Reply[]).map(([groupId, delivered, replicas, ownFrom, olderBatch], index) => ({
     stream: streams[index] as string,
     groupId: groupId.length === 0 ? undefined : String(groupId),
     delivered: String(delivered),
+    ownFrom: String(ownFrom),
+    olderBatch: olderBatch.length === 0 ? undefined : String(olderBatch),
     replicas: replicas.map(([id, idleMs]) => ({ id: String(id), idleMs })),
   }))
 }

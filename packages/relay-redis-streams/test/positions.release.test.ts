@@ -1,7 +1,7 @@
 import { startRedis, startRedisCluster } from '@inorder/harness'
 import { Cluster } from 'ioredis'
 import { afterAll } from 'vitest'
-import { positionTest, testPositions } from '../../core/test/support/position-cases.ts'
+import { type PositionCase, positionTest, testPositions } from '../../core/test/support/position-cases.ts'
 import { redisStreamsReceiver } from '../src/index.ts'
 import { groupIn } from '../src/stream-check.ts'
 import { observe } from './fixture.ts'
@@ -50,6 +50,12 @@ async function open(name: string, broker: 0 | 1 | 'cluster') {
     },
     moveToEnd: (group: string) =>
       client.xgroup('CREATE', stream, group, '$').catch(() => client.xgroup('SETID', stream, group, '$')),
+    async removeMarks(group: string) {
+      const members = (await client.xinfo('CONSUMERS', stream, group)) as string[][]
+      const note = members.map(([, member = '']) => member).find((member) => member.startsWith('inorder-batch:')) ?? ''
+      await client.xgroup('DELCONSUMER', stream, group, note)
+      await client.xgroup('CREATECONSUMER', stream, group, note.replace(/\/.*/, ''))
+    },
     deleteMessages: () => client.xtrim(stream, 'MAXLEN', 0),
     createAgain: () => client.del(stream),
     /** Runs a receiver that stores this many batches elsewhere, and ends while the next batch is pending. */
@@ -144,18 +150,43 @@ positionTest(
   },
 )
 
-positionTest(
-  open,
-  'a gap of several batches is read before a pending batch',
-  async ({ name, source, inbox, expect }) => {
+positionTest(open, 'a gap of several batches is read before a pending batch', async ({ source, inbox, expect }) => {
+  await source.send('a1')
+  await inbox.runTo('a1')
+  await source.send('a2', ...Array<string>(998).fill('a1'), 'a3', 'a4')
+  await source.crashAfter(2)
+  await inbox.runTo('a1 a2 a3 a4')
+  expect(await inbox.held()).toEqual([])
+})
+
+type Move = (given: PositionCase<Awaited<ReturnType<typeof open>>>) => Promise<unknown>
+
+for (const [how, move] of Object.entries<Move>({
+  'after version 0.3 had read there': ({ name, source }) => source.removeMarks(name).then(() => source.moveToEnd(name)),
+  'by creating it again': ({ name, source }) =>
+    redis.xgroup('DESTROY', source.stream, name).then(() => source.moveToEnd(name)),
+}))
+  positionTest(open, `a group that someone has moved ${how} is followed`, async (given) => {
+    const { source, inbox, expect } = given
     await source.send('a1')
     await inbox.runTo('a1')
-    await source.send('a2', ...Array<string>(1100).fill('a1'), 'a3')
-    await source.moveToEnd(name)
-    await source.send('a4')
-    await source.takeAs('inorder')
-    await inbox.runTo('a1 a2 a3 a4')
-    expect(await inbox.held()).toEqual([])
+    await source.send('a2')
+    await move(given)
+    await source.send('a3')
+    await inbox.runTo('a1 a3')
+    expect(inbox.said('has moved the group')).toBe(true)
+  })
+
+positionTest(
+  open,
+  'a running consumer follows its group over what someone has skipped',
+  async ({ name, source, inbox }) => {
+    await inbox.start()
+    await source.send('a1')
+    await inbox.reaches('a1')
+    await redis.multi().xadd(source.stream, '*', 'payload', 'a2').xgroup('SETID', source.stream, name, '$').exec()
+    await source.send('a3')
+    await inbox.reaches('a1 a3')
   },
 )
 

@@ -7,6 +7,7 @@ import { allTypes, ConsumerFixture } from './consumer-fixture.ts'
 import { damagesOf } from './damages.ts'
 import { fanOut, hasPositions, type Route } from './fan-out.ts'
 import { followAdvice } from './follow-advice.ts'
+import { playLatestState } from './latest-state.ts'
 import { eventually, forThisTest, ShopFixture } from './shop-fixture.ts'
 
 const seed = Number(process.env['DAMAGE_SEED'] ?? randomSeed())
@@ -19,6 +20,16 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sns'] as const)('on %s', (
       console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage/campaign`)
       const broker = forThisTest(await startBroker(name, { destinations: ['orders'] }))
       await playCampaign(fanOut(broker), createRandom(seed))
+    },
+  )
+
+  test.skipIf(!canStartBroker(name))(
+    'the first printed command copies nothing without a loss, and never makes a stored state wrong',
+    { timeout: patience },
+    async () => {
+      console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage/campaign`)
+      const broker = forThisTest(await startBroker(name, { destinations: ['orders', 'carts'] }))
+      await playLatestState(fanOut(broker), createRandom(seed))
     },
   )
 })

@@ -19,6 +19,8 @@ export interface Deployment {
   readonly startAt?: 'now'
   /** Whether a handler applies a step although the step before it is missing. */
   readonly acceptsGaps?: boolean
+  /** Whether a handler also overwrites its order's row in the table `order_states`, whatever step that row has. */
+  readonly storesState?: boolean
 }
 
 export const allTypes = ['order.changed', 'order.refunded']
@@ -49,7 +51,8 @@ export class ConsumerFixture {
     this.deployment = { ...this.deployment, ...changes }
     if (changes.url !== undefined) this.#pool = poolFor(changes.url)
     await this.#pool.query(
-      'create table if not exists invoice_lines (position serial, event_id uuid, key text, number int)',
+      `create table if not exists invoice_lines (position serial, event_id uuid, key text, number int);
+       create table if not exists order_states (key text primary key, number int)`,
     )
     await this.addReplica(this.deployment.types)
     return this
@@ -100,8 +103,8 @@ export class ConsumerFixture {
   }
 
   /** Waits until the consumer has done all that it can do without an operator. */
-  async settle(): Promise<void> {
-    await this.received()
+  async settle(newest?: readonly Step[]): Promise<void> {
+    await this.received(newest)
     const idle = { atBroker: 0, counts: { ready: { count: 0 }, retrying: { count: 0 } } }
     await eventually(async () => expect(await this.#overview()).toMatchObject(idle))
   }
@@ -110,6 +113,12 @@ export class ConsumerFixture {
   async effects(): Promise<Step[]> {
     return (await this.#pool.query<Step>('select event_id "eventId", key, number from invoice_lines order by position'))
       .rows
+  }
+
+  /** The step that each order has in the table `order_states`. */
+  async states(): Promise<Record<string, number>> {
+    const { rows } = await this.#pool.query<Omit<Step, 'eventId'>>('table order_states')
+    return Object.fromEntries(rows.map(({ key, number }) => [key, number]))
   }
 
   async expectEveryStepOnceAndInOrder(): Promise<void> {
@@ -133,6 +142,11 @@ export class ConsumerFixture {
        where $4 or exists (select from invoice_lines where key = $2 and number = $3 - 1)`,
       [eventId, key, number, standsAlone],
     )
+    if (this.deployment.storesState === true)
+      await tx.query('insert into order_states values ($1, $2) on conflict (key) do update set number = $2', [
+        key,
+        number,
+      ])
     if (rowCount === 1) return
     this.refusals += 1
     throw new Error(`Step ${number - 1} of ${key} is missing`)

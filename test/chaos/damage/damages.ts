@@ -33,11 +33,37 @@ export function damagesOf(address: BrokerAddress, queue: string, random: Random)
   }
 }
 
+/** Deletes all messages of a topic, as a retention does. A queue keeps no history anyway. */
+export async function deleteHistory(address: BrokerAddress, name: string): Promise<void> {
+  if (address.kind === 'redis') await byRedis(address.url)((redis) => redis.xtrim(name, 'MAXLEN', 0))()
+  if (address.kind === 'kafka')
+    await byKafka(address.brokers)(async (admin) =>
+      admin.deleteTopicRecords({ topic: name, partitions: await admin.fetchTopicOffsets(name) }),
+    )()
+}
+
+/** Skips everything that waits for `billing`, as an operator does with the broker's own tool. */
+export function moveGroupToEnd(address: BrokerAddress): Promise<void> {
+  if (address.kind === 'redis') return byRedis(address.url)((redis) => redis.xgroup('SETID', topic, group, '$'))()
+  if (address.kind !== 'kafka') throw new Error(`The broker ${address.kind} has no consumer groups.`)
+  return byKafka(address.brokers)(async (admin) =>
+    admin.setOffsets({ groupId: group, topic, partitions: await admin.fetchTopicOffsets(topic) }),
+  )()
+}
+
+const byRedis = (url: string) => (work: (redis: Redis) => Promise<unknown>) => async () => {
+  const redis = new Redis(url)
+  await work(redis).finally(() => redis.disconnect())
+}
+
+const byKafka = (brokers: readonly string[]) => (work: (admin: kafkajs.Admin) => Promise<unknown>) => async () => {
+  const admin = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
+  await admin.connect()
+  await work(admin).finally(() => admin.disconnect())
+}
+
 function ofRedis(url: string, random: Random): Damages {
-  const by = (work: (redis: Redis) => Promise<unknown>) => async () => {
-    const redis = new Redis(url)
-    await work(redis).finally(() => redis.disconnect())
-  }
+  const by = byRedis(url)
   return {
     trimmed: by((redis) => redis.xtrim(topic, 'MAXLEN', random.below(40))),
     'entries deleted': by(async (redis) => {
@@ -50,11 +76,7 @@ function ofRedis(url: string, random: Random): Damages {
 }
 
 function ofKafka(brokers: readonly string[], random: Random): Damages {
-  const by = (work: (admin: kafkajs.Admin) => Promise<unknown>) => async () => {
-    const admin = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
-    await admin.connect()
-    await work(admin).finally(() => admin.disconnect())
-  }
+  const by = byKafka(brokers)
   return {
     'records deleted': by(async (admin) => {
       const partitions = (await admin.fetchTopicOffsets(topic)).map(({ partition, high }) => ({
@@ -67,9 +89,6 @@ function ofKafka(brokers: readonly string[], random: Random): Damages {
       admin.createPartitions({ topicPartitions: [{ topic, count: random.pick([4, 5, 7]) }] }),
     ),
     'group deleted': by((admin) => admin.deleteGroups([group])),
-    'offsets moved to the end': by(async (admin) =>
-      admin.setOffsets({ groupId: group, topic, partitions: await admin.fetchTopicOffsets(topic) }),
-    ),
   }
 }
 

@@ -33,7 +33,6 @@ export function fanOut(broker: Broker): Route {
 function throughSns(broker: Broker, endpoint: string): Route {
   const config = { ...anybody, endpoint }
   const arnOf = (kind: string, name: string): string => `arn:aws:${kind}:${config.region}:000000000000:${name}.fifo`
-  const topic = arnOf('sns', 'events')
   async function withClient(use: (sns: SNS) => Promise<unknown>): Promise<void> {
     const sns = new SNS(config)
     await use(sns).finally(() => sns.destroy())
@@ -41,13 +40,16 @@ function throughSns(broker: Broker, endpoint: string): Route {
   return {
     address: broker.address,
     async publisher() {
-      await withClient((sns) => sns.createTopic({ Name: 'events.fifo', Attributes: { FifoTopic: 'true' } }))
-      return snsFifoPublisher({ config, topic })
+      for (const name of ['orders', 'carts'])
+        await withClient((sns) => sns.createTopic({ Name: `${name}.fifo`, Attributes: { FifoTopic: 'true' } }))
+      return snsFifoPublisher({ config, topic: ({ topic }) => arnOf('sns', topic) })
     },
-    async receiver(_, queue) {
+    async receiver(topics, queue) {
       await broker.create([queue])
-      const subscription = { TopicArn: topic, Protocol: 'sqs', Endpoint: arnOf('sqs', queue) }
-      await withClient((sns) => sns.subscribe({ ...subscription, Attributes: { RawMessageDelivery: 'true' } }))
+      for (const topic of topics) {
+        const subscription = { TopicArn: arnOf('sns', topic), Protocol: 'sqs', Endpoint: arnOf('sqs', queue) }
+        await withClient((sns) => sns.subscribe({ ...subscription, Attributes: { RawMessageDelivery: 'true' } }))
+      }
       return broker.receiver([queue])
     },
   }

@@ -42,10 +42,6 @@ function firstAdvice(text: string, { deployment: { name, types = allTypes } }: C
   const [, historyFrom] =
     /Later events of their keys are held[^]*?a repair with --published-from (\S+Z)/.exec(text) ?? []
   if (historyFrom !== undefined) return `repair --consumer ${name} --published-from ${historyFrom}`
-  // A command on a line of its own is the main advice. Commands inside sentences come after it.
-  const [, command] =
-    /^ +inorder ((?:repair|replay) .*)/m.exec(text) ??
-    /`inorder ((?:repair|replay|requeue|discard) [^`]*)`/.exec(text) ??
-    []
+  const [, command] = /^ +inorder ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []
   return command
 }

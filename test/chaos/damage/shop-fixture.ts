@@ -11,7 +11,7 @@ export interface Step {
   readonly number: number
 }
 
-const keys = Array.from({ length: 20 }, (_, index) => `order-${index}`)
+export const keys = Array.from({ length: 20 }, (_, index) => `order-${index}`)
 
 export const eventually = <T>(attempt: () => T | Promise<T>): Promise<T> =>
   until(attempt, { timeoutMs: 90_000, everyMs: 250 })
@@ -68,10 +68,10 @@ export class ShopFixture {
     await this.#relay?.stop()
   }
 
-  /** Writes `extra` steps of random orders, and then one step of every order. Each step has its own transaction. */
-  async write(extra = 0, type = 'order.changed'): Promise<Step[]> {
+  /** Writes `extra` steps of random orders, and then one step of each of `orders`. Each step has its own transaction. */
+  async write(extra = 0, type = 'order.changed', orders: readonly string[] = keys): Promise<Step[]> {
     const [outbox, from] = [this.#outbox, this.written.length]
-    for (const key of [...Array.from({ length: extra }, () => this.#random.pick(keys)), ...keys]) {
+    for (const key of [...Array.from({ length: extra }, () => this.#random.pick(orders)), ...orders]) {
       const number = (this.written.findLast((step) => step.key === key)?.number ?? 0) + 1
       const event = { topic: this.topic, key, type, payload: number }
       const { eventId } = await outbox.transaction(this.#pool, (tx) => outbox.enqueue(tx, event))
@@ -81,8 +81,8 @@ export class ShopFixture {
   }
 
   /** Writes steps as `write` does, and waits until the broker has them. */
-  async publish(extra?: number, type?: string): Promise<Step[]> {
-    const steps = await this.write(extra, type)
+  async publish(extra?: number, type?: string, orders?: readonly string[]): Promise<Step[]> {
+    const steps = await this.write(extra, type, orders)
     await this.published()
     return steps
   }

@@ -1,11 +1,9 @@
 import { createRandom, freshDatabase, type PostgresServer, startPostgres, takeBaseBackup } from '@inorder/harness'
 import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
-import { Redis } from 'ioredis'
-import kafkajs from 'kafkajs'
 import { describe, expect, test } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
-import { damagesOf } from '../../chaos/damage/damages.ts'
+import { damagesOf, moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { fanOut, hasPositions, type Route } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
 import { eventually, forThisTest, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
@@ -38,18 +36,6 @@ const startRoute = async (name: BrokerName): Promise<Route> =>
 async function leaveBacklog({ shop, billing }: Production): Promise<Step[]> {
   await billing.stop()
   return shop.publish(40)
-}
-
-async function moveGroupToEnd({ address }: Route): Promise<void> {
-  if (address.kind === 'redis') {
-    const redis = new Redis(address.url)
-    await redis.xgroup('SETID', 'orders', 'billing', '$').finally(() => redis.disconnect())
-  } else if (address.kind === 'kafka') {
-    const admin = new kafkajs.Kafka({ brokers: [...address.brokers], logLevel: kafkajs.logLevel.NOTHING }).admin()
-    await admin.connect()
-    const partitions = await admin.fetchTopicOffsets('orders')
-    await admin.setOffsets({ groupId: 'billing', topic: 'orders', partitions }).finally(() => admin.disconnect())
-  } else throw new Error(`The broker ${address.kind} has no consumer groups.`)
 }
 
 /** Afterwards, the events that followed the lost events are held. */
@@ -296,10 +282,9 @@ const recipes: Readonly<Record<string, Recipe>> = {
     brokers: ['redis', 'kafka'],
     leavesFindings: true,
     async follow(production) {
-      const { billing, route, commands } = production
+      const { billing, route } = production
       billing.unwanted.push(...(await leaveBacklog(production)))
-      await moveGroupToEnd(route)
-      await commands.next()
+      await moveGroupToEnd(route.address)
       await billing.deploy()
     },
   },

@@ -52,6 +52,8 @@ export function heldNotice(name: string, schema: string, { count, precision, old
 
 /** Signals each text once. */
 export interface Notices {
+  /** Reports something about one event. Its text is not remembered, or many such events would leave no room for other notices. */
+  readonly alert: (what: string, fix: string) => void
   /** Something may be wrong, so the doctor shows it too. */
   readonly warn: (what: string, fix: string, outdated?: AbortSignal) => void
   /** Reports something that many programs do on purpose, such as skipping events. The doctor does not show it. */
@@ -67,6 +69,7 @@ export function createNotices(tell: (signal: ConsumerSignal) => void): Notices {
   const warnings = new Map<string, Finding>()
   const usual = new Set<string>()
   return {
+    alert: (what, fix) => tell({ kind: 'notice', what, fix }),
     warn(what, fix, outdated) {
       if (warnings.has(what) || outdated?.aborted === true) return
       const [oldest = ''] = warnings.keys()

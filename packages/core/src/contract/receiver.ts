@@ -85,6 +85,15 @@ export interface PositionSpan {
   readonly isReset?: boolean
   /** The position after the broker's newest message, if you have just asked for it. A higher position of the inbox is reset. */
   readonly end?: bigint | undefined
+  /**
+   * For `advance`: what the broker shows about who brought the group to `from`. A consumer must go back only over messages that Inorder
+   * has acknowledged, because another program may have applied the others, or an operator has skipped them on purpose.
+   *
+   * - `foreign`: someone else. Instead of a gap, the position moves to `to`, and the consumer warns and records the move.
+   * - `marked`: Inorder, which leaves a mark at this broker. The inbox remembers that it has seen a mark in this part.
+   * - `unmarked`: someone else if the inbox has seen a mark in this part. Otherwise it may be a release that leaves no marks.
+   */
+  readonly acknowledged?: 'foreign' | 'marked' | 'unmarked'
 }
 
 /** How far the inbox has stored each partition or stream. Its promises reject only after the context's `signal` has aborted. */

@@ -11,6 +11,7 @@ export {
   shellWord,
   splitAdvice,
 } from '../kit/printed-command.ts'
+export { beforeDiscard, beforeReplay } from '../kit/preview-warnings.ts'
 export { amount, fineSpan, named, plural, printable, span } from '../kit/wording.ts'
 export { problemCommand } from '../operate/health/problem-command.ts'
 export { stateAmong } from '../operate/inspect/state-among.ts'

@@ -3,6 +3,7 @@ import { slotCount } from '../postgres/schema/lane.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
 import { isEvent } from '../postgres/schema/rows.sql.ts'
 import type { Vocabulary } from '../postgres/schema/vocabulary.ts'
+import { reasonOf, withCauses } from '../kit/reason-of.ts'
 import { plural } from '../kit/wording.ts'
 
 /** One line of a log. */
@@ -92,7 +93,7 @@ export function logEntryOf(
         return entry('info', message, { destination, open })
       }
       const cause = textOf(signal.cause)
-      const message = `${name} is unavailable: ${withoutFullStop(cause)}. Its events wait, which costs no attempt`
+      const message = `${name} is unavailable: ${briefly(signal.cause, textOf)}. Its events wait in the ${terms.outbox} until it is back`
       return entry('warn', message, { destination, open, cause })
     }
     case 'database': {
@@ -138,6 +139,14 @@ function fieldsOf({ id, eventId, topic, key, traceId }: SignalEvent, handler: st
     ...(handler !== undefined && { handler }),
     ...(traceId !== undefined && { traceId }),
   }
+}
+
+/** An adapter often quotes the cause in its own message, and then the chain of causes would only repeat it. */
+function briefly(cause: unknown, textOf: (cause: unknown) => string): string {
+  const [outer = '', ...inner] = withCauses(cause).map(reasonOf)
+  return withoutFullStop(
+    inner.length > 0 && inner.every((each) => outer.includes(each)) ? textOf(outer) : textOf(cause),
+  )
 }
 
 const withoutFullStop = (text: string): string => text.replace(/\.$/, '')

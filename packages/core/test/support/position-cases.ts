@@ -12,6 +12,8 @@ export interface BrokerSource {
   isAcknowledged(group: string): Promise<boolean>
   /** Creates the group if it does not exist. */
   moveToEnd(group: string): Promise<unknown>
+  /** Leaves the group where it is, but as version 0.3 would have left it. */
+  removeMarks(group: string): Promise<unknown>
   deleteMessages(): Promise<unknown>
   createAgain(): Promise<unknown>
 }
@@ -211,6 +213,67 @@ const cases: Cases = {
     await other.moveToEnd(name)
     await other.send('a2')
     await inbox.runTo('a1 a2', { receiver: [source.receiver(), other.receiver()] })
+  },
+
+  async 'a group that someone has moved is followed with one warning, and a restore goes back only to that move'({
+    name,
+    source,
+    inbox,
+    expect,
+  }) {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    const restore = await inbox.backUp()
+    await source.send('a2')
+    await source.moveToEnd(name)
+    await source.send('a3')
+    await inbox.runTo('a1 a3')
+    await source.send('a4')
+    await inbox.runTo('a1 a3 a4')
+    const warnings = inbox.signals.filter((each) => each.kind === 'notice' && each.fix.includes('inorder verify'))
+    expect(warnings).toMatchObject([{ what: expect.stringContaining('has moved the group') as string }])
+    const isRecorded = "select began = 'position' and began_at > read_from from inbox_billing.sources"
+    expect(await inbox.column(isRecorded)).toEqual([true])
+    await restore()
+    await source.send('a5')
+    await inbox.runTo('a1 a3 a4 a5')
+  },
+
+  async 'a group that someone has moved before its first message is followed'({ name, source, inbox, expect }) {
+    const first = await inbox.start()
+    // Kafka has its first marks a moment after the first positions.
+    const isReady = "select broker = 'redis' or part like '% marked' from inbox_billing.positions"
+    await expect.poll(() => inbox.column(isReady), patience).toContain(true)
+    await first.stop()
+    await source.send('a1')
+    await source.moveToEnd(name)
+    await source.send('a2')
+    await inbox.runTo('a2')
+  },
+
+  async 'a restored inbox does not go back if someone has also moved its group'({ name, source, inbox, expect }) {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    const restore = await inbox.backUp()
+    await source.send('a2')
+    await inbox.runTo('a1 a2')
+    await source.send('a3')
+    await Promise.all([restore(), source.moveToEnd(name)])
+    await source.send('a4')
+    await inbox.runTo('a1 a4')
+    expect(inbox.asksToVerify()).toBe(true)
+  },
+
+  async 'a restored inbox of version 0.3 still goes back'({ name, source, inbox }) {
+    await source.send('a1')
+    await inbox.runTo('a1')
+    await inbox.pool.query("delete from inbox_billing.positions where part like '% marked'")
+    const restore = await inbox.backUp()
+    await source.send('a2')
+    await inbox.runTo('a1 a2')
+    await Promise.all([restore(), source.removeMarks(name)])
+    await source.send('a3')
+    await inbox.runTo('a1 a2 a3')
   },
 
   async 'an operator skips messages by deleting the positions, or with a new group'({ name, source, inbox }) {

@@ -1,9 +1,9 @@
 import { pathVerdict, type PlaceReading, type Verdict, type VerdictCause, vocabularyOf } from '@inorder/core/watch'
-import { inlineCommand, plural } from '@inorder/core/wording'
+import { plural } from '@inorder/core/wording'
 import { given, type Html, html, type Part } from '../html.ts'
 import type { PageParts } from '../layout.ts'
 import type { Look } from '../look.ts'
-import { consumersOf, type Place } from '../place.ts'
+import type { Place } from '../place.ts'
 import { figure } from '../words.ts'
 import { countedStates } from './events.ts'
 import { levelBadge, levels, problemsPart, type ShownProblem, worstFirst } from './verdict.ts'
@@ -13,7 +13,7 @@ export type Station = PlaceReading<Look, Place>
 
 /** The top of the first page: the problems of all places, then outboxes, broker and consumers in a row. */
 export function pathPart(stations: readonly Station[]): Pick<PageParts, 'title' | 'body'> {
-  const { level, headline, problems } = pathVerdict(stations)
+  const { level, headline, action = '', problems } = pathVerdict(stations)
   const outboxes = stations.filter(({ place }) => place.consumer === null)
   const consumers = stations.filter(({ place }) => place.consumer !== null)
   const shown = problems.map((problem) => ({
@@ -21,7 +21,6 @@ export function pathPart(stations: readonly Station[]): Pick<PageParts, 'title' 
     folder: stations.find(({ place }) => place.consumer === problem.consumer && place.label === problem.label)?.place
       .folder,
   }))
-  const action = proofAdvice(stations.map(({ place }) => place))
   // Only consumers report what waits at the broker.
   const steps = [
     outboxes.map(stationCard),
@@ -33,20 +32,6 @@ export function pathPart(stations: readonly Station[]): Pick<PageParts, 'title' 
     body: html`${problemsPart(shown.length === 0 ? [{ severity: level, sentence: headline, action }] : shown)}
 <ol class="path" aria-label="From commit to effect">${steps.map((cards) => cards.length > 0 && html`<li${cards.length > 1 && html` class="several"`}>${cards}</li>`)}</ol>`,
   }
-}
-
-/** Each command names all its shards, so that a shell which lacks one of them refuses the command. */
-function proofAdvice(places: readonly Place[]): string {
-  const outboxes = places.filter(({ consumer }) => consumer === null)
-  const [first] = outboxes
-  if (first === undefined) return 'This dashboard was given no outbox, so it cannot see events that have not arrived.'
-  const proofs = consumersOf(places).map((consumer) =>
-    inlineCommand(first.label === undefined ? vocabularyOf(first.source) : undefined, 'verify', {
-      outbox: outboxes.flatMap(({ label }) => label ?? []),
-      consumer: places.filter((place) => place.consumer === consumer).map(({ name }) => name),
-    }),
-  )
-  return proofs.length === 0 ? '' : `To prove that the broker has lost no event, run ${proofs.join(' and ')}.`
 }
 
 function placeCard(title: Part, level: Verdict['level'], lines: readonly string[]): Html {

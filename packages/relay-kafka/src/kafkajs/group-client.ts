@@ -1,4 +1,5 @@
-import type { Broker, Cluster, KafkaConfig } from 'kafkajs'
+import type { Broker, Cluster, KafkaConfig, PartitionOffset } from 'kafkajs'
+import { markOf, withMark } from '../receive/commit-mark.ts'
 import { byTopic, type Coordinator, type GroupClient, type Member } from '../receive/group-client.ts'
 import { shuffled } from '../session.ts'
 import { openCluster } from './cluster.ts'
@@ -67,16 +68,22 @@ function coordinatorOf(broker: GroupBroker, groupId: string): Coordinator {
     heartbeat: ({ memberId, generationId }) => broker.heartbeat({ groupId, memberId, groupGenerationId: generationId }),
     leave: (memberId) => broker.leaveGroup({ groupId, memberId }),
     async committed(topic, partitions) {
-      // The types ask for offsets, which are not sent.
+      // The types ask for offsets, which are not sent, and leave out the metadata of the answer.
       const topics = [{ topic, partitions: partitions.map((partition) => ({ partition, offset: '' })) }]
       const { responses } = await broker.offsetFetch({ groupId, topics })
-      const found = responses.flatMap((each) => each.partitions)
-      return found.map(({ partition, offset }) => ({ topic, partition, from: BigInt(offset) }))
+      const found = responses.flatMap((each) => each.partitions as (PartitionOffset & { metadata: string | null })[])
+      return found.map(({ partition, offset, metadata }) =>
+        withMark({ topic, partition, from: BigInt(offset) }, metadata),
+      )
     },
     commit({ memberId, generationId }, places) {
       const topics = byTopic(places).map(([topic, own]) => ({
         topic,
-        partitions: own.map(({ partition, from }) => ({ partition, offset: String(from) })),
+        partitions: own.map((place) => ({
+          partition: place.partition,
+          offset: String(place.from),
+          metadata: markOf(place),
+        })),
       }))
       return broker.offsetCommit({ groupId, memberId, groupGenerationId: generationId, topics })
     },

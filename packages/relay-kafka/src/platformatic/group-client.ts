@@ -11,6 +11,7 @@ import {
 } from '@platformatic/kafka'
 import { answerOf } from '../failure.ts'
 import { protocolName } from '../receive/assignment.ts'
+import { markOf, withMark } from '../receive/commit-mark.ts'
 import { byTopic, type Coordinator, type GroupClient } from '../receive/group-client.ts'
 import { groupAnswers } from '../receive/problems.ts'
 import { shuffled } from '../session.ts'
@@ -88,14 +89,17 @@ function coordinatorOf(ask: Ask, groupId: string): Coordinator {
       const wanted = { groupId, memberEpoch: -1, topics: [{ name: topic, partitionIndexes: [...partitions] }] }
       const { groups } = await ask((to) => offsetFetchV8.api.async(to, [wanted], false))
       const found = groups.flatMap(({ topics }) => topics).flatMap((each) => each.partitions)
-      return found.map((each) => ({ topic, partition: each.partitionIndex, from: each.committedOffset }))
+      return found.map((each) =>
+        withMark({ topic, partition: each.partitionIndex, from: each.committedOffset }, each.metadata),
+      )
     },
     commit({ memberId, generationId }, places) {
       const topics = byTopic(places).map(([name, own]) => ({
         name,
-        partitions: own.map(({ partition, from }) => ({
-          partitionIndex: partition,
-          committedOffset: from,
+        partitions: own.map((place) => ({
+          partitionIndex: place.partition,
+          committedOffset: place.from,
+          committedMetadata: markOf(place),
           committedLeaderEpoch: -1,
         })),
       }))

@@ -1,5 +1,6 @@
 import { withDeadline } from '@inorder/core/adapter'
 import type { Fetched, Place, Range } from '../reader.ts'
+import type { MarkedPlace } from './commit-mark.ts'
 
 /**
  * What the receiver needs of a client library: single requests, over connections that are used until their first fault.
@@ -34,8 +35,8 @@ export interface Coordinator {
   heartbeat(member: Member): Promise<unknown>
   leave(memberId: string): Promise<unknown>
   /** Where the group continues. `from` is below 0 for a partition without an offset. */
-  committed(topic: string, partitions: readonly number[]): Promise<readonly Place[]>
-  commit(member: Member, places: readonly Place[]): Promise<unknown>
+  committed(topic: string, partitions: readonly number[]): Promise<readonly MarkedPlace[]>
+  commit(member: Member, places: readonly MarkedPlace[]): Promise<unknown>
 }
 
 export interface Member {
@@ -57,7 +58,7 @@ export function inTime<T>(request: Promise<T>, signal: AbortSignal, ms: number =
 }
 
 /** A commit names each topic once. */
-export function byTopic(places: readonly Place[]): [string, Place[]][] {
+export function byTopic(places: readonly MarkedPlace[]): [string, MarkedPlace[]][] {
   const topics = new Set(places.map(({ topic }) => topic))
   return [...topics].map((topic) => [topic, places.filter((place) => place.topic === topic)])
 }

@@ -6,16 +6,17 @@ import { verdictOf } from '../failure.ts'
 import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
 import type { Assignment } from './assignment.ts'
+import type { MarkedPlace } from './commit-mark.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
 import type { MovedKeys } from './moved-keys.ts'
-import { positionsBehind, resetPositions, spanOf } from './positions.ts'
+import { positionsBehind, recordMarks, resetPositions, spanOf } from './positions.ts'
 
 /** The partitions of a member, from one rebalance to the next. */
 export interface Generation {
   readonly assignment: Assignment
   readonly movedKeys: MovedKeys
-  committed(topic: string, partitions: readonly number[]): Promise<readonly Place[]>
-  commit(places: readonly Place[]): Promise<unknown>
+  committed(topic: string, partitions: readonly number[]): Promise<readonly MarkedPlace[]>
+  commit(places: readonly MarkedPlace[]): Promise<unknown>
   /** Aborts when no more is to be fetched. A batch in `store` is still committed. */
   readonly ended: AbortSignal
 }
@@ -87,39 +88,46 @@ async function beginGroup(reading: Reading, generation: Generation, topic: strin
   await generation.commit(starts)
 }
 
-async function placesByLeader(reading: Reading, generation: Generation): Promise<Map<number, Place[]>> {
-  const { client, name, notice, damage } = reading
-  const byLeader = new Map<number, Place[]>()
+async function placesByLeader(reading: Reading, generation: Generation): Promise<Map<number, MarkedPlace[]>> {
+  const byLeader = new Map<number, MarkedPlace[]>()
   for (const [topic, partitions] of generation.assignment) {
-    const leaders = await inTime(client.leaders(topic), generation.ended)
+    const leaders = await inTime(reading.client.leaders(topic), generation.ended)
     await beginGroup(reading, generation, topic)
     // The offsets first: a range that was read before them could end before an offset.
     const committed = await inTime(generation.committed(topic, partitions), generation.ended)
     const ranges = await generation.movedKeys.ranges(topic, generation.ended)
     const behind = await positionsBehind(reading, committed, ranges)
-    const moved: Place[] = []
+    const [places, moved]: [MarkedPlace[], MarkedPlace[]] = [[], []]
     for (const partition of partitions) {
       const range = ranges.find((each) => each.partition === partition)
-      const offset = committed.find((each) => each.partition === partition)?.from
+      const offset = committed.find((each) => each.partition === partition)
       const leader = leaders[partition]
       if (range === undefined || offset === undefined || leader === undefined)
         throw new Error(`Partition ${partition} of the topic ${topic} is not known`)
-      const { from, loss } = startOf(behind.get(partition) ?? offset, range)
-      if (loss !== undefined) {
-        const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
-        const fix = `It continues with the oldest record. ${lossAdvice}.`
-        // Before the commit, which removes the evidence.
-        if (damage === undefined) notice?.(what, fix)
-        else await damage(what, fix, what)
-      }
-      if (from !== offset || behind.has(partition)) moved.push({ topic, partition, from })
-      byLeader.set(leader, [...(byLeader.get(leader) ?? []), { topic, partition, from }])
+      const place = await placeIn(reading, behind.get(partition) ?? offset, range)
+      places.push(place)
+      if (place.from !== offset.from || behind.has(partition)) moved.push(place)
+      byLeader.set(leader, [...(byLeader.get(leader) ?? []), place])
     }
     await resetPositions(reading, moved)
     // With an offset, the group notices records that are deleted before its first batch.
-    if (moved.length > 0) await generation.commit(moved)
+    if (moved.length > 0 || committed.some(({ ownFrom }) => ownFrom === undefined)) await generation.commit(places)
+    await recordMarks(reading, places)
   }
   return byLeader
+}
+
+/** Returns where reading can continue. It reports a loss first, because the next commit removes the evidence. */
+async function placeIn({ name, notice, damage }: Reading, wanted: MarkedPlace, range: Range): Promise<MarkedPlace> {
+  const { topic, partition, ownFrom = 0n } = wanted
+  const { from, loss } = startOf(wanted.from, range)
+  if (loss !== undefined) {
+    const what = `The consumer ${name} may have missed events in partition ${partition} of the topic ${topic}: ${loss}.`
+    const fix = `It continues with the oldest record. ${lossAdvice}.`
+    if (damage === undefined) notice?.(what, fix)
+    else await damage(what, fix, what)
+  }
+  return { topic, partition, from, ownFrom: ownFrom < from ? ownFrom : from }
 }
 
 /** Where to read a partition, given the group's offset. It never skips a record that exists. */
@@ -149,7 +157,11 @@ export async function waitingIn(
 }
 
 /** Each leader has its own loop, because an idle one delays its answer. The first loop that ends ends the others. */
-async function readLeaders(reading: Reading, generation: Generation, byLeader: Map<number, Place[]>): Promise<void> {
+async function readLeaders(
+  reading: Reading,
+  generation: Generation,
+  byLeader: Map<number, MarkedPlace[]>,
+): Promise<void> {
   const first = new AbortController()
   const scope = firstAbort([generation.ended, first.signal])
   const ended = scope.signal
@@ -173,7 +185,7 @@ async function readLeader(
   reading: Reading,
   generation: Generation,
   leader: number,
-  start: readonly Place[],
+  start: readonly MarkedPlace[],
 ): Promise<void> {
   const { client, store, positions } = reading
   const { ended } = generation

@@ -1,5 +1,6 @@
 import type { PositionSpan, ReceiverContext, ReceiverSource, SourceStart } from '@inorder/core'
 import type { Place, Range } from '../reader.ts'
+import type { MarkedPlace } from './commit-mark.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
 
 // The position of a partition is the offset of the next record, as in a commit. So the holes that transactions and compaction
@@ -48,18 +49,43 @@ export async function recordBeginning(
   await positions?.advance(spans)
 }
 
-/** By partition: the position of the inbox, where that is behind the group's offset. An offset past the end is of another topic. */
+/**
+ * By partition: where to continue, if the inbox is behind the group's offset. That is the inbox's position, but never before an offset to
+ * which someone else has moved the group. An offset past the end is of another topic.
+ */
 export async function positionsBehind(
   reading: Positioned,
-  committed: readonly Place[],
+  committed: readonly MarkedPlace[],
   ranges: readonly Range[],
-): Promise<Map<number, bigint>> {
+): Promise<Map<number, MarkedPlace>> {
   const ends = new Map(ranges.map(({ partition, end }) => [partition, end]))
   const valid = committed.filter(({ partition, from }) => from >= 0n && from <= (ends.get(partition) ?? -1n))
   const spans = valid.map((place) => ({ ...spanOf(reading, place), end: ends.get(place.partition) }))
-  const gaps = (await reading.positions?.advance(spans)) ?? []
-  for (const { source } of gaps) reading.positions?.reportGap(source)
-  return new Map(gaps.map(({ part, from }) => [Number(part), from]))
+  const behind = new Map<number, MarkedPlace>()
+  for (const gap of (await reading.positions?.advance(spans)) ?? []) {
+    const place = valid.find(({ partition }) => String(partition) === gap.part) as MarkedPlace
+    const own = await passForeign(reading, place, gap.from)
+    if (own.from < place.from) reading.positions?.reportGap(gap.source)
+    behind.set(place.partition, own)
+  }
+  return behind
+}
+
+/** Moves the inbox's position over the offsets that Inorder has not acknowledged itself, and resolves with the place after them. */
+async function passForeign(reading: Positioned, committed: MarkedPlace, position: bigint): Promise<MarkedPlace> {
+  const { ownFrom = committed.from } = committed
+  if (position < ownFrom) {
+    const acknowledged = committed.ownFrom === undefined ? 'unmarked' : 'foreign'
+    const passed = { ...committed, from: ownFrom, ownFrom }
+    const gaps = await reading.positions?.advance([{ ...spanOf(reading, passed), acknowledged }])
+    if (gaps?.length === 0) return passed
+  }
+  return { ...committed, from: position }
+}
+
+/** Tells the inbox that the commits at these places have marks. From then on, a commit without a mark is someone else's. */
+export async function recordMarks(reading: Positioned, places: readonly Place[]): Promise<void> {
+  await reading.positions?.advance(places.map((place) => ({ ...spanOf(reading, place), acknowledged: 'marked' })))
 }
 
 /** Sets the positions to places at which the group begins anew. Call it before their commit, which would look like a gap. */

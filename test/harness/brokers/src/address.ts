@@ -58,15 +58,15 @@ export async function publisherFor(address: BrokerAddress, settings: PublisherSe
 /** Each broker waits at most 6 s for a silent receiver, so that another replica takes over during a freeze. */
 export async function receiverFor(address: BrokerAddress, topics: readonly string[]): Promise<Receiver> {
   const [topic = '', ...more] = topics
-  if (more.length > 0 && address.kind !== 'redis')
-    throw new Error('The harness receives several topics only from Redis.')
+  if (more.length > 0 && address.kind !== 'redis' && address.kind !== 'kafka')
+    throw new Error('The harness receives several topics only from Redis and Kafka.')
   switch (address.kind) {
     case 'redis':
       return (await load.redis()).redisStreamsReceiver({ url: address.url, stream: topics })
     case 'kafka':
       return (await load.kafka()).kafkaReceiver({
         config: { brokers: [...address.brokers] },
-        topic,
+        topic: topics,
         sessionTimeoutMs: 6000,
       })
     case 'rabbitmq':

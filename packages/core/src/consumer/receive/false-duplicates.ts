@@ -26,14 +26,22 @@ export function judgeDuplicate(
     return undefined
   }
   const source = reader.sourceOf(raw)
-  // A discarded event leaves no payload to compare, and a relay repeats an erased event without its payload. Such messages are in
-  // doubt only if they come from another source than the topic that their headers name.
+  // A discarded event leaves no payload to compare, and a relay repeats an erased event without its payload.
   if (isDiscarded || row.payload === null) {
     if (source !== undefined && source !== row.topic)
       notices.inform(
         `A message from ${source} was dropped as a duplicate of an event of the topic ${row.topic}, by its headers alone: the message has no payload, or the event was discarded.`,
         `That is right if a relay repeated an erased or discarded event. ${copiedHeadersAdvice}.`,
       )
+    return undefined
+  }
+  // A processor writes to another topic than it reads, so a message from the event's own topic is a relay's. Its bytes may still
+  // differ, as when a publisher encrypts each payload anew.
+  if (source === row.topic && !reader.isQueue(source)) {
+    notices.alert(
+      `A duplicate of the event ${row.eventId} from ${source} was dropped, although its payload differs from the payload that arrived first.`,
+      "That is right if your publisher changes payloads, as by encrypting them. If another producer copies Inorder's headers, its copy may have been handled instead of the event, so check that event's effect.",
+    )
     return undefined
   }
   const reason = `It came from ${source ?? 'the broker'} with the headers of the known event ${row.eventId}, but with another payload`

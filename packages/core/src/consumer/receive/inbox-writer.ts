@@ -176,6 +176,7 @@ export class InboxWriter {
       const { source, part, origin, from } = spans[index] as PositionSpan
       if (kind === 'gap') gaps.push({ source, part, origin, from: BigInt(position), to: from })
       else if (kind === 'replaced') record.reportReplaced(source)
+      else if (kind === 'moved') record.reportMoved(source)
       else record.reportUnknownPosition()
     }
     return gaps

@@ -64,6 +64,13 @@ export class MessageReader {
     return alwaysDecode.length > 0 && alwaysDecode.includes(this.sourceOf(raw) ?? '')
   }
 
+  /** Whether a receiver reads a queue with this name. A queue can have messages of any topic, even if it is named like one. */
+  isQueue(source: string): boolean {
+    return this.#settings.receivers.some(
+      ({ hasHistory, sources = [] }) => hasHistory !== true && sources.some(({ name }) => name === source),
+    )
+  }
+
   /** Returns the topic, stream or queue of a message, if its receiver can tell. */
   sourceOf(raw: unknown): string | undefined {
     try {

@@ -12,7 +12,14 @@ import { lockStoresStatement } from '../receive/late/place-late-events.sql.ts'
 import { type LateEvidence, placeRows, storeLateEvents } from '../receive/late/place-late-events.ts'
 import { storeEventsStatement } from '../receive/store-and-drop-duplicates.sql.ts'
 import { precedesInOutbox } from './producer-order.ts'
+import { OvertakenError, refuseOvertaken } from './refuse-overtaken.ts'
 import { contentsStatement, readContents, sentByEventIdStatement } from './read-outbox.sql.ts'
+
+/** Keeps a repair from copying events that a running consumer has overtaken since the comparison began. */
+interface OrderGuard {
+  readonly since: Date
+  readonly onLeftOut: (sent: SentRow) => void
+}
 
 /** Makes the changes of a repair in the inbox. Each method takes row ids of the outbox, and leaves every key in order. */
 export class InboxChanges {
@@ -29,12 +36,25 @@ export class InboxChanges {
   }
 
   /** Resolves with the number of events that the inbox did not have yet. */
-  async copy(ids: readonly string[]): Promise<number> {
+  async copy(ids: readonly string[], guard?: OrderGuard): Promise<number> {
     const { names } = this.#inbox
     const events = readContents(await askEnd(this.#outbox, contentsStatement(this.#outbox.names, ids)))
     const store = storeEventsStatement(names)(events.map(({ copy }) => copy))
     const evidence = this.#evidence(events.map(({ sent }) => sent))
-    return this.#change(async (tx) => (await storeLateEvents(tx, names, store, evidence)).added)
+    try {
+      return await this.#change(async (tx) => {
+        const { added, placed } = await storeLateEvents(tx, names, store, evidence)
+        if (guard !== undefined) await refuseOvertaken(tx, names, placed, guard.since, evidence)
+        return added
+      })
+    } catch (error) {
+      if (!(error instanceof OvertakenError)) throw error
+      const rest: string[] = []
+      for (const { sent } of events)
+        if (error.outboxIds.has(sent.id)) guard?.onLeftOut(sent)
+        else rest.push(sent.id)
+      return rest.length === 0 ? 0 : this.copy(rest, guard)
+    }
   }
 
   /** Moves events that the inbox has already before the later events of their keys. */

@@ -5,7 +5,7 @@ import { compareIds } from '../../postgres/schema/lane.ts'
 /** A delayed event does not block its key, so its place is the time at which it became due, and not its row id. */
 export const isDelayed = (sent: SentRow): boolean => !sent.isRequeued && sent.readyAt > sent.createdAt
 
-const dueAtOf = (sent: SentRow): number => (isDelayed(sent) ? sent.readyAt : sent.createdAt)
+export const dueAtOf = (sent: SentRow): number => (isDelayed(sent) ? sent.readyAt : sent.createdAt)
 
 /**
  * Tells whether the outbox shows that `one` comes before `other`, which has the same key. If the relay published the higher id

@@ -1,4 +1,5 @@
 import type { AuditEntry } from '../../operate/actions/audit.sql.ts'
+import { clockStatement, readClock } from '../../operate/reading.sql.ts'
 import type { AllInboxes, ComparedInbox } from '../../operate/verify/all-inboxes.ts'
 import { sentRows } from '../../operate/verify/deliveries.sql.ts'
 import { askEnd } from '../../operate/verify/read-ends.ts'
@@ -9,6 +10,7 @@ import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
 import { type ConsumerLayout, type InboxSign, LeftOutInbox } from './left-out-inbox.ts'
+import { OvertakenEvents } from './overtaken-events.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
@@ -38,6 +40,7 @@ interface RepairRun {
   readonly entry: AuditEntry
   readonly from: Date | undefined
   readonly dryRun: boolean
+  readonly onlyInOrder: boolean
   readonly seeksOtherInbox: boolean
   readonly statementTimeoutMs: number
   readonly signal: AbortSignal | undefined
@@ -50,7 +53,7 @@ export interface RepairedOutbox extends KeptOutbox {
   readonly signsByInbox: readonly (readonly InboxSign[])[]
 }
 
-/** Reads one outbox once, and gives each inbox its missing events. */
+/** Reads one outbox, and gives each inbox its missing events. */
 export async function repairFromOutbox(
   extent: OutboxExtent,
   run: RepairRun,
@@ -63,8 +66,15 @@ export async function repairFromOutbox(
     copiesHistory: layout.copiesHistory,
     isSelected: (sent: CandidateEvent) => all.isCompared(sent) && sent.at >= fromMicros,
   }
+  const overtaken = new OvertakenEvents()
+  function leavesOut(sent: CandidateEvent): boolean {
+    if (overtaken.has(sent)) totals.addLeftOut(sent)
+    return overtaken.has(sent)
+  }
   const targets: RepairTarget[] = []
-  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, rules, run))
+  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, { ...rules, leavesOut }, run))
+  const firstShare = run.onlyInOrder ? 0.5 : 0
+  if (run.onlyInOrder) await findOvertaken(extent, run, overtaken, (share) => onPage(share * firstShare))
   const keptFrom = new Map<string, number>()
   for await (const { page, share } of pagesOf(extent)) {
     if (signal?.aborted === true) break
@@ -78,7 +88,7 @@ export async function repairFromOutbox(
     }))
     const pages = routing.divide(outbox, judged, rules)
     for (const [index, { take }] of targets.entries()) await take(pages[index] ?? [])
-    onPage(share)
+    onPage(firstShare + share * (1 - firstShare))
   }
   for (const { finish } of targets) await finish()
   return {
@@ -89,6 +99,20 @@ export async function repairFromOutbox(
       const topics = new Set(plan.totals().kinds.map(({ topic }) => topic))
       return [...topics].flatMap((topic) => leftOut?.signsFor(topic, outbox.label) ?? [])
     }),
+  }
+}
+
+/** This needs its own pass through the outbox, because only the later events of a key show that an event is late. */
+async function findOvertaken(
+  extent: OutboxExtent,
+  { all, signal }: RepairRun,
+  overtaken: OvertakenEvents,
+  onPage: (share: number) => void,
+): Promise<void> {
+  for await (const { page, share } of pagesOf(extent)) {
+    if (signal?.aborted === true) return
+    for (const delivery of await all.judge(page.filter(all.isOfTopics))) overtaken.add(delivery)
+    onPage(share)
   }
 }
 
@@ -104,18 +128,27 @@ async function openTarget(
   outbox: ShardEnd,
   comparison: ComparedInbox,
   rules: Omit<PlanRules, 'held'>,
-  { layout, totals, entry, dryRun, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
+  { layout, totals, entry, dryRun, onlyInOrder, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
 ): Promise<RepairTarget> {
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
   const plan = new RepairPlan({ ...rules, held })
   const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, inbox.label) : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
+  // A handler that is running now has marked its event already, but the comparison will not see that before its commit.
+  const since = new Date(readClock(await askEnd(inbox, clockStatement)).getTime() - statementTimeoutMs)
+  const guard = onlyInOrder ? { since, onLeftOut: totals.addLeftOut.bind(totals) } : undefined
   const isAborted = (): boolean => signal?.aborted === true
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
     for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
-      if (!isAborted()) totals.copied += dryRun ? batch.length : await changes.copy(batch.map(({ id }) => id))
+      if (!isAborted())
+        totals.copied += dryRun
+          ? batch.length
+          : await changes.copy(
+              batch.map(({ id }) => id),
+              guard,
+            )
   }
 
   function take(page: readonly JudgedEvent[]): Promise<void> {

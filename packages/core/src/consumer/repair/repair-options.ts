@@ -26,6 +26,11 @@ export interface RepairOptions {
    */
   readonly publishedFrom?: Date
   /**
+   * Leaves out the events of whose key a later event has taken effect already. Set it unless your handlers give the same result in any
+   * order, because a handler that stores the latest state would overwrite newer data with such a late event. Default: `false`.
+   */
+  readonly onlyInOrder?: boolean
+  /**
    * A repair refuses to copy events of a topic if the inbox has events of that topic which never were in this outbox, because that
    * suggests the wrong database. Set this if several producers write the topic, or if the outbox was restored. Default: `false`.
    */
@@ -61,6 +66,7 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   types: verifyTable.topics,
   missingSince: verifyTable.publishedFrom,
   publishedFrom: verifyTable.publishedFrom,
+  onlyInOrder: { ...flagOption(), default: false },
   trustOutbox: { ...flagOption(), default: false },
   trustInboxes: { ...flagOption(), default: false },
   dryRun: { ...flagOption(), default: false },
@@ -100,7 +106,7 @@ export const repairShardsTable: TableOf<RepairShardsOptions, 'reason'> = {
  * Why a repair does not copy an event that the inbox lacks.
  *
  * - `beforeStart`: it is from before the consumer began. `publishedFrom` copies it.
- * - `unknown`: the inbox has no record of that time, so the event may have taken effect. `publishedFrom` copies it.
+ * - `unknown`: the record of the inbox does not prove that the consumer was meant to get it. `publishedFrom` copies it.
  * - `purged`: the inbox has purged events of its age, so it may have taken effect.
  * - `discarded`: an operator deleted it from the inbox.
  * - `erased`: the outbox no longer has its content.
@@ -133,6 +139,10 @@ export interface RepairReport {
   readonly kinds: readonly RepairedKind[]
   /** Copies that take effect out of order, because a later event of their key has taken effect already. */
   readonly overtaken: number
+  /** The missing events that `onlyInOrder` has left out. It is absent without that option. */
+  readonly leftOut?: number
+  /** A `publishedFrom` with which `verifyConsumer` leaves out those events too, in ms since 1970. It is absent without such events. */
+  readonly afterLeftOutMs?: number
   /** Copies from before the consumer began, or from a time of which its inbox has no record. */
   readonly history: number
   /** Copies whose key has an earlier event that was left out by a filter, or as `beforeStart`, `unknown` or `erased`. */

@@ -19,6 +19,8 @@ export interface PlanRules {
   readonly copiesHistory: boolean
   /** Whether the filters select an event. The other events of a topic are never copied, but they still matter for the order. */
   readonly isSelected: (sent: CandidateEvent) => boolean
+  /** Returns true for an event that must not be copied because it would take effect late, and counts that event. */
+  readonly leavesOut: (sent: CandidateEvent) => boolean
   readonly held: HeldEvents
 }
 
@@ -114,7 +116,7 @@ export class RepairPlan {
 
   /** Returns whether to copy a selected event that the inbox does not have. */
   #planAbsent(event: JudgedEvent): boolean {
-    const { sent, outcome } = event
+    const { sent } = event
     const { hash } = sent
     if (!sent.isPublished || sent.at > this.#rules.beganAt) {
       // This event will come through the broker, and copies of the later events of its key would overtake it.
@@ -127,12 +129,19 @@ export class RepairPlan {
       if (hash !== null && ['beforeStart', 'unknown', 'erased'].includes(reason)) this.#gaps.add(hash)
       return false
     }
+    if (this.#rules.leavesOut(sent)) return false
+    this.#countCopy(event)
+    return true
+  }
+
+  #countCopy(event: JudgedEvent): void {
+    const { sent, outcome } = event
+    const { hash } = sent
     this.#kindOf(sent).missing += 1
     if (outcome !== 'missing') this.#counts.history += 1
     if (hash !== null) this.#inOrder.add(hash)
     if (hash !== null && this.#gaps.of(hash) > 0) this.#counts.afterGap += 1
     this.#rules.held.add(event)
-    return true
   }
 
   #reasonToLeave({ sent: { hash }, outcome }: JudgedEvent): NotCopied | undefined {

@@ -1,4 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
+import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
 import type { NotCopied, RepairedKind, RepairReport } from './repair-options.ts'
 import type { RepairPlan } from './repair-plan.ts'
 
@@ -11,6 +12,18 @@ export class RepairTotals {
   readonly #kinds: RepairedKind[] = []
   readonly #allTopics = new Set<string>()
   readonly #comparedTopics = new Set<string>()
+  #leftOut = 0
+  #lastLeftOutAt = 0
+
+  addLeftOut({ at }: SentRow): void {
+    this.#leftOut += 1
+    this.#lastLeftOutAt = Math.max(this.#lastLeftOutAt, at)
+  }
+
+  leftOut(): Pick<RepairReport, 'leftOut' | 'afterLeftOutMs'> {
+    const leftOut = this.#leftOut
+    return { leftOut, ...(leftOut > 0 && { afterLeftOutMs: Math.floor(this.#lastLeftOutAt / 1000) + 1 }) }
+  }
 
   addTopics(all: readonly EventKind[], compared: readonly EventKind[]): void {
     for (const { topic } of all) this.#allTopics.add(topic)

@@ -148,16 +148,17 @@ function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairS
 }
 
 function auditEntryOf(options: RepairShardsOptions): AuditEntry {
-  const { actor, topics, types, missingSince, publishedFrom, fromOutboxes, trustOutbox, trustInboxes, reason } = options
-  const trusted = { ...(trustOutbox === true && { trustOutbox }), ...(trustInboxes === true && { trustInboxes }) }
-  const filter = JSON.stringify({ topics, types, missingSince, publishedFrom, fromOutboxes, ...trusted, reason })
+  const { actor, topics, types, missingSince, publishedFrom, fromOutboxes, reason } = options
+  const flags = (['onlyInOrder', 'trustOutbox', 'trustInboxes'] as const).filter((name) => options[name] === true)
+  const chosen = Object.fromEntries(flags.map((name) => [name, true]))
+  const filter = JSON.stringify({ topics, types, missingSince, publishedFrom, fromOutboxes, ...chosen, reason })
   return { action: randomUUID(), actor, verb: 'repair', filter }
 }
 
 /** A repair keeps no state of its own. It copies from the oldest event on, so a second run finds exactly the rest missing. */
 async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promise<RepairReport> {
   const { ends, extents, all } = opened
-  const { dryRun, trustInboxes, statementTimeoutMs, signal, onProgress, route } = fillDefaults(
+  const { dryRun, onlyInOrder, trustInboxes, statementTimeoutMs, signal, onProgress, route } = fillDefaults(
     options,
     repairShardsTable,
   )
@@ -172,6 +173,7 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     from,
     layout: layoutOf(opened, options),
     dryRun,
+    onlyInOrder,
     seeksOtherInbox: dryRun && !trustInboxes,
     statementTimeoutMs,
     signal,
@@ -193,6 +195,7 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     dryRun,
     finished: signal?.aborted !== true,
     ...found,
+    ...(onlyInOrder && totals.leftOut()),
     ...doubts,
     ...(routing.isNeeded && { routing: routing.report() }),
   }

@@ -41,7 +41,7 @@ async function requireInbox(inbox: End, { dryRun }: { readonly dryRun: boolean }
   if (blocking !== undefined)
     throw new OutboxError(
       'SCHEMA_DENIED',
-      `The role ${blocking.role} lacks permissions that a repair needs, so nothing was changed. As the owner of the inbox, run: ${grantSql(names, lacking)}`,
+      `The role ${blocking.role} lacks permissions that a repair needs, so nothing was changed. If you cannot get them, a replay in the outbox sends the events again, but to every consumer. Otherwise, as the owner of the inbox, run: ${grantSql(names, lacking)}`,
     )
   const state = readSchemaState(await askEnd(inbox, schemaStateStatement(names, [recordStep])))
   if (state?.isInbox !== true)

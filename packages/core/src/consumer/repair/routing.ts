@@ -15,7 +15,7 @@ interface JointEvent extends JointDelivery {
   readonly sent: CandidateEvent
 }
 
-type SelectionRules = Omit<PlanRules, 'held'>
+type SelectionRules = Omit<PlanRules, 'held' | 'leavesOut'>
 
 /**
  * Decides which inbox each event belongs to. It does no I/O.

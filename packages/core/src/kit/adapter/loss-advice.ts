@@ -1,3 +1,2 @@
 /** The advice for a report that the broker has lost messages. It has no full stop, so that it can also end an error's message. */
-export const lossAdvice =
-  'Find the missing events with `inorder verify`, and copy them from the outbox with the repair that it prints'
+export const lossAdvice = 'Find the missing events with `inorder verify`'

@@ -50,7 +50,7 @@ export type Severity = 'ok' | 'info' | 'warning' | 'error'
 export interface Fix {
   readonly kind: 'sql' | 'command' | 'advice'
   readonly lines: readonly string[]
-  /** What to check before: the statements end or delete something that may still be needed. */
+  /** What to know or to check before, for example that the statements delete something that may still be needed. */
   readonly caution?: string
 }
 
@@ -71,7 +71,7 @@ export function sql(...lines: readonly string[]): Fix {
   return { kind: 'sql', lines }
 }
 
-/** Statements that delete something permanently. */
+/** Statements that nobody should run without an explanation. */
 export function cautiousSql(caution: string, ...lines: readonly string[]): Fix {
   return { kind: 'sql', lines, caution }
 }

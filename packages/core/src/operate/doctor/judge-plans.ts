@@ -1,8 +1,9 @@
+import { consumerOfSchema, inlineCommand } from '../../kit/printed-command.ts'
 import { prime } from '../../postgres/migrations/0003-prime.ts'
 import { type PlanFacts, type PlannerSetting, resetSettingSql } from './plans.sql.ts'
 import { unlessPagesSql, vacuumSql } from './repair-schema.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { advice, type Found, sql } from './finding.ts'
+import { advice, cautiousSql, type Found, sql } from './finding.ts'
 
 /** The current plan of a relay's statement. */
 export interface HotPlan {
@@ -18,14 +19,14 @@ export function judgePlans(names: Names, plans: readonly HotPlan[], settings: re
   const elsewhere = settings.filter((setting) => resetSettingSql(setting) === undefined)
   const fix =
     settings.length === 0
-      ? sql(unlessPagesSql(names, prime.again?.(names) ?? []), vacuumSql(names, 'events'))
+      ? cautiousSql(aboutPriming(names), unlessPagesSql(names, prime.again?.(names) ?? []), vacuumSql(names, 'events'))
       : resets.length > 0
         ? sql(...resets)
         : advice(`Reset ${elsewhere.map(({ name }) => name).join(', ')} for the roles that run relays.`)
   return [
     {
       severity: 'error',
-      what: `PostgreSQL would read the whole event table each time it runs these statements of Inorder: ${bad.map(({ statement }) => statement).join(', ')}.`,
+      what: `${settings.length === 0 ? 'The event table looks nearly empty to PostgreSQL, as after a restore from a dump. So' : 'Because of a planner setting,'} PostgreSQL would read the whole table for some statements of Inorder, which become slow as it grows.`,
       evidence: {
         statements: bad.map(({ statement }) => statement),
         indexes: [...new Set(bad.flatMap(({ plan }) => plan.indexes))],
@@ -34,4 +35,11 @@ export function judgePlans(names: Names, plans: readonly HotPlan[], settings: re
       fix,
     },
   ]
+}
+
+function aboutPriming({ schema }: Names): string {
+  const consumer = consumerOfSchema(schema)
+  const verify =
+    consumer === undefined ? '`verify` for each consumer' : inlineCommand(undefined, 'verify', { consumer })
+  return `The SQL for this check corrects the estimate with temporary rows, and changes none of your events. If you have restored this database, also run ${verify}.`
 }

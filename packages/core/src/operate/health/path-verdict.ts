@@ -1,6 +1,7 @@
-import { mapCommands, withLabel } from '../../kit/printed-command.ts'
+import { inlineCommand, mapCommands, withLabel } from '../../kit/printed-command.ts'
 import type { PlaceError, PlaceReading, WatchedPlace } from '../path-places.ts'
 import type { Overview } from './overview.ts'
+import { toCheckConsumers, toFindMissing } from './phrases.ts'
 import type { VerdictCause, VerdictProblem } from './problem.ts'
 import type { Verdict } from './verdict.ts'
 
@@ -23,6 +24,8 @@ export interface PathVerdict {
   /** The worst severity of the problems. It is `well` only if every place was read, and is well. */
   readonly level: Verdict['level']
   readonly headline: string
+  /** For the level `well`: how to check what the verdict cannot see. Commands stand between backticks. */
+  readonly action?: string
   /** The worst problems come first. Problems of the same severity keep the order of their places. */
   readonly problems: readonly PathProblem[]
 }
@@ -36,16 +39,27 @@ export function pathVerdict(readings: readonly JudgedPlace[]): PathVerdict {
     found.filter(({ severity }) => severity === level),
   )
   const [worst] = problems
-  const outboxes = readings.filter(({ place }) => place.consumer === null).length
+  if (worst !== undefined) return { level: worst.severity, headline: worst.sentence, problems }
+  const places = readings.map(({ place }) => place)
+  const names = places.map(({ name }) => name).join(', ')
+  const isOneOutbox = places.filter(({ consumer }) => consumer === null).length === 1
   return {
-    level: worst?.severity ?? 'well',
-    headline:
-      worst?.sentence ??
-      (outboxes === 1
-        ? 'Neither the outbox nor a consumer has a problem.'
-        : `None of these has a problem: ${readings.map(({ place }) => place.name).join(', ')}.`),
+    level: 'well',
+    headline: isOneOutbox ? 'Nothing is stuck in the outbox or in a consumer.' : `Nothing is stuck in: ${names}.`,
+    action: proofAdvice(places),
     problems,
   }
+}
+
+/** The command names all shards, so that a shell which lacks one of them refuses it. */
+function proofAdvice(places: readonly WatchedPlace[]): string {
+  const outboxes = places.filter(({ consumer }) => consumer === null)
+  const consumer = places.filter((place) => place.consumer !== null).map(({ name }) => name)
+  if (consumer.length === 0) return toCheckConsumers
+  const [first] = outboxes
+  const target = first !== undefined && first.label === undefined ? { ...first.source, isInbox: false } : undefined
+  const outbox = outboxes.flatMap(({ label }) => label ?? [])
+  return toFindMissing(inlineCommand(target, 'verify', { outbox, consumer }))
 }
 
 function problemsAt(reading: JudgedPlace): PathProblem[] {

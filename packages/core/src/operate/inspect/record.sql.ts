@@ -32,6 +32,8 @@ export interface Arrivals extends EventKind {
   readonly firstAt: number
   /** When the producer wrote the event that arrived first. */
   readonly firstCreatedAt: number
+  /** The first of these events was late, so it may be the copy of a repair. */
+  readonly isCopied?: boolean
   /** The last two facts are known only where the rows of the events were read. */
   readonly lastAt?: number | null
   readonly wasHandled?: boolean
@@ -67,7 +69,8 @@ export function inboxRecordStatement({ quotedSchema: schema }: Names): Statement
     from ${schema}.sources order by read_from`)},
   'deployments', ${list(`select handlers, sources, ${microsSql('d.since')} since, ${microsSql('until')} until from ${schema}.deployments d order by d.since`)},
   'arrivals', ${list(`select topic, case when type in (select jsonb_object_keys(handlers -> 'named') from ${schema}.deployments) then type end "type",
-      ${firstArrivalSql('first_at', 'coalesce(first_created_at, first_at)')} from ${schema}.received_kinds group by 1, 2`)})
+      ${firstArrivalSql('first_at', 'coalesce(first_created_at, first_at)')}, bool_and(first_created_at is null) "isCopied"
+    from ${schema}.received_kinds group by 1, 2`)})
 from ${schema}.record`
   return { text, values: [] }
 }
@@ -78,15 +81,16 @@ function firstArrivalSql(arrived: string, created: string): string {
 }
 
 /**
- * Lists the kinds of the newest events, or of the events from the id `top` downwards.
+ * Lists the kinds of the newest events, or of the events from the id `top` downwards. Only an inbox with a record can have copies.
  *
  * Index: primary key, at most `rows` entries. Locks: none.
  */
-export function arrivalsStatement(names: Names, rows: number, top?: string): Statement {
-  const columns = 'topic, type, status, requeues, ready_at, created_at, failed_at'
+export function arrivalsStatement(names: Names, { since }: InboxRecord, rows: number, top?: string): Statement {
+  const isCopied = since === null ? 'false' : "came_by is not distinct from 'repair'"
+  const columns = `topic, type, status, requeues, ready_at, created_at, failed_at, ${isCopied} is_copied`
   const and = top === undefined ? 'true' : `id <= $1::bigint and id > $1::bigint - ${rows}`
-  const text = `select to_jsonb(kinds) from (select topic, type, ${firstArrivalSql('ready_at', 'created_at')},
+  const text = `select to_jsonb(kinds) from (select topic, type, is_copied "isCopied", ${firstArrivalSql('ready_at', 'created_at')},
     ${microsSql('max(ready_at) filter (where requeues = 0)')} "lastAt", bool_or(not ${isSkippedSql}) "wasHandled"
-  from (${scanSql(names, 'all', { columns, and, direction: 'desc', most: rows })}) e group by topic, type) kinds`
+  from (${scanSql(names, 'all', { columns, and, direction: 'desc', most: rows })}) e group by 1, 2, 3) kinds`
   return { text, values: top === undefined ? [] : [top] }
 }

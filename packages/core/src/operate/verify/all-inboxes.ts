@@ -56,7 +56,10 @@ export async function openAllInboxes(
         ...inboxes.map(
           ({ end, history }) =>
             history.deployments.length === 0 &&
-            about(end, 'The inbox has no record of its handlers, so every type of event counts as wanted.'),
+            about(
+              end,
+              'The inbox has no record of its handlers, so an absent event counts as missing only if an older event of its type was handled.',
+            ),
         ),
         unseenTypes.size > 0 && `No event of ${named('type', [...unseenTypes])} was found. Check the spelling.`,
         ends.outboxes.length > 1 && 'The order of a key is known only within each outbox.',

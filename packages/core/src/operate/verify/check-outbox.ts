@@ -81,7 +81,7 @@ async function checkOrder(check: OutboxCheck, marks: readonly number[]): Promise
   await compare(check, { phase: 'order', marks }, async (page) => {
     const inversions = page.flatMap((late) => {
       const { outcome, holder = 0 } = late
-      if (outcome === 'missing' && orders.some((order) => order.hasLater(late.sent))) tally.overtaken += 1
+      if (outcome === 'missing' && orders.some((order) => order.hasLater(late.sent))) tally.addOvertaken(late.sent)
       const earlier = outcome === 'handled' ? (orders[holder] as KeyOrder).add(late) : []
       return earlier.length === 0 ? [] : { late, earlier }
     })

@@ -1,23 +1,33 @@
 import { canHandle, type EventKind, handlerIn } from '../../contract/handler-set.ts'
+import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import { lateMs } from '../health/problem.ts'
 import type { Arrivals, InboxRecord, KnownSource } from '../inspect/record.sql.ts'
-import { currentDeployments, mistypedHandler, ranDuring, type TimeRange, unusedHandlers } from '../inspect/record.ts'
+import { currentDeployments, mistypedHandler, ranDuring, type TimeRange } from '../inspect/record.ts'
 import type { SentRow } from './deliveries.sql.ts'
 
-// These pure functions answer from the record of an inbox whether an absent event should have arrived. Times are microseconds.
+// A repair copies the events that are missing, and so runs handlers for them. Therefore an absent event is `missing` only if the record of
+// the inbox proves that the consumer
+//
+//   1. had begun to read the event's topic before the event was published,
+//   2. had not given the topic up, and
+//   3. wanted the event's type at that time.
+//
+// A consumer that was stopped or restored still counts as reading, because those are the real losses. Every other absent event is copied
+// only if the operator names it. The functions of this file are pure, and their times are microseconds.
 
 /** The record, completed with what the other tables of the inbox say about the time before the record. */
 export interface InboxHistory extends InboxRecord {
   /** The first start of a consumer with `startAt: 'now'`, which earlier releases stored too. */
   readonly firstStart: number | undefined
+  /** The operator has said that the consumer's sources carry these topics, which the name of a queue cannot show. */
+  readonly givenTopics?: readonly string[] | undefined
 }
 
 type Expectation = 'missing' | 'beforeStart' | 'unknown' | 'unwanted'
 
-/** A queue's name says nothing about its topics. If all events of a topic were lost, only an unused handler points to them. */
-export function isRead(record: InboxRecord, { topic, type }: EventKind): boolean {
-  if (hasReceived(record, topic) || record.sources.some(({ name }) => name === topic)) return true
-  return unusedHandlers(record).some((name) => name === topic || name === type)
+/** Whether a topic is compared. A handler for one of its types proves nothing, because several topics can have the same types. */
+export function isRead(record: InboxRecord, { topic }: EventKind): boolean {
+  return hasReceived(record, topic) || record.sources.some(({ name }) => name === topic)
 }
 
 /** Whether the consumer reads a source whose topics cannot be told from its name. */
@@ -37,17 +47,24 @@ export function isBlindSpot(record: InboxRecord, kind: EventKind, leftOutBy: 'fi
   return isReceived && sets.some((set) => canHandle(set, kind))
 }
 
+/** What the record says about the topic of an event. */
+interface TopicHistory {
+  /** What the broker has delivered of the topic, the oldest first. The copies of a repair do not show that the consumer reads it. */
+  readonly delivered: readonly Arrivals[]
+  /** The sources through which the topic can first have come. A later source, such as a new broker, does not move its start. */
+  readonly sources: readonly KnownSource[]
+}
+
 /** Decides what it means that the inbox does not have an event. */
 export function expectationOf(history: InboxHistory, sent: SentRow): Expectation {
-  if (!isWanted(history, sent)) return 'unwanted'
-  const arrivals = history.arrivals.filter(({ topic }) => topic === sent.topic).sort((a, b) => a.firstAt - b.firstAt)
-  const sources = firstSources(history, sent.topic, arrivals[0])
-  if (isAfterLastRead(history, sent, sources, arrivals)) return mayReadAnyTopic(history) ? 'unknown' : 'unwanted'
-  const answers = new Set(sources.map((source) => bySource(source, sent)))
-  const [agreed = 'unknown'] = answers.size === 1 ? answers : []
-  if (agreed === 'beforeStart' && mayHaveReadBefore(history, sent, sources)) return 'unknown'
-  const answer = agreed === 'unknown' ? byEvidence(history, sent, sources, arrivals[0]) : agreed
-  return answer === 'missing' ? byFirstHandler(history, sent, arrivals) : answer
+  const wasWanted = hadHandler(history, sent)
+  if (!wasWanted && !mayBeWanted(history, sent)) return 'unwanted'
+  const topic = historyOfTopic(history, sent.topic)
+  const endedAt = givenUpAt(history, sent.topic, topic)
+  if (endedAt !== undefined) return sent.at > endedAt && !mayReadAnyTopic(history) ? 'unwanted' : 'unknown'
+  if (wasPassedOver(history, sent, topic)) return 'unknown'
+  if (firstSent(sent)[0] >= readSince(history, sent.topic, topic)) return wasWanted ? 'missing' : 'unknown'
+  return isBeforeStart(history, sent, topic) ? 'beforeStart' : 'unknown'
 }
 
 const hasReceived = ({ arrivals }: InboxRecord, name: string): boolean => arrivals.some(({ topic }) => topic === name)
@@ -57,99 +74,108 @@ function firstSent({ isRequeued, createdAt, readyAt, at }: SentRow): TimeRange {
   return [isRequeued ? createdAt : Math.min(at, Math.max(readyAt, at - 1000 * lateMs)), at]
 }
 
-function byStart(start: number, sent: SentRow): Expectation {
-  const [earliest, latest] = firstSent(sent)
-  if (earliest >= start) return 'missing'
-  return sent.isRequeued && latest >= start ? 'unknown' : 'beforeStart'
-}
-
-/** An event is wanted if it has a handler now, or had one when it was published. If no handlers are known, every event is wanted. */
-function isWanted(record: InboxRecord, sent: SentRow): boolean {
-  const { deployments, arrivals, since, hasEarlierPast } = record
-  if (deployments.length === 0) return true
-  const able = deployments.filter(({ handlers }) => canHandle(handlers, sent))
-  if (able.some((each) => each.until === null || ranDuring(each, firstSent(sent)))) return true
-  const isEarlier = hasEarlierPast && firstSent(sent)[0] < (since ?? Infinity)
-  if (
-    isEarlier &&
-    arrivals.some(({ topic, type, wasHandled }) => wasHandled === true && (type ?? topic) === (sent.type ?? sent.topic))
-  )
-    return true
-  return mistypedHandler(record, sent) !== undefined
-}
-
-/** Returns the sources through which a topic can first have come. A later source, such as a new broker, does not move its start. */
-function firstSources(record: InboxRecord, topic: string, first: Arrivals | undefined): readonly KnownSource[] {
-  const early = record.sources.filter(({ readFrom }) => readFrom <= (first?.firstAt ?? Infinity))
+function historyOfTopic(record: InboxRecord, topic: string): TopicHistory {
+  const delivered = record.arrivals
+    .filter((each) => each.topic === topic && each.isCopied !== true)
+    .sort((a, b) => a.firstAt - b.firstAt)
+  const early = record.sources.filter(({ readFrom }) => readFrom <= (delivered[0]?.firstAt ?? Infinity))
   const possible = early.length > 0 ? early : record.sources
   const named = possible.filter(({ name }) => name === topic)
   const unexplained = possible.filter(({ name }) => !hasReceived(record, name))
-  const likely = [named, unexplained].find((list) => list.length > 0) ?? possible
+  const sources = [named, unexplained].find((list) => list.length > 0) ?? possible
   // The topic arrived before any source was recorded, so these sources do not say where it began.
   const wasReadBefore = early.length === 0 && (record.hasEarlierPast || record.deployments[0]?.sources === null)
-  return wasReadBefore ? likely.map((source) => ({ ...source, began: 'unknown' })) : likely
+  return { delivered, sources: wasReadBefore ? sources.map((source) => ({ ...source, began: 'unknown' })) : sources }
 }
 
-function bySource({ began, beganAt }: KnownSource, sent: SentRow): Expectation {
-  if (began === 'unknown') return 'unknown'
-  return began === 'oldest' ? 'missing' : byStart(beganAt, sent)
+/** The proof of the third condition. For the time before the record, only an older event that was handled shows a handler. */
+function hadHandler({ deployments, arrivals, hasEarlierPast }: InboxRecord, sent: SentRow): boolean {
+  const [earliest, latest] = firstSent(sent)
+  const [first] = deployments
+  if (earliest < (first?.since ?? Infinity))
+    return hasEarlierPast
+      ? arrivals.some((each) => isHandledKind(each, sent) && each.firstCreatedAt <= earliest)
+      : first !== undefined && canHandle(first.handlers, sent)
+  const able = deployments.filter(({ handlers }) => canHandle(handlers, sent))
+  return able.some(({ since }) => since <= earliest) && able.some((each) => ranDuring(each, [earliest, latest]))
+}
+
+const isHandledKind = ({ topic, type, wasHandled }: Arrivals, kind: EventKind): boolean =>
+  wasHandled === true && (type ?? topic) === (kind.type ?? kind.topic)
+
+/** The record looks the same after a new handler as after a restore from a backup that is older than the handler. */
+function mayBeWanted(record: InboxRecord, sent: SentRow): boolean {
+  const { deployments, arrivals, since, hasEarlierPast } = record
+  const able = deployments.filter(({ handlers }) => canHandle(handlers, sent))
+  const isEarlier = hasEarlierPast && firstSent(sent)[0] < (since ?? Infinity)
+  return (
+    deployments.length === 0 ||
+    able.some((each) => each.until === null || ranDuring(each, firstSent(sent))) ||
+    (isEarlier && arrivals.some((each) => isHandledKind(each, sent))) ||
+    mistypedHandler(record, sent) !== undefined
+  )
+}
+
+/** The proof of the first condition: the time since which the consumer is known to have read the topic. */
+function readSince(history: InboxHistory, name: string, topic: TopicHistory): number {
+  const { sources, delivered } = topic
+  const connectedAt = sources.at(-1)?.readFrom ?? history.deployments[0]?.since ?? Infinity
+  return Math.max(
+    Math.min(connectedAt, delivered[0]?.firstAt ?? Infinity),
+    routedSince(history, name, topic, connectedAt),
+    history.firstStart ?? -Infinity,
+    ...sources.map(({ began, beganAt }) => (began === 'time' ? beganAt : -Infinity)),
+  )
 }
 
 /**
- * An inbox that finds a used group or a queue takes the earlier reader for another program. But if the inbox existed when the event
- * was published, it may have been that reader itself, and was then restored from a backup that is older than its first start.
+ * A source carries the topic of its own name from the beginning, and so does a queue carry the first topic that it delivers. Any further
+ * topic may have come with a later binding, so it counts only from its own first event.
  */
-function mayHaveReadBefore({ since }: InboxRecord, sent: SentRow, sources: readonly KnownSource[]): boolean {
-  return sent.at >= (since ?? Infinity) && sources.some(({ began }) => began === 'position')
+function routedSince(history: InboxHistory, name: string, topic: TopicHistory, connectedAt: number): number {
+  if (history.givenTopics?.includes(name) === true || topic.sources.some((source) => source.name === name))
+    return -Infinity
+  const [first] = topic.delivered
+  if (first === undefined) return Infinity
+  const isFurther = history.arrivals.some(
+    (other) => other.topic !== name && isEvent(other) && connectedAt <= other.firstAt && other.firstAt < first.firstAt,
+  )
+  return isFurther ? first.firstCreatedAt : -Infinity
 }
 
-/** Without a known start, an event is missing only if the consumer was running by then, or has received an older event of its topic. */
-function byEvidence(
-  history: InboxHistory,
-  sent: SentRow,
-  sources: readonly KnownSource[],
-  first: Arrivals | undefined,
-): Expectation {
-  const byFirstStart = byStart(history.firstStart ?? -Infinity, sent)
-  if (byFirstStart !== 'missing') return byFirstStart
-  const readFrom = sources.at(-1)?.readFrom ?? history.deployments[0]?.since ?? Infinity
-  // The partitions of a group that another program left do not all stand at the same time, so an older event proves nothing there.
-  const isTakenOver = sources.some(({ began }) => began === 'position')
-  const receivedFrom = (isTakenOver ? first?.firstAt : first?.firstCreatedAt) ?? Infinity
-  return firstSent(sent)[0] >= Math.min(readFrom, receivedFrom) ? 'missing' : 'unknown'
+const readersOf = ({ deployments }: InboxRecord, ...names: readonly string[]): InboxRecord['deployments'] =>
+  deployments.filter(({ sources }) => sources?.some(({ name }) => names.includes(name)) ?? true)
+
+/** When the consumer gave up a source of the topic, unless it has received the topic since. It may have left older messages unread. */
+function givenUpAt(record: InboxRecord, name: string, { sources, delivered }: TopicHistory): number | undefined {
+  return sources
+    .map((source) => Math.max(...readersOf(record, source.name, name).map(({ until }) => until ?? Infinity)))
+    .find((end) => Number.isFinite(end) && !delivered.some(({ firstAt, lastAt }) => (lastAt ?? firstAt) > end))
 }
 
-/**
- * A queue often gets a new binding together with a new handler, and then older events of that kind were never sent to it. But the
- * record looks the same after a restore from a backup that is older than the handler, and then those events are lost.
- */
-function byFirstHandler(
-  { deployments, sources }: InboxRecord,
-  sent: SentRow,
-  arrivals: readonly Arrivals[],
-): Expectation {
-  const first = deployments.find(({ handlers }) => canHandle(handlers, sent))
-  if (first === undefined || first === deployments[0]) return 'missing'
-  if (sources.some(({ name, began }) => name === sent.topic && (began === 'oldest' || began === 'time')))
-    return 'missing'
-  const received = arrivals.find(({ type }) => type === sent.type)
-  return byStart(Math.min(first.since, received?.firstCreatedAt ?? Infinity), sent) === 'missing'
-    ? 'missing'
-    : 'unknown'
-}
-
-/** Whether the consumer had given up a source of the event's topic by then, and has not received the topic since. */
-function isAfterLastRead(
-  { deployments }: InboxRecord,
-  sent: SentRow,
-  sources: readonly KnownSource[],
-  arrivals: readonly Arrivals[],
-): boolean {
-  return sources.some((source) => {
-    const readers = deployments.filter(
-      (each) => each.sources?.some(({ name }) => name === source.name || name === sent.topic) ?? true,
-    )
-    const end = Math.max(...readers.map(({ until }) => until ?? Infinity))
-    return readers.length > 0 && sent.at > end && !arrivals.some(({ firstAt, lastAt }) => (lastAt ?? firstAt) > end)
+/** Whether the event is from a break in which the consumer did without a source of its topic, or from before someone moved its group. */
+function wasPassedOver(record: InboxRecord, sent: SentRow, { sources }: TopicHistory): boolean {
+  const possible = record.sources.filter(
+    ({ name }) => name === sent.topic || !hasReceived(record, name) || sources.some((first) => first.name === name),
+  )
+  return possible.some(({ name, began, beganAt, readFrom }) => {
+    if (began === 'position' && beganAt > readFrom && firstSent(sent)[0] < beganAt) return true
+    const readers = readersOf(record, name, sent.topic)
+    const isBetween = readers.some(({ since }) => since < sent.at) && readers.some(({ since }) => since > sent.at)
+    return isBetween && !readers.some((each) => ranDuring(each, firstSent(sent)))
   })
+}
+
+/** Whether an event is known to be older than the consumer. The answer only chooses the words, because no repair copies such events by itself. */
+function isBeforeStart(history: InboxHistory, sent: SentRow, { sources, delivered }: TopicHistory): boolean {
+  const [earliest, latest] = firstSent(sent)
+  const isBefore = (start: number): boolean => (sent.isRequeued ? latest : earliest) < start
+  function precedes({ began, beganAt }: KnownSource): boolean {
+    if (began === 'unknown' || !isBefore(beganAt)) return false
+    // If the inbox existed then, it may have been the earlier reader itself, and was restored from a backup older than its first start.
+    if (began === 'position') return sent.at < (history.since ?? Infinity)
+    // The broker still had an older event when the consumer began, so it may have had this event too.
+    return began === 'time' || earliest < (delivered[0]?.firstCreatedAt ?? Infinity)
+  }
+  return (sources.length > 0 && sources.every(precedes)) || isBefore(history.firstStart ?? -Infinity)
 }

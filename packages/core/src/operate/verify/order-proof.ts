@@ -36,6 +36,8 @@ export interface ProofTotals {
    * `track_commit_timestamp` on the server, there are none.
    */
   readonly undecided: number
+  /** Events that an operator has requeued or replayed, and whose first copy is behind a later event of their key. Absent without any. */
+  readonly late?: number
   readonly duplicates: number
   /** Copies that an operator requested, with a requeue or a replay. */
   readonly requested: number
@@ -92,6 +94,7 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
   let foreign = 0
   let copies = 0
   let undecided = 0
+  let requeuedLate = 0
 
   function laneOf(name: string, topic: string, key: string | null): Lane {
     const known = lanes.get(name)
@@ -113,6 +116,7 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
       gaps: sum(({ gaps }) => gaps.length),
       outOfOrder: sum(({ outOfOrder }) => outOfOrder.length),
       undecided,
+      ...(requeuedLate > 0 && { late: requeuedLate }),
       duplicates: sum(({ duplicates }) => duplicates),
       requested: events.reduce((whole, { requeues }) => whole + requeues.size - 1, 0),
       foreign,
@@ -143,8 +147,8 @@ export function createOrderProof({ serialized, total }: OrderRules): OrderProof 
       const lane = laneOf(name, topic, key)
       const id = BigInt(event.id)
       // A requeued event has lost its place.
-      if (requeues > 0) return
-      if (id < lane.highest) inversions.push({ lane: name, early: lane.holder, late: eventId })
+      if (requeues > 0) requeuedLate += Number(id < lane.highest)
+      else if (id < lane.highest) inversions.push({ lane: name, early: lane.holder, late: eventId })
       else [lane.highest, lane.holder] = [id, eventId]
     },
     listed({ eventId, topic, key }) {

@@ -6,7 +6,7 @@ import type { VerdictProblem } from '../health/problem.ts'
  *
  * - `handled`: it took effect.
  * - `inFlight`: it has not yet, and is younger than `graceMs`.
- * - `missing`: it was published, and the inbox does not have it.
+ * - `missing`: it was published while the consumer read its topic and had a handler for it, and the inbox does not have it.
  * - `waiting`: the same, but it may be at the broker, because the consumer is behind or does not receive. Or it was just replayed.
  * - `unpublished`: it is pending, held or failed in the outbox.
  * - `unhandled`: it is pending, held or failed in the inbox.
@@ -66,7 +66,7 @@ export interface DeliveryReport {
   readonly counts: Readonly<Record<DeliveryFinding['kind'], number>> & {
     /** Absent events from before the consumer began to read such events. */
     readonly beforeStart?: number
-    /** Absent events from a time for which the inbox has no record of whether the consumer read such events. */
+    /** Absent events of which the record of the inbox does not prove that the consumer was meant to get them. */
     readonly unknown?: number
   }
   /** When the oldest of them was published, in ms since 1970. Null without events. */
@@ -85,13 +85,15 @@ export interface DeliveryReport {
   readonly replayIds: readonly string[]
   /** Missing events of whose key a later event took effect already. A replay cannot restore their order. */
   readonly overtaken: number
+  /** A `publishedFrom` that leaves out all overtaken events, in ms since 1970. It is absent without such events. */
+  readonly afterOvertakenMs?: number
   /** The problems of the consumer that keep events from their effect. */
   readonly problems: readonly VerdictProblem[]
   /** About how many messages waited at the broker. Null if no replica knew. */
   readonly atBroker: number | null
   /**
-   * Whether everything that the consumer reads was compared and decided, as far back as `fromMs`. Only a report that is both `ok`
-   * and complete counts as verified. `verifyConsumer` always sets this field and the following fields.
+   * Whether everything that the consumer reads was compared and decided, as far back as `fromMs`, and no event took effect late.
+   * Only a report that is both `ok` and complete counts as verified. `verifyConsumer` always sets this field and the following fields.
    */
   readonly isComplete?: boolean
   /**

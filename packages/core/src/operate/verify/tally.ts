@@ -42,7 +42,6 @@ export class DeliveryTally {
   readonly beforeHeld: Record<Lack, number> = { absent: 0, behindHeld: 0, skipped: 0, removed: 0, history: 0 }
   /** How many published events the inboxes should still get. */
   awaited = 0
-  overtaken = 0
   readonly maxProblems: number
   readonly #inboxLabels: readonly string[]
   readonly #outboxes: TalliedOutbox[] = []
@@ -55,6 +54,8 @@ export class DeliveryTally {
   readonly #unknownTypes = new Set<string | null>()
   #unknownFrom = Infinity
   #events = 0
+  #overtaken = 0
+  #lastOvertakenAt = 0
   #from = Infinity
   #doubtfulSkips = 0
   #doubled = 0
@@ -91,6 +92,12 @@ export class DeliveryTally {
       if (this.#unknownTypes.size <= mostTypes) this.#unknownTypes.add(sent.type)
     }
     this.note(outcome, sent)
+  }
+
+  /** Counts a missing event of whose key a later event has taken effect. */
+  addOvertaken({ at }: SentRow): void {
+    this.#overtaken += 1
+    this.#lastOvertakenAt = Math.max(this.#lastOvertakenAt, at)
   }
 
   addSplitKeys({ count, examples }: SplitKeys): void {
@@ -148,6 +155,7 @@ export class DeliveryTally {
     | 'beforeHeld'
     | 'doubtfulSkips'
     | 'overtaken'
+    | 'afterOvertakenMs'
   > {
     const { missing, unknown } = this.counts
     const found = [...this.#unknownTypes].sort()
@@ -165,7 +173,8 @@ export class DeliveryTally {
       unknownRange: unknown === 0 ? null : { fromMs: Math.floor(this.#unknownFrom / 1000), types },
       doubtfulSkips: this.#doubtfulSkips,
       beforeHeld: this.beforeHeld,
-      overtaken: this.overtaken,
+      overtaken: this.#overtaken,
+      ...(this.#overtaken > 0 && { afterOvertakenMs: Math.floor(this.#lastOvertakenAt / 1000) + 1 }),
       replayIds: Array.from({ length: this.#outboxes.length > 1 ? 0 : Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),
       ),

@@ -60,7 +60,7 @@ function severalOutboxes(fact: string, found: readonly RowsAtPlace[]): PathWarni
   return {
     cause: 'several-outboxes',
     sentence: fact + overlap,
-    action: `${overlap === '' ? 'That is expected if you have moved the key.' : 'If you have moved the key, it moved too early, so check its result in each consumer. If an event is held because it came too early, do not discard it. Let its handler accept that order, and requeue it.'} If two tenants use the same key, put the tenant into the key.`,
+    action: `${overlap === '' ? 'That is expected if you have moved the key.' : 'If you have moved the key, it moved too early, so check its result in each consumer. If an event is held because it came too early, let its handler accept that order, and requeue it.'} If two tenants use the same key, put the tenant into the key.`,
   }
 }
 

@@ -5,7 +5,7 @@ import { type Names, quoteLiteral } from './names.ts'
 //
 //   record          One row: since when the record exists, whether replicas ran before that, and the last row id of that time.
 //   sources         Each topic, stream or queue that a replica has read, and where reading began.
-//   positions       How far the messages of each partition or stream are stored.
+//   positions       How far the messages of each partition or stream are stored, and in which of them Inorder has left its mark.
 //   deployments     Each combination of handlers and sources that replicas have had, from when until when.
 //   received_kinds  Each topic and type that the inbox has stored, and when first. The empty type stands for none.
 
@@ -17,7 +17,8 @@ export const recordStep = 'inbox-0004'
  *
  * oldest: at the oldest message that the broker had.
  * time: at the time of its option `startAt`.
- * position: wherever an existing group or a queue stood. Another program may have applied the older messages.
+ * position: wherever an existing group or a queue stood. Another program may have applied the older messages. If `began_at` is later
+ *   than `read_from`, someone else has moved the group forward at that time.
  * unknown: a replica of an earlier release may have read the source before, so nobody knows.
  */
 export type Beginning = 'oldest' | 'time' | 'position' | 'unknown'

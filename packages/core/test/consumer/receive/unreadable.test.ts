@@ -153,10 +153,20 @@ describe('a message with the headers of a known event', () => {
     expect([await picks(), await held(fixture)]).toEqual([['p1', 'p2', 'p3'], 0])
   })
 
+  it('is held if it has another payload, and comes from a queue that is named like its topic', async () => {
+    await using fixture = await consumerFixture()
+    const messageOf = () => ({ topic: 'orders', key: null, headers: {}, body: null, position: null })
+    const receiver = { ...handReceiver(), messageOf, sources: [{ broker: 'rabbitmq', name: 'orders' }] }
+    const replica = await fixture.started({ receiver })
+    await receiver.store([original, copy('p1')])
+    expect(replica.counts()).toMatchObject({ duplicates: 0, unreadable: 1 })
+  })
+
   it.each<[string, ReceivedMessage, number, ('erase' | 'discard')?]>([
     ['if a mirror repeats the payload', copy('a1', { headers: { mirror: 'eu' } }), 0],
     ['if the inbox has erased the event', copy('a1'), 0, 'erase'],
     ['if the outbox has erased the event', copy('a1', { payload: null }, 'orders'), 0],
+    ['with a notice if its own topic repeats it with other bytes', copy('encrypted', {}, 'orders'), 1],
     ['with a notice if another source sends no payload', copy('p1', { payload: null }), 1],
     ['with a notice if another source sends it after a discard', copy('p1'), 1, 'discard'],
   ])('is a duplicate %s', async (...[, again, notices, action]) => {

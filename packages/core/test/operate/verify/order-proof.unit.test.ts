@@ -90,7 +90,7 @@ describe('the order proof', () => {
     proof.arrived(arrival(2, { requeues: 1 }))
     proof.arrived(arrival(9, { key: null }))
     proof.arrived(arrival(8, { key: null }))
-    expect(proof.inversions).toEqual([])
+    expect([proof.inversions, proof.totals().late]).toEqual([[], 1])
   })
 
   it.each<[string, string, Origin[], { serialized: boolean; total: boolean }]>([

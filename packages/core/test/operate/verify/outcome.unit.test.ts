@@ -31,6 +31,14 @@ const reading = (name: string, began: KnownSource['began'], at: number): Partial
 })
 const upgraded = { ...reading('orders', 'unknown', 200), hasEarlierPast: true, since: 200 * second }
 const addedHandler = (name: string): Deployment[] => [deployed('paid', name, 10, 150), deployed('placed', name, 150)]
+const onQueue = (...arrivals: Arrivals[]): Partial<InboxHistory> => ({
+  ...reading('billing', 'position', 10),
+  arrivals,
+})
+const movedAt = (at: number): Partial<InboxHistory> => ({
+  ...reading('orders', 'position', 10),
+  sources: [{ ...source('orders', 'position', 10), beganAt: at * second }],
+})
 const droppedQueue = {
   sources: [source('one', 'position', 10), source('two', 'position', 10)],
   deployments: [deployed('placed', 'one two', 10, 50), deployed('placed', 'two', 50)],
@@ -38,7 +46,20 @@ const droppedQueue = {
 
 /** Unless a case says otherwise, the event was written and published at second 100. */
 const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>, Partial<SentRow>?])[] = [
-  ['missing', 'the consumer asked for the oldest message', reading('orders', 'oldest', 200)],
+  ['missing', 'the consumer began earlier with the oldest message', reading('orders', 'oldest', 50)],
+  ['beforeStart', 'the consumer began later with the oldest message', reading('orders', 'oldest', 200)],
+  [
+    'unknown',
+    'the consumer began later, and still got an older message',
+    { ...reading('orders', 'oldest', 200), arrivals: [arrived(201, { firstCreatedAt: 0 })] },
+  ],
+  [
+    'unknown',
+    'it is newer than startAt, but older than the first start',
+    { ...reading('orders', 'time', 200), sources: [{ ...source('orders', 'time', 200), beganAt: 0 }] },
+  ],
+  ['unknown', 'someone moved the group afterwards', movedAt(150)],
+  ['missing', 'someone had moved the group before', movedAt(50)],
   ['beforeStart', 'it is older than startAt', reading('orders', 'time', 200)],
   [
     'beforeStart',
@@ -58,7 +79,45 @@ const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>,
     { at: 200 * second },
   ],
   ['unknown', 'the inbox existed then, and continued a group later', reading('orders', 'position', 200)],
-  ['missing', 'it is the first event of a new queue', reading('billing', 'position', 99.9)],
+  [
+    'missing',
+    'it is the first event of a new queue',
+    { ...reading('billing', 'position', 99.9), arrivals: [arrived(150)] },
+  ],
+  ['unknown', 'its topic came to a used queue only later', onQueue(arrived(20, { topic: 'carts' }), arrived(150))],
+  ['missing', 'its topic had come to a used queue before', onQueue(arrived(20, { topic: 'carts' }), arrived(50))],
+  [
+    'missing',
+    'the operator says that a used queue has its topic',
+    { ...onQueue(arrived(20, { topic: 'carts' })), givenTopics: ['orders'] },
+  ],
+  ['unknown', 'only a repair has brought events of its topic', onQueue(arrived(50, { isCopied: true }))],
+  [
+    'unknown',
+    'the consumer did without its stream for a while',
+    {
+      sources: [source('orders', 'oldest', 10)],
+      deployments: [
+        deployed('placed', 'orders', 10, 50),
+        deployed('placed', 'mails', 50, 150),
+        deployed('placed', 'orders', 150),
+      ],
+    },
+  ],
+  [
+    'unknown',
+    'the consumer gave its stream up afterwards, perhaps unread',
+    {
+      sources: [source('orders', 'oldest', 10)],
+      deployments: [deployed('placed', 'orders', 10, 150), deployed('placed', 'mails', 150)],
+    },
+  ],
+  [
+    'unknown',
+    'its handler seems to be mistyped',
+    { ...reading('orders', 'oldest', 10), deployments: [deployed('order.plcaed', 'orders', 10)] },
+    { type: 'order.placed' },
+  ],
   [
     'unknown',
     'a replay has overwritten its time',
@@ -69,9 +128,18 @@ const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>,
   ['unwanted', 'it has no handler and is older than the consumer', reading('orders', 'time', 200), { type: 'viewed' }],
   ['unknown', 'the consumer has never started', {}],
   ['unknown', 'an earlier release received only newer events', { ...upgraded, arrivals: [arrived(150)] }],
-  ['missing', 'an earlier release received an older event', { ...upgraded, arrivals: [arrived(50)] }],
+  [
+    'missing',
+    'an earlier release handled an older event',
+    { ...upgraded, arrivals: [arrived(50, { wasHandled: true })] },
+  ],
+  ['unknown', 'an earlier release only skipped older events', { ...upgraded, arrivals: [arrived(50)] }],
   ['beforeStart', 'an earlier release stored a later first start', { ...upgraded, firstStart: 150 * second }],
-  ['missing', 'a receiver without sources was running', { deployments: [deployed('placed', null, 50)] }],
+  [
+    'missing',
+    'a receiver without sources was running',
+    { deployments: [deployed('placed', null, 50)], arrivals: [arrived(150)] },
+  ],
   ['unknown', 'a receiver without sources began later', { deployments: [deployed('placed', null, 150)] }],
   [
     'unknown',
@@ -79,7 +147,7 @@ const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>,
     { ...reading('billing', 'position', 10), deployments: addedHandler('billing') },
   ],
   [
-    'missing',
+    'unknown',
     'a stream that was read whole got its handler later',
     { ...reading('orders', 'oldest', 10), deployments: addedHandler('orders') },
   ],
@@ -94,7 +162,7 @@ const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>,
     {
       sources: [source('orders', 'oldest', 10), source('billing', 'position', 200, 'sqs')],
       deployments: [deployed('placed', 'orders', 10, 200), deployed('placed', 'billing', 200)],
-      arrivals: [arrived(20)],
+      arrivals: [arrived(20, { lastAt: 210 * second })],
     },
   ],
   [

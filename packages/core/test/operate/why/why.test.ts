@@ -47,7 +47,7 @@ describe('why', () => {
       expect.stringMatching(
         /^It is blocked by #1 of its key, which failed once and is retried in \d+ min\. 2 events are in front of it\./,
       ),
-      expect.stringContaining('discard'),
+      expect.stringContaining('reschedule'),
     ])
     expect((await fixture.operator.why({ id: '1' })).failures).toMatchObject([{ attempt: 1, outcome: 'rejected' }])
   })
@@ -89,7 +89,7 @@ describe('why', () => {
     ])
   })
 
-  it('warns that a requeue is out of order when the key continued, and that a discard leaves a gap when it is blocked', async () => {
+  it('warns that a requeue is out of order when the key continued, and counts the events behind a held event', async () => {
     await using fixture = await outboxFixture()
     const [late] = await insertEvents(fixture.pool, 1, failed)
     expect((await answerOf(fixture, late))[2]).toContain('no later event of its key is published')
@@ -97,7 +97,7 @@ describe('why', () => {
     expect((await answerOf(fixture, late))[2]).toContain('It will arrive after 2 later events of its key')
     const [held] = await insertEvents(fixture.pool, 1, { ...failed, status: `'held'`, key: `'h'` })
     await insertEvents(fixture.pool, 3, { key: `'h'` })
-    expect((await answerOf(fixture, held))[2]).toMatch(/discard it to unblock 3 events behind it\.$/)
+    expect((await answerOf(fixture, held))[1]).toContain('with 3 events behind it')
   })
 
   it('shows when a scheduled event is due', async () => {

@@ -83,7 +83,12 @@ describe.each([
   }
 
   it.each<[string, (tx: Tx, work: Work) => Promise<unknown>, string, number]>([
-    ['makes the call reject if the work was in the savepoint that failed', failAfter, 'rolled back after it had ended', 0],
+    [
+      'makes the call reject if the work was in the savepoint that failed',
+      failAfter,
+      'rolled back after it had ended',
+      0,
+    ],
     [
       'lets the call resolve if the savepoint that failed came after the work',
       (tx, work) => work(tx).then(() => failAfter(tx)),

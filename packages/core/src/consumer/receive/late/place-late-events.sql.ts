@@ -24,12 +24,12 @@ export const useIndexesStatement: Statement = {
   values: [],
 }
 
-const columns = `e.lane, e.id, coalesce(e.headers ->> '${wireNames.eventId}', e.event_id::text), e.outbox_id,
+export const waitingColumns: string = `e.lane, e.id, coalesce(e.headers ->> '${wireNames.eventId}', e.event_id::text), e.outbox_id,
   floor(extract(epoch from e.created_at) * 1000)`
 
 /** Reads the rows $1, if they have a key. Index: primary key. Locks: none. */
 export function lateRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select ${columns} from ${names.table('events')} e where e.id = any(array(select unnest($1::bigint[]))) and e.key is not null`
+  const text = `select ${waitingColumns} from ${names.table('events')} e where e.id = any(array(select unnest($1::bigint[]))) and e.key is not null`
   return { text, values: [ids] }
 }
 
@@ -53,10 +53,10 @@ bounds as materialized (
     where ${inLane} and e.came_by = $2::text and e.outbox_id < lanes.outbox_id and e.created_at <= lanes.created_at
     order by e.lane desc, e.id desc limit 1), 0) after_id
   from (select lane, min(id) first_id, min(outbox_id) outbox_id, min(created_at) created_at from late group by lane) lanes)
-select ${columns} from bounds cross join lateral (
+select ${waitingColumns} from bounds cross join lateral (
   select * from ${events} e where ${rowSets.unpublished.where} and (e.lane, e.id) > (bounds.lane, bounds.after_id) and e.lane <= bounds.lane
   order by e.lane, e.id offset 0) e
-union all select ${columns} from (
+union all select ${waitingColumns} from (
   (select * from ${events} where ${rowSets.failedEvents.where} offset 0)
   union all (select * from ${events} where ${rowSets.waiting.where} and status = 'scheduled' offset 0)
   union all select e.* from (select distinct topic, type from late) kinds cross join lateral (

@@ -31,21 +31,23 @@ export async function storeLateEvents(
   names: Names,
   store: Statement,
   evidence: LateEvidence,
-): Promise<StoredEvents> {
+): Promise<StoredEvents & { readonly placed: readonly WaitingRow[] }> {
   await tx.run(lockStoresStatement(names))
   const stored = readStored((await tx.run(store)).rows)
-  await placeRows(tx, names, stored.lateIds, evidence)
-  return stored
+  return { ...stored, placed: await placeRows(tx, names, stored.lateIds, evidence) }
 }
 
-/** Puts these rows into their places. The transaction must have run `lockStoresStatement`, and may call this only once. */
+/**
+ * Puts these rows into their places, and resolves with those that have a key, as they were before. The transaction must have run
+ * `lockStoresStatement`, and may call this only once.
+ */
 export async function placeRows(
   tx: SqlSession,
   names: Names,
   ids: readonly string[],
   evidence: LateEvidence,
-): Promise<void> {
-  if (ids.length === 0) return
+): Promise<WaitingRow[]> {
+  if (ids.length === 0) return []
   const read = async (statement: Statement): Promise<WaitingRow[]> => readWaitingRows((await tx.run(statement)).rows)
   await tx.run(useIndexesStatement)
   const late = await read(lateRowsStatement(names, ids))
@@ -57,4 +59,5 @@ export async function placeRows(
     if (moves.length > 0) await tx.run(moveToEndStatement(names, moves))
     hasMore = page.length === pageRows
   }
+  return late
 }

@@ -17,10 +17,11 @@ export interface GroupSpans {
  * gap: the inbox lacks the messages after `position`, so the statement has not stored the span.
  * uncertain: the position is behind, but a replica that keeps no positions may have stored the rest.
  * replaced: the inbox has read the source before, but has no position that is valid for this group, origin and part.
+ * moved: it would be a gap or replaced, but someone else has brought the group there.
  */
 export interface SpanMismatch {
   readonly index: number
-  readonly kind: 'gap' | 'uncertain' | 'replaced'
+  readonly kind: 'gap' | 'uncertain' | 'replaced' | 'moved'
   readonly position: string
 }
 
@@ -40,24 +41,24 @@ export interface SpanCheck {
  * The parts of a new source get their first positions within a minute. If a part appears later, and the group has already read
  * there, the part was probably added after the backup from which the inbox comes.
  */
-export function findGapsSql(names: Names, parameter: string): string {
+export function findGapsSql(names: Names, parameter: string, isForeign = 'false'): string {
   const positions = `${names.quotedSchema}.positions`
   return `spans as materialized (
   select s.*, p.position, p.is_certain was_certain, ("isReset" or p.position > "end") is true is_reset,
     not exists (select from ${names.table('relays')}
       where expires_at > now() and state <> '{}' and state -> 'keepsPositions' is distinct from 'true') is_certain
   from jsonb_to_recordset(${parameter}::text::jsonb) s(index int, server text, broker text, source text, part text, origin text,
-    "group" text, "from" numeric, "to" numeric, "end" numeric, "isReset" boolean)
+    "group" text, "from" numeric, "to" numeric, "end" numeric, "isReset" boolean, acknowledged text)
   left join lateral (select * from ${positions}
     where (broker, source, part, origin, consumer_group) = (s.broker, s.source, s.part, s.origin, s."group") offset 0) p on true),
 mismatches as materialized (
   select index, least(case when was_certain and is_certain then position end, "from")::text "position", case
     when server <> ${databaseSql} then 'gap'
     when is_reset and position <> "to" then 'replaced'
-    when position < "from" then case when was_certain and is_certain then 'gap' else 'uncertain' end
+    when position < "from" then case when not (was_certain and is_certain) then 'uncertain' when ${isForeign} then 'moved' else 'gap' end
     when position is null and (exists (select from ${positions} p where (p.broker, p.source, p.part) = (s.broker, s.source, s.part))
       or "from" > 0 and (broker, source) in (select broker, name from ${names.quotedSchema}.sources where read_from < now() - interval '1 minute'))
-    then 'replaced' end kind
+    then case when ${isForeign} then 'moved' else 'replaced' end end kind
   from spans s),
 gaps as (select index from mismatches where kind = 'gap')`
 }
@@ -83,15 +84,33 @@ export const spanCheckSql: string = `jsonb_build_object('server', ${databaseSql}
   'mismatches', (select coalesce(jsonb_agg(mismatches), '[]') from mismatches where kind is not null))`
 
 export function spansValue({ group, spans, server }: GroupSpans): string {
-  const rows = spans.map(({ source: { broker, name }, part, origin = '', from, to, end, isReset }, index) => {
-    return { index, server, broker, source: name, part, origin, group, from, to, end, isReset }
-  })
+  const rows = spans.map(
+    ({ source: { broker, name }, part, origin = '', from, to, end, isReset, acknowledged }, index) => {
+      return { index, server, broker, source: name, part, origin, group, from, to, end, isReset, acknowledged }
+    },
+  )
   return JSON.stringify(rows, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))
 }
 
-/** Moves positions over spans without messages, and finds the gaps. Parameters: $1 the spans. */
+/**
+ * Moves positions over spans without messages, and finds the gaps. Parameters: $1 the spans.
+ *
+ * - A source whose group someone else has moved begins anew, in the same commit. Otherwise a repair would copy what was skipped.
+ * - A mark that the inbox has seen is a row of `positions` whose part ends with ` marked`. So it needs no migration and no new grant.
+ */
 export function advanceStatement(names: Names, spans: GroupSpans, idleMs: number): Statement {
-  const text = `with ${findGapsSql(names, '$1')},
+  const schema = names.quotedSchema
+  const mark = `s.broker, s.source, s.part || ' marked', s.origin, s."group"`
+  const isForeign = `(acknowledged = 'foreign' or acknowledged = 'unmarked'
+      and (${mark}) in (select broker, source, part, origin, consumer_group from ${schema}.positions))`
+  const text = `with ${findGapsSql(names, '$1', isForeign)},
+begun_anew as (
+  update ${schema}.sources set began = 'position', began_at = now()
+  where (broker, name) in (select broker, source from spans join mismatches using (index) where kind = 'moved')),
+seen_marks as (
+  insert into ${schema}.positions (broker, source, part, origin, consumer_group, position, is_certain)
+  select ${mark}, 0, true from spans s where acknowledged = 'marked' order by 1, 2, 3
+  on conflict (broker, source, part, origin, consumer_group) do update set is_certain = true),
 ${movePositionsSql(names, 'index not in (select index from gaps)')}
 select ${spanCheckSql}, set_config('idle_in_transaction_session_timeout', '${String(idleMs)}', true)`
   return { text, values: [spansValue(spans)] }

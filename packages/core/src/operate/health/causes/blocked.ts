@@ -2,12 +2,12 @@ import { inlineCommand } from '../../../kit/printed-command.ts'
 import { mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import { forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
-import { inFront, inSpan, lastError, times, toRetryNow } from '../phrases.ts'
+import { inFront, inSpan, lastError, times, toRequeue, toRetryNow } from '../phrases.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
 /**
- * The verdict lists the event in front instead. Without a counted attempt, nothing shows that this event is the cause, so no discard
- * is advised.
+ * The verdict lists the event in front instead. Without a counted attempt, its next try is not stored, so it cannot be
+ * rescheduled.
  */
 export function whyBlocked(
   nowMs: number,
@@ -33,11 +33,10 @@ export function whyBlocked(
     action:
       stop.status === 'held'
         ? afterHeld(stop, terms)
-        : `Fix the cause and wait for the next try of #${stop.id}${isCounted ? `, or discard it to unblock the key. ${toRetryNow(stop, terms)}` : '.'}`,
+        : `Fix the cause and wait for the next try of #${stop.id}.${isCounted ? ` ${toRetryNow(stop, terms)}` : ''}`,
   }
 }
 
 function afterHeld(stop: EventFacts, terms: Vocabulary): string {
-  if (mayBeDuplicate(stop)) return forgottenAdvice
-  return `Fix the cause and requeue that event: ${inlineCommand(terms, 'requeue', { eventId: stop.eventId })}. Or discard it to unblock the key.`
+  return mayBeDuplicate(stop) ? forgottenAdvice : toRequeue(stop, terms)
 }

@@ -1,5 +1,4 @@
 import { commandFor, inlineCommand } from '../../../kit/printed-command.ts'
-import { damageType } from '../../../postgres/schema/rows.sql.ts'
 import type { Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { keptRows, total, type VerdictFacts } from '../facts.ts'
@@ -16,8 +15,7 @@ export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judge
     sentence: `The broker may have lost or reordered events.${count === 1 ? '' : ` This is the latest of ${counted.more.damage ? 'at least ' : ''}${count} reports.`}`,
     sinceMs: latest.createdAtMs,
     error: latest.lastError,
-    // One loss can cause a report for each partition.
-    action: afterDamage(count === 1 ? { eventId: latest.eventId } : { type: damageType }, terms),
+    action: afterDamage(terms),
     event: latest.id,
     check: 'failed-events',
     entries: [
@@ -31,11 +29,12 @@ export function damaged({ counted, damage: latest, terms }: VerdictFacts): Judge
 
 export function whyDamage(report: EventFacts, terms: Vocabulary): Omit<WhyAnswer, 'state'> {
   return {
-    sentence: `This is a report of damage at the broker. No key waits for it. Last error: ${lastError(report)}`,
-    action: afterDamage({ eventId: report.eventId }, terms),
+    sentence: `This is a report of damage at the broker. No key waits for it, and it stays until an operator discards it. Last error: ${lastError(report)}`,
+    action: afterDamage(terms),
   }
 }
 
-function afterDamage(selection: { eventId: string } | { type: string }, terms: Vocabulary): string {
-  return `Run ${inlineCommand(terms, 'verify')} on the outbox. It names the events, and prints the command that repairs them. After the repair, dismiss the report: ${inlineCommand(terms, 'discard', selection)}.`
+/** `verify` gives the later steps, because they depend on what it finds. */
+function afterDamage(terms: Vocabulary): string {
+  return `Compare the inbox with the outbox, to find out which events are missing: ${inlineCommand(terms, 'verify')}.`
 }

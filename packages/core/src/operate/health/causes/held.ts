@@ -1,20 +1,11 @@
-import { commandFor, inlineCommand } from '../../../kit/printed-command.ts'
+import { commandFor } from '../../../kit/printed-command.ts'
 import { capital, forgottenAdvice, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { amount, plural } from '../../../kit/wording.ts'
 import { isErased, mayBeDuplicate } from '../../../postgres/schema/rows.sql.ts'
 import type { Released } from '../../actions/consequences.sql.ts'
 import type { EventFacts } from '../../inspect/event-facts.sql.ts'
 import { rowsIn, sum, total, type VerdictFacts } from '../facts.ts'
-import {
-  beforeDiscard,
-  eventName,
-  lastError,
-  time,
-  times,
-  toRequeue,
-  toRequeueGroup,
-  wouldBeEmpty,
-} from '../phrases.ts'
+import { eventName, lastError, time, times, toRequeue, toRequeueGroup, wouldBeEmpty } from '../phrases.ts'
 import type { Judged } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
@@ -36,11 +27,7 @@ export function held(facts: VerdictFacts): Judged | undefined {
     // An event already blocks its key while it is retrying, so the time does not start again when it becomes held.
     sinceMs: Math.min(...keys.map(({ blockedBy }) => blockedBy.readyAtMs)),
     error: first.lastError,
-    action: mayBeDuplicate(first)
-      ? forgottenAdvice
-      : terms.isInbox
-        ? `Fix the cause and requeue to keep the order. ${how} ${beforeDiscard}`
-        : `Fix the cause and requeue to keep the order, or discard to unblock the key. ${how}`,
+    action: mayBeDuplicate(first) ? forgottenAdvice : how,
     event: first.id,
     check: 'stopped-lanes',
     entries: [
@@ -55,12 +42,10 @@ export function held(facts: VerdictFacts): Judged | undefined {
 
 export function whyHeld(event: EventFacts, released: Released | undefined, terms: Vocabulary): WhyAnswer {
   const { events: count = 0, atLeast = false } = released ?? {}
-  const behind = count === 0 ? 'its key' : `${atLeast ? 'at least ' : ''}${plural(count, 'event')} behind it`
+  const behind = count === 0 ? '' : `, with ${atLeast ? 'at least ' : ''}${plural(count, 'event')} behind it`
   return {
     state: 'held',
-    sentence: `It failed ${times(event.attempts)} and has blocked its key since ${time(event.readyAtMs)}. Last error: ${lastError(event)}`,
-    action: isErased(event)
-      ? wouldBeEmpty
-      : `Fix the cause and requeue it with ${inlineCommand(terms, 'requeue', { eventId: event.eventId })} to keep the order, or discard it to unblock ${behind}.`,
+    sentence: `It failed ${times(event.attempts)} and has blocked its key since ${time(event.readyAtMs)}${behind}. Last error: ${lastError(event)}`,
+    action: isErased(event) ? wouldBeEmpty : toRequeue(event, terms),
   }
 }

@@ -11,7 +11,7 @@ const toleratedMs = 3000
 const texts: Partial<Record<ReceiverStatus, { readonly what: string; readonly fix: string }>> = {
   connecting: {
     what: 'cannot receive from the broker',
-    fix: `Bring the broker back, create what is missing there, or correct the settings of the receiver. ${waitAtBroker}`,
+    fix: `Fix what the error names, for example by starting the broker. ${waitAtBroker}`,
   },
   refused: {
     what: 'will not receive, because a setting of the queue would lose or reorder events',

@@ -44,7 +44,7 @@ export function retrying(facts: VerdictFacts): Judged | undefined {
       : capital(`${amount(count, counted.more.inLine ? 'at least' : 'exactly', 'retrying event')} block their keys.`),
     sinceMs: nowMs - forMs,
     error: example?.lastError ?? uncounted?.cause ?? null,
-    action: `${advice}${relays.length === 0 ? ` No ${terms.relay} is running now.` : ''}`,
+    action: `${relays.length === 0 ? `No ${terms.relay} is running now. ` : ''}${advice}`,
     event,
     check: 'stopped-lanes',
     entries: [...uncountedEntry(facts), ...waitedTooLong(facts, 'retrying')],

@@ -53,10 +53,9 @@ function skippedKinds(kinds: readonly SkippedKind[]): string {
   return `The consumer skipped ${skippedEvents(kinds)} of ${texts.slice(0, 3).join(', ')}${texts.length > 3 ? ' and more' : ''}`
 }
 
-/** A replayed event keeps its row id, so it goes before the later events of its key that are held or pending. */
-function replaySteps({ topic, type }: EventKind, terms: Vocabulary): string {
+function replayStep({ topic, type }: EventKind, terms: Vocabulary): string {
   const filter = type === null ? { topic } : { type }
-  return `run ${inlineCommand(terms, 'replay', { skipped: true, ...filter })}. After that, requeue any later events that are held. The replayed events take effect before those, but after later events that are handled already. If the skipped events must have no effect, run \`erase\` with the same flags instead.`
+  return `give the skipped events to the handler: ${inlineCommand(terms, 'replay', { skipped: true, ...filter })}.`
 }
 
 function withHandler({ skipped = [], terms }: VerdictFacts, record: InboxRecord): SkipProblem {
@@ -65,7 +64,7 @@ function withHandler({ skipped = [], terms }: VerdictFacts, record: InboxRecord)
   if (first === undefined) return undefined
   return {
     sentence: `${skippedKinds(kinds)}, and now has a handler for ${skippedEvents(kinds) === '1 event' ? 'it' : 'them'}.`,
-    action: capital(replaySteps(first, terms)),
+    action: capital(replayStep(first, terms)),
     event: first.example,
   }
 }
@@ -76,7 +75,7 @@ function withoutItsHandler({ abandoned = [], terms }: VerdictFacts, record: Inbo
   if (first === undefined) return undefined
   return {
     sentence: `${skippedKinds(kinds)} that had a handler on arrival. The replicas with that handler have stopped.`,
-    action: `Deploy the handler again, and then ${replaySteps(first, terms)}`,
+    action: `Deploy the handler again, and then ${replayStep(first, terms)}`,
     event: first.example,
   }
 }
@@ -89,7 +88,7 @@ function onlySkipping({ relays, skipped = [], terms }: VerdictFacts, record: Inb
   ])
   return {
     sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
-    action: `Compare the names of the handlers with the types of the events. After a correction, run ${inlineCommand(terms, 'replay', { skipped: true })}. If the names are right, add \`otherwise\` to ignore the other events.`,
+    action: `Compare the names of the handlers with the types of the events. If you skip these events on purpose, say so with an empty handler \`otherwise\`. If you correct a name, then run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
     event: first.example,
   }
 }
@@ -99,7 +98,7 @@ function mistyped({ skipped = [], terms }: VerdictFacts, record: InboxRecord): S
   if (kind === undefined) return undefined
   return {
     sentence: `${skippedKinds([kind])}, and no recent event is for its handler ${mistypedHandler(record, kind) ?? ''}.`,
-    action: `If that is a typo, correct it and run ${inlineCommand(terms, 'replay', { skipped: true })}. If not, add \`otherwise\` to ignore such events.`,
+    action: `If you skip such events on purpose, say so with an empty handler \`otherwise\`. If that name is a typo, correct it and run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
     event: kind.example,
   }
 }

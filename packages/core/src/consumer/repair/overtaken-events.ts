@@ -1,0 +1,29 @@
+import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
+import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
+import { KeyCounts } from './key-counts.ts'
+import { dueAtOf, isDelayed } from './producer-order.ts'
+
+const nameOf = ({ topic, key }: SentRow): string => JSON.stringify([topic, key])
+
+/** Finds the absent events of whose key a later event has taken effect. It gets all events of an outbox by rising id, and does no I/O. */
+export class OvertakenEvents {
+  readonly #absent = new KeyCounts()
+  /** For each key with an absent event, the highest id that was handled after it. */
+  readonly #handledIds = new Map<number, bigint>()
+  /** For each key with a delayed event, when its latest handled event was due. A delayed event has no hash, and its id is not its place. */
+  readonly #handledDueAt = new Map<string, number>()
+
+  add({ sent, received, outcome }: JudgedDelivery): void {
+    const [{ hash, key }, isHandled] = [sent, outcome === 'handled']
+    if (hash !== null && received.state === 'absent') this.#absent.add(hash)
+    if (hash !== null && isHandled && this.#absent.of(hash) > 0) this.#handledIds.set(hash, BigInt(sent.id))
+    const latest = this.#handledDueAt.get(nameOf(sent))
+    if (key !== null && (latest !== undefined || isDelayed(sent)))
+      this.#handledDueAt.set(nameOf(sent), Math.max(latest ?? 0, isHandled ? dueAtOf(sent) : 0))
+  }
+
+  has(sent: SentRow): boolean {
+    const handledId = sent.hash === null ? undefined : this.#handledIds.get(sent.hash)
+    return BigInt(sent.id) < (handledId ?? 0n) || dueAtOf(sent) < (this.#handledDueAt.get(nameOf(sent)) ?? 0)
+  }
+}
