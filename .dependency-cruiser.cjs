@@ -1,17 +1,20 @@
 const core = '^packages/core/src/'
 
-/** The parts of core. A part may import only the parts above it in this table, and no part may import an entry point. */
+/**
+ * The parts of core. A part may import only the parts above it in this table, and no part may import an entry point. The first six are
+ * the engine and the last is the tools, so the engine imports no tool.
+ */
 const parts = [
   ['contract', 'the types that users implement or receive'],
   ['kit', 'waits, option tables, error texts and help for adapters'],
   ['postgres', 'connections, database libraries, migrations and the schema'],
   ['write', 'checking and inserting events'],
   ['relay', 'publishing events in order'],
-  ['operate', 'the questions and actions of operators'],
   ['consumer', 'receiving messages and running handlers'],
+  ['operate', 'the questions and actions of operators'],
 ]
 /** The folders of operate/. Each may import only the folders before it. */
-const operateFolders = ['inspect', 'actions', 'health', 'verify', 'why', 'doctor']
+const operateFolders = ['inspect', 'actions', 'health', 'verify', 'repair', 'why', 'doctor']
 const entryPoints = Object.values(require('./packages/core/package.json').exports)
   .flatMap((conditions) => conditions['@inorder/source'] ?? [])
   .map((file) => `^packages/core/${file.slice('./'.length)}$`)

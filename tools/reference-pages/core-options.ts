@@ -5,7 +5,7 @@ import { handlerTable } from '../../packages/core/src/consumer/handle/handler-pu
 import { listedTable, manyTable } from '../../packages/core/src/relay/many/many-options.ts'
 import { migrateTable } from '../../packages/core/src/postgres/migrations/migrate.ts'
 import { countsTable } from '../../packages/core/src/operate/inspect/counts.ts'
-import { repairShardsTable, repairTable } from '../../packages/core/src/consumer/repair/repair-options.ts'
+import { repairShardsTable, repairTable } from '../../packages/core/src/operate/repair/repair-options.ts'
 import { verifyConsumerTable } from '../../packages/core/src/operate/verify/verify-consumer.ts'
 import { contentTable } from '../../packages/core/src/operate/why/explain-event.ts'
 import { failuresTable } from '../../packages/core/src/operate/inspect/failures.ts'

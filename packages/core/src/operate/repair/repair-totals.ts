@@ -1,5 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
-import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
+import type { SentRow } from '../verify/deliveries.sql.ts'
 import type { NotCopied, RepairedKind, RepairReport } from './repair-options.ts'
 import type { RepairPlan } from './repair-plan.ts'
 

@@ -1,5 +1,5 @@
-import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
-import { hasSentOrder } from '../../operate/verify/key-order.ts'
+import type { SentRow } from '../verify/deliveries.sql.ts'
+import { hasSentOrder } from '../verify/key-order.ts'
 import { compareIds } from '../../postgres/schema/lane.ts'
 
 /** A delayed event does not block its key, so its place is the time at which it became due, and not its row id. */

@@ -1,8 +1,8 @@
 import type { SqlSession } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import type { WaitingRow } from '../receive/late/late-order.ts'
-import { readWaitingRows } from '../receive/late/place-late-events.sql.ts'
-import type { LateEvidence } from '../receive/late/place-late-events.ts'
+import type { WaitingRow } from '../../consumer/receive/late/late-order.ts'
+import { readWaitingRows } from '../../consumer/receive/late/place-late-events.sql.ts'
+import type { LateEvidence } from '../../consumer/receive/late/place-late-events.ts'
 import { lastHandledStatement } from './last-handled.sql.ts'
 
 /** Rolls back a batch of copies, of which those with these row ids of the outbox would take effect late. */

@@ -3,8 +3,8 @@ import { inboxHistory } from '../postgres/migrations/history.ts'
 import { migrate, type MigrateOptions, type MigrationResult, migrationSql } from '../postgres/migrations/migrate.ts'
 import { namesOf } from '../postgres/schema/names.ts'
 import type { EventSchemas } from '../write/event-registry.ts'
-import { type AnyConsumerOptions, type ConsumerOptions, readConsumerOptions } from './consumer-options.ts'
-import { type ConsumerCounts, type ConsumerHealth, Replica } from './replica.ts'
+import { type AnyConsumerOptions, type ConsumerOptions, readConsumerOptions } from '../consumer/consumer-options.ts'
+import { type ConsumerCounts, type ConsumerHealth, Replica } from '../consumer/replica.ts'
 
 /** One replica of a consumer. */
 export interface Consumer extends AsyncDisposable {

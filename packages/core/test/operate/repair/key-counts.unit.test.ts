@@ -1,6 +1,6 @@
 import { createRandom } from '@inorder/harness'
 import { expect, test } from 'vitest'
-import { KeyCounts } from '../../../src/consumer/repair/key-counts.ts'
+import { KeyCounts } from '../../../src/operate/repair/key-counts.ts'
 
 test('the table gives the same count for each key as a Map does, also while it grows', () => {
   const [random, counts, expected] = [createRandom(1), new KeyCounts(), new Map<number, number>()]

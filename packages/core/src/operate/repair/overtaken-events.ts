@@ -1,5 +1,5 @@
-import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
-import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
+import type { JudgedDelivery } from '../verify/comparison.ts'
+import type { SentRow } from '../verify/deliveries.sql.ts'
 import { KeyCounts } from './key-counts.ts'
 import { dueAtOf, isDelayed } from './producer-order.ts'
 

@@ -1,7 +1,7 @@
 import type { Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isSkippedSql } from '../../postgres/schema/rows.sql.ts'
-import { waitingColumns } from '../receive/late/place-late-events.sql.ts'
+import { waitingColumns } from '../../consumer/receive/late/place-late-events.sql.ts'
 
 /**
  * Reads, for each of the lanes $1, the event that was handled last since the time $2. `readWaitingRows` reads the answer.

@@ -1,5 +1,5 @@
-import type { SentRow } from '../../operate/verify/deliveries.sql.ts'
-import type { Delivery } from '../../operate/verify/key-order.ts'
+import type { SentRow } from '../verify/deliveries.sql.ts'
+import type { Delivery } from '../verify/key-order.ts'
 import type { KeyFailure } from './held-events.sql.ts'
 import { precedesInOutbox } from './producer-order.ts'
 

@@ -1,5 +1,5 @@
 import type { Statement } from '../../contract/sql-client.ts'
-import { microsSql } from '../../operate/inspect/record.sql.ts'
+import { microsSql } from '../inspect/record.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isEventSql, scanSql } from '../../postgres/schema/rows.sql.ts'
 

@@ -1,7 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { EventKind } from '../../contract/handler-set.ts'
 import { plural } from '../../kit/wording.ts'
-import type { InboxEntry } from '../../operate/verify/unlisted.ts'
+import type { InboxEntry } from '../verify/unlisted.ts'
 import { KeyCounts } from './key-counts.ts'
 import type { RepairReport } from './repair-options.ts'
 import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'

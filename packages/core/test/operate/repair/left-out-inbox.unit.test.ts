@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type ConsumerLayout, LeftOutInbox } from '../../../src/consumer/repair/left-out-inbox.ts'
+import { type ConsumerLayout, LeftOutInbox } from '../../../src/operate/repair/left-out-inbox.ts'
 
 /** Each letter is an event with that letter as its key. A capital letter is a missing event, and `?` is a missing event without a key. */
 function signOf(events: string, layout: Partial<ConsumerLayout>): string | undefined {

@@ -1,5 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
-import type { JudgedDelivery } from '../../operate/verify/comparison.ts'
+import type { JudgedDelivery } from '../verify/comparison.ts'
 import type { HeldEvents } from './held-events.ts'
 import { KeyCounts } from './key-counts.ts'
 import { isDelayed } from './producer-order.ts'

@@ -1,8 +1,8 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import { flagOption, functionOption, type TableOf } from '../../kit/option-table.ts'
-import { verbTable } from '../../operate/actions/action-options.ts'
-import { operatorTable } from '../../operate/operator.ts'
-import { verifyTable } from '../../operate/verify/verify.ts'
+import { verbTable } from '../actions/action-options.ts'
+import { operatorTable } from '../operator.ts'
+import { verifyTable } from '../verify/verify.ts'
 
 /** Options of one repair of a consumer. */
 export interface RepairOptions {

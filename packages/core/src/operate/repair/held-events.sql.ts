@@ -1,5 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { hashMask } from '../../operate/verify/deliveries.sql.ts'
+import { hashMask } from '../verify/deliveries.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { mayBeDuplicateSql, rowSets } from '../../postgres/schema/rows.sql.ts'
 

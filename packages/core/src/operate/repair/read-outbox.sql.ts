@@ -1,8 +1,8 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
-import { readSent, sentColumns, type SentRow, sentRows } from '../../operate/verify/deliveries.sql.ts'
+import { readSent, sentColumns, type SentRow, sentRows } from '../verify/deliveries.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
-import type { ReceivedEvent } from '../receive/store-and-drop-duplicates.sql.ts'
+import type { ReceivedEvent } from '../../consumer/receive/store-and-drop-duplicates.sql.ts'
 
 /** An event of the outbox without its content. */
 export interface CandidateEvent extends SentRow {

@@ -1,6 +1,6 @@
 import { OutboxError } from '../../contract/errors.ts'
 import { plural } from '../../kit/wording.ts'
-import { countUnlisted, doubtsOf, type KeptOutbox, type UnlistedSearch } from '../../operate/verify/unlisted.ts'
+import { countUnlisted, doubtsOf, type KeptOutbox, type UnlistedSearch } from '../verify/unlisted.ts'
 import type { RepairReport } from './repair-options.ts'
 
 /**
