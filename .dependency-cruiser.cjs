@@ -68,6 +68,13 @@ module.exports = {
       to: { path: core, pathNot: entryPoints },
     },
     {
+      name: 'the-private-entry-is-for-the-command-line-and-the-dashboard',
+      comment: 'Only these two packages depend on exactly their own version of core. Import a released entry point.',
+      severity: 'error',
+      from: { pathNot: '^packages/(cli|dashboard)/' },
+      to: { path: `${core}entries/internal\\.ts$` },
+    },
+    {
       name: 'adapters-are-islands',
       comment: 'Users must be able to install an adapter without the others.',
       severity: 'error',

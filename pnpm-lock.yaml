@@ -912,7 +912,7 @@ importers:
         specifier: 'catalog:'
         version: 1.9.0
       '@inorder/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@inorder/dashboard':
         specifier: workspace:^
@@ -1078,7 +1078,7 @@ importers:
   packages/dashboard:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.3.0 <1.0.0
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@hono/node-server':

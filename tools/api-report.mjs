@@ -15,7 +15,8 @@ const kept = join(root, 'api')
 /** Writes the report of each entry point of a built package: `core.api.md`, `core-doctor.api.md`. */
 function reportsOf(folder, target) {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-  return entryPoints(manifest).map((entry) => writeReport(folder, entry, target))
+  const promised = entryPoints(manifest).filter(({ name }) => name !== '@inorder/core/internal')
+  return promised.map((entry) => writeReport(folder, entry, target))
 }
 
 /** Writes the report of an entry point into a folder. Returns its file, and the errors of the compiler. */

@@ -50,6 +50,8 @@ function advice(tarballs) {
     Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta[name]?.optional),
   )
   const needed = new Set(['pg', ...clients.filter((name) => !name.startsWith('@inorder/'))])
+  // The Kafka guide recommends this client. It is an optional peer only because earlier releases knew just kafkajs.
+  if (needed.has('kafkajs')) needed.add('@platformatic/kafka@1')
   const words = [...tarballs.map(({ file }) => `./vendor/${file}`), ...needed]
   const dependedOn = manifests.flatMap(({ dependencies }) => ours(dependencies))
   const overrides = tarballs

@@ -25,7 +25,15 @@ export function commonJs(file) {
   return file.replace(/\.js$/, '.cjs')
 }
 
-/** The catalog pins tested versions. Users get a range, so that they can install security fixes without a new release. */
+/**
+ * The catalog pins tested versions. Users get a range, so that they can install security fixes without a new release. Core stays exact,
+ * because the command line and the dashboard use its private entry point.
+ */
 function withCarets(dependencies) {
-  return Object.fromEntries(Object.entries(dependencies).map(([name, range]) => [name, range.replace(/^(?=\d)/, '^')]))
+  return Object.fromEntries(
+    Object.entries(dependencies).map(([name, range]) => [
+      name,
+      name === '@inorder/core' ? range : range.replace(/^(?=\d)/, '^'),
+    ]),
+  )
 }

@@ -13,6 +13,9 @@ const CLIENTS = {
 /** Packages that are programs. They have dependencies, and users do not bundle them. */
 const PROGRAMS = ['@inorder/cli']
 
+/** Packages that import the private entry point of core, and so need exactly their own version of it. */
+const INSIDERS = ['@inorder/cli', '@inorder/dashboard']
+
 const EXPECTED = /^(README\.md|LICENSE|CHANGELOG\.md|package\.json|(dist|src)\/.+)$/
 
 /**
@@ -66,8 +69,11 @@ export function manifestFaults(manifest) {
   const faults = []
   const { name, dependencies = {}, peerDependencies = {}, publishConfig = {} } = manifest
   const isProgram = PROGRAMS.includes(name)
-  if (!isProgram && Object.keys(dependencies).length > 0)
-    faults.push(`it depends on ${Object.keys(dependencies).join(', ')}`)
+  const isInsider = INSIDERS.includes(name)
+  const others = Object.keys(dependencies).filter((each) => !isInsider || each !== '@inorder/core')
+  if (!isProgram && others.length > 0) faults.push(`it depends on ${others.join(', ')}`)
+  if (isInsider && dependencies['@inorder/core'] !== manifest.version)
+    faults.push(`it needs @inorder/core ${manifest.version} exactly, but has ${dependencies['@inorder/core']}`)
   if (!isProgram) faults.push(...peerFaults(name, peerDependencies))
   if (manifest.sideEffects !== false) faults.push('"sideEffects" is not false, so bundlers keep unused code')
   if (manifest.engines?.node === undefined) faults.push('"engines" names no Node version')
@@ -84,7 +90,8 @@ export function manifestFaults(manifest) {
 
 function peerFaults(name, peers) {
   // Core imports no client. A peer range would only refuse versions that work.
-  const wanted = name === '@inorder/core' ? [] : ['@inorder/core', ...(CLIENTS[name] ?? [])].sort()
+  const wanted =
+    name === '@inorder/core' || INSIDERS.includes(name) ? [] : ['@inorder/core', ...(CLIENTS[name] ?? [])].sort()
   const given = Object.keys(peers).sort()
   if (wanted.join() === given.join()) return []
   return [`its peers are ${given.join(', ')} and not ${wanted.join(', ') || 'none'}`]

@@ -1,7 +1,15 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path/posix'
 import { fileURLToPath } from 'node:url'
-import { Application, Converter, type DeclarationReflection } from 'typedoc'
+import {
+  Application,
+  Comment,
+  type CommentDisplayPart,
+  CommentTag,
+  Converter,
+  type DeclarationReflection,
+  type ProjectReflection,
+} from 'typedoc'
 import { load, type PluginOptions } from 'typedoc-plugin-markdown'
 
 const docs = fileURLToPath(new URL('..', import.meta.url))
@@ -22,6 +30,36 @@ function entryPointsOf(folder: string): EntryPoint[] {
     const source = typeof target === 'string' ? undefined : target['@inorder/source']
     return source === undefined ? [] : [{ name: join(name, path), source: join(folder, source) }]
   })
+}
+
+/** These entry points exist for Inorder's own packages. */
+const internalEntry = /^@inorder\/core\/(internal|wording|redact)$/
+
+const firstGroup = 'Start here'
+
+/** The names that the programs of the README import, each with its entry point. */
+function namesOfReadme(): { name: string; entry: string }[] {
+  const imports = readFileSync(`${docs}../README.md`, 'utf8').matchAll(/^import \{ (.+) \} from '(@inorder\/.+)'$/gm)
+  const all = [...imports].flatMap(([, names = '', entry = '']) => names.split(', ').map((name) => ({ name, entry })))
+  return [...new Map(all.map((each) => [each.name, each])).values()]
+}
+
+/** Takes the deprecated names out, and puts the names of the README at the top of their pages and of the index. */
+function selectNames(project: ProjectReflection): void {
+  for (const reflection of Object.values(project.reflections))
+    if (reflection.isDeclaration() && reflection.isDeprecated()) project.removeReflection(reflection)
+  const lines = namesOfReadme().flatMap(({ name, entry }): CommentDisplayPart[] => {
+    const module = project.children?.find((each) => each.name === entry)
+    const target = module?.children?.find((each) => each.name === name)
+    if (target === undefined) throw new Error(`The README imports ${name} from ${entry}, which has no such name.`)
+    ;(target.comment ??= new Comment()).blockTags.push(new CommentTag('@group', [{ kind: 'text', text: firstGroup }]))
+    return [
+      { kind: 'text', text: '- ' },
+      { kind: 'inline-tag', tag: '@link', text: name, target },
+      { kind: 'text', text: ` from \`${entry}\`\n` },
+    ]
+  })
+  project.comment = new Comment([{ kind: 'text', text: 'Most programs need only these names:\n\n' }, ...lines])
 }
 
 /** Titles the page of an entry point with its import name instead of its path. */
@@ -45,7 +83,9 @@ export async function writeApiPages(): Promise<boolean> {
     interfacePropertiesFormat: 'table',
     typeDeclarationFormat: 'table',
   }
-  const entryPoints = readdirSync(packages).flatMap(entryPointsOf)
+  const entryPoints = readdirSync(packages)
+    .flatMap(entryPointsOf)
+    .filter(({ name }) => !internalEntry.test(name))
   const app = await Application.bootstrapWithPlugins({
     plugin: [load],
     entryPoints: entryPoints.map(({ source }) => join(packages, source)),
@@ -56,6 +96,7 @@ export async function writeApiPages(): Promise<boolean> {
     router: 'module',
     name: 'API',
     readme: 'none',
+    groupOrder: [firstGroup, 'Functions', '*'],
     disableSources: true,
     githubPages: false,
     logLevel: 'Warn',
@@ -65,6 +106,7 @@ export async function writeApiPages(): Promise<boolean> {
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (_, reflection) => {
     nameAsImported(reflection, entryPoints)
   })
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => selectNames(project))
   const project = await app.convert()
   if (project === undefined || app.logger.hasErrors() || app.logger.hasWarnings()) return false
   await app.generateOutputs(project)

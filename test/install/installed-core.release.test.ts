@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freshDatabase, runCommand } from '@inorder/harness'
@@ -62,6 +62,54 @@ ${publishOne}
 test('publishes an event', async () => expect(await publishOne()).toBe('{"total":10}'))
 `
 
+/** Prints what a program that only writes, and then also consumes, has loaded. */
+const loading = `
+import { Session } from 'node:inspector'
+const session = new Session()
+const files = []
+session.connect()
+session.on('Debugger.scriptParsed', ({ params }) => params.url.includes('/@inorder/core/') && files.push(params.url))
+session.post('Debugger.enable')
+await import('@inorder/core')
+const main = files.length
+await import('@inorder/core/consumer')
+console.log(JSON.stringify({ main, files }))
+`
+const failing = `
+import { createOutbox, fromPg, OutboxError } from '@inorder/core'
+import { repairConsumer } from '@inorder/core/consumer'
+import { handlerPublisher } from '@inorder/core/handlers'
+import pg from 'pg'
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+const outbox = createOutbox({ client: fromPg(pool) })
+await outbox.migrate()
+await outbox.transaction((tx) => outbox.enqueue(tx, { topic: 'orders', key: 'order-1', payload: {} }))
+const publisher = handlerPublisher({ orders() { throw new Error('no') } })
+await outbox.relay({ publisher, maxAttempts: 1, onSignal() {} }).drain()
+const { failures } = await outbox.operator({ actor: 'test' }).why({ id: '1' })
+const error = await repairConsumer({}, {}, {}).catch((thrown) => thrown)
+console.log(JSON.stringify({ stored: failures[0].stack, stack: error.stack, isOurs: error instanceof OutboxError, name: error.constructor.name }))
+await outbox.close()
+await pool.end()
+`
+/** Each of the first three calls has one mistake. The rest is what released programs do with the type of `enqueue`. */
+const typed = `
+import { createOutbox, defineEvents, type Enqueued, fromPg } from '@inorder/core'
+import type pg from 'pg'
+import { z } from 'zod'
+declare const [pool, tx]: [pg.Pool, pg.PoolClient]
+const events = defineEvents({ placed: { schema: z.object({ id: z.int(), total: z.int() }), key: ({ id }) => id } }, { topic: 'orders' })
+const outbox = createOutbox({ client: fromPg(pool), events })
+await outbox.enqueue(tx, { type: 'placed', payload: { id: 7 } })
+await outbox.enqueue(tx, [{ type: 'placed', payload: { total: 7 } }])
+await outbox.enqueue(tx, { type: 'plaecd', payload: { id: 7, total: 7 } })
+declare const list: Parameters<typeof outbox.enqueue>[1]
+export const answer: Promise<Enqueued[]> = null as unknown as ReturnType<typeof outbox.enqueue>
+export const ids = (await outbox.enqueue(tx, list)).map(({ eventId }) => eventId + String(list.length))
+declare const fake: { (tx: unknown, event: (typeof list)[0]): Promise<Enqueued>; (tx: unknown, events: typeof list): Promise<Enqueued[]> }
+export const enqueue: typeof outbox.enqueue = fake
+`
+
 describe('the packed core', () => {
   let place = ''
   let tarball = ''
@@ -95,7 +143,9 @@ describe('the packed core', () => {
     let cwd = ''
 
     beforeAll(async () => {
-      cwd = await install('service', ['pg@8', 'jest'])
+      cwd = await install('service', ['pg@8', 'jest', 'typescript@7', 'zod@4', '@types/pg@8'])
+      for (const [file, text] of Object.entries({ 'loading.mjs': loading, 'failing.mjs': failing, 'typed.mts': typed }))
+        await writeFile(join(cwd, file), text)
       await writeFile(join(cwd, 'service.mjs'), service)
       await writeFile(join(cwd, 'service.test.js'), jestTest)
     }, installMs)
@@ -110,6 +160,49 @@ describe('the packed core', () => {
         expect(await runCommand('node', [file], { cwd, env })).toBe('{"total":10}\n')
       })
     }
+
+    test('loads at most 40 files for its main entry point, and no tool for a writer or a consumer', async () => {
+      const { main, files } = JSON.parse(await runCommand('node', ['loading.mjs'], { cwd })) as {
+        main: number
+        files: string[]
+      }
+      const maps = await Promise.all(files.map((file) => readFile(new URL(`${file}.map`), 'utf8')))
+      const tools = maps.flatMap((map) => map.match(/src\/operate\/[^"]+/g) ?? [])
+      expect(main).toBeLessThanOrEqual(40)
+      expect(tools).toEqual(['src/operate/operator.ts'])
+    })
+
+    test.each([
+      ['with source maps', ['--enable-source-maps'], 'core/src/kit/option-table.ts'],
+      ['without source maps', [], 'core/dist/chunks/'],
+    ])('throws its own error %s, and leaves its frames out of the stack of a handler', async (_, flags, file) => {
+      const env = { DATABASE_URL: await freshDatabase() }
+      expect(JSON.parse(await runCommand('node', [...flags, 'failing.mjs'], { cwd, env }))).toEqual({
+        stored: expect.stringMatching(/^(?!.*@inorder).*failing\.mjs/s) as string,
+        stack: expect.stringContaining(file) as string,
+        isOurs: true,
+        name: 'OutboxError',
+      })
+    })
+
+    test('lets TypeScript 7 name the mistake in an enqueue, and keeps the released type of that method', async () => {
+      const options = [
+        '--noEmit',
+        '--strict',
+        '--skipLibCheck',
+        '--module',
+        'nodenext',
+        '--target',
+        'esnext',
+        'typed.mts',
+      ]
+      const output = await runCommand('npx', ['tsc', ...options], { cwd }).catch(String)
+      expect(output.split(/^(?=typed\.mts)/m).filter((part) => part.startsWith('typed.mts'))).toEqual([
+        expect.stringContaining("'total' is missing"),
+        expect.stringContaining("'id' is missing"),
+        expect.stringContaining('plaecd'),
+      ])
+    })
 
     test('publishes an event in a test under Jest with default settings', async () => {
       const env = { DATABASE_URL: await freshDatabase() }

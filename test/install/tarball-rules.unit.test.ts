@@ -106,3 +106,16 @@ test('core accepts every version of any client', () => {
   expect(manifestFaults({ ...core, peerDependencies: {} })).toEqual([])
   expect(manifestFaults({ ...core, peerDependencies: { knex: '3' } })).toEqual(['its peers are knex and not none'])
 })
+
+test.each([
+  ['0.3.0', []],
+  ['^0.3.0', ['it needs @inorder/core 0.3.0 exactly, but has ^0.3.0']],
+])('the dashboard of 0.3.0 with a dependency on core %s has the faults %j', (range, faults) => {
+  const own = {
+    name: '@inorder/dashboard',
+    version: '0.3.0',
+    peerDependencies: {},
+    dependencies: { '@inorder/core': range },
+  }
+  expect(manifestFaults({ ...manifest, ...own })).toEqual(faults)
+})

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { DestinationReader, Publisher, RelayOptions } from '@inorder/core'
+import type { Jiti } from 'jiti'
 import { CliError, exitCodes } from './io.ts'
 
 /** A value, or a function that creates it when a command needs it. */
@@ -75,13 +76,21 @@ export async function readConfig(folder: string): Promise<InorderConfig> {
   return config
 }
 
+/** A production image often lacks the package that its tsconfig.json extends. A file that needs no alias must still work there. */
+async function loaderFor(file: string): Promise<Jiti> {
+  const { createJiti } = await import('jiti')
+  const options = { fsCache: false, moduleCache: false, tryNative: true }
+  try {
+    return createJiti(file, { ...options, tsconfigPaths: true })
+  } catch {
+    return createJiti(file, options)
+  }
+}
+
 /** Runs a JavaScript or TypeScript file, and returns its default export. */
 export async function exportOf(file: string): Promise<unknown> {
   try {
-    const { createJiti } = await import('jiti')
-    return await createJiti(file, { fsCache: false, moduleCache: false, tryNative: true }).import(file, {
-      default: true,
-    })
+    return await (await loaderFor(file)).import(file, { default: true })
   } catch (error) {
     // The first line names the missing module; the others are its stack.
     const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n')

@@ -3,6 +3,7 @@ import { named, plural } from '@inorder/core/wording'
 import { events } from './change.ts'
 import type { Context } from './command.ts'
 import { type Column, short } from './output.ts'
+import { isSharded } from './places.ts'
 
 /** Shows people what a repair of the events since `from` would do. */
 export function showPreview(
@@ -11,9 +12,8 @@ export function showPreview(
   preview: RepairReport,
   from: Date | undefined,
 ): void {
-  const [first] = preview.kinds
-  if (!output.json && first !== undefined) {
-    output.rows(preview.kinds, first.inbox === undefined ? columns : [...shardColumns, ...columns], '')
+  if (!output.json && preview.kinds.length > 0) {
+    output.rows(preview.kinds, isSharded(places) ? [...shardColumns, ...columns] : columns, '')
     output.line('')
     output.line(
       `This assumes that ${consumer} has ${places.inboxes.length === 1 ? 'one inbox' : `${places.inboxes.length} inboxes`}. If it has or had more, name all of them, or their events take effect twice.`,

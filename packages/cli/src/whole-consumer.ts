@@ -50,7 +50,8 @@ export function outboxesLeftOut({ outboxes, configuredOutboxes }: Places): Named
 export function absentSchema(outbox: Place, inbox: Inbox, error: unknown): string {
   const message = messageOf(error)
   const [shard] = /^The (?:outbox|inbox) ".*?"(?= cannot be used)/.exec(message) ?? []
-  if (shard !== undefined) return `${shard} does not exist in its database. Check its address and its name.`
+  if (shard !== undefined && (outbox.label ?? inbox.label) !== undefined)
+    return `${shard} does not exist in its database. Check its address and its name.`
   return message.includes(`"${inbox.schema}"`)
     ? noSuchInbox(inbox.schema)
     : `the database of the producer has no outbox "${outbox.schema}". Check its address, and --schema.`

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
+import { startInorder } from './program.ts'
 import { inorder, objects } from './terminal.ts'
 
 // Commands that need no database.
@@ -153,4 +154,17 @@ describe('completion', () => {
       stderr: "There is no completion script for 'ksh'. Use one of: bash, zsh, fish.\n",
     })
   })
+})
+
+test.each([
+  ['uses a path alias of its project', { compilerOptions: { paths: { '@/*': ['./*'] } } }, '@/names'],
+  ['lies next to a tsconfig.json whose base is not installed', { extends: '@acme/absent/base.json' }, './names'],
+])('a configuration that %s is read', async (_, tsconfig, from) => {
+  writeFileSync(join(cwd, 'tsconfig.json'), JSON.stringify(tsconfig))
+  writeFileSync(join(cwd, 'names.ts'), "export const schema: string = 'shop_outbox'")
+  writeFileSync(join(cwd, 'inorder.config.ts'), `import { schema } from '${from}'\nexport default { schema }`)
+  // tsx only compiles the command line here, so it must not resolve the alias itself.
+  const env = { ...process.env, TSX_TSCONFIG_PATH: join(import.meta.dirname, '../../../tsconfig.json') }
+  const { stdout, stderr } = await startInorder(['migrate', 'sql'], cwd, undefined, env).end
+  expect(stderr + stdout).toContain('shop_outbox')
 })

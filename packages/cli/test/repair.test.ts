@@ -320,14 +320,14 @@ it('a repair with onlyInOrder leaves out an event if a handler that is running o
   expect([report.copied, report.leftOut, await billing.effects()]).toEqual([1, 1, ['b1', 'a2', 'b2']])
 })
 
-it('a doubtful outbox is named by repair, gets a warning from verify, and is refused by the library', async () => {
+it('a doubtful outbox is named by repair, and is refused by the command and by the library', async () => {
   const ends = await bothEnds()
   const { shop, billing, replica } = ends
   await ends.send('a1')
   await withStranger({}).last?.(ends)
   const { stdout } = await shop.cli('repair', '--consumer', `billing=${billing.url}?password=hush`, '--dry-run')
   for (const { url } of [shop, billing]) expect(stdout).toContain(`${new URL(url).pathname}\n`)
-  expect((await ends.verify()).stdout).toMatch(/wrong outbox.*inorder repair/s)
+  expect((await repair(ends, '--yes')).stderr).toContain('This may be the wrong outbox')
   const inbox = { client: fromPg(billing.pool), schema: replica.schema }
   await expect(repairConsumer({ client: fromPg(shop.pool) }, inbox, { actor: 'test' })).rejects.toThrow('trustOutbox')
   expect(Object.keys(await billing.rows())).toEqual(['x1'])

@@ -67,6 +67,10 @@ export class OutboxError extends Error {
    */
   static override [Symbol.hasInstance](value: unknown): value is OutboxError {
     if (super[Symbol.hasInstance](value)) return true
-    return this === OutboxError && (value as { name?: unknown } | null | undefined)?.name === 'OutboxError'
+    // Only this class has the method itself, and a subclass does not. Naming the class here would make bundlers rename it.
+    return (
+      Object.hasOwn(this, Symbol.hasInstance) &&
+      (value as { name?: unknown } | null | undefined)?.name === 'OutboxError'
+    )
   }
 }

@@ -28,6 +28,12 @@ import type { EventInput } from '../write/validate-event.ts'
  */
 type TransactionWork<Tx, T> = ((tx: Tx) => Promise<T>) | (NoInfer<T> & { readonly '~never': never })
 
+/**
+ * In a call this is one value or a list, because `Form` has its default there. `Parameters`, mocks and fakes read the last overload with
+ * `unknown` or `any` for `Form`, and so still get only the list.
+ */
+type ListUnlessCalled<Form, One, List = readonly One[]> = unknown extends Form ? List : One | List
+
 /** One outbox: a schema, the client that reaches it, and the relays of this process. */
 export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input = EventInput> extends AsyncDisposable {
   /**
@@ -52,6 +58,12 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
    */
   enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
   enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
+  /** Takes one event or a list. TypeScript 7 reports only the last overload, and with this one it names the mistake in a single event too. */
+  enqueue<Form = 'called'>(
+    tx: Tx,
+    events: ListUnlessCalled<Form, Input>,
+    options?: EnqueueOptions,
+  ): Promise<ListUnlessCalled<Form, Enqueued, Enqueued[]>>
   /** Runs `work` as `transaction(work)` does, but on another pool or ORM than the client's, or as a savepoint of a transaction. */
   transaction<T>(db: Db | NoInfer<TransactionWork<Given, T>>, work: (tx: Given) => Promise<T>): Promise<T>
   /**

@@ -1,5 +1,5 @@
 // The entry point `@inorder/core/wording` is internal. It exists for the other packages of Inorder, and stays importable, but the
-// texts that its functions return may change.
+// texts that its functions return may change. It gets no new names: those belong in `internal.ts`.
 
 export {
   commandFor,
@@ -11,7 +11,6 @@ export {
   shellWord,
   splitAdvice,
 } from '../kit/printed-command.ts'
-export { beforeDiscard, beforeReplay } from '../kit/preview-warnings.ts'
 export { amount, fineSpan, named, plural, printable, span } from '../kit/wording.ts'
 export { problemCommand } from '../operate/health/problem-command.ts'
 export { stateAmong } from '../operate/inspect/state-among.ts'

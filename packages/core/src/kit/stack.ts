@@ -4,9 +4,14 @@ import { printable } from './wording.ts'
 const mostFrames = 30
 const mostCharacters = 500
 
-/** The folder of these sources, as stacks name it. A bundle has none, and `import.meta` does not exist in CommonJS. */
+/**
+ * The folder of core, as stacks name it. This code is either in its source file, or in a chunk that the build has named. A user's bundle has
+ * no such folder, and `import.meta` does not exist in CommonJS.
+ */
 const ownFolder =
-  /([^\s(]+[\\/](?:src|dist)[\\/])[\w\\/-]+[\\/]stack\.[jt]s:/.exec(new Error().stack ?? '')?.[1] ?? '@inorder'
+  /([^\s(]+[\\/](?:src|dist)[\\/])(?:kit[\\/]stack\.ts|chunks[\\/]inorder-\w+\.js):/.exec(
+    new Error().stack ?? '',
+  )?.[1] ?? '@inorder'
 
 /**
  * Where an error and its causes were thrown, the innermost first, as lines that begin with `    at `. Empty if none has a stack.

@@ -1,6 +1,7 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isSkippedSql, scanSql } from '../../postgres/schema/rows.sql.ts'
+import type { Count } from './counts.ts'
 
 /** Most rows that are read. A literal in the text, so that it caps the planner's estimate. */
 const historyRows = 10_000
@@ -66,13 +67,16 @@ export function countRecentStatement(names: Names): (windowMs: number) => Statem
   const text = `with recent as materialized (select clock_timestamp() - $1::float8 * interval '1 millisecond' as began_at)
 select
   (select count(*) from (${scanSql(names, 'all', { as: 'enqueued', columns: 'created_at', direction: 'desc', most })}) e where created_at >= ${since}),
-  (select case when count(*) = ${String(most)} then count(*) else count(*) filter (where not ${isSkippedSql}) end
-    from (${scanSql(names, 'published', { columns: 'status, failed_at', and: `published_at >= ${since}`, most })}) e),
-  (select count(*) from (${scanSql(names, 'ended', { columns: '1', and: `failed_at >= ${since}`, most })}) e)`
+  published, scanned,
+  (select count(*) from (${scanSql(names, 'ended', { columns: '1', and: `failed_at >= ${since}`, most })}) e)
+from (select count(*) filter (where not ${isSkippedSql}) published, count(*) scanned
+  from (${scanSql(names, 'published', { columns: 'status, failed_at', and: `published_at >= ${since}`, most })}) e) latest`
   return (windowMs) => ({ text, values: [windowMs] })
 }
 
-export function readRecent(rows: readonly Row[]): readonly [enqueued: number, published: number, failed: number] {
-  const [enqueued, published, failed] = rows[0] ?? []
-  return [Number(enqueued), Number(published), Number(failed)]
+/** Skipped events fill the scan of the published events too, so that count can be a minimum although it is small. */
+export function readRecent(rows: readonly Row[]): Record<'enqueued' | 'published' | 'failed', Count> {
+  const [enqueued, published, scanned, failed] = rows[0] ?? []
+  const count = (found: unknown, read = found): Count => ({ count: Number(found), more: Number(read) >= recentRows })
+  return { enqueued: count(enqueued), published: count(published, scanned), failed: count(failed) }
 }

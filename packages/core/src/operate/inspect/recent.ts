@@ -6,13 +6,7 @@ import {
   required,
   type TableOf,
 } from '../../kit/option-table.ts'
-import {
-  countHistoryStatement,
-  countRecentStatement,
-  type History,
-  readRecent,
-  recentRows,
-} from './count-history.sql.ts'
+import { countHistoryStatement, countRecentStatement, type History, readRecent } from './count-history.sql.ts'
 import { queryFacts } from './event-facts.sql.ts'
 import type { Count } from './counts.ts'
 import { type ReadingOptions, readingTable, withReading } from '../reading.ts'
@@ -42,11 +36,8 @@ export async function recent(parts: ReadingParts, options: RecentOptions): Promi
   refuseProblems('recent', optionProblems(options, recentTable))
   const { windowMs } = fillDefaults(options, recentTable)
   return withReading(parts, options, async (session) => {
-    const [enqueued, published, failed] = readRecent(
-      (await session.run(countRecentStatement(parts.names)(windowMs))).rows,
-    )
-    const count = (n: number): Count => ({ count: n, more: n >= recentRows })
-    return { windowMs, enqueued: count(enqueued), published: count(published), failed: count(failed) }
+    const { rows } = await session.run(countRecentStatement(parts.names)(windowMs))
+    return { windowMs, ...readRecent(rows) }
   })
 }
 

@@ -55,6 +55,22 @@ describe('a CloudEvent', () => {
     expect(read('cloudevents', sent)).toMatchObject({ type: 'paid', headers: { ce_id: '7' }, ...event })
   })
 
+  it.each<[string, Sent, string]>([
+    ['a structured event', { body: { ...attributes, traceparent: 'own' } }, 'own'],
+    [
+      'a binary event',
+      { headers: { ce_specversion: '1.0', ce_id: '7', ce_source: '/', ce_type: 'paid', ce_traceparent: 'own' } },
+      'own',
+    ],
+    [
+      'a message that has its own',
+      { headers: { traceparent: 'later' }, body: { ...attributes, traceparent: 'own' } },
+      'later',
+    ],
+  ])('gives the handler the trace of %s', (_, sent, traceparent) => {
+    expect(read('cloudevents', sent).headers).toMatchObject({ traceparent })
+  })
+
   it('is the same event in each mode of the cloudevents package', () => {
     const event = new CloudEvent({
       ...attributes,

@@ -151,6 +151,13 @@ describe('recent', () => {
       failed: { count: 2, more: false },
     })
   })
+
+  it('never counts skipped events as published, also if they fill its scan', async () => {
+    await using fixture = await outboxFixture()
+    await insertEvents(fixture.pool, 20_000, { status: `'published'`, published_at: 'now()', failed_at: 'now()' })
+    const { published } = await recent(fixture.watched, { windowMs: 600_000, statementTimeoutMs: 30_000 })
+    expect(published).toEqual({ count: 0, more: true })
+  })
 })
 
 /** A client that reports when each of its connections is closed. */

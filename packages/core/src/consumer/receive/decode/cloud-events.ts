@@ -21,9 +21,12 @@ export function decodeCloudEvent(message: ForeignMessage): DecodedMessage {
     if (value === '') throw new Error(`Not a single CloudEvent: it has no ${name} in its headers or in a JSON body`)
     return value
   })
+  // Tracing reads the headers without a prefix. If the message has those too, they name a later step of the same delivery.
+  const traced = 'traceparent' in message.headers ? [] : ['traceparent', 'tracestate']
   const headers = [
     ...Object.entries(message.headers).filter(([name]) => !prefix.test(name)),
     ...[...attributes].map(([name, value]) => [cloudEventPrefix + name, value] as const),
+    ...[...attributes].filter(([name]) => traced.includes(name)),
   ]
   return {
     ...content,

@@ -1,0 +1,6 @@
+// The entry point `@inorder/core/internal` is private. Only the command line and the dashboard may import it, and both depend on exactly
+// their own version of core. It has no API report and no page, and any name in it may change or go in any release. The command line loads
+// it for its help, so it must stay small.
+
+export { beforeDiscard, beforeReplay } from '../operate/actions/preview-warnings.ts'
+export { concludeKey, keyLimitsAt, severityOfStop, splitLastError } from '../operate/why/key-conclusion.ts'
