@@ -71,7 +71,7 @@ const examples: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'inorder repair --consumer billing="$BILLING_URL" --only-in-order':
       'Copy the missing events that can still take effect in order.',
     'inorder repair --consumer billing="$BILLING_URL" --dry-run':
-      'Preview a copy of all missing events, including the late ones.',
+      'Preview a copy of all missing events, including those that would take effect out of order.',
   },
 }
 

@@ -1,6 +1,6 @@
 import { effect } from '../../core/test/support/consumer-fixture.ts'
 import type { Ends } from './both-ends.ts'
-import { type Case, inOutbox, oneLost } from './verify-cases.ts'
+import { type Case, inOutbox, oneLost, reportDamage } from './verify-cases.ts'
 
 const reads =
   (name: string, began: string) =>
@@ -61,6 +61,14 @@ export const proofCases: Readonly<Record<string, Case>> = {
     flags: ['--topic', 'orders'],
     code: 1,
     counts: { handled: 1, missing: 1 },
+  },
+  'damage is reported, and someone has moved the group since': {
+    ...oneLost,
+    first: reads('orders', 'position'),
+    last: reportDamage,
+    code: 1,
+    counts: { handled: 1, unknown: 1 },
+    says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
   },
   'the consumer does not read a topic': {
     ...oneLost,

@@ -80,7 +80,9 @@ describe('the advice of verify', () => {
     await send('a1')
     const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `billing=${billing.url}?password=hush` }
     const report = await inorder(['verify', '--type', 'placed', '--published-from', '2020-01-01'], { env })
-    expect(report.stdout).toMatch(/Start the consumer after.*BEFORE you start.* --type placed --missing-since 2020-/s)
+    expect(report.stdout).toMatch(
+      /usually you only need to start it.*BEFORE you start.* --type placed --missing-since 2020-/s,
+    )
     expect(report.stdout).not.toMatch(/hush|PGPASSWORD/)
     expect((await inorder(['repair', '--consumer', 'billing', '--dry-run'], { env })).stdout).toContain('copy 1 event')
     expect((await inorder([...commandsOf(report).flat(), '--yes'], { env })).stdout).toContain('1 event copied')

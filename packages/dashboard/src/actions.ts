@@ -2,7 +2,7 @@ import type { EventFacts, Operator, RecoverEnd, VerbOptions, VerbReport } from '
 import { innermostCause, reasonOf } from '@inorder/core/adapter'
 import type { Vocabulary } from '@inorder/core/watch'
 import { address } from './links.ts'
-import { capital, consequence, type Effect, many, nameOf } from './words.ts'
+import { capital, consequence, type Effect, many } from './words.ts'
 
 /** What a form sends. */
 export type Fields = Readonly<Record<string, string>>
@@ -50,7 +50,7 @@ function runVerb(operator: Operator, verb: EventVerb, id: string, options: VerbO
 export function eventPreview(verb: EventVerb, event: EventFacts, effect: Effect, terms: Vocabulary): Preview {
   return {
     button: buttonOf(verb, terms),
-    text: consequence(verb, effect, terms, nameOf(event)),
+    text: consequence(verb, effect, terms, event),
     isVoid: false,
     back: address('event', { id: event.id }),
     reason: verb === 'discard' ? 'required' : 'optional',

@@ -1,8 +1,22 @@
+import { kindOfRow, unreadableTopic } from '../../postgres/schema/rows.sql.ts'
+
 // The command line and the dashboard show these warnings in the preview of an action, where the operator is about to confirm it.
 
-/** A handler often fails because an earlier event is missing, which an inbox alone cannot see. */
-export const beforeDiscard =
-  'Run verify first, to be sure that no event is missing. A handler often fails for lack of an earlier event of its key, and a discard would then lose a second event.'
+/** Returns the warning for a discard in an inbox, with a space before it. A handler may lack an event that an inbox alone cannot see. */
+export function beforeDiscard({
+  topic,
+  type = null,
+}: {
+  readonly topic?: string
+  readonly type?: string | null
+}): string {
+  const kind = kindOfRow({ topic: topic ?? unreadableTopic, type })
+  if (kind === 'damage')
+    return ' A report of damage may be the only trace of a loss, so keep it until verify has shown what is missing.'
+  return topic !== undefined && kind === 'unreadable'
+    ? ''
+    : ' Run verify first, to be sure that no event is missing. A handler often fails for lack of an earlier event of its key, and a discard would then lose a second event.'
+}
 
 export function beforeReplay({ isInbox }: { readonly isInbox: boolean }): string {
   return isInbox

@@ -19,7 +19,7 @@ import type { SentRow } from './deliveries.sql.ts'
 export interface InboxHistory extends InboxRecord {
   /** The first start of a consumer with `startAt: 'now'`, which earlier releases stored too. */
   readonly firstStart: number | undefined
-  /** The operator has said that the consumer's sources carry these topics, which the name of a queue cannot show. */
+  /** The operator has said that the consumer reads these topics. That counts only for a topic which the broker has never delivered. */
   readonly givenTopics?: readonly string[] | undefined
 }
 
@@ -133,10 +133,9 @@ function readSince(history: InboxHistory, name: string, topic: TopicHistory): nu
  * topic may have come with a later binding, so it counts only from its own first event.
  */
 function routedSince(history: InboxHistory, name: string, topic: TopicHistory, connectedAt: number): number {
-  if (history.givenTopics?.includes(name) === true || topic.sources.some((source) => source.name === name))
-    return -Infinity
+  if (topic.sources.some((source) => source.name === name)) return -Infinity
   const [first] = topic.delivered
-  if (first === undefined) return Infinity
+  if (first === undefined) return history.givenTopics?.includes(name) === true ? -Infinity : Infinity
   const isFurther = history.arrivals.some(
     (other) => other.topic !== name && isEvent(other) && connectedAt <= other.firstAt && other.firstAt < first.firstAt,
   )

@@ -91,6 +91,11 @@ const cases: readonly (readonly [ComparedOutcome, string, Partial<InboxHistory>,
     'the operator says that a used queue has its topic',
     { ...onQueue(arrived(20, { topic: 'carts' })), givenTopics: ['orders'] },
   ],
+  [
+    'unknown',
+    'the operator names a topic that came to a used queue only later',
+    { ...onQueue(arrived(20, { topic: 'carts' }), arrived(150)), givenTopics: ['orders'] },
+  ],
   ['unknown', 'only a repair has brought events of its topic', onQueue(arrived(50, { isCopied: true }))],
   [
     'unknown',
