@@ -1,4 +1,27 @@
-import type { Exception } from './exceptions.ts'
+/**
+ * The guard that would report the difference. It decides what the `names` of an exception are:
+ *
+ * - `tests` runs the tests of the latest release. A name is the whole title of a failure, as `npm run nightly -- released` prints it.
+ * - `surface` compares the latest release with today's sources. A name is one of its entries, such as `exit code of inorder status`.
+ * - `grants` uses the grants that each release documented. A name is an operator action.
+ */
+export type Guard = 'tests' | 'surface' | 'grants'
+
+/** A difference from a release that is allowed. Each of its names must excuse a failure, or its guard fails. */
+export type Exception = {
+  readonly release: string
+  readonly names: readonly string[]
+  readonly reason: string
+} & (
+  | { readonly kind: 'corrected wrong result' | 'security fix'; readonly guard: Guard }
+  | {
+      /** Only a text for people has changed, or an inner text that a test matches, such as that of a statement. */
+      readonly kind: 'wording'
+      readonly guard: 'tests'
+      /** The test of today that still checks the same behaviour: its path in the repository, and its title in the source. */
+      readonly checkedBy: { readonly file: string; readonly title: string }
+    }
+)
 
 /** A difference from a release that a guard has found. */
 export interface Failure {

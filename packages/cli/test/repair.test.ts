@@ -349,7 +349,7 @@ it('repair refuses before it writes, and the grant that it prints is enough', as
   expect(await refusal('--consumer', `billing=${billing.url}`)).toMatch(/^2 .*pass --yes/)
   expect(await refusal('--consumer', `biling=${billing.url}`, '--yes')).toMatch(/^1 .*has no inbox "inbox_biling"/)
   expect(await refusal('--consumer', `billing=postgres://jane@127.0.0.1:${await freePort()}/billing`)).toMatch(
-    /^3 .*the database of billing/,
+    /^3 .*The inbox "billing" cannot be used/,
   )
   await inInbox(`delete from migrations where name = 'inbox-0004'`)(ends)
   expect(await refusal('--consumer', `billing=${billing.url}`, '--yes')).toMatch(/^1 .*inbox-0004.*--consumer billing/)

@@ -124,7 +124,7 @@ describe('a dashboard of three outboxes and a consumer with two inboxes', () => 
     ['~outbox~us', /only the outbox us, and not the outbox eu.*\[\.\.\/now\?]Show the whole path/],
     ['~outbox~asia/action?verb=discard&id=1', /Discard in the outbox asia.*#1 of h/s],
     ['~inbox_billing~west/event?id=1', /its pathOutbox uspublished \[\.\.\/~outbox~us\/event\?id=1]Open #1\s+Handle/],
-    ['search?q=a', /All events of a were handled by billing\..*eu \[~outbox~eu.*east \[~inbox_billing~east/s],
+    ['search?q=a', /All events of a were handled by billing\/east\..*eu \[~outbox~eu.*east \[~inbox_billing~east/s],
     ['search?q=p', /billing\/west: an event of p: held.*\[~inbox_billing~west\/event\?id=1]Open/s],
     ['search?q=h', /Outbox asia: an event of h: held.*\[~outbox~asia\/event\?id=1]Open/s],
     ['search?q=lost', /an event of lost: not received.*\[~outbox~us\/event\?id=2]Open/s],
@@ -148,7 +148,7 @@ describe('a dashboard of three outboxes and a consumer with two inboxes', () => 
     ['search?q=p', [], ['east', 'west'], 'billing/west: an event of p: held'],
     ['now', ['eu', 'us'], ['west'], 'billing/west has 1 recent event that no given outbox has'],
     ['search?q=a', [], ['east'], 'All of its events were handled'],
-    ['search?q=a', ['us', 'asia'], ['east', 'west'], /^(?!.*Healthy).*More events may be waiting/s],
+    ['search?q=a', ['us', 'asia'], ['east', 'west'], /^(?!.*Healthy).*more events may be waiting/s],
     ['search?q=a', ['us'], ['east', 'west'], /^(?!.*Healthy).*Warning.*no given outbox has/s],
   ])('answers %s for the outboxes %j and the inboxes %j', async (path, outboxes, inboxes, expected) => {
     expect(await ask(path, optionsOf(outboxes, inboxes))).toMatch(expected)

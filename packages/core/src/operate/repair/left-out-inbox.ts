@@ -164,6 +164,6 @@ export function refuseLeftOutInbox({ signOfOtherInbox }: RepairReport): void {
   if (signOfOtherInbox === undefined) return
   throw new OutboxError(
     'OPTIONS_INVALID',
-    `Nothing was changed. If you have given every inbox that this consumer has or had, set trustInboxes. Otherwise give all of them to repairShards, because the missing events may belong to another inbox, and would then take effect twice. ${signOfOtherInbox}`,
+    `The missing events may belong to another inbox of this consumer, and would then take effect twice. ${signOfOtherInbox} Nothing was changed. If no other inbox can have or receive these events, set trustInboxes. If the consumer has or had more inboxes, give all of them to repairShards, including retired ones.`,
   )
 }
