@@ -16,7 +16,7 @@ export async function anchorFaults(outDir: string, base = ''): Promise<string[]>
   return [...pages].flatMap(([page, html]) =>
     [...html.matchAll(/<a [^>]*?href="([^"#]*)#([^"]+)"/g)].flatMap(([, path = '', anchor = '']) => {
       if (/^[a-z]+:/.test(path)) return []
-      const target = path === '' ? page : posix.join(posix.dirname(page), path).replace(/^\/\//, '/')
+      const target = path === '' ? page : posix.join(page.replace(/[^/]*$/, ''), path).replace(/^\/\//, '/')
       const absolute = path.startsWith('/') ? path : target
       const known = anchors.get(absolute)
       return known?.has(decodeURIComponent(anchor)) === true ? [] : [`${page} links to ${absolute}#${anchor}`]
