@@ -43,6 +43,9 @@ export interface Measured {
 export interface Step {
   readonly key: number
   readonly step: number
+  /** The type of its event, and how long its handler waits, as for a call of another service. */
+  readonly type?: string
+  readonly waitMs?: number
 }
 
 export const payloadBytes = 200

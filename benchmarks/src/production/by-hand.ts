@@ -1,10 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
+import kafkajs from 'kafkajs'
 import { traceContext } from '../pipeline/built.ts'
-import type { Step } from '../pipeline/orders.ts'
+import { type Step, stepOf } from '../pipeline/orders.ts'
 import { inSpan } from '../pipeline/telemetry-sdk.ts'
 import { insertEffect, insertOrder, type Library } from './libraries.ts'
 import type { Commit, Orders } from './orders.ts'
+import { partitions } from './plan.ts'
 
 // This is the code that a team might write instead of using Inorder. It keeps the order of each key and drops duplicates, but it
 // has no retries, timeouts or second replica. Any failure ends the process.
@@ -39,8 +41,9 @@ export async function startProducer(library: Library, orders: Orders): Promise<C
     })
 }
 
-async function relay({ pool }: Library, { redisUrl, stream }: Orders): Promise<never> {
-  const redis = new Redis(redisUrl)
+async function relay({ pool }: Library, { broker, stream }: Orders): Promise<never> {
+  if (broker.kind !== 'redis') throw new TypeError('The hand-written relay publishes only to Redis.')
+  const redis = new Redis(broker.url)
   async function publish(rows: readonly Record<string, string>[]): Promise<void> {
     const pipeline = redis.pipeline()
     for (const row of rows) pipeline.xadd(stream, '*', ...Object.entries(row).flat())
@@ -54,11 +57,37 @@ async function relay({ pool }: Library, { redisUrl, stream }: Orders): Promise<n
   }
 }
 
-export async function startConsumer(library: Library, { redisUrl, stream }: Orders): Promise<void> {
+export async function startConsumer(library: Library, { variant, broker, stream }: Orders): Promise<void> {
   await library.pool.query('create table handled (event_id uuid primary key, handled_at timestamptz default now())')
-  const redis = new Redis(redisUrl)
+  if (broker.kind === 'kafka')
+    return consumeWithKafkajs(library, broker.brokers, stream, variant === 'kafkajs' ? 1 : partitions)
+  const redis = new Redis(broker.url)
   await redis.xgroup('CREATE', stream, 'effects', '0', 'MKSTREAM')
   void consume(library, redis, stream)
+}
+
+/** By default kafkajs handles one message at a time, however many partitions there are. */
+async function consumeWithKafkajs(
+  library: Library,
+  brokers: readonly string[],
+  topic: string,
+  partitionsConsumedConcurrently: number,
+): Promise<void> {
+  const client = new kafkajs.Kafka({
+    brokers: [...brokers],
+    logLevel: kafkajs.logLevel.NOTHING,
+    retry: { retries: 10 },
+  })
+  const consumer = client.consumer({ groupId: topic })
+  await consumer.subscribe({ topic, fromBeginning: true })
+  await consumer.run({
+    partitionsConsumedConcurrently,
+    async eachMessage({ message: { headers: given = {}, value } }) {
+      const headers = { traceparent: String(given.traceparent) }
+      const message = { eventId: String(given['outbox-event-id']), headers, payload: stepOf(value) }
+      await inSpan('handle', () => applyOnce(library, message), headers)
+    },
+  })
 }
 
 interface Message {

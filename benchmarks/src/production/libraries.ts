@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import type { SqlClient } from '@inorder/core'
 import type pg from 'pg'
 import { fromDrizzle, fromPg } from '../pipeline/built.ts'
@@ -48,12 +49,13 @@ export async function insertOrder(sql: Sql, { key, step }: Step): Promise<void> 
   await sql`insert into orders (key, step) values (${key}, ${step})`
 }
 
-export async function insertEffect(sql: Sql, { key, step }: Step): Promise<void> {
+export async function insertEffect(sql: Sql, { key, step, waitMs }: Step): Promise<void> {
+  if (waitMs !== undefined) await pause(waitMs)
   await sql`insert into effects (key, step) values (${key}, ${step})`
 }
 
 export async function insertEffects(sql: Sql, steps: readonly Step[]): Promise<void> {
   // Drizzle would turn an array into one parameter for each element.
-  const list = (column: keyof Step): string => `{${steps.map((each) => each[column]).join()}}`
+  const list = (column: 'key' | 'step'): string => `{${steps.map((each) => each[column]).join()}}`
   await sql`insert into effects (key, step) select * from unnest(${list('key')}::int[], ${list('step')}::int[])`
 }

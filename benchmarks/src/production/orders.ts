@@ -1,3 +1,4 @@
+import type { BrokerAddress } from '@inorder/harness-brokers'
 import type { Step } from '../pipeline/orders.ts'
 import type { Load, Setup, Variant } from './plan.ts'
 
@@ -11,7 +12,8 @@ export interface Orders {
   readonly variant: Variant
   readonly checkout: string
   readonly url: string
-  readonly redisUrl: string
+  readonly broker: Extract<BrokerAddress, { kind: 'redis' | 'kafka' }>
+  /** The name of its stream or topic. */
   readonly stream: string
 }
 

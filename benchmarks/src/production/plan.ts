@@ -17,41 +17,70 @@ export interface Load {
   readonly arrival: 'burst' | 'light' | 'steady' | 'backlog'
   readonly events: number
   readonly keys: number
+  /** Each event gets one of these types at random, and each type has its own handler. */
+  readonly types?: readonly string[]
+  /** How long a handler waits, given a random number from 0 to 1. */
+  readonly waitMs?: (drawn: number) => number
 }
 
-export type LoadName = 'burst' | 'light' | 'steady' | 'backlog' | 'one key'
+export const types = ['placed', 'paid', 'shipped']
+
+const waitingLoads = ['waiting', 'three types', 'uneven'] as const
+const allLoads = ['burst', 'light', 'steady', 'backlog', 'one key', ...waitingLoads] as const
+export type LoadName = (typeof allLoads)[number]
 
 /** The backlogs come last, because their events take the ids that the outbox would assign next. */
 export function loadsOf(seconds: number): (Load & { readonly name: LoadName })[] {
   return [
-    { name: 'burst', arrival: 'burst', events: 1000, keys: 1000 },
+    { name: 'burst', arrival: 'burst', events: warmUp.events, keys: 1000 },
     { name: 'light', arrival: 'light', events: perSecond.light * seconds, keys: 1000 },
     { name: 'steady', arrival: 'steady', events: perSecond.steady * seconds, keys: 1000 },
     { name: 'backlog', arrival: 'backlog', events: 2000, keys: 1000 },
     { name: 'one key', arrival: 'backlog', events: 200, keys: 1 },
+    { name: 'waiting', arrival: 'backlog', events: 1000, keys: 1000, waitMs: () => 20 },
+    { name: 'three types', arrival: 'backlog', events: 1000, keys: 200, waitMs: () => 20, types },
+    { name: 'uneven', arrival: 'backlog', events: 1000, keys: 1000, waitMs: (drawn) => (drawn < 0.02 ? 510 : 10) },
   ]
 }
 
-/** Until Node.js has optimised the code, a transaction costs about twice as much. */
-export const warmUpEvents = 2000
+/**
+ * Node.js needs about 8,000 events to optimise the code, and until then a transaction costs up to twice as much. A burst has as many
+ * events as a turn of the warm-up, so that it finds as much space that a vacuum has freed as it leaves behind.
+ */
+export const warmUp = { turns: 8, events: 1000 }
 
-/** The loads that each variant plays. The hand-written code is first, because the other variants are compared with it. */
+export const partitions = 6
+
+export interface VariantPlan {
+  readonly loads: readonly LoadName[]
+  /** A variant on Kafka plays only in the setup `pg`. */
+  readonly isOnKafka?: true
+  /** A slow variant gets only this part of the events of each turn. */
+  readonly part?: number
+}
+
+/** The hand-written code is first, because the other variants are compared with it. */
 export const variants = {
-  'by hand': ['burst', 'light', 'steady', 'backlog', 'one key'],
-  Inorder: ['burst', 'light', 'steady', 'backlog', 'one key'],
-  lowLatency: ['light', 'steady'],
-  inBatches: ['backlog', 'one key'],
-} satisfies Record<string, LoadName[]>
+  'by hand': { loads: allLoads },
+  Inorder: { loads: allLoads },
+  inBatches: { loads: ['backlog', 'one key'] },
+  kafkajs: { loads: ['waiting'], isOnKafka: true, part: 0.1 },
+  'kafkajs in parallel': { loads: ['waiting'], isOnKafka: true, part: 0.5 },
+  'Inorder on Kafka': { loads: ['waiting'], isOnKafka: true },
+} satisfies Record<string, VariantPlan>
 export type Variant = keyof typeof variants
 
 /** The lowest acceptable rates, as shares of the hand-written rate in the same rounds. */
 export const leastShares: Readonly<Record<string, number>> = {
+  'pg burst, Inorder': 0.4,
   'pg backlog, Inorder': 0.7,
+  'pg three types, Inorder': 0.85,
   'pg one key, Inorder': 0.8,
   'pg backlog, inBatches': 1.8,
   'pg one key, inBatches': 10,
   'drizzle burst, Inorder': 0.42,
   'drizzle backlog, Inorder': 0.7,
+  'drizzle three types, Inorder': 0.75,
   'drizzle one key, Inorder': 0.8,
 } satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
 

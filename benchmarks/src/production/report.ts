@@ -57,12 +57,12 @@ export function sectionsOf(all: readonly Series[]): Section[] {
       steady.map((each) => latencyRow(each, rival(each, 'by hand'))),
     ),
     sectionOf(
-      'What lowLatency changes. Statements and CPU time are for each event, in both databases together',
-      steady.filter(({ name }) => name === 'lowLatency').map((each) => changeRow(each, rival(each, 'Inorder'))),
+      'Disk space for one event: the growth of the tables and their indexes in a burst, after a vacuum',
+      all.filter(({ load }) => load === 'burst').map(diskRow),
     ),
     ...roles.map((role) =>
       sectionOf(
-        `What one event costs the ${role}, and the most connections in use. Only the disk space leaves out the business row`,
+        `What one event costs the ${role}, including its business row, and the most connections in use`,
         all.filter(({ turns }) => turns[0]?.[role] !== undefined).map((each) => costRow(each, role)),
       ),
     ),
@@ -79,17 +79,9 @@ function latencyRow(series: Series, byHand: Series): Row {
   }
 }
 
-function changeRow(series: Series, usual: Series): Row {
-  const added = (cost: keyof Cost): number =>
-    roles.reduce((sum, role) => sum + perEvent(series, role, cost) - perEvent(usual, role, cost), 0)
-  return {
-    name: nameOf(series),
-    values: {
-      'p50 ms saved': latencyOf(usual, 0.5) - latencyOf(series, 0.5),
-      'statements added': added('statements'),
-      'server CPU ms added': added('serverCpuMs'),
-    },
-  }
+function diskRow(series: Series): Row {
+  const values = roles.map((role): [string, number] => [`bytes of the ${role}`, perEvent(series, role, 'diskBytes')])
+  return { name: nameOf(series), values: Object.fromEntries(values) }
 }
 
 function costRow(series: Series, role: Role): Row {
@@ -101,7 +93,6 @@ function costRow(series: Series, role: Role): Row {
       'Node CPU ms': perEvent(series, role, 'cpuMs'),
       'server CPU ms': perEvent(series, role, 'serverCpuMs'),
       'WAL bytes': perEvent(series, role, 'walBytes'),
-      'disk bytes': series.turns.at(-1)?.[role]?.diskBytesPerEvent ?? Number.NaN,
       connections: Math.max(...series.turns.map((turn) => turn[role]?.connections ?? 0)),
     },
   }

@@ -1,13 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { type Disposal, type RedisServer, startRedis } from '@inorder/harness'
+import type { Disposal } from '@inorder/harness'
 import type { BenchmarkContext } from '../benchmark.ts'
 import { otherCheckout, repository } from '../build-packages.ts'
 import { rounded } from '../figure.ts'
 import { faultsOf } from '../pipeline/contender.ts'
-import { fillStream } from '../pipeline/fill-stream.ts'
-import { payloadsOf } from '../pipeline/orders.ts'
-import { type Load, type LoadName, type Setup, type Variant, variants, warmUpEvents } from './plan.ts'
+import { type Broker, openKafka, openRedis } from './brokers.ts'
+import { type Load, type LoadName, type Setup, type Variant, type VariantPlan, variants, warmUp } from './plan.ts'
 import { type Committed, type Cost, openSide, type Side, startHost } from './side.ts'
+import { backlogOf } from './traffic.ts'
 
 /** The result of one turn. A backlog has no producer, and therefore no latencies. */
 export interface TurnResult {
@@ -29,6 +29,8 @@ export interface Series {
 interface Player {
   readonly name: string
   readonly loads: readonly Load[]
+  readonly part: number
+  readonly broker: Broker
   readonly stream: string
   readonly producer: Side | undefined
   readonly consumer: Side
@@ -48,23 +50,32 @@ export async function playSetup(
 ): Promise<{ series: Series[]; environment: Readonly<Record<string, string>> }> {
   // With a PostgreSQL for each side, the WAL and the CPU time of outbox and inbox can be told apart.
   const [producers, consumers] = [await startHost(open, setup), await startHost(open, setup)]
-  const redis = open.use(await startRedis({ appendOnly: true, config: { appendfsync: 'everysec' } }))
-  const play = (player: Player, load: Load): Promise<TurnResult> =>
-    playTurn(redis, player, { ...load, events: context.rows ?? load.events }, `${setup}, ${player.name}`, broken)
+  const redis = await openRedis(open)
+  let kafka: Broker | undefined
+  const play = (player: Player, load: Load): Promise<TurnResult> => {
+    const events = Math.ceil((context.rows ?? load.events) * player.part)
+    return playTurn(player, { ...load, events }, `${setup}, ${player.name}`, broken)
+  }
 
   const players: Player[] = []
   for (const { name, variant, checkout } of entriesOf(context)) {
-    const own = loads.filter((load) => variants[variant].some((each) => each === load.name))
-    if (own.length === 0) continue
-    context.say(`${setup}, ${name}: warming up`)
-    const stream = `orders_${players.length}`
-    const orders = { setup, variant, checkout, stream, redisUrl: redis.url }
+    const { loads: planned, isOnKafka, part = 1 }: VariantPlan = variants[variant]
+    const own = loads.filter((load) => planned.includes(load.name))
+    if (own.length === 0 || (isOnKafka && setup !== 'pg')) continue
+    context.say(`${setup}, ${name}: starting`)
+    const [broker, stream] = [isOnKafka ? (kafka ??= await openKafka(open)) : redis, `orders_${players.length}`]
+    await broker.create(stream)
+    const orders = { setup, variant, checkout, stream, broker: broker.address }
     const writes = own.some(({ arrival }) => arrival !== 'backlog')
     const producer = writes ? await openSide(open, producers, { ...orders, role: 'producer' }) : undefined
     const consumer = await openSide(open, consumers, { ...orders, role: 'consumer' })
-    const player = { name, loads: own, stream, producer, consumer, sent: 0 }
-    await play(player, { arrival: writes ? 'burst' : 'backlog', events: warmUpEvents, keys: 1000 })
-    players.push(player)
+    players.push({ name, loads: own, part, broker, stream, producer, consumer, sent: 0 })
+  }
+  // The variants warm up in turns, because Node.js discards optimised code when a process has been idle for minutes.
+  for (let turn = 1; turn <= warmUp.turns; turn++) {
+    context.say(`${setup}: warming up, turn ${turn} of ${warmUp.turns}`)
+    for (const player of players)
+      await play(player, { arrival: player.producer ? 'burst' : 'backlog', events: warmUp.events, keys: 1000 })
   }
 
   const series: Series[] = []
@@ -92,17 +103,11 @@ function entriesOf(context: BenchmarkContext): { name: string; variant: Variant;
   return checkout === undefined ? own : [...own, { name: 'Inorder of --also', variant: 'Inorder', checkout }]
 }
 
-async function playTurn(
-  redis: RedisServer,
-  player: Player,
-  load: Load,
-  who: string,
-  broken: string[],
-): Promise<TurnResult> {
+async function playTurn(player: Player, load: Load, who: string, broken: string[]): Promise<TurnResult> {
   const { events } = load
   const producer = load.arrival === 'backlog' ? undefined : player.producer
   const [producerCost, consumerCost] = [await producer?.measure(), await player.consumer.measure()]
-  await (producer ? producer.write(load) : fillStream(redis.port, player.stream, player.sent, payloadsOf(0, load)))
+  await (producer ? producer.write(load) : player.broker.fill(player.stream, player.sent, backlogOf(load)))
   const sentAt = Date.now()
   player.sent += events
   const effects = await player.consumer.takeRows(events)

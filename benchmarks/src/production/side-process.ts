@@ -18,7 +18,6 @@ let counts = { roundTrips: 0, connections: 0 }
 let cpuBefore = process.cpuUsage()
 
 startTelemetrySdk()
-// A listener on the pool would be simpler, but a consumer then sends each COMMIT alone, so that the listener sees every transaction.
 let connectionsInUse = (): number => 0
 simulateNetwork((port) => {
   if (port !== databasePort) return
@@ -30,7 +29,7 @@ connectionsInUse = () => pool.totalCount - pool.idleCount
 const roundTripMs = await timeRoundTrip()
 
 const library = await openLibrary(orders.setup, pool)
-const isByHand = orders.variant === 'by hand'
+const isByHand = orders.variant === 'by hand' || orders.variant.startsWith('kafkajs')
 const startProducer = isByHand ? byHand.startProducer : withInorder.startProducer
 const startConsumer = isByHand ? byHand.startConsumer : withInorder.startConsumer
 const commit = orders.role === 'producer' ? await startProducer(library, orders) : undefined

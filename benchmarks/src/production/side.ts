@@ -18,11 +18,8 @@ export interface Cost extends Usage {
   readonly statements: number
   readonly serverCpuMs: number
   readonly walBytes: number
-  /**
-   * The size of the outbox or inbox, divided by all events so far. Its growth would be too low a measure, because events reuse
-   * the pages that the migration created or a vacuum freed.
-   */
-  readonly diskBytesPerEvent: number
+  /** How much the tables of the outbox or inbox have grown with their indexes, from one vacuum to the next. */
+  readonly diskBytes: number
 }
 
 /** An order or an effect, with the time of its commit in milliseconds. */
@@ -41,18 +38,10 @@ export interface Side {
 
 const program = new URL('side-process.ts', import.meta.url)
 
-interface Totals {
-  readonly statements: number
-  readonly bytes: number
-  readonly events: number
-}
+const statementsSql = `select coalesce(sum(calls), 0)::float8 total
+from pg_stat_statements(false) join pg_database d on d.oid = dbid where datname = current_database()`
 
-const totalsSql = `select
-  (select coalesce(sum(calls), 0)::float8 from pg_stat_statements(false) join pg_database d on d.oid = dbid
-    where datname = current_database()) statements,
-  (select sum(pg_total_relation_size(relid))::float8 from pg_stat_user_tables
-    where relname not in ('orders', 'effects')) bytes,
-  (select count(*)::int from orders) + (select count(*)::int from effects) events`
+const ownTablesSql = `from pg_stat_user_tables where relname not in ('orders', 'effects')`
 
 export async function startHost(open: Disposal, setup: Setup): Promise<Host> {
   const settings = {
@@ -75,11 +64,18 @@ export async function openSide(open: Disposal, { server, pooler }: Host, orders:
   const child = open.use(await openProcess<Question, Usage>(program, name, [], { ...orders, url }, withoutSources))
   const table = role === 'producer' ? 'orders' : 'effects'
   let lastId = '0'
+  let bytes = 0
 
-  async function readTotals(): Promise<Totals> {
-    const [totals] = (await observer.query<Totals>(totalsSql)).rows
-    if (totals === undefined) throw new Error('The query for the totals returned no row.')
-    return totals
+  const readTotal = async (sql: string): Promise<number> =>
+    (await observer.query<{ total: number }>(sql)).rows[0]?.total ?? Number.NaN
+
+  /** Autovacuum comes only once a minute, so without this a turn would count the dead rows that it leaves. */
+  async function vacuumAndReadGrowth(): Promise<number> {
+    const { rows } = await observer.query<{ name: string }>(`select relid::regclass::text as name ${ownTablesSql}`)
+    await observer.query(`vacuum (truncate off, index_cleanup on) ${rows.map((row) => row.name).join()}`)
+    const before = bytes
+    bytes = await readTotal(`select sum(pg_total_relation_size(relid))::float8 total ${ownTablesSql}`)
+    return bytes - before
   }
 
   async function hasRows(count: number): Promise<boolean> {
@@ -92,19 +88,18 @@ export async function openSide(open: Disposal, { server, pooler }: Host, orders:
   return {
     write: (load) => child.ask({ kind: 'write', load }),
     async measure() {
-      const before = await readTotals()
+      const before = await readTotal(statementsSql)
       const readServerCost = await openServerCost(server.postgres.pid, observer)
       await child.ask({ kind: 'reset' })
       return async () => {
         const usage = await child.ask({ kind: 'read' })
         const { cpuSeconds, walBytes } = await readServerCost()
-        const after = await readTotals()
         return {
           ...usage,
-          statements: after.statements - before.statements,
+          statements: (await readTotal(statementsSql)) - before,
           serverCpuMs: cpuSeconds * 1000,
           walBytes,
-          diskBytesPerEvent: after.bytes / after.events,
+          diskBytes: await vacuumAndReadGrowth(),
         }
       }
     },

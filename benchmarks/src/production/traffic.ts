@@ -5,6 +5,16 @@ import { inSpan } from '../pipeline/telemetry-sdk.ts'
 import type { Commit } from './orders.ts'
 import { type Load, perSecond, writers } from './plan.ts'
 
+/** Every variant gets the same types and waits. */
+export function backlogOf({ types, waitMs, ...load }: Load): Step[] {
+  const random = createRandom(1)
+  return payloadsOf(0, load).map((payload) => ({
+    ...payload,
+    ...(types && { type: random.pick(types) }),
+    ...(waitMs && { waitMs: waitMs(random.next()) }),
+  }))
+}
+
 /** Commits the events of a turn. Each transaction runs in its own span, like a request to a web server. */
 export function writeLoad(load: Load, commit: Commit): Promise<void> {
   const payloads = payloadsOf(0, load)

@@ -1,3 +1,4 @@
+import type { ConsumerHandler } from '@inorder/core/consumer'
 import {
   createConsumer,
   createOutbox,
@@ -10,13 +11,13 @@ import {
 import { stepOf } from '../pipeline/orders.ts'
 import { insertEffect, insertEffects, insertOrder, type Library } from './libraries.ts'
 import type { Commit, Orders } from './orders.ts'
+import { types } from './plan.ts'
 
-export async function startProducer(library: Library, { variant, redisUrl, stream }: Orders): Promise<Commit> {
+export async function startProducer(library: Library, { broker, stream }: Orders): Promise<Commit> {
   const { client, db } = library
-  // The relay inherits `lowLatency` from its outbox.
-  const outbox = createOutbox({ client, traceContext, ...(variant === 'lowLatency' && { lowLatency: true }) })
+  const outbox = createOutbox({ client, traceContext })
   await outbox.migrate()
-  const publisher = await publisherTo({ kind: 'redis', url: redisUrl }, stream)
+  const publisher = await publisherTo(broker, stream)
   await outbox.relay({ publisher: createTelemetry({ client }).publisher(publisher) }).start()
   return (payload) =>
     outbox.transaction(db, async (tx) => {
@@ -25,16 +26,16 @@ export async function startProducer(library: Library, { variant, redisUrl, strea
     })
 }
 
-export async function startConsumer(library: Library, { variant, redisUrl, stream }: Orders): Promise<void> {
+export async function startConsumer(library: Library, { variant, broker, stream }: Orders): Promise<void> {
   const { client, db } = library
   const options = {
     name: 'effects',
     client,
     db,
-    receiver: await receiverOf({ kind: 'redis', url: redisUrl }, stream),
+    receiver: await receiverOf(broker, stream),
     traceHandler: createTelemetry({ client, schema: 'inbox_effects' }).traceHandler,
-    ...(variant === 'lowLatency' && { lowLatency: true }),
   }
+  const handle: ConsumerHandler<object> = ({ payload }, { tx }) => insertEffect(library.sql(tx), stepOf(payload))
   const consumer =
     variant === 'inBatches'
       ? createConsumer({
@@ -50,10 +51,7 @@ export async function startConsumer(library: Library, { variant, redisUrl, strea
             ),
           },
         })
-      : createConsumer({
-          ...options,
-          handlers: { orders: ({ payload }, { tx }) => insertEffect(library.sql(tx), stepOf(payload)) },
-        })
+      : createConsumer({ ...options, handlers: Object.fromEntries(['orders', ...types].map((name) => [name, handle])) })
   await consumer.migrate()
   await consumer.start()
 }

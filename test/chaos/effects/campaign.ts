@@ -11,7 +11,15 @@ import { marked, writeMarked } from '../write-marked.ts'
 import { type ConsumerCounts, createConsumers } from './consumers.ts'
 import { breakProcesses, breakServers, type Durations, type FaultParts, version } from './faults.ts'
 import type { EffectsEvidence } from './judge.ts'
-import { consumerName, countAccounted, createTables, poisonHeader, readEffects, readUnhandled } from './tables.ts'
+import {
+  consumerName,
+  countAccounted,
+  createTables,
+  poisonHeader,
+  readEffects,
+  readUnhandled,
+  types,
+} from './tables.ts'
 
 export interface EffectsPlan extends Durations {
   readonly broker: Exclude<FixtureOptions['broker'], 'memory'>
@@ -36,7 +44,7 @@ export interface EffectsRun {
 export const replicas = 3
 export const timing = { leaseMs: 2000, handlerTimeoutMs: 2000 } as const
 /** About 200 events a second. Each event of a key is a transaction, so 4 hot keys would decide how long it takes. */
-const mix = { topics: 1, keys: 500, hotKeys: 32, hands: 2, pauseMs: 60, delayed: 0, rejected: 0 } as const
+const mix = { topics: 1, types, keys: 500, hotKeys: 32, hands: 2, pauseMs: 60, delayed: 0, rejected: 0 } as const
 /** Events that must pass each step before the next fault. */
 const flowEvents = 20
 const foreign = 'not an event'

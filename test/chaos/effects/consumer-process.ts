@@ -77,15 +77,15 @@ async function withDrizzle(): Promise<HandlerLibrary> {
   }
 }
 
-const handle: ConsumerHandler<unknown> = async ({ eventId, headers }, { tx }) => {
+const handle: ConsumerHandler<unknown> = async ({ eventId, type, headers }, { tx }) => {
   // The effect comes first, so that every failure has something to roll back.
   await library.insertEffect(tx, eventId)
   await reach('in a handler')
   if (poisonHeader in headers && (await library.readFixes(tx)).rows.length === 0) throw new Error('poison on purpose')
   const drawn = chance(orders.seed, orders.name, ++calls)
-  if (drawn < 0.01) throw new Error('failed on purpose')
+  if (drawn < (type === 'failing' ? 0.15 : 0.01)) throw new Error('failed on purpose')
   // A slow handler lets the next event of its key overtake it, if anything does.
-  if (drawn > 0.95) await delay(20)
+  if (type === 'slow' || drawn > 0.95) await delay(20)
 }
 
 const pool = new pg.Pool({ connectionString: orders.databaseUrl, max: 16, application_name: orders.name })

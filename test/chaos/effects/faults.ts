@@ -5,9 +5,10 @@ import type { Fixture } from '../fixture.ts'
 import { lasting } from '../tempo.ts'
 import { marked } from '../write-marked.ts'
 import { type Consumers, places, type Version } from './consumers.ts'
+import { types } from './tables.ts'
 
 /** The code of every replica. */
-export const version: Version = { topics: [marked.topic], handlers: [marked.topic] }
+export const version: Version = { topics: [marked.topic], handlers: [marked.topic, ...types] }
 
 export interface Durations {
   /** Longer than a lease, and than the timeout of a handler with the extra second of the server. */

@@ -6,6 +6,9 @@ import type pg from 'pg'
 export const consumerName = 'chaos'
 export const inbox = `inbox_${consumerName}.events`
 
+/** Each type has its own handler, and the types share their keys. Events without a type go to the handler of their topic. */
+export const types = ['quick', 'slow', 'failing']
+
 /** Header of the event whose handler fails until the table `fixes` has a row. */
 export const poisonHeader = 'chaos-poison'
 
