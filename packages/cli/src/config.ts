@@ -96,7 +96,9 @@ export async function exportOf(file: string): Promise<unknown> {
     const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
     const advice = reason.includes("module '@inorder/")
       ? '. Install it: see README.md#install in the Inorder repository.'
-      : ''
+      : reason.includes('Cannot find module')
+        ? '. Install that package. If it is a path alias, define it under "paths" in the nearest tsconfig.json.'
+        : ''
     throw new CliError(`${file} cannot be read: ${reason}${advice}`, exitCodes.usage)
   }
 }

@@ -15,9 +15,10 @@ export function explainSchema(error: unknown, what: string, schema: string): nev
   if (sqlFault(error) !== 'schema') throw error
   const cause = withCauses(error).findLast((each) => sqlState(each) !== undefined)
   const missing = sqlState(cause) === '42P01' || sqlState(cause) === '3F000'
+  const kind = vocabularyOf({ schema }).isInbox ? 'inbox' : 'outbox'
   throw new OutboxError(
     missing ? 'SCHEMA_MISSING' : 'SCHEMA_BEHIND',
-    `${what}: ${reasonOf(cause)}. ${missing ? `There is no outbox in schema "${schema}" of this database` : `The outbox in schema "${schema}" is older than this code`}. ${migrationAdvice(schema)}`,
+    `${what}: ${reasonOf(cause)}. ${missing ? `There is no ${kind} in schema "${schema}" of this database` : `The ${kind} in schema "${schema}" is older than this code`}. ${migrationAdvice(schema)}`,
     { cause },
   )
 }
