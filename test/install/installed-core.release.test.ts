@@ -185,24 +185,30 @@ describe('the packed core', () => {
       })
     })
 
-    test('lets TypeScript 7 name the mistake in an enqueue, and keeps the released type of that method', async () => {
-      const options = [
-        '--noEmit',
-        '--strict',
-        '--skipLibCheck',
-        '--module',
-        'nodenext',
-        '--target',
-        'esnext',
-        'typed.mts',
-      ]
-      const output = await runCommand('npx', ['tsc', ...options], { cwd }).catch(String)
-      expect(output.split(/^(?=typed\.mts)/m).filter((part) => part.startsWith('typed.mts'))).toEqual([
-        expect.stringContaining("'total' is missing"),
-        expect.stringContaining("'id' is missing"),
-        expect.stringContaining('plaecd'),
-      ])
-    })
+    test.each([
+      [7, 'node_modules/.bin/tsc'],
+      [6, join(root, 'node_modules/typescript/bin/tsc')],
+    ])(
+      'lets TypeScript %i name the mistake in an enqueue, and keeps the released type of that method',
+      async (_, tsc) => {
+        const options = [
+          '--noEmit',
+          '--strict',
+          '--skipLibCheck',
+          '--module',
+          'nodenext',
+          '--target',
+          'esnext',
+          'typed.mts',
+        ]
+        const output = await runCommand('node', [tsc, ...options], { cwd }).catch(String)
+        expect(output.split(/^(?=typed\.mts)/m).filter((part) => part.startsWith('typed.mts'))).toEqual([
+          expect.stringContaining("'total' is missing"),
+          expect.stringContaining("'id' is missing"),
+          expect.stringContaining('plaecd'),
+        ])
+      },
+    )
 
     test('publishes an event in a test under Jest with default settings', async () => {
       const env = { DATABASE_URL: await freshDatabase() }

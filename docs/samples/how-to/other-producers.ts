@@ -3,7 +3,7 @@ import { createConsumer } from '@inorder/core/consumer'
 import { kafkaReceiver } from '@inorder/relay-kafka/platformatic'
 import pg from 'pg'
 
-export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 
 const bootstrapBrokers = [process.env.KAFKA_BROKER ?? 'localhost:9092']

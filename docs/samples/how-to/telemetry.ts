@@ -4,7 +4,7 @@ import { traceContext } from '@inorder/telemetry'
 import { serveMetrics } from '@inorder/telemetry/prometheus'
 import pg from 'pg'
 
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 const client = fromPg(pool)
 const outbox = createOutbox({ client, traceContext })

@@ -4,7 +4,7 @@ import pg from 'pg'
 import { z } from 'zod'
 
 declare const receiver: Receiver
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 
 const events = defineEvents(
   {

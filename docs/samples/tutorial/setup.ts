@@ -11,7 +11,7 @@ export const events = defineEvents(
 )
 
 export const redisUrl = process.env.REDIS_URL ?? 'redis://localhost'
-export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 export const client = fromPg(pool)
 export const outbox = createOutbox({ client, events })

@@ -58,7 +58,10 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
    */
   enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
   enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
-  /** Takes one event or a list. TypeScript 7 reports only the last overload, and with this one it names the mistake in a single event too. */
+  // With fewer than four overloads, TypeScript 5 and 6 would report a mistake against the overload with the fewest errors.
+  // eslint-disable-next-line @typescript-eslint/unified-signatures -- the line above says why
+  enqueue(tx: Tx, events: readonly Input[]): Promise<Enqueued[]>
+  /** Takes one event or a list. TypeScript reports only the last overload, and with this one it names the mistake in a single event too. */
   enqueue<Form = 'called'>(
     tx: Tx,
     events: ListUnlessCalled<Form, Input>,
@@ -115,15 +118,16 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   const traceHeaders = traceContext && withoutPromise('traceContext', traceContext, {})
   const sender = randomUUID().slice(0, 13)
   const waker = createWaker(client, names, sender, settings)
-  const relays = new Map<Relay, typeof announce>()
+  /** Each function tells a running relay of new events, and returns true if no other relay needs to hear of them. */
+  const relays = new Map<Relay, (slots: readonly number[] | undefined) => boolean>()
   const writtenSlots = new WrittenSlots()
   const log = new Log(settings)
   const notice = (message: string): void =>
     log.write({ level: 'warn', message, fields: { outbox: schema, signal: 'notice' } })
 
   function announce(slots: readonly number[] | undefined): void {
-    for (const toRelay of relays.values()) toRelay(slots)
-    waker.wake(slots)
+    const isTaken = [...relays.values()].map((toRelay) => toRelay(slots)).includes(true)
+    if (!isTaken) waker.wake(slots)
   }
 
   const wake = (): void => announce(undefined)
@@ -213,7 +217,8 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
         },
         sender,
         onRunning(running, toRelay) {
-          if (running) relays.set(relay, toRelay)
+          // With `topics`, the relay of another group may own the same slot for another topic.
+          if (running) relays.set(relay, (slots) => toRelay(slots) && own.topics === null)
           else relays.delete(relay)
         },
       })

@@ -185,8 +185,8 @@ export interface RelayOptions {
   readonly listen?: boolean
   /**
    * If true, the relay polls at once for every notification of new events. Otherwise notifications that keep coming share one poll
-   * every 25 ms. Turn it on if those milliseconds matter more to you than up to one more query for each transaction. Set it on the
-   * outboxes of your writers too. Default: the `lowLatency` of the outbox, or else `false`.
+   * every 10 ms. It costs up to one more query for each transaction, and helps only if the outboxes of your writers have it too.
+   * Default: the `lowLatency` of the outbox, or else `false`.
    */
   readonly lowLatency?: boolean
   /**

@@ -1,4 +1,4 @@
-import { createAllowance } from '../postgres/connection/allowance.ts'
+import { wakeUpAllowance } from '../postgres/connection/allowance.ts'
 import { openConnection } from '../postgres/connection/connection.ts'
 import { noop, sleep, within } from '../kit/waits.ts'
 import { Session } from '../postgres/connection/session.ts'
@@ -14,9 +14,6 @@ export interface Waker {
   close(): Promise<void>
 }
 
-/** Under load, one NOTIFY in this many ms. Each costs every listening relay a poll, and events wait half of it on average. */
-const everyMs = 35
-
 /** A wake-up is a hint: when it cannot be sent, the next poll is a little later. */
 const timeoutMs = 2000
 
@@ -31,9 +28,9 @@ export function createWaker(
   client: SqlConnector,
   names: Names,
   sender: string,
-  { lowLatency }: { readonly lowLatency?: boolean | undefined },
+  options: { readonly lowLatency?: boolean | undefined },
 ): Waker {
-  const allowance = createAllowance(lowLatency === true ? 0 : everyMs)
+  const allowance = wakeUpAllowance(options)
   const closed = new AbortController()
   let wanted: Set<number> | 'all' | undefined
   let active: Promise<void> | undefined

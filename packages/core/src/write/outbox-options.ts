@@ -67,8 +67,8 @@ export interface OutboxOptions<Tx, Db, Given extends Tx = Tx, Schemas extends Ev
   readonly serializeWrites?: boolean
   /**
    * If true, the outbox notifies the relays at once after every `transaction`, and its own relays poll at once. Otherwise commits
-   * that keep coming share one notification every 35 ms. Turn it on if those milliseconds matter more to you than up to two more
-   * statements for each transaction. Default: `false`.
+   * that keep coming share one notification every 10 ms. You will hardly need it: it saves a few milliseconds at most, and
+   * costs up to two more statements for each transaction. Default: `false`.
    */
   readonly lowLatency?: boolean
   /**

@@ -60,6 +60,23 @@ describe('a wake-up', () => {
     await expect.poll(() => heard.map(({ slots }) => slots)).toEqual([undefined])
   })
 
+  it.each([
+    ['is not sent for a slot that a relay of the same outbox holds', {}, false],
+    ['is sent if that relay has only some topics', { topics: ['orders'] }, true],
+  ])('%s', async (_, options, isSent) => {
+    await using fixture = await outboxFixture()
+    await using relay = fixture.relay({ ...onlyWakeUps, ...options })
+    await relay.start()
+    await fixture.when(() => fixture.signals.some(({ kind }) => kind === 'idle'))
+    await using heard = await listen(fixture)
+    await fixture.enqueue({ key: 'a', payload: 'x' })
+    await fixture.deliveries(1)
+    // Wake-ups arrive in their order, so this one for all slots comes last.
+    fixture.outbox.wake()
+    await expect.poll(() => heard.some(({ slots }) => slots === undefined)).toBe(true)
+    expect(heard.some(({ slots }) => slots !== undefined)).toBe(isSent)
+  })
+
   it('that still waits is sent when its outbox closes', async () => {
     await using fixture = await outboxFixture()
     await using heard = await listen(fixture)

@@ -39,10 +39,7 @@ export class HandlerConnections {
     return Math.max(0, connections + Math.min(spare, this.#options.handlers) - this.#abandoned)
   }
 
-  /**
-   * Whether the handlers are what waiting keys wait for, and not a rate limit. Several busy handlers leave part of the limit free
-   * for other handlers, but together they always use more than half of it.
-   */
+  /** Whether the handlers are what waiting keys wait for, and not a rate limit. Even then some are between two transactions. */
   get areBusy(): boolean {
     return this.#running + this.#abandoned > this.#options.share().connections / 2
   }

@@ -17,3 +17,14 @@ export function createAllowance(everyMs: number): Allowance {
     },
   }
 }
+
+/**
+ * Under load, a writer sends one wake-up in this many ms, and a relay follows one. It equals the default of `pollMinMs`, because a
+ * slower pace would make events with a wake-up wait longer than events without one.
+ */
+const wakeUpPaceMs = 10
+
+/** Paces the wake-ups of a writer, or the polls that follow them. */
+export function wakeUpAllowance({ lowLatency }: { readonly lowLatency?: boolean | undefined }): Allowance {
+  return createAllowance(lowLatency === true ? 0 : wakeUpPaceMs)
+}

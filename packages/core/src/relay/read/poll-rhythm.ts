@@ -1,4 +1,4 @@
-import { createAllowance } from '../../postgres/connection/allowance.ts'
+import { wakeUpAllowance } from '../../postgres/connection/allowance.ts'
 import { slotCount } from '../../postgres/schema/lane.ts'
 
 /**
@@ -23,8 +23,6 @@ export interface PollRhythm {
 }
 
 const quickMs = 500
-/** Below the interval of a writer's wake-ups, so that one writer does not wait twice. */
-const wakeUpsEveryMs = 25
 /** A poll can find an event before its wake-up arrives. This is how much later that may be. */
 const wakeUpDelayMs = 100
 /** After this long without any wake-up, none is waited for. */
@@ -33,9 +31,9 @@ const silentMs = 10_000
 export function createPollRhythm(
   minMs: number,
   maxMs: number,
-  { lowLatency }: { readonly lowLatency?: boolean | undefined } = {},
+  options: { readonly lowLatency?: boolean | undefined } = {},
 ): PollRhythm {
-  const allowance = createAllowance(lowLatency === true ? 0 : wakeUpsEveryMs)
+  const allowance = wakeUpAllowance(options)
   const announcedAt = new Float64Array(slotCount).fill(-Infinity)
   /** Slots with an event whose wake-up has not come, and since when. */
   const unannounced = new Map<number, number>()

@@ -5,7 +5,10 @@ import type { RateLimits } from './rate-limits.ts'
 
 /** The rules of a relay that concern what is in flight. */
 export interface InFlightRules {
-  /** If true, each batch is a single publish call, and the limits on what is in flight count calls instead of events. */
+  /**
+   * If true, each batch is a single publish call, and the limits on what is in flight count calls instead of events. Such calls are
+   * scarce, so the destinations share them evenly, and none is kept free.
+   */
   readonly countsCalls: boolean
   /** Returns a limit that takes the place of `maxInFlight` while it is lower. */
   readonly cap: () => number
@@ -20,6 +23,8 @@ export interface InFlightLimits extends Partial<InFlightRules> {
   readonly batchSize: number
   readonly batchBytes: number
   readonly slowMs: number
+  /** Returns the destinations whose keys wait only for room. */
+  readonly waiting?: () => Iterable<string>
 }
 
 /** Events of one key and one destination that are published in sequence, in one or several calls of the publisher. */
@@ -47,6 +52,8 @@ export interface Batch {
  * - While a destination answers quickly, those that lag share the room of one. Thousands of open calls cost memory and CPU.
  * - Destinations that hang give nothing back. So a destination with nothing in flight may send one event, as long as the calls
  *   that are not slow leave room for it.
+ *
+ * The first two rules keep room free, which suits hundreds of events in flight. With `countsCalls`, `evenShare` takes their place.
  */
 export interface InFlight {
   readonly events: number
@@ -133,6 +140,7 @@ export function createInFlight(
   const large = Math.min(limits.batchBytes * batchesOfAKey, maxInFlightBytes / 2)
 
   const mostSent = (): number => Math.min(maxInFlight, limits.cap?.() ?? Infinity)
+  const eventsOf = (destination: string): number => (perDestination.get(destination) ?? nothing).events
   const waitsForDatabase = (): boolean => events - unanswered >= maxUnsaved
 
   function recentLoads(): typeof recent {
@@ -142,7 +150,7 @@ export function createInFlight(
     lagging.clear()
     for (const [destination, own] of perDestination) {
       if (own.events === 0 && period > own.usedIn + periodsToLag) perDestination.delete(destination)
-      else if (period > own.lagsAfter && period < quickIn + periodsOfKeptRoom) lagging.add(destination)
+      else if (!countsCalls && period > own.lagsAfter && period < quickIn + periodsOfKeptRoom) lagging.add(destination)
     }
     return recent
   }
@@ -155,7 +163,7 @@ export function createInFlight(
 
   /** Whether a destination may send one event of this size although it has no share. */
   function mayBegin(destination: string, size: number): boolean {
-    if ((perDestination.get(destination) ?? nothing).events > 0) return false
+    if (eventsOf(destination) > 0) return false
     if (sent.events >= (limits.ceiling?.() ?? Infinity)) return false
     const { current, before } = recentLoads()
     const bytes = current.bytes + before.bytes
@@ -164,10 +172,24 @@ export function createInFlight(
     )
   }
 
+  /** Free calls go to the waiting destinations that have the fewest. So a destination shares them with those that have no more. */
+  function evenShare(destination: string, own: number): number {
+    const free = mostSent() - sent.events
+    if (free <= 0) return free
+    const rivals = [...(limits.waiting?.() ?? [])].filter((other) => other !== destination && eventsOf(other) <= own)
+    const shared = rivals.reduce((sum, other) => sum + eventsOf(other), free + own)
+    return Math.min(free, Math.ceil(shared / (rivals.length + 1)) - own)
+  }
+
+  function shareOf(destination: string, own: number): number {
+    if (countsCalls) return evenShare(destination, own)
+    return own === sent.events ? mostSent() - own : halfLeft(mostSent(), sent.events, own)
+  }
+
   function roomFor(destination: string, topic?: string): number {
     if (waitsForDatabase()) return 0
-    const own = (perDestination.get(destination) ?? nothing).events
-    const share = own === sent.events ? mostSent() - own : halfLeft(mostSent(), sent.events, own)
+    const own = eventsOf(destination)
+    const share = shareOf(destination, own)
     const room = share <= 0 && mayBegin(destination, 0) ? 1 : share
     const most = Math.min(maxInFlightPerDestination, laggingShare(destination, maxInFlight))
     return Math.min(room, most - own, rates?.room(destination, topic) ?? Infinity)

@@ -6,6 +6,8 @@ export interface RateLimits {
   has(destination: string): boolean
   /** How many events may be sent now; Infinity without a limit. */
   room(destination: string, topic?: string): number
+  /** Whether the last call of `room` found none. Unlike that call, this one books no turn. */
+  isReached(destination: string, topic?: string): boolean
   take(destination: string, events: number, topic?: string): void
   /** Destinations and topics at their limit, with the events a second of the whole group. */
   reached(): readonly { readonly destination: string; readonly perSecond: number }[]
@@ -105,6 +107,7 @@ export function createRateLimits({ budget, slots, now }: RateLimitsOptions): Rat
       const limited = ownLimit(destination, topic)
       return Math.min(roomOf(destination), limited === undefined ? Infinity : roomOf(limited))
     },
+    isReached: (destination, topic) => full.has(destination) || full.has(ownLimit(destination, topic) ?? destination),
     take(destination, events, topic) {
       const limited = ownLimit(destination, topic)
       takeOf(destination, events)

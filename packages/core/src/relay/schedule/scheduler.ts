@@ -13,7 +13,7 @@ import { firstOf, type Line } from './places.ts'
 import type { RateBudget } from './rate-budget.ts'
 import { createRateLimits, type RateLimits } from './rate-limits.ts'
 
-export interface SchedulerOptions extends Omit<InFlightLimits, 'slowMs'> {
+export interface SchedulerOptions extends Omit<InFlightLimits, 'slowMs' | 'waiting'> {
   readonly breakerMinMs: number
   readonly breakerMaxMs: number
   /** The outcomes of a batch are stored before the next batch of its key starts. */
@@ -79,7 +79,11 @@ export class Scheduler {
     })
     this.breakers = createBreakers({ minMs, maxMs })
     this.rates = createRateLimits({ budget, slots: () => slots.size, now })
-    this.inFlight = createInFlight({ ...options, slowMs: limits.slowMs }, now, this.rates)
+    this.inFlight = createInFlight(
+      { ...options, slowMs: limits.slowMs, waiting: () => this.#waitingForRoom() },
+      now,
+      this.rates,
+    )
   }
 
   /** How many batches are at the publisher. */
@@ -119,11 +123,16 @@ export class Scheduler {
     const batches: Batch[] = []
     if (now >= this.#restingUntil) this.#resumeDue()
     let probeAt = Infinity
-    // A copy, because a line that starts a key moves to the end.
-    for (const line of [...this.keys.places.active]) {
-      if (this.breakers.closed(line.destination)) this.#takeTurns(line, batches)
-      else probeAt = Math.min(probeAt, this.#probe(line, batches))
-    }
+    let before: number
+    do {
+      before = batches.length
+      // A copy, because a line that starts a key moves to the end.
+      for (const line of [...this.keys.places.active]) {
+        if (this.breakers.closed(line.destination)) this.#takeTurns(line, batches)
+        else probeAt = Math.min(probeAt, this.#probe(line, batches))
+      }
+      // A line may have left an even share for a later line that had too few keys to use it.
+    } while (this.#options.countsCalls === true && batches.length > before)
     return {
       batches,
       nextAt: Math.min(probeAt, this.#restingUntil, this.#options.isolation.waitsUntil(now), this.rates.nextAt()),
@@ -180,6 +189,14 @@ export class Scheduler {
 
   #route(destination: string, { topic }: EventRow): Route {
     return { destination, topic: this.#options.budget.limitedTopic(topic, destination) }
+  }
+
+  /** It includes lines whose keys are being read, or a slow destination would take their room during each read. */
+  #waitingForRoom(): Set<string> {
+    const lines = [...this.keys.places.active].filter(
+      ({ destination, topic }) => this.breakers.closed(destination) && !this.rates.isReached(destination, topic),
+    )
+    return new Set(lines.map(({ destination }) => destination))
   }
 
   #takeTurns(line: Line, batches: Batch[]): void {

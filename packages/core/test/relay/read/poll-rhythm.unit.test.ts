@@ -45,8 +45,8 @@ describe('the polls of a relay', () => {
 
   it('are shared by wake-ups that keep coming', () => {
     const { polls, delays } = play(every(5, { slot: 1, wakeUpMs: 0 }))
-    expect(Math.max(...delays)).toBeLessThanOrEqual(25)
-    expect(polls).toBeLessThanOrEqual(9000 / 25 + 10)
+    expect(Math.max(...delays)).toBeLessThanOrEqual(10)
+    expect(polls).toBeLessThanOrEqual(9000 / 10 + 10)
   })
 
   it('follow every wake-up immediately with lowLatency', () => {
