@@ -75,7 +75,7 @@ describe('a skipped event', () => {
     expect(await text('events --skipped')).toMatch(/^[^\n]*\n +1 +orders +a +paid +skipped[^\n]*\n$/)
     const status = await text('status')
     expect(status).toMatch(/skipped +handled\norders[ 0]+1 +~1\n.*skipped 1 event of type paid/s)
-    await run(`${/`inorder (replay.*?)`/.exec(status)?.[1] ?? ''} --yes`, own)
+    await run(`${/^ +inorder (replay .*)/m.exec(status)?.[1] ?? ''} --yes`, own)
     await expect.poll(() => own.effects()).toEqual(['b1', 'a1'])
   })
 })

@@ -266,7 +266,7 @@ it('does not take the copies of an earlier repair for a sign that an inbox has c
 it('advises nothing that would double the events of a key that has moved between inboxes', async () => {
   const { cli, replicas } = await delivered('a1', 'b1 b3', 'a1 b1 b2 b3')
   expect.soft((await cli('why b')).stdout).toMatch(/^(?!.*replay).*an inbox that you have not named.*inorder verify /s)
-  expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).toContain('Do not replay')
+  expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).not.toContain('replay')
   await replicas[0]?.stop()
   const { stdout } = await cli('verify --grace 0')
   expect.soft(stdout).toMatch(/billing\/eu is stopped.*let it catch up first/)

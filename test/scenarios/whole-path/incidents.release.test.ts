@@ -41,7 +41,7 @@ const statements: Readonly<Record<Fact, Partial<Record<Source, RegExp>>>> = {
   'no relay runs': { ...inEach(/No relay is (running|alive)/, ...verdicts, 'health', 'doctor'), relays: /No relay/ },
   'no replica runs': inEach(/No replica (of the consumer )?(is|has)/, ...verdicts, 'relays', 'doctor'),
   'billing cannot be read': inEach(
-    /billing:? (cannot|could not) be read|billing was not verified: Cannot reach/,
+    /billing:? (cannot|could not) be read|billing was not verified: .*Cannot reach/,
     ...verdicts,
     ...tabs,
     ...whys,
