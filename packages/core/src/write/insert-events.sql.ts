@@ -43,8 +43,9 @@ from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::tex
 cross join lateral (select coalesce(given.available_at, clock_timestamp() + given.delay_ms * interval '1 ms') available_at) schedule
 order by given.position
 ${onConflict(events)}
-returning id, event_id`
+returning id, event_id, pg_backend_pid()`
   return {
+    directName: statementName('insert', text),
     text,
     values: [
       events.map(({ eventId }) => eventId),

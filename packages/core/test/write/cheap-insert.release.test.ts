@@ -10,14 +10,19 @@ function poolOf(url: string, max = 1): pg.Pool {
   return pool
 }
 
-/** Enqueues one event in each of several transactions. With `busy`, another statement is in flight, so it needs the guard. */
-async function write(pool: pg.Pool, times: number, { schema = 'outbox', busy = false } = {}): Promise<void> {
+/** Enqueues one event, or a list, in each of several transactions. With `busy`, another statement is in flight, so it needs the guard. */
+async function write(
+  pool: pg.Pool,
+  times: number,
+  { schema = 'outbox', busy = false, events = 1 } = {},
+): Promise<void> {
   await using outbox = createOutbox({ client: fromPg(pool), schema })
   for (let number = 0; number < times; number++)
     await outbox.transaction(pool, async (tx) => {
       const other = busy ? tx.query('select 1') : undefined
-      const { id } = await outbox.enqueue(tx, { topic: 'orders', key: 'k', payload: number })
-      expect(id).toMatch(/^\d+$/)
+      const list = Array.from({ length: events }, () => ({ topic: 'orders', key: 'k', payload: number }))
+      const ids = (await outbox.enqueue(tx, list)).map(({ id }) => id)
+      expect(ids).toEqual(list.map((): unknown => expect.stringMatching(/^\d+$/)))
       await other
     })
 }
@@ -29,10 +34,15 @@ async function preparedInserts(pool: pg.Pool): Promise<number[]> {
   return rows.map(({ runs }) => runs)
 }
 
-describe('the insert of one event', () => {
-  it.each([false, true])('is prepared on a direct connection from its second use on (guarded: %s)', async (busy) => {
+describe('the insert of events', () => {
+  it.each([
+    { events: 1, busy: false },
+    { events: 1, busy: true },
+    { events: 2, busy: false },
+    { events: 2, busy: true },
+  ])('is prepared on a direct connection from its second use on ($events events, guarded: $busy)', async (row) => {
     const pool = poolOf(await freshOutbox())
-    await write(pool, 5, { busy })
+    await write(pool, 5, row)
     expect(await preparedInserts(pool)).toEqual([4])
   })
 
@@ -59,9 +69,9 @@ describe('the insert of one event', () => {
     const url = new URL(await freshOutbox())
     await using pooler = await startPgBouncer({ port: Number(url.port), settings: { default_pool_size: '1' } })
     const pool = new pg.Pool({ connectionString: pooler.url(url.pathname.slice(1)), max: 4 })
-    await Promise.all([1, 2, 3, 4].map(() => write(pool, 5)))
+    await Promise.all([1, 1, 2, 2].map((events) => write(pool, 5, { events })))
     expect((await pool.query('select from pg_prepared_statements')).rowCount).toBe(0)
-    expect((await pool.query('select from outbox.events')).rowCount).toBe(20)
+    expect((await pool.query('select from outbox.events')).rowCount).toBe(30)
     await pool.end()
   })
 })

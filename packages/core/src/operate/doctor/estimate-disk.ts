@@ -19,6 +19,12 @@ const dayMs = 86_400_000
 /** The header and the columns of fixed length take about 120 bytes of a row, and its index entries about 100. */
 const fixedBytes = 220
 
+/**
+ * Publishing writes each row a second time, and a table that is vacuumed regularly keeps about this much room for that. If a table
+ * is larger still, the cause does not grow with the events: the size of the empty schema, a vacuum that is due, or a purge.
+ */
+const mostSlack = 1.25
+
 /** Projects the sampled events over the retention of their topics. */
 export function estimateDisk(facts: DiskFacts, rules: readonly Rule[]): DiskEstimate {
   const { periods, observedMs, tableBytes, tableRows } = facts
@@ -42,8 +48,7 @@ export function estimateDisk(facts: DiskFacts, rules: readonly Rule[]): DiskEsti
     }
   }
   const packedBytes = total.events > 0 ? total.bytes / total.events : fixedBytes
-  // Publishing writes each row a second time, so a table can take twice its packed size. More free space is left over from a purge.
-  const slack = tableRows > 0 ? Math.min(2, Math.max(1, tableBytes / tableRows / packedBytes)) : 1
+  const slack = tableRows > 0 ? Math.min(mostSlack, Math.max(1, tableBytes / tableRows / packedBytes)) : 1
   return {
     eventsPerDay: Math.round((total.events * dayMs) / observedMs),
     bytesPerEvent: Math.round(packedBytes * slack),

@@ -41,6 +41,16 @@ it('a table that has reached its retention is estimated at its real size, from a
   expect(Number(plan?.['Shared Hit Blocks']) + Number(plan?.['Shared Read Blocks'])).toBeLessThan(800)
 })
 
+it('the empty schema and the dead rows of a young table are not projected onto every event', async () => {
+  await using fixture = await outboxFixture()
+  await publish(fixture, 3000, 2)
+  await fixture.pool.query('update outbox.events set attempts = attempts; analyze outbox.events')
+  const { evidence } = (await look(fixture)) ?? {}
+  expect(Number(evidence?.tableBytes) / 3000).toBeGreaterThan(1200)
+  // In the benchmark, an event takes about 400 bytes more than its payload.
+  expect(Number(evidence?.bytesPerEvent) / (300 + 400)).toBeCloseTo(1, 1)
+})
+
 it.each([0, 3000])('%i events in the first minute give no estimate', async (events) => {
   await using fixture = await outboxFixture()
   await publish(fixture, events, 0.01)
