@@ -47,11 +47,16 @@ const isWhole = ({ destination }: Outage): boolean => destination === '*'
 const continues = ({ relay, publish }: Vocabulary): string =>
   `Nothing is lost: the ${relay}s then ${publish} everything in order.`
 
+/** A relay without events to publish may not have noticed an outage yet, so it is no proof that the broker is up. */
+const stopRelay = ({ host, pid }: RelayFacts): string =>
+  `If the other relays reach the broker, stop the relay on ${host} (process ${String(pid)}), so that they take over its keys. Otherwise fix what the error names`
+
 function brokerLost({ nowMs, relays, counted, terms }: VerdictFacts): Judged | undefined {
   const cut = relays.filter((relay) => outagesOf(relay, nowMs).some(isWhole))
   const outages = cut.flatMap((relay) => outagesOf(relay, nowMs).filter(isWhole))
   if (outages[0] === undefined) return undefined
   const working = groupsOf(relays.filter((relay) => !cut.includes(relay)))
+  const replaceable = terms.isInbox ? undefined : cut.find(({ group }) => working.includes(group))
   const some =
     cut.length === relays.length ? '' : ` to ${String(cut.length)} of ${String(relays.length)} ${terms.relay}s`
   return {
@@ -60,7 +65,7 @@ function brokerLost({ nowMs, relays, counted, terms }: VerdictFacts): Judged | u
     sentence: `${capital(terms.broker)} is unavailable${some}.`,
     sinceMs: earliest(outages.map(({ sinceMs }) => sinceMs)),
     error: outages[0].cause,
-    action: `${terms.fixBroker}. ${continues(terms)}`,
+    action: `${replaceable === undefined ? terms.fixBroker : stopRelay(replaceable)}. ${continues(terms)}`,
     event: longestDue(rowsIn(counted, 'ready').filter(({ topic }) => isServed(cut, topic))).example,
     entries: cut.flatMap((relay) => outagesOf(relay, nowMs)),
     stoppedGroups: groupsOf(cut).filter((group) => !working.includes(group)),
