@@ -1,4 +1,4 @@
-# A relay that takes its settings from the environment: docs/how-to/deploy.md
+# A relay that takes its settings from the environment: docs/topics/run-a-relay.md
 FROM node:22-slim AS build
 # One name, as in --build-arg BROKER=kafka, makes a smaller image.
 ARG BROKER="kafka rabbitmq redis-streams sqs-fifo"

@@ -3,7 +3,7 @@ import { parse, View } from 'vega'
 import { compile, type TopLevelSpec } from 'vega-lite'
 
 const results = new URL('../../benchmarks/results/peers.json', import.meta.url)
-export const chartFolder = new URL('../explanation/charts/', import.meta.url)
+export const chartFolder = new URL('../../benchmarks/results/charts/', import.meta.url)
 /** With its own background, one image is readable on light and dark pages. */
 const colours = { background: '#ffffff', text: '#3c3c43', grid: '#e2e2e3', ours: '#3451b2', others: '#a8b1c4' }
 

@@ -3,10 +3,9 @@ import { dirname, join } from 'node:path'
 import { pageText, titleOf } from './page-text.ts'
 
 const sections: readonly (readonly [folder: string, title: string])[] = [
-  ['tutorial/', 'Tutorial'],
-  ['how-to/', 'How-to'],
+  ['manual/', 'The manual'],
+  ['topics/', 'Topics'],
   ['reference/', 'Reference'],
-  ['explanation/', 'Explanation'],
   ['contributing/', 'For contributors'],
   ['', 'More'],
 ]

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { pageText, titleOf } from './page-text.ts'
 
@@ -12,38 +12,38 @@ interface Entry {
   readonly items?: readonly Entry[]
 }
 
-/** The rows of the README's table "Read on", each with the pages that it links to. */
-const groups = [...pageText(join(docs, '../README.md')).matchAll(/^\| ([\w ]+) \| (\[.+\]\(docs\/.+) \|$/gm)].map(
-  ([, text = '', links = '']) => ({
-    text,
-    pages: [...links.matchAll(/\(docs\/(.+?)\.md\)/g)].map(([, page = '']) => page),
-  }),
-)
+const brokers = ['kafka', 'sqs-fifo', 'rabbitmq', 'redis-streams'].map((name) => `reference/${name}`)
+const lookedUp = [...indexed('reference'), 'reference/conformance', 'reference/http', 'reference/memory']
 
-/** These folders have pages that the README does not list. Readers look up one at a time, so they start collapsed. */
-const otherFolders = {
-  'More reference': 'reference',
-  'For contributors': 'contributing',
-  Decisions: 'contributing/decisions',
+/** Everyone reads the first two groups. Readers look up one page at a time in the other groups, so those start collapsed. */
+const groups: Readonly<Record<string, readonly string[]>> = {
+  'The manual': pagesIn('manual'),
+  'Your broker': brokers,
+  Topics: indexed('topics'),
+  Reference: lookedUp,
+  'For contributors': pagesIn('contributing'),
+  Decisions: pagesIn('contributing/decisions'),
 }
 
-export const sidebar: readonly Entry[] = [
-  ...groups.map(({ text, pages }) => ({ text, collapsed: false, items: pages.map(entryOf) })),
-  ...Object.entries(otherFolders).map(([text, folder]) => ({
-    text,
-    collapsed: true,
-    items: unlistedPages(folder).map(entryOf),
-  })),
-]
+export const sidebar: readonly Entry[] = Object.entries(groups).map(([text, pages], place) => ({
+  text,
+  collapsed: place > 1,
+  items: pages.map(entryOf),
+}))
 
 function entryOf(page: string): Entry {
   return { text: titleOf(pageText(join(docs, `${page}.md`))), link: `/${page}` }
 }
 
-function unlistedPages(folder: string): string[] {
+function pagesIn(folder: string): string[] {
   return readdirSync(join(docs, folder))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `${folder}/${name.replace(/\.md$/, '')}`)
-    .filter((page) => !groups.some(({ pages }) => pages.includes(page)))
     .toSorted()
+}
+
+/** The index of a folder, followed by the pages of the site that its table lists. */
+function indexed(folder: string): string[] {
+  const rows = pageText(join(docs, folder, 'index.md')).matchAll(/^\| \[.+?\]\((?!\.\.\/\.\.)(.+?)\.md\)/gm)
+  return ['index', ...[...rows].map(([, page = '']) => page)].map((page) => posix.join(folder, page))
 }

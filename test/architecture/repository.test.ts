@@ -96,11 +96,12 @@ test.each([
   ['Redis', 'relay-redis-streams'],
   ['HTTP', 'relay-http'],
 ])('each way in which order can break on %s is listed with its test', (broker, folder) => {
-  const sections = read(`packages/${folder}/README.md`).split(/^#+ /m)
+  const pages = [`packages/${folder}/README.md`, 'docs/contributing/how-adapters-keep-order.md']
+  const sections = pages.flatMap((page) => read(page).split(/^#+ /m))
   const linesUnder = (title: string): string[] =>
     sections.find((each) => each.startsWith(`${title}\n`))?.split('\n') ?? []
   const [header, , ...situations] = linesUnder('When order can break').filter((line) => line.startsWith('|'))
-  const prevented = linesUnder('What the adapter already prevents').filter((line) => line.startsWith('- '))
+  const prevented = linesUnder(broker).filter((line) => line.startsWith('- '))
   expect(header).toBe('| Situation | What happens to order | What you should do |')
   expect(situations.length).toBeGreaterThan(4)
   expect(prevented.length).toBeGreaterThan(2)

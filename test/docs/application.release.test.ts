@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { available, freePort, freshDatabase, startProgram, startRabbitMq } from '@inorder/harness'
 import pg from 'pg'
-import { expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 
 const read = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
-const page = read('how-to/a-real-application.md')
+const page = read('manual/3-a-real-service.md')
 
 async function start(file: string, RABBITMQ_URL = '') {
   const DATABASE_URL = await freshDatabase(read('samples/application/tables.sql'))
@@ -31,37 +31,56 @@ function spansOf(stdout: string) {
   }))
 }
 
-test.skipIf(!available('rabbitmq'))(
-  'the requests on the page lead to a paid invoice, with metrics and one trace for each request',
-  { timeout: 240_000 },
-  async () => {
+type Service = Awaited<ReturnType<typeof start>>
+
+/** Sends the requests of the page, and returns both services when billing has the paid invoice. */
+async function placeAndPay(suffix: string, brokerUrl: string): Promise<[orders: Service, billing: Service]> {
+  const orders = await start(`orders${suffix}.ts`, brokerUrl)
+  await expect.poll(orders.liveness, { timeout: 90_000 }).toBe(200)
+  const requests = [...page.matchAll(/^\$ curl localhost:3000(\S+) --json '(.+)'\n(.+)$/gm)]
+  expect(requests).toHaveLength(2)
+  for (const [, path = '', body = '', answer] of requests)
+    expect(await (await orders.post(path, body)).text()).toBe(answer)
+  expect((await orders.post('/payments', '{"orderId":1}')).status).toBe(404)
+  expect((await orders.post('/orders', '{}')).status).toBe(400)
+
+  // Billing starts last, because the page says that events wait in the outbox until its queue exists.
+  const billing = await start(`billing${suffix}.ts`, brokerUrl)
+  const pool = new pg.Pool({ connectionString: billing.DATABASE_URL })
+  onTestFinished(() => pool.end())
+  await expect
+    .poll(async () => (await pool.query<object>('table invoices')).rows, { timeout: 90_000 })
+    .toEqual([{ order_id: 1, total: 10, paid: true }])
+  return [orders, billing]
+}
+
+async function stopCleanly(service: Service, signal: NodeJS.Signals): Promise<string> {
+  service.process.kill(signal)
+  const ended = await service.end
+  expect(ended).toMatchObject({ how: 0, stderr: '' })
+  return ended.stdout
+}
+
+describe.skipIf(!available('rabbitmq'))('the requests on the page lead to a paid invoice', { timeout: 240_000 }, () => {
+  test('and both services answer their probes, and stop cleanly', async () => {
     await using broker = await startRabbitMq()
-    const orders = await start('orders.ts', broker.url)
-    await expect.poll(orders.liveness, { timeout: 90_000 }).toBe(200)
-    const requests = [...page.matchAll(/^\$ curl localhost:3000(\S+) --json '(.+)'\n(.+)$/gm)]
-    expect(requests).toHaveLength(2)
-    for (const [, path = '', body = '', answer] of requests)
-      expect(await (await orders.post(path, body)).text()).toBe(answer)
-    expect((await orders.post('/payments', '{"orderId":1}')).status).toBe(404)
-    expect((await orders.post('/orders', '{}')).status).toBe(400)
+    const [orders, billing] = await placeAndPay('', broker.url)
+    await expect.poll(billing.liveness).toBe(200)
+    await Promise.all([stopCleanly(orders, 'SIGINT'), stopCleanly(billing, 'SIGTERM')])
+  })
 
-    // Billing starts last, because the page says that events wait in the outbox until its queue exists.
-    const billing = await start('billing.ts', broker.url)
-    for (const service of [orders, billing]) {
-      await expect.poll(service.metrics, { timeout: 90_000 }).toContain('outcome="acknowledged"} 2\n')
-      service.process.kill(service === orders ? 'SIGINT' : 'SIGTERM')
-      expect(await service.end).toMatchObject({ how: 0, stderr: '' })
-    }
-    const pool = new pg.Pool({ connectionString: billing.DATABASE_URL })
-    onTestFinished(() => pool.end())
-    expect((await pool.query('table invoices')).rows).toEqual([{ order_id: 1, total: 10, paid: true }])
+  test('with metrics and one trace for each request, if the services have telemetry', async () => {
+    await using broker = await startRabbitMq()
+    const [orders, billing] = await placeAndPay('-with-telemetry', broker.url)
+    for (const { metrics } of [orders, billing])
+      await expect.poll(metrics, { timeout: 90_000 }).toContain('outcome="acknowledged"} 2\n')
 
-    const requested = spansOf((await orders.end).stdout).slice(0, 2)
-    const handled = spansOf((await billing.end).stdout)
+    const requested = spansOf(await stopCleanly(orders, 'SIGINT')).slice(0, 2)
+    const handled = spansOf(await stopCleanly(billing, 'SIGTERM'))
     expect(requested.map(({ name }) => name)).toEqual(['POST /orders', 'POST /payments'])
     expect(handled).toEqual(requested.map(({ traceId }) => ({ traceId, name: 'process orders' })))
-  },
-)
+  })
+})
 
 test('the test of the handlers passes', async () => {
   const { how, stdout } = await (await start('handlers.test.ts')).end

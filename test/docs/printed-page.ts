@@ -6,6 +6,8 @@ export interface PrintedPage {
   readonly text: string
   /** The contents of the code blocks in this language, from top to bottom. */
   blocks(language: string): string[]
+  /** The blocks of commands from top to bottom, each with the output that the page shows directly below it. */
+  steps(): { readonly commands: string; readonly output: string | undefined }[]
   /** The text between this heading and the next heading of any level. Code blocks in numbered lists lose their indentation. */
   section(heading: string): PrintedPage
   /** Writes each block that follows the words "Save this as" into the folder, and returns the paths. */
@@ -28,6 +30,11 @@ function pageOf(text: string): PrintedPage {
       [...text.matchAll(/^```(\w+)\n([^]*?)^```$/gm)].flatMap(([, given, code = '']) =>
         given === language ? code : [],
       ),
+    steps: () =>
+      [...text.matchAll(/^```sh\n([^]*?)^```$(?:\s+```text\n([^]*?)^```$)?/gm)].map(([, commands = '', output]) => ({
+        commands,
+        output,
+      })),
     saveFiles: (folder) =>
       [...text.matchAll(/Save this as `(.+?)`:[^`]*```\w+\n([^]*?)^```$/gm)].map(([, name = '', code = '']) => {
         writeFileSync(join(folder, name), code)

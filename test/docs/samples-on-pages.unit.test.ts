@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { conformanceCases } from '@inorder/conformance'
@@ -18,8 +18,12 @@ function read(...path: string[]): string {
 const pages = ownFiles(docs)
   .filter((path) => path.endsWith('.md') && !/^reference\/api\/|^\.vitepress\//.test(path))
   .concat(readdirSync(join(root, 'packages')).map((name) => `../packages/${name}/README.md`))
-  // readme-snippets.release.test.ts compiles this one with each library.
-  .filter((path) => path !== 'how-to/use-your-database-library.md')
+
+/** These blocks name no file. readme-snippets.release.test.ts compiles the first kind, and tutorial.release.test.ts applies the second. */
+const testedElsewhere: Readonly<Record<string, string>> = {
+  'manual/6-your-database-library.md': 'ts',
+  'manual/1-tutorial.md': 'diff',
+}
 
 interface Block {
   readonly language: string
@@ -42,7 +46,7 @@ describe.each(pages)('the page %s', (page) => {
 
   test('shows only code from files that are compiled and tested', () => {
     for (const { file, language, code } of blocks) {
-      if (file === undefined && (notCode.has(language) || language === 'sh')) continue
+      if (file === undefined && (notCode.has(language) || ['sh', testedElsewhere[page]].includes(language))) continue
       expect(file, `A sample that names no file:\n${code}`).toBeDefined()
       expect(read(root, file ?? ''), `${file} has not:\n${code}`).toContain(code)
     }
@@ -54,9 +58,7 @@ describe.each(pages)('the page %s', (page) => {
     for (const command of [...commands, ...inlineCommands(read(docs, page))]) {
       const [, script] = /^npm run ([\w-]+)/.exec(command) ?? []
       if (script !== undefined) expect(Object.keys(scripts), command).toContain(script)
-      const [, program] = /^npx tsx (\S+)/.exec(command) ?? []
-      if (program !== undefined) expect(existsSync(join(docs, 'samples/tutorial', program)), command).toBe(true)
-      expect(command).toMatch(/^(npm|npx|node|mkdir|export|docker|git|psql) /)
+      expect(command).toMatch(/^(npm|npx|node|export|docker|git|psql) /)
     }
   })
 })

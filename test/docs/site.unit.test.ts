@@ -58,19 +58,19 @@ function link(page: string, href: string): Token {
 }
 
 test('a link from a page to a missing file of the repository fails the build', () => {
-  expect(() => link('how-to/consume.md', '../../examples/nowhere')).toThrow('examples/nowhere, which does not exist')
+  expect(() => link('manual/5-consume.md', '../../examples/nowhere')).toThrow('examples/nowhere, which does not exist')
 })
 
 test('a link to a file of the repository leads to the repository, not to the site', () => {
-  const { tag, attrs } = link('how-to/consume.md', '../../examples/redis-streams')
+  const { tag, attrs } = link('manual/5-consume.md', '../../examples/redis-streams')
   expect(tag === 'span' || JSON.stringify(attrs).includes('https://')).toBe(true)
-  expect(link('how-to/consume.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
+  expect(link('manual/5-consume.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
 })
 
 test.each([['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break']])(
   'a link to %s leads to its page on the site',
   (href, page) => {
-    expect(link('faq.md', href).attrs).toEqual([['href', page]])
+    expect(link('index.md', href).attrs).toEqual([['href', page]])
   },
 )
 
@@ -97,17 +97,25 @@ test('the title of a page comes from its front matter or first heading only', ()
 
 test('llms.txt lists the pages by folder, each as text with its includes', async () => {
   const out = folder()
-  await writeLlmsText({ srcDir: docs, outDir: out, pages: ['index.md', 'reference/kafka.md', 'faq.md'] })
+  await writeLlmsText({ srcDir: docs, outDir: out, pages: ['index.md', 'reference/kafka.md', 'how-to/alerts.md'] })
   expect(readFileSync(join(out, 'llms.txt'), 'utf8')).toMatch(
-    /^# Inorder\n\n> .+\n\n## Reference\n\n- \[Kafka\]\(reference\/kafka\.md\)\n\n## More\n\n- \[FAQ\]\(faq\.md\)\n$/,
+    /^# Inorder\n\n> .+\n\n## Reference\n\n- \[Kafka\]\(reference\/kafka\.md\)\n\n## More\n\n- \[Alerts\]\(how-to\/alerts\.md\)\n$/,
   )
   expect(readFileSync(join(out, 'reference/kafka.md'), 'utf8')).toContain('## When order can break')
 })
 
-test('every page is in the sidebar once, so a new guide needs its link in the README', () => {
-  const pages = ownFiles(docs).filter((path) => path.endsWith('.md') && !/^(index\.md|reference\/api\/)/.test(path))
+test('every page is in the sidebar once, so a new topic needs its row in the index', () => {
+  const unlisted = /^(index\.md|reference\/(api\/|older-releases))/
+  const pages = ownFiles(docs).filter((path) => path.endsWith('.md') && !unlisted.test(path))
   const listed = sidebar.flatMap(({ items = [] }) => items.map(({ link = '' }) => `${link.slice(1)}.md`))
   expect(listed.toSorted()).toEqual(pages.toSorted())
+})
+
+test('the README links the eight pages of the manual in order', () => {
+  const readme = readFileSync(join(docs, '../README.md'), 'utf8')
+  const numbered = [...readme.matchAll(/^\d\. \[.+?\]\(docs(\/.+?)\.md\)/gm)].map(([, page]) => page)
+  expect(numbered).toHaveLength(8)
+  expect(numbered).toEqual(sidebar[0]?.items?.map(({ link }) => link))
 })
 
 test('the tracked charts show the saved comparison', async () => {

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { available, type Program } from '@inorder/harness'
 import { expect, test } from 'vitest'
@@ -5,7 +6,15 @@ import { openEmptyProject, pressCtrlC } from '../install/readme-install.ts'
 import { emptyServers, expectReadmeOutput, readme } from '../scenarios/readme-programs.ts'
 import { printedPage, shownOutput } from './printed-page.ts'
 
-const tutorial = printedPage('docs/tutorial/first-event.md')
+const tutorial = printedPage('docs/manual/1-tutorial.md')
+
+/** Makes the changes of the tutorial's diffs in a program. */
+function patched(program: string): string {
+  const sideOf = (diff: string, dropped: RegExp): string => diff.replaceAll(dropped, '').replaceAll(/^./gm, '')
+  return tutorial
+    .blocks('diff')
+    .reduce((text, diff) => text.replace(sideOf(diff, /^\+.*\n/gm), sideOf(diff, /^-.*\n/gm)), program)
+}
 
 test.skipIf(!available('redis', { own: true }))(
   'the README and then the tutorial work as printed, from packed tarballs and in one database',
@@ -18,13 +27,10 @@ test.skipIf(!available('redis', { own: true }))(
     await expectReadmeOutput((file) => project.start(`node ${file}`, project.folder, env))
     expect(await rows('table invoices')).toEqual([{ order_id: 1, total: 25, paid: true }])
 
-    // The test has its own servers in place of Docker's, and keeps the README's clone, as the tutorial allows.
-    const [install = '', ...steps] = tutorial.blocks('sh')
-    await project.type(`cd ..\n${install.replace(/^git clone.*/m, '')}`)
-    const folder = join(project.folder, '../first-event')
-    tutorial.saveFiles(folder)
-    const commands = steps.flatMap((step) => step.split('\n')).filter((line) => line.startsWith('npx '))
-    const [, ...outputs] = tutorial.blocks('text')
+    // The test has its own servers in place of Docker's.
+    const commands = tutorial.blocks('sh').flatMap((block) => block.match(/^(?:node|npx) .*/gm) ?? [])
+    const outputs = tutorial.blocks('text')
+    const { folder } = project
 
     /** Starts the next command of the page, which must contain these words. */
     function start(words: string): Program {
@@ -41,29 +47,28 @@ test.skipIf(!available('redis', { own: true }))(
       await expect.poll(printed, { timeout: 90_000 }).toMatch(shownOutput(outputs.shift() ?? 'a missing block'))
     }
 
-    await run('parcel-1')
-    await expectNextOutput(await run('events'))
-    const relay = start('relay.ts')
-    await expectNextOutput(relay)
-    const broken = start('tracking.ts parcel-2')
-    await expectNextOutput(broken)
-
-    await run('parcel-2')
-    await expect.poll(broken.printed).toContain('blocks its key')
-    await run('parcel-3')
+    const consumerFile = join(folder, 'consume.mjs')
+    const original = readFileSync(consumerFile, 'utf8')
+    writeFileSync(consumerFile, patched(original))
+    const broken = start('consume.mjs')
+    await run('write.mjs')
+    await expect.poll(broken.printed, { timeout: 90_000 }).toContain('blocks its key')
+    await run('write.mjs')
     await expectNextOutput(broken)
     await expectNextOutput(await run('why'))
     await pressCtrlC(broken)
-    const fixed = start('tracking.ts')
+    writeFileSync(consumerFile, original)
+    const fixed = start('consume.mjs')
     await run('requeue')
     await expectNextOutput(fixed)
 
     await redis.kill()
-    await run('parcel-4')
-    await expectNextOutput(relay)
+    const waiting = start('write.mjs')
+    await expectNextOutput(waiting)
+    await pressCtrlC(waiting)
     await redis.restart()
-    await expectNextOutput(fixed)
-    await expect.poll(() => rows('table tracking_steps')).toHaveLength(8)
+    await expectNextOutput(await run('write.mjs'))
+    await expect.poll(() => rows('select from invoices where paid'), { timeout: 90_000 }).toHaveLength(5)
     await expectNextOutput(await run('verify'))
     expect([...commands, ...outputs]).toEqual([])
   },

@@ -78,7 +78,7 @@ test.skipIf(!available('redis', { own: true }))(
       INORDER_HTTP_PORT: String(await freePort()),
     }
     const [entry = ''] = wordsOf(declared.ENTRYPOINT)
-    const page = await read('docs/how-to/deploy.md')
+    const page = await read('docs/topics/run-a-relay.md')
     const commands = [...page.matchAll(/^docker run --rm .*? inorder (.+)$/gm)].map(([, words = '']) =>
       words.split(' '),
     )

@@ -24,7 +24,7 @@ const packages = [
   'react-dom@19',
 ]
 
-/** The files of an application, as docs/how-to/use-the-dashboard.md shows them. */
+/** The files of an application, as docs/topics/dashboard.md shows them. */
 const files = {
   'dashboard.mjs': `
 import { fromPg } from '@inorder/core'

@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 /** An empty folder outside the checkout, and a repository whose branch `main` has the working tree. */
 export interface EmptyProject extends AsyncDisposable {
   readonly folder: string
-  /** The code block of the README or the install page that begins with these words, with the address of that repository. */
+  /** The code block of the README or the page about packages that begins with these words, with the address of that repository. */
   block(begin: string): string
   /** Runs commands in the project, without the tools and npm's variables of this checkout. `pnpm` is our version. */
   type(commands: string): Promise<string>
@@ -27,7 +27,7 @@ export async function openEmptyProject(): Promise<EmptyProject> {
   await mkdir(folder)
   for (const file of ownFiles(root)) await cp(join(root, file), join(origin, file))
   await commitAll(origin)
-  const pages = ['README.md', 'docs/how-to/install.md'].map((page) => readFile(join(root, page), 'utf8'))
+  const pages = ['README.md', 'docs/reference/packages.md'].map((page) => readFile(join(root, page), 'utf8'))
   const readme = (await Promise.all(pages)).join('\n').replaceAll('REPOSITORY_URL', pathToFileURL(origin).href)
   const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
     packageManager: string
@@ -45,7 +45,7 @@ export async function openEmptyProject(): Promise<EmptyProject> {
     folder,
     block(begin) {
       const found = readme.split(/^```\w*\n/m).find((part) => part.startsWith(begin))
-      if (found === undefined) throw new Error(`No code block of README.md or install.md begins with "${begin}".`)
+      if (found === undefined) throw new Error(`No code block of README.md or packages.md begins with "${begin}".`)
       return found
     },
     type: (commands) =>

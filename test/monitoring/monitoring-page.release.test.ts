@@ -30,7 +30,9 @@ describe.skipIf(!available('promtool'))('the configuration on the page about mon
 })
 
 test.skipIf(!available('promtool'))('Prometheus accepts the queries of the dashboard and of the guides', async () => {
-  const pages = ['monitoring', 'deploy'].map((name) => readFileSync(`${docs}how-to/${name}.md`, 'utf8')).join('\n')
+  const pages = ['logs-metrics-traces', 'scale']
+    .map((name) => readFileSync(`${docs}topics/${name}.md`, 'utf8'))
+    .join('\n')
   const inGuides = pages.match(/^\w+.*\(outbox_.*\)$/gm) ?? []
   expect(inGuides.length).toBeGreaterThan(3)
   const inPanels = panelRows.flatMap(({ panels }) => panels.flatMap(({ queries }) => queries.map(({ expr }) => expr)))

@@ -17,7 +17,7 @@ export function brokersPage(conformance: ConformanceResult): string {
   return `# What has been tested on each broker?
 
 This page lists the versions that Inorder is tested with, and the results of each adapter under faults. To compare the brokers, read
-[Choose a broker](../how-to/choose-a-broker.md). \`npm run generate -- brokers\` writes this page from saved test results and from
+[The brokers compared](../reference/choose-a-broker.md). \`npm run generate -- brokers\` writes this page from saved test results and from
 the lists in \`tools/brokers-page/\`.
 
 ## Versions and services

@@ -48,7 +48,13 @@ export const testedVersions: readonly TestedVersions[] = [
     untested: 'Failover of a node to its standby, and hosted Citus',
   },
   {
-    system: 'Older database libraries',
+    system: 'Database libraries',
+    suite:
+      'pg 8.23, postgres.js 3.4 and 4.3, Prisma 7.10 and 8.0, Drizzle 0.45, Kysely 0.28 and 0.29, Knex 3.3, TypeORM 1.1, MikroORM 6.6 and 7.2, and Sequelize 6.37',
     once: 'Commit, rollback and a relay with pg 8.0, Prisma 6.19, Drizzle 0.36, Kysely 0.27, Knex 1 and TypeORM 0.3',
+  },
+  {
+    system: 'TypeScript',
+    once: 'The samples of the manual compile with TypeScript 5.4, and do not with 5.3.',
   },
 ]

@@ -40,7 +40,7 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'defineEvents',
-    text: '`defineEvents(types, options)` defines your [typed events](../how-to/typed-events.md). Import it from `@inorder/core`. The options in its second argument apply to all types.',
+    text: '`defineEvents(types, options)` defines your [typed events](../manual/4-publish.md#define-your-events). Import it from `@inorder/core`. The options in its second argument apply to all types.',
     interface: 'DefineEventsOptions',
   },
   {
@@ -211,19 +211,19 @@ export const coreOptions: readonly Described[] = [
   },
   {
     title: 'repairConsumer',
-    text: 'Copies the events that a consumer lacks from the outbox into its inbox, like the command [`repair`](../how-to/recover.md#what-repair-does). Import it from `@inorder/core/consumer`. Its first two arguments are the outbox and the inbox, each as `{ client, schema }`.',
+    text: 'Copies the events that a consumer lacks from the outbox into its inbox, like the command [`repair`](why-verify-repair.md#what-repair-does). Import it from `@inorder/core/consumer`. Its first two arguments are the outbox and the inbox, each as `{ client, schema }`.',
     interface: 'RepairOptions',
     table: repairTable,
   },
   {
     title: 'repairShards',
-    text: 'Works like [`repairConsumer`](#repairconsumer) for [several outboxes or inboxes](../how-to/recover.md#several-outboxes-or-inboxes), and takes its options too. Its first argument is `{ outboxes, inboxes }`. Each outbox is `{ client, schema, label }`, and each inbox is `{ client, consumer, label }`.',
+    text: 'Works like [`repairConsumer`](#repairconsumer) for [several outboxes or inboxes](../topics/beyond-one-server.md#verify-and-repair-shards), and takes its options too. Its first argument is `{ outboxes, inboxes }`. Each outbox is `{ client, schema, label }`, and each inbox is `{ client, consumer, label }`.',
     interface: 'RepairShardsOptions',
     table: repairShardsTable,
   },
   {
     title: 'setOrdering',
-    text: '`operator.setOrdering` changes the [ordering mode](../explanation/ordering.md) of the outbox.',
+    text: '`operator.setOrdering` changes the [ordering mode](../manual/2-how-it-works.md#what-stays-in-order) of the outbox.',
     interface: 'SetOrderingOptions',
     table: setOrderingTable,
   },

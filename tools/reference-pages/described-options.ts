@@ -98,7 +98,7 @@ export const described: readonly Described[] = [
   },
   {
     title: 'httpPublisher',
-    text: 'Sends the events of a relay as signed [webhooks](../how-to/webhooks.md). Import it from `@inorder/relay-http`.',
+    text: 'Sends the events of a relay as signed [webhooks](../topics/webhooks.md). Import it from `@inorder/relay-http`.',
     interface: 'HttpPublisherOptions',
     table: httpPublisherTable,
   },
@@ -131,12 +131,12 @@ export const described: readonly Described[] = [
   },
   {
     title: 'createDashboard',
-    text: 'Creates [the dashboard](../how-to/use-the-dashboard.md) for your own HTTP server. Import it from `@inorder/dashboard`.',
+    text: 'Creates [the dashboard](../topics/dashboard.md) for your own HTTP server. Import it from `@inorder/dashboard`.',
     interface: 'DashboardOptions',
   },
   {
     title: 'InorderModule',
-    text: 'Adds an outbox to a [NestJS application](../how-to/use-nestjs.md). Import it from `@inorder/nestjs`.',
+    text: 'Adds an outbox to a [NestJS application](../topics/nestjs.md). Import it from `@inorder/nestjs`.',
     interface: 'InorderModuleOptions',
   },
   {

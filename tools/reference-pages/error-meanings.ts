@@ -5,7 +5,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   OPTIONS_INVALID: {
     happened:
       'Options, a filter or an argument have invalid values or unknown names, as in “createOutbox: pollMs is not an option; the options are …”. Nothing was created or changed. Or the address, the login or the pool is wrong in a way that waiting cannot fix.',
-    fix: '`problems` names each one and what it must be. You also get this code if [a pool is too small](../how-to/scale.md#pool-size). For a connection, the message names [the part to change](database.md#when-a-connection-fails).',
+    fix: '`problems` names each one and what it must be. You also get this code if [a pool is too small](../manual/7-go-to-production.md#pool-size). For a connection, the message names [the part to change](database.md#when-a-connection-fails).',
   },
   FILTER_EMPTY: {
     happened: 'An operator action got an empty filter, which would select every event.',
@@ -22,7 +22,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   EVENT_CRASHED: {
     happened:
-      'This event was in flight in [several crashes](../explanation/guarantees.md#when-a-process-or-the-database-fails) of a relay process, so the relay treats it as their cause and the event failed. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
+      'This event was in flight in [several crashes](failures.md#when-a-process-or-the-database-fails) of a relay process, so the relay treats it as their cause and the event failed. `onFailed` gets this error as `cause`, and `last_error` of the event has it.',
     fix: 'Find out what ended those processes, such as a lack of memory. Then [requeue or discard](../how-to/alerts.md#outboxeventfailed) the event.',
   },
   NOT_IN_TRANSACTION: {
@@ -33,7 +33,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   NOT_A_TRANSACTION: {
     happened:
       'The first argument of `enqueue` can never be a transaction: a pool, a connection of another library, or nothing.',
-    fix: 'Pass the transaction object that your [library](../how-to/use-your-database-library.md) gives to its callback.',
+    fix: 'Pass the transaction object that your [library](../manual/6-your-database-library.md) gives to its callback.',
   },
   SCHEMA_MISSING: {
     happened: 'This schema of this database has no outbox, or no inbox if the error comes from a consumer.',
@@ -41,14 +41,14 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   SCHEMA_BEHIND: {
     happened: 'The schema lacks migrations that this code needs.',
-    fix: 'Run `outbox.migrate()`, or `consumer.migrate()` for an inbox. With [your own migration tool](../how-to/your-migration-tool.md), run the SQL that `inorder migrate sql --missing` prints. Old code works with the newer schema, so migrate before you deploy.',
+    fix: 'Run `outbox.migrate()`, or `consumer.migrate()` for an inbox. With [your own migration tool](../manual/6-your-database-library.md#create-and-migrate-the-tables), run the SQL that `inorder migrate sql --missing` prints. Old code works with the newer schema, so migrate before you deploy.',
   },
   SCHEMA_CHANGED: {
     happened: `The outbox was moved from another server, and one of two things differs:
 
 - This server hashes keys differently, so the new events of a key could overtake its pending events.
 - The event id sequence is behind the table, so new events would overtake pending ones.`,
-    fix: 'If the hash differs, publish all pending events on the old server, and then create a new outbox on this server. If the sequence is behind, stop your writers, and run the SQL that `inorder doctor` prints. [Upgrade PostgreSQL](../how-to/upgrade.md#upgrade-postgresql) shows how to copy the sequence.',
+    fix: 'If the hash differs, publish all pending events on the old server, and then create a new outbox on this server. If the sequence is behind, stop your writers, and run the SQL that `inorder doctor` prints. [Upgrade PostgreSQL](../topics/upgrade.md#upgrade-postgresql) shows how to copy the sequence.',
   },
   SCHEMA_TAKEN: {
     happened:
@@ -67,7 +67,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   SCHEMA_REMOTE: {
     happened:
       'Rows of the outbox are not on the server that the relay is connected to, so the relay could skip events. The message names the cause: a table that Citus manages, a foreign table, or a server that is not PostgreSQL.',
-    fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../how-to/tenants-and-shards.md#shards).',
+    fix: 'Give each server its own outbox in ordinary tables, and connect a relay to each: [several servers](../topics/beyond-one-server.md#shards).',
   },
   QUEUE_UNSAFE: {
     happened: 'A consumer did not start, because a setting of its queue or stream could lose or reorder events.',
@@ -76,7 +76,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   TOPICS_OVERLAP: {
     happened:
       'Another live relay group publishes one of these topics, and each event must have one publisher. Or you asked for total order while several groups publish.',
-    fix: 'Give the groups separate topics, or the same name: [several groups](../how-to/publish.md#publish-to-several-brokers). A killed relay counts until its lease expires.',
+    fix: 'Give the groups separate topics, or the same name: [several groups](../topics/run-a-relay.md#publish-to-several-brokers). A killed relay counts until its lease expires.',
   },
   NOT_DRAINED: {
     happened:

@@ -10,7 +10,7 @@ export function errorsPage(): string {
 
 Inorder throws an \`OutboxError\` with one of these codes. \`problems\` lists each fault, and \`cause\` is the underlying error. Match the \`code\`, never the text.
 An error of PostgreSQL [keeps its SQLSTATE](database.md#when-a-connection-fails). An error of a broker is not thrown, but
-[becomes the outcome of an event](../explanation/guarantees.md#when-an-event-fails).
+[becomes the outcome of an event](failures.md#when-an-event-fails).
 
 ${sections.join('\n\n')}
 `

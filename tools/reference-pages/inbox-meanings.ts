@@ -46,7 +46,7 @@ export const inboxMeanings: TableMeanings = {
     },
   },
   positions: {
-    text: 'How far the inbox has stored each partition or stream. The consumer goes back to these positions [after a restore](../how-to/consume.md#after-a-restore).',
+    text: 'How far the inbox has stored each partition or stream. The consumer goes back to these positions [after a restore](limits.md#a-restore-or-a-moved-group).',
     columns: {
       broker,
       source: 'The `name` in the table `sources`.',

@@ -17,7 +17,7 @@ Pass durations as a number of milliseconds, and sizes as a number of bytes. Wher
 \`5000\`. If you pass an unknown option or an invalid value, the call throws [OPTIONS_INVALID](errors.md#options_invalid), which lists
 the mistakes.
 
-The tables use the following terms. [The glossary](../explanation/concepts.md#glossary) has more.
+The tables use the following terms. [The glossary](glossary.md) has more.
 
 - A **key** says what an event is about, such as one order. Events with the same topic and key stay in order.
 - A **destination** is a topic, queue or stream at the broker, or the endpoint of a webhook.

@@ -46,7 +46,7 @@ ${tableSections('##', tableMeanings, columns)}
 ${functions.map(({ signature }) => `\`\`\`text\n${signature.replaceAll(', ', ',\n  ')}\n\`\`\``).join('\n\n')}
 
 \`enqueue\` writes an event from psql, a trigger or another language, in the caller's transaction. \`lock_keys\` makes
-writers of a key wait for each other, see [serialise writers](../explanation/ordering.md#serialise-the-writers-of-a-key).
+writers of a key wait for each other, see [serialise writers](ordering.md#serialise-the-writers-of-a-key).
 \`check_event\` is the table's own check: it refuses a row that a relay could not publish, and says why.
 
 ## The inbox of a consumer

@@ -15,7 +15,7 @@ export const invoices = pgTable('invoices', {
   paid: boolean().notNull().default(false),
 })
 
-export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 
 export const db = drizzle(pool)

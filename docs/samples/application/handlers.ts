@@ -8,6 +8,7 @@ export const handlers: HandlersFor<typeof client, typeof events> = {
     await tx.insert(invoices).values({ orderId: payload.id, total: payload.total })
   },
   async 'order.paid'({ payload }, { tx }) {
-    await tx.update(invoices).set({ paid: true }).where(eq(invoices.orderId, payload.id))
+    const { rowCount } = await tx.update(invoices).set({ paid: true }).where(eq(invoices.orderId, payload.id))
+    if (rowCount === 0) throw new Error(`Order ${String(payload.id)} has no invoice`)
   },
 }

@@ -3,7 +3,7 @@ import { createConsumer } from '@inorder/core/consumer'
 import { redisStreamsReceiver } from '@inorder/relay-redis-streams'
 import pg from 'pg'
 
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 16 })
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 
 const billing = createConsumer({

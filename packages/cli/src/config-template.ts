@@ -36,8 +36,8 @@ const templates: Readonly<Record<BrokerName, BrokerTemplate>> = {
     packages: ['@inorder/relay-redis-streams', 'ioredis'],
     publisherName: 'redisStreamsPublisher',
     imports: `import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'`,
-    publisher: `redisStreamsPublisher({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379' })`,
-    reader: `redisStreamsReader({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] })`,
+    publisher: `redisStreamsPublisher({ url: process.env.REDIS_URL ?? 'redis://localhost:6379' })`,
+    reader: `redisStreamsReader({ url: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] })`,
   },
 }
 

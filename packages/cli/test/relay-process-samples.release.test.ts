@@ -39,7 +39,7 @@ test('the guide shows exactly the file that init writes', { timeout: 60_000 }, a
   expect(await startInorder(['init', '--broker', 'redis-streams'], project).end).toMatchObject({ how: 0 })
   const written = readFileSync(`${project}/inorder.config.ts`, 'utf8')
   expect(read('inorder.config.ts')).toBe(written)
-  expect(read('../../../how-to/deploy.md')).toContain(written)
+  expect(read('../../../topics/run-a-relay.md')).toContain(written)
 })
 
 test('the probes of the deployment are routes of the process, on its configured port', () => {

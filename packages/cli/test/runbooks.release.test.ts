@@ -17,10 +17,12 @@ interface Line {
 /** Every command line of a page, in its blocks and within its sentences. */
 function linesOf(page: string): Line[] {
   const text = readFileSync(`${docs}${page}`, 'utf8')
-  return [...text.matchAll(/^npx @inorder\/cli (.+)$|`inorder ([^`]+)`/gm)].map(([, line, inline]) => ({
-    page,
-    words: wordsOf(line ?? inline ?? ''),
-  }))
+  return [...text.matchAll(/^npx @inorder\/cli (.+)$|`(?:inorder|npx @inorder\/cli) ([^`]+)`/gm)].map(
+    ([, line, inline]) => ({
+      page,
+      words: wordsOf(line ?? inline ?? ''),
+    }),
+  )
 }
 
 /** The words of a line as a shell takes them, without its comment. */
@@ -36,14 +38,12 @@ function commandOf(words: readonly string[]): string {
 
 const pages = [
   'how-to/alerts.md',
-  'explanation/ordering.md',
-  'how-to/typed-events.md',
-  'how-to/publish.md',
-  'how-to/deploy.md',
-  'how-to/upgrade.md',
-  'how-to/delete-events.md',
+  'reference/ordering.md',
+  'topics/run-a-relay.md',
+  'topics/upgrade.md',
+  'topics/delete-events.md',
 ]
-const lines = pages.flatMap(linesOf)
+const lines = [...pages, 'manual/4-publish.md'].flatMap(linesOf)
 const names = ({ page, words }: Line): [string, Line] => [`${words.join(' ')}, of ${page}`, { page, words }]
 
 test('every page about operating has commands', () => {

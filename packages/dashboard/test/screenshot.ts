@@ -12,7 +12,7 @@ import { chromium } from 'playwright-core'
 
 // `npm run generate -- screenshot`: takes the pictures of the README and the dashboard's guide from the real pages.
 
-const pathOf = (name: string): string => fileURLToPath(new URL(`../../../docs/how-to/${name}.png`, import.meta.url))
+const pathOf = (name: string): string => fileURLToPath(new URL(`../../../docs/topics/${name}.png`, import.meta.url))
 const executablePath = programOnPath('chromium')
 if (executablePath === undefined) throw new Error('The picture needs a browser: apt-get install chromium')
 

@@ -177,8 +177,11 @@ export function connectProblem(error: unknown, access: Access, timeoutMs?: numbe
     return because(`cannot be used: ${message}. Check ${socketSetting}`)
   if (message.includes('Promise.withResolvers'))
     return because('cannot be used with this Node.js. Use Node.js 22.22 or newer, or version 1 of @platformatic/kafka')
-  if (name !== 'KafkaJSConnectionClosedError' && code !== 'ECONNRESET' && code !== 'EPROTO')
+  if (/^Failed to connect: ("config|broker)/.test(message))
     return because(`cannot be used: ${message}. Check ${brokersSetting}`)
+  // After its first request, a client connects to the addresses that the brokers advertise.
+  if (name !== 'KafkaJSConnectionClosedError' && code !== 'ECONNRESET' && code !== 'EPROTO')
+    return because(`cannot be used: ${message}. Check ${brokersSetting}, and the broker's advertised.listeners`)
   if (!encrypted)
     return because(
       `closed the connection. It may have stopped. If it expects TLS or a user, give ${tlsSetting} or config.sasl`,

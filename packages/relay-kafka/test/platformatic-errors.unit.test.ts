@@ -34,7 +34,8 @@ describe('an error of @platformatic/kafka', () => {
   it.each([
     ['give config.tls', wrapped(new UserError('Broker requires TLS.'))],
     ['Use Node.js 22.22', new TypeError('Promise.withResolvers is not a function')],
-  ])('of version 2 says what to do: %s', (advice, error) => {
+    ["Check config.bootstrapBrokers, and the broker's advertised.listeners", wrapped(failedWith('ENOTFOUND'))],
+  ])('of a connection says what to do: %s', (advice, error) => {
     const access = accessOf({ bootstrapBrokers: ['kafka:9093'] })
     expect(connectProblem(inKafkaTerms(error), access).message).toContain(advice)
   })

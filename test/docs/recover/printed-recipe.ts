@@ -1,44 +1,54 @@
 import { expect } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { eventually, poolFor } from '../../chaos/damage/shop-fixture.ts'
-import { printedPage } from '../printed-page.ts'
+import { type PrintedPage, printedPage, shownOutput } from '../printed-page.ts'
 
-export const guide = printedPage('docs/how-to/recover.md')
+export const recipesPage = printedPage('docs/topics/recipes.md')
+const incidentsPage = printedPage('docs/manual/8-when-something-is-wrong.md')
+
+export function sectionOf(heading: string): PrintedPage {
+  return (incidentsPage.text.includes(`# ${heading}\n`) ? incidentsPage : recipesPage).section(heading)
+}
 
 type Variables = Readonly<Record<string, string>>
 
 /** Runs the code blocks of one section of the guide from top to bottom. It answers yes to every question. */
 export class PrintedRecipe {
   /** The code blocks that have not run yet. */
-  readonly blocks: string[]
+  readonly blocks: ReturnType<PrintedPage['steps']>
   readonly #variables: () => Variables
 
   constructor(heading: string, variables: () => Variables) {
-    this.blocks = guide.section(heading).blocks('sh')
+    this.blocks = sectionOf(heading).steps()
     this.#variables = variables
   }
 
-  /** Runs the next block, whose commands must all succeed, and returns their output. */
+  /** Runs the next block, whose commands must all succeed and print what the page shows, and returns their output. */
   async next(variables: Variables = {}): Promise<string> {
-    const { code, output } = await runBlock(this.#take(), { ...this.#variables(), ...variables })
+    const step = this.#take()
+    const { code, output } = await runBlock(step.commands, { ...this.#variables(), ...variables })
     expect(code, output).toBe(0)
+    expect(output).toMatch(shownOutput(step.output ?? ''))
     return output
   }
 
   /** Repeats the next block until its output matches. */
   repeatUntil(expected: RegExp): Promise<void> {
-    const block = this.#take()
+    const block = this.#take().commands
     return eventually(async () => expect((await runBlock(block, this.#variables())).output).toMatch(expected))
   }
 
-  #take(): string {
+  #take(): PrintedRecipe['blocks'][number] {
     const block = this.blocks.shift()
     if (block === undefined) throw new Error('The recipe has fewer code blocks than its test runs.')
     return block
   }
 }
 
-async function runBlock(block: string, env: Variables): Promise<{ code: number; output: string }> {
+async function runBlock(block: string, variables: Variables): Promise<{ code: number; output: string }> {
+  // The manual names the consumer's database in this variable, and the recipes in each command.
+  const listed = block.includes('_URL') ? {} : { INORDER_CONSUMERS: `billing=${String(variables.BILLING_URL)}` }
+  const env = { ...variables, ...listed }
   const result = { code: 0, output: '' }
   for (const line of block.replaceAll('\\\n', '').trim().split('\n')) {
     const [program, target = '', ...rest] = wordsOf(line, env)

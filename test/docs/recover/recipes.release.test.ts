@@ -7,7 +7,7 @@ import { damagesOf, moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { fanOut, hasPositions, type Route } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
 import { eventually, forThisTest, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
-import { guide, PrintedRecipe } from './printed-recipe.ts'
+import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
 
 /** Every recipe begins with a running consumer that has handled some events. */
 interface Production {
@@ -80,7 +80,7 @@ async function pauseInbox(verb: 'pause' | 'resume', url: string): Promise<void> 
 }
 
 const recipes: Readonly<Record<string, Recipe>> = {
-  'The broker lost messages': {
+  'Copy the missing events': {
     async follow(production) {
       const { billing, commands } = production
       await loseMessages(production)
@@ -158,6 +158,29 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.settle()
       expect(await commands.next({ DATABASE_URL: url })).toContain(`\n${lost.length} only in the inbox`)
       await shop.start(url, route)
+    },
+  },
+  'Restore a server that has both databases': {
+    brokers: ['redis', 'sns'],
+    async follow(production) {
+      const { shop, billing, route, commands, backUp } = production
+      await leaveBacklog(production)
+      const restore = await backUp()
+      const RESTORED_TO = new Date().toISOString()
+      await billing.deploy()
+      const handled = await shop.publish(10)
+      await billing.settle()
+      const unread = await leaveBacklog(production)
+      await shop.stopRelay()
+      const STOPPED_AT = new Date().toISOString()
+      billing.unwanted.push(...handled, ...unread)
+      const restored = await restore()
+      const urls = { DATABASE_URL: restored.url('shop'), BILLING_URL: restored.url('billing') }
+      await commands.next(urls)
+      await billing.deploy({ url: urls.BILLING_URL, acceptsGaps: true })
+      await billing.received(unread)
+      await commands.next({ ...urls, RESTORED_TO, STOPPED_AT })
+      await shop.start(urls.DATABASE_URL, route)
     },
   },
   'Rebuild a table': {
@@ -290,12 +313,10 @@ const recipes: Readonly<Record<string, Recipe>> = {
   },
 }
 
-test('every command of the guide to recovery belongs to a tested recipe', () => {
-  // The section about shards needs other databases, so shards.release.test.ts runs it.
-  const tested = [...Object.keys(recipes), 'Several outboxes or inboxes'].flatMap((heading) =>
-    guide.section(heading).blocks('sh'),
-  )
-  expect(guide.text.match(/```sh/g)).toHaveLength(tested.length)
+test('every command on the page of recipes belongs to a tested recipe', () => {
+  const headings = Object.keys(recipes).filter((heading) => recipesPage.text.includes(`# ${heading}\n`))
+  const tested = headings.flatMap((heading) => recipesPage.section(heading).blocks('sh'))
+  expect(recipesPage.text.match(/```sh/g)).toHaveLength(tested.length)
 })
 
 describe.each(Object.entries(recipes))(

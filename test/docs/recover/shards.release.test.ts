@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { published } from '../../../packages/cli/test/both-ends.ts'
 import { shardedEnds } from '../../../packages/cli/test/sharded-ends.ts'
 import { effect } from '../../../packages/core/test/support/consumer-fixture.ts'
-import { guide } from './printed-recipe.ts'
+import { printedPage } from '../printed-page.ts'
+
+const guide = printedPage('docs/topics/beyond-one-server.md')
 
 test.each([
   ['by outbox', ['0', '1'], ['2']],
@@ -21,7 +23,7 @@ test.each([
     })
   const urls = [...shops, ...inboxes].map(({ url }) => url)
   const script = guide
-    .section('Several outboxes or inboxes')
+    .section('Verify and repair shards')
     .blocks('sh')
     .join('\n')
     .replaceAll(/\$\w+/g, () => urls.shift() ?? '')

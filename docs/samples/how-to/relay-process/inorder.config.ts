@@ -6,10 +6,10 @@ export default defineConfig({
   schema: 'outbox',
   // The options of "inorder relay run". The publisher is a function, so that other commands do not need the broker.
   relay: {
-    publisher: () => redisStreamsPublisher({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
+    publisher: () => redisStreamsPublisher({ url: process.env.REDIS_URL ?? 'redis://localhost:6379' }),
   },
   // The port on which the relay serves /livez, /readyz and /metrics.
   http: { port: 8080 },
   // "inorder verify" reads events back from the broker with this reader. List your own topics, queues or streams.
-  reader: () => redisStreamsReader({ connection: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] }),
+  reader: () => redisStreamsReader({ url: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] }),
 })

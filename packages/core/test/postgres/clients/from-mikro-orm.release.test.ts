@@ -65,18 +65,15 @@ for (const [name, { EntitySchema, MikroORM }, quiet] of [
     open,
   )
 
-  it.each(['use-your-database-library', 'your-migration-tool'])(
-    `${name}: with the setting on the page %s, a schema update keeps the outbox and both kinds of inbox`,
-    async (page) => {
-      const text = readFileSync(new URL(`../../../../../docs/how-to/${page}.md`, import.meta.url), 'utf8')
-      const ignoreSchema = /ignoreSchema: \[(.*?)\]/.exec(text)?.[1]?.match(/\w+/g) ?? []
-      await using shop = await openShop(open, 8)
-      await createInbox({ client: shop.library.client }).migrate()
-      await (await consume(shop, [], () => undefined)).stop()
-      const orm = await MikroORM.init({ clientUrl: shop.url, entities: [orders], schemaGenerator: { ignoreSchema } })
-      expect(await orm.schema.getUpdateSchemaSQL().finally(() => orm.close())).not.toMatch(/outbox|inbox/)
-    },
-  )
+  it(`${name}: with the setting of the manual, a schema update keeps the outbox and both kinds of inbox`, async () => {
+    const text = readFileSync(new URL('../../../../../docs/manual/6-your-database-library.md', import.meta.url), 'utf8')
+    const ignoreSchema = /ignoreSchema: \[(.*?)\]/.exec(text)?.[1]?.match(/\w+/g) ?? []
+    await using shop = await openShop(open, 8)
+    await createInbox({ client: shop.library.client }).migrate()
+    await (await consume(shop, [], () => undefined)).stop()
+    const orm = await MikroORM.init({ clientUrl: shop.url, entities: [orders], schemaGenerator: { ignoreSchema } })
+    expect(await orm.schema.getUpdateSchemaSQL().finally(() => orm.close())).not.toMatch(/outbox|inbox/)
+  })
 
   describe(`${name}: a unit of work`, () => {
     let shop: Shop

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { generatePrisma } from './generated-prisma.ts'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
-const page = readFileSync(join(root, 'docs/how-to/use-your-database-library.md'), 'utf8')
+const page = readFileSync(join(root, 'docs/manual/6-your-database-library.md'), 'utf8')
 const snippets = new Map(
   [...page.matchAll(/## (.+)\n\n```ts\n([^]*?)```/g)].map(([, library = '', code = '']) => [library, code]),
 )
