@@ -577,7 +577,7 @@ importers:
   examples/background-handlers:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       pg:
         specifier: ^8.23.1
@@ -596,7 +596,7 @@ importers:
   examples/custom-publisher:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       nats:
         specifier: ^2.29.3
@@ -612,7 +612,7 @@ importers:
         version: 4.6.7
     devDependencies:
       '@inorder/conformance':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/conformance
       '@types/pg':
         specifier: ^8.23.1
@@ -624,10 +624,10 @@ importers:
   examples/database-libraries:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-redis-streams
       drizzle-orm:
         specifier: ^0.45.4
@@ -661,10 +661,10 @@ importers:
   examples/kafka:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-kafka
       kafkajs:
         specifier: ^2.2.4
@@ -686,13 +686,13 @@ importers:
   examples/nestjs:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/nestjs':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/nestjs
       '@inorder/relay-redis-streams':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-redis-streams
       '@nestjs/common':
         specifier: ^11.2.14
@@ -738,19 +738,19 @@ importers:
         specifier: ^2.1.9
         version: 2.1.9(hono@4.13.19)
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-kafka':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-kafka
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-rabbitmq
       '@inorder/relay-redis-streams':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-redis-streams
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-sqs-fifo
       amqplib:
         specifier: ^2.3.1
@@ -781,10 +781,10 @@ importers:
   examples/prisma:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-redis-streams
       '@prisma/adapter-pg':
         specifier: ^7.10.1
@@ -812,10 +812,10 @@ importers:
   examples/rabbitmq:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-rabbitmq':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-rabbitmq
       amqplib:
         specifier: ^2.3.1
@@ -837,10 +837,10 @@ importers:
   examples/redis-streams:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-redis-streams':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-redis-streams
       ioredis:
         specifier: ^6.0.0
@@ -865,10 +865,10 @@ importers:
         specifier: ^3.1175.0
         version: 3.1175.0
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-sqs-fifo':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-sqs-fifo
       pg:
         specifier: ^8.23.1
@@ -887,10 +887,10 @@ importers:
   examples/webhooks:
     dependencies:
       '@inorder/core':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/core
       '@inorder/relay-http':
-        specifier: '>=0.3.0'
+        specifier: '>=0.4.0'
         version: link:../../packages/relay-http
       pg:
         specifier: ^8.23.1
@@ -1205,7 +1205,7 @@ importers:
   packages/relay-memory:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.3.0 <1.0.0
+        specifier: workspace:>=0.4.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/conformance':
@@ -1287,7 +1287,7 @@ importers:
   packages/telemetry:
     dependencies:
       '@inorder/core':
-        specifier: workspace:>=0.3.0 <1.0.0
+        specifier: workspace:>=0.4.0 <1.0.0
         version: link:../core
     devDependencies:
       '@inorder/harness':
