@@ -12,7 +12,7 @@ export const movedPages: Readonly<Record<string, string>> = {
   'explanation/promises': 'manual/2-how-it-works#what-inorder-promises',
   'explanation/why-this-fetch': 'contributing/why-this-fetch',
   faq: 'manual/2-how-it-works',
-  'how-to/a-real-application': 'manual/3-a-real-service',
+  'how-to/a-real-application': 'manual/3-a-real-application',
   'how-to/alerts/breaker-open': 'how-to/alerts#outboxbreakeropen',
   'how-to/alerts/delivery-slow': 'how-to/alerts#outboxdeliveryslow',
   'how-to/alerts/event-failed': 'how-to/alerts#outboxeventfailed',

@@ -4,7 +4,7 @@ import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
 const read = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
-const page = read('manual/3-a-real-service.md')
+const page = read('manual/3-a-real-application.md')
 
 async function start(file: string, RABBITMQ_URL = '') {
   const DATABASE_URL = await freshDatabase(read('samples/application/tables.sql'))

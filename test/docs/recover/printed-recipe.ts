@@ -6,7 +6,7 @@ import { type PrintedPage, printedPage, shownOutput } from '../printed-page.ts'
 export const recipesPage = printedPage('docs/topics/recipes.md')
 const incidentsPage = printedPage('docs/manual/8-when-something-is-wrong.md')
 
-export function sectionOf(heading: string): PrintedPage {
+function sectionOf(heading: string): PrintedPage {
   return (incidentsPage.text.includes(`# ${heading}\n`) ? incidentsPage : recipesPage).section(heading)
 }
 

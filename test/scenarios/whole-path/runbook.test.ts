@@ -52,14 +52,15 @@ const printedIncidents: readonly PrintedIncident[] = [
   {
     heading: 'An event is missing',
     keys: ['9'],
-    async cause({ consumer, relay, redis, order, paste }) {
+    async cause(path) {
+      const { consumer, relay, redis, order } = path
       await consumer.stop()
       await order('9')
       await relay.drain()
       const stranger = new Redis(redis.url)
       await stranger.xtrim('orders', 'MAXLEN', 0).finally(() => stranger.disconnect())
       await consumer.start()
-      return () => paste('inorder repair --only-in-order --consumer billing --yes')
+      return () => path.paste('inorder repair --only-in-order --consumer billing --yes')
     },
   },
 ]

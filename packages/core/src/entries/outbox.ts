@@ -57,9 +57,9 @@ export interface Outbox<Tx = unknown, Db = unknown, Given extends Tx = Tx, Input
    * NOT_A_TRANSACTION or NOT_IN_TRANSACTION without an open transaction; EVENT_ID_CONFLICT.
    */
   enqueue(tx: Tx, event: Input, options?: EnqueueOptions): Promise<Enqueued>
+  // eslint-disable-next-line @typescript-eslint/unified-signatures -- the next comment says why
   enqueue(tx: Tx, events: readonly Input[], options?: EnqueueOptions): Promise<Enqueued[]>
   // With fewer than four overloads, TypeScript 5 and 6 would report a mistake against the overload with the fewest errors.
-  // eslint-disable-next-line @typescript-eslint/unified-signatures -- the line above says why
   enqueue(tx: Tx, events: readonly Input[]): Promise<Enqueued[]>
   /** Takes one event or a list. TypeScript reports only the last overload, and with this one it names the mistake in a single event too. */
   enqueue<Form = 'called'>(
