@@ -87,7 +87,7 @@ const reworded: readonly (readonly [file: string, titles: readonly string[], tod
   [
     'test/scenarios/whole-path/runbook.test.ts',
     ['the incident of the runbook goes as the page shows'],
-    'the incident of the runbook',
+    'goes as the manual shows',
   ],
   [
     'packages/core/test/operate/why/why.test.ts',
