@@ -32,7 +32,7 @@ export const movedPages: Readonly<Record<string, string>> = {
   'how-to/delete-events': 'topics/delete-events',
   'how-to/deploy': 'topics/run-a-relay',
   'how-to/erase-a-person': 'topics/delete-events#erase-a-person',
-  'how-to/install': 'reference/packages',
+  'how-to/install': 'index#install',
   'how-to/limit-the-rate': 'topics/scale#limit-the-rate',
   'how-to/logs': 'topics/logs-metrics-traces#logs',
   'how-to/many-outboxes': 'topics/beyond-one-server',
@@ -85,7 +85,7 @@ export const movedPages: Readonly<Record<string, string>> = {
 export async function writeMovedPages(outDir: string): Promise<void> {
   for (const [from, to] of Object.entries(movedPages)) {
     const file = join(outDir, `${from}.html`)
-    const link = `${'../'.repeat(from.split('/').length - 1)}${to}`
+    const link = `${'../'.repeat(from.split('/').length - 1)}${to.replace(/^index/, '')}`
     const script = `<script>if (location.hash) location.replace('${link.replace(/#.*/, '')}' + location.hash)</script>`
     await mkdir(dirname(file), { recursive: true })
     await writeFile(

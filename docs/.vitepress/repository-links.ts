@@ -34,7 +34,7 @@ function repositoryUrl(): string | undefined {
 
 /** Files of the repository that the site has as pages: the READMEs that it includes. */
 function pagesOfFiles(): Map<string, string> {
-  const pages = new Map<string, string>()
+  const pages = new Map([['README.md', '/index.md']])
   for (const file of readdirSync(join(docs, 'reference')).filter((name) => name.endsWith('.md'))) {
     const text = readFileSync(join(docs, 'reference', file), 'utf8')
     const name = /^<!--@include: .*\/packages\/(.+)\/README\.md-->$/m.exec(text)?.[1]
@@ -60,6 +60,7 @@ export function repositoryLinks(markdown: Markdown): void {
     const { path } = env as { path: string }
     for (const { children } of tokens)
       for (const [at, token] of (children ?? []).entries()) {
+        if (path === join(docs, 'index.md')) rebase(token)
         if (token.type !== 'link_open') continue
         const href = token.attrGet('href') ?? ''
         // An included README reaches a page through the root of the repository.
@@ -78,6 +79,14 @@ export function repositoryLinks(markdown: Markdown): void {
         token.attrs = [['title', target]]
       }
   })
+}
+
+/** The home page includes the README, whose links and images are relative to the root of the repository. */
+function rebase(token: Token): void {
+  const name = token.type === 'image' ? 'src' : 'href'
+  const address = token.attrGet(name)
+  if (address === null || /^([a-z]+:|#|\/)/i.test(address)) return
+  token.attrSet(name, address.startsWith('docs/') ? address.replace('docs/', './') : `../${address}`)
 }
 
 /** The path of a link that leaves `docs`, relative to the root of the repository. */

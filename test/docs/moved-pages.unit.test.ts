@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { movedPages, writeMovedPages } from '../../docs/.vitepress/moved-pages.ts'
 import { headingAnchor } from '../../docs/.vitepress/heading-anchor.ts'
+import { pageText } from '../../docs/.vitepress/page-text.ts'
 
 const docs = fileURLToPath(new URL('../../docs/', import.meta.url))
 
@@ -12,7 +13,7 @@ test('each old address leads to an existing section, and is not used by another 
   for (const [from, to] of Object.entries(movedPages)) {
     expect(existsSync(join(docs, `${from}.md`)), from).toBe(false)
     const [page = '', anchor = ''] = to.split('#')
-    const headings = [...readFileSync(join(docs, `${page}.md`), 'utf8').matchAll(/^#+ (.+)$/gm)]
+    const headings = [...pageText(join(docs, `${page}.md`)).matchAll(/^#+ (.+)$/gm)]
     expect(['', ...headings.map(([, heading = '']) => headingAnchor(heading))]).toContain(anchor)
   }
 })

@@ -47,7 +47,9 @@ function link(page: string, href: string): Token {
     children: null,
     tag: 'a',
     attrs: [['href', href]],
-    attrGet: () => href,
+    attrGet() {
+      return this.attrs?.[0]?.[1] ?? null
+    },
     attrSet(name, value) {
       this.attrs = [[name, value]]
     },
@@ -67,12 +69,14 @@ test('a link to a file of the repository leads to the repository, not to the sit
   expect(link('manual/5-consume.md', '../reference/errors.md').attrs).toEqual([['href', '../reference/errors.md']])
 })
 
-test.each([['../packages/relay-kafka/README.md#when-order-can-break', '/reference/kafka.md#when-order-can-break']])(
-  'a link to %s leads to its page on the site',
-  (href, page) => {
-    expect(link('index.md', href).attrs).toEqual([['href', page]])
-  },
-)
+test.each([
+  ['manual/5-consume.md', '../../packages/relay-kafka/README.md#permissions', '/reference/kafka.md#permissions'],
+  ['manual/5-consume.md', '../../README.md#install', '/index.md#install'],
+  ['index.md', 'docs/manual/1-tutorial.md', './manual/1-tutorial.md'],
+  ['index.md', 'packages/relay-kafka/README.md', '/reference/kafka.md'],
+])('a link from %s to %s leads to its page on the site', (from, href, page) => {
+  expect(link(from, href).attrs).toEqual([['href', page]])
+})
 
 test('a link to a missing heading is reported', async () => {
   const out = folder()
