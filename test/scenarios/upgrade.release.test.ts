@@ -266,6 +266,9 @@ describe.skipIf(!canRunConsumers).each(numberedReleases)('an inbox of the releas
     const writing = Promise.all([...written].map(write))
     open.defer(() => ((isWriting = false), writing))
     const first = await deploy(old, [])
+    // Replicas of 0.1 do not report their handlers, so only a handled step proves to a repair that the consumer wants steps.
+    for (const number of [0, 1, 2]) await enqueue('before the migration', number, 'step')
+    await applied('before the migration', 3)
     expect(await newOwner.migrate()).toEqual({ applied: missingSteps[commit] })
     // A write that is in flight now may have been skipped before the migration.
     const recordedFrom = new Map([...written].map(([key, { length }]) => [key, length + 1]))
