@@ -15,7 +15,7 @@ export type Exception = {
 } & (
   | { readonly kind: 'corrected wrong result' | 'security fix'; readonly guard: Guard }
   | {
-      /** Only a text for people has changed, or an inner text that a test matches, such as that of a statement. */
+      /** Only a text for people has changed, or an inner text that a test matches, such as the SQL of a statement. */
       readonly kind: 'wording'
       readonly guard: 'tests'
       /** The test of today that still checks the same behaviour: its path in the repository, and its title in the source. */
