@@ -58,7 +58,10 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
   }
 }
 
-/** Runs `work` on a new connection, and closes it afterwards. */
+/**
+ * Runs `work` on a new connection, and closes it afterwards. It prepares no statement, because a pooler in transaction mode may
+ * lend it a server session that lacks the statement, or that has it from another client.
+ */
 export async function withConnection<T>(
   client: SqlConnector,
   options: ConnectionOptions,
@@ -66,7 +69,7 @@ export async function withConnection<T>(
 ): Promise<T> {
   const connection = await openConnection(client, options)
   try {
-    return await work(connection)
+    return await work({ ...connection, run: ({ name: _, ...unnamed }, ms) => connection.run(unnamed, ms) })
   } finally {
     await connection.close()
   }
