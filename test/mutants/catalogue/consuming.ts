@@ -130,8 +130,8 @@ const mutants: readonly Omit<Mutant, 'promise'>[] = [
   {
     name: 'uncertain-position-trusted',
     breaks: 'After a rollback, the consumer reads again what older replicas have handled and purged.',
-    text: "was_certain and is_certain then 'gap'",
-    becomes: "is_certain then 'gap'",
+    text: "not (was_certain and is_certain) then 'uncertain'",
+    becomes: "not is_certain then 'uncertain'",
     test: 'an uncertain position follows the group with a notice, and is certain afterwards',
   },
   {
