@@ -69,9 +69,7 @@ for (const { name, message, mayBeWording } of breaks) {
   console.error(`${name}\n  ${message.replaceAll('\n', '\n  ')}${kind}\n`)
 }
 if (breaks.length > 0)
-  console.error(
-    'Keep what was released. For a change that is allowed, see "What is released stays true" in CONTRIBUTING.md.',
-  )
+  console.error('Keep what was released. For a change that is allowed, see docs/contributing/releases.md.')
 for (const name of unused)
   console.error(`${name}\n  This exception excuses no failure. Remove it from test/compatibility/exceptions.ts.\n`)
 // If a shared fixture used a removed part, the run would otherwise pass although it had checked almost nothing.

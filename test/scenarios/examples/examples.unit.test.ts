@@ -21,7 +21,7 @@ const core = JSON.parse(readFileSync(new URL('../../../packages/core/package.jso
 
 /** A package that only examples use is not in the catalog, and may have any range with a caret. */
 function rangeOf(name: string): unknown {
-  // A maintainer raises this range with each release, as CONTRIBUTING.md describes.
+  // A maintainer raises this range with each release, as docs/contributing/releases.md describes.
   if (published.has(name)) return `>=${core.version}`
   const version = new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1]
   return version === undefined ? expect.stringMatching(/^\^\d/) : `^${version}`
