@@ -8,7 +8,15 @@ import { type Project, projects, repeatedProjects } from './test/tiers/projects.
 /** Projects with the same turn run together. Tests often wait for leases and retries, so two cores can serve four files. */
 const turns = {
   together: { maxWorkers: 4, sequence: { groupOrder: 1 } },
-  alone: { maxWorkers: 1, sequence: { groupOrder: 2 } },
+  inPairs: { maxWorkers: 2, sequence: { groupOrder: 2 } },
+  alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
+}
+
+const turnOf: Readonly<Record<string, keyof typeof turns>> = {
+  // Each campaign runs several busy processes. Four campaigns starve each other, so that relays lose leases without any fault.
+  'release-campaigns': 'inPairs',
+  // The scenarios of the orders system have targets for their times, and next to other tests they would measure those tests.
+  'release-orders': 'alone',
 }
 
 /** The files of a project share one PostgreSQL. */
@@ -27,15 +35,14 @@ function configure({ name, include, exclude, env = {} }: Project): TestProjectCo
       exclude: ['**/node_modules/**', ...exclude],
       env,
       ...(name === 'unit' ? {} : withPostgres),
-      // The scenarios of the orders system have targets for their times, and next to other tests they would measure those tests.
-      ...(name === 'release-orders' ? turns.alone : turns.together),
+      ...turns[turnOf[name] ?? 'together'],
     },
   }
 }
 
 /** These files are small but take minutes. The longest come first. */
 const longFiles = [
-  /packed-examples|random-scripts\/model|effects\/short/,
+  /packed-examples|random-scripts\/model|effects\/short|damage\/campaign/,
   /(new-project|presets|effects\/brokers|rehearsal)\.release/,
   /(\/(chaos|install)\/.*|tutorial|brokers\/outage)\.release/,
 ]

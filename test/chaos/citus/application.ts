@@ -50,6 +50,8 @@ export async function startApplication(plan: ApplicationPlan, coordinator: Citus
       client: connect(),
       receiver: redisStreamsReceiver({ url, stream: topic }),
       handlers: { [topic]: handle },
+      // A fault holds handlers at the gate until 30 more changes are written, which can take longer than the default of 5 seconds.
+      handlerTimeoutMs: 30_000,
       ...options,
       ...mode,
     })

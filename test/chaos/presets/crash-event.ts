@@ -12,7 +12,7 @@ const timeoutMs = 180_000
 export const crashEvent: Preset = {
   name: 'crash-event',
   about: 'events that end the relay which publishes them, while a supervisor restarts relays',
-  fixture: { supervised: true, leaseMs: 1000 },
+  fixture: { supervised: true },
   async injectFaults(fixture, until) {
     let number = 0
     do await survive(fixture, ++number)
