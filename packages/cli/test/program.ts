@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -81,10 +81,12 @@ export function startInorder(
 
 /**
  * A folder with a configuration that may import the packages of this repository. It is below this one, because imports
- * are resolved from the file's location.
+ * are resolved from the file's location. It is in `.cache`, so that a test which copies the repository meanwhile leaves it out.
  */
 export function folderWithConfig(source?: string, atEnd: CleanUp = onTestFinished): string {
-  const folder = mkdtempSync(join(import.meta.dirname, '.folder-'))
+  const cache = join(import.meta.dirname, '.cache')
+  mkdirSync(cache, { recursive: true })
+  const folder = mkdtempSync(join(cache, 'folder-'))
   atEnd(() => {
     rmSync(folder, { recursive: true, force: true })
   })
