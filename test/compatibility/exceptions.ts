@@ -1,4 +1,3 @@
-import { exceptionsOfTheTools } from './exceptions-of-the-tools.ts'
 import type { Exception, Guard } from './excuse.ts'
 
 export const exceptions: readonly Exception[] = [
@@ -9,31 +8,6 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
-  {
-    release: 'bea39935',
-    guard: 'tests',
-    names: [
-      ['from-pg', 'pg'],
-      ['from-postgres-js', 'postgres.js 3'],
-    ].map(
-      ([file, library]) =>
-        `packages/core/test/postgres/clients/${file}.test.ts: ${library}: with one statement of the application > a writer and a handler in a backlog take the round trips of their budget`,
-    ),
-    kind: 'corrected wrong result',
-    reason:
-      'The round trips that pg saved hid the claim from Pgpool-II, so handlers read old data. postgres.js 3 needs one more, without which a rollback counted as a commit.',
-  },
-  {
-    release: 'bea39935',
-    guard: 'tests',
-    names: [
-      'test/chaos/effects/short.test.ts: each event takes effect once and in order while relays, consumers, Redis and both databases fail',
-    ],
-    kind: 'corrected wrong result',
-    reason:
-      "It demands that some claims share a message with a COMMIT. Today's test plays the same campaign without that demand.",
-  },
-  ...exceptionsOfTheTools,
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { appendFile, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { latestRelease } from '../chaos/released-core.ts'
@@ -12,13 +12,9 @@ import { readReports } from './released-types.ts'
 /** These tests of the release cannot say whether a user's program still works. */
 const leftOut = [
   // Their subject is the release's own repository, harness or tools.
-  /^test\/(architecture|harness|releases?|install|compatibility)\//,
-  /\/(example-command|newcomer)\.test\.ts$/,
+  /^test\/(architecture|harness|install|compatibility)\//,
   // Their subject is an inner statement or the inner state of a relay.
   /^packages\/core\/.*\/(plans|statements|random-scripts)\//,
-  // Its tests wait for messages that carried a COMMIT and the next claim, and that hid transactions from proxies.
-  // transaction-steps.test.ts checks the same faults and hooks with separate messages.
-  /\/transaction-chain\.test\.ts$/,
 ]
 
 const isSource = (path: string): boolean => /^packages\/[^/]+\/src\//.test(path)
@@ -59,9 +55,4 @@ export async function prepareReleasedTests(folder: string): Promise<void> {
     for (const part of ['src', 'package.json'])
       await cp(join(root, 'packages', name, part), join(folder, 'packages', name, part), { recursive: true })
   }
-  // The harness of bea39935 keeps every database until the run ends, which takes 16 GB. Its only setup file gets today's hooks.
-  // An import would not do, because vitest runs an imported file only once in each process.
-  const harness = (repository: string, name: string): string => join(repository, 'test/harness/src', name)
-  await cp(harness(root, 'fresh-database.ts'), harness(folder, 'fresh-database.ts'))
-  await appendFile(harness(folder, 'capture-warnings.ts'), await readFile(harness(root, 'drop-databases.ts')))
 }

@@ -105,6 +105,7 @@ const missingSteps: Readonly<Record<string, readonly string[]>> = {
   c042da9e: ['inbox-0002', 'inbox-0003', 'inbox-0004', 'inbox-0005'],
   '04af1c61': ['inbox-0003', 'inbox-0004', 'inbox-0005'],
   bea39935: [],
+  f9aab752: [],
 }
 
 const canRunConsumers = hasReleasedCores() && available('redis', { own: true })
