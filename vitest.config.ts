@@ -1,13 +1,20 @@
+import { relative } from 'node:path'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { closingLine } from './test/harness/src/closing-line.ts'
+import closingLine from './test/harness/src/closing-line.ts'
 import { progressLines } from './test/harness/src/progress-lines.ts'
 import { slowestFiles } from './test/harness/src/slowest-files.ts'
 import { type Project, projects, repeatedProjects } from './test/tiers/projects.ts'
 
-/** Projects with the same turn run together. Tests often wait for leases and retries, so two cores can serve four files. */
+const root = import.meta.dirname
+/** A run that starts in the folder of a package leaves out the tests of all other folders. */
+const [, ownPackage] = /^packages\/([^/]+)/.exec(relative(root, process.cwd())) ?? []
+const otherFolders = ownPackage === undefined ? [] : ['!(packages)/**', `packages/!(${ownPackage})/**`]
+
+/** Projects with the same turn run together. */
 const turns = {
-  together: { maxWorkers: 4, sequence: { groupOrder: 1 } },
+  // With 0, a project takes the number of the whole run, which the option --maxWorkers can change.
+  together: { maxWorkers: 0, sequence: { groupOrder: 1 } },
   inPairs: { maxWorkers: 2, sequence: { groupOrder: 2 } },
   alone: { maxWorkers: 1, sequence: { groupOrder: 3 } },
 }
@@ -32,7 +39,7 @@ function configure({ name, include, exclude, env = {} }: Project): TestProjectCo
     test: {
       name,
       include: [...include],
-      exclude: ['**/node_modules/**', ...exclude],
+      exclude: ['**/node_modules/**', ...exclude, ...otherFolders],
       env,
       ...(name === 'unit' ? {} : withPostgres),
       ...turns[turnOf[name] ?? 'together'],
@@ -61,6 +68,7 @@ class LongFirst extends BaseSequencer {
 }
 
 export default defineConfig({
+  root,
   // Workspace packages are run from their sources, so that tests need no build.
   ssr: { resolve: { conditions: ['@inorder/source'] } },
   test: {
@@ -72,6 +80,8 @@ export default defineConfig({
       closingLine(),
     ],
     setupFiles: ['test/harness/src/capture-warnings.ts'],
+    // Tests often wait for leases and retries, so two cores can serve four files.
+    maxWorkers: 4,
     // A worker keeps its process for all its files. Loading everything again for each one costs as much as a third of the
     // unit tests.
     isolate: false,

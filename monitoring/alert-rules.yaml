@@ -1,5 +1,5 @@
 # Alert rules for an outbox of Inorder, for `rule_files` of Prometheus. Each links to a page that says what to do.
-# Written by `npm run generate -- monitoring` from monitoring/alerts.ts.
+# Written by `npm run generate:monitoring` from monitoring/alerts.ts.
 groups:
   - name: inorder-delivery
     rules:

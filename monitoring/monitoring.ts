@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { monitoringFiles } from './monitoring-files.ts'
 
-// `npm run generate -- monitoring`: writes the alert rules and the dashboard from their descriptions.
+// `npm run generate:monitoring`: writes the alert rules and the dashboard from their descriptions.
 
 const folder = fileURLToPath(new URL('.', import.meta.url))
 for (const [name, text] of monitoringFiles()) {

@@ -2,7 +2,7 @@ import { stringify } from 'yaml'
 import { type Alert, alertAnchor, alerts, recordedSeries } from './alerts.ts'
 
 const head = `# Alert rules for an outbox of Inorder, for \`rule_files\` of Prometheus. Each links to a page that says what to do.
-# Written by \`npm run generate -- monitoring\` from monitoring/alerts.ts.
+# Written by \`npm run generate:monitoring\` from monitoring/alerts.ts.
 `
 
 /** The rules in Prometheus format. `site` is the address of the documentation. Pure. */

@@ -1,5 +1,5 @@
 // Keeps the public API of every package as text in `api/`, so that reviewers see each change.
-// `npm run generate -- api` writes it, and the check compares it.
+// `npm run generate:api` writes it, and the check compares it.
 import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -75,7 +75,7 @@ export async function checkApi() {
     const changed = changes.filter((change) => change !== '')
     if (changed.length > 0) {
       faults.push(
-        'The public surface is not as kept in api/. If that is what you want: npm run generate -- api',
+        'The public surface is not as kept in api/. If that is what you want: npm run generate:api',
         ...changed,
       )
     }

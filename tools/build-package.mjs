@@ -11,7 +11,7 @@ const entryPoints = Object.values(exports).flatMap((conditions) => conditions.de
 // Otherwise the output of deleted sources would be published.
 rmSync('dist', { recursive: true, force: true })
 // With `isolatedDeclarations` each file compiles alone, so no other package has to be installed or built.
-// `npm run check -- types` checks the same sources with the same options.
+// `npm run typecheck` checks the same sources with the same options.
 const alone = ['--noCheck', '--noResolve']
 // Loading core's hundreds of files one by one took most of a program's start, so its ES modules are bundled too.
 const isBundled = packageName === '@inorder/core'

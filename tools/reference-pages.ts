@@ -8,7 +8,7 @@ import { errorsPage } from './reference-pages/errors-page.ts'
 import { optionsPage } from './reference-pages/options-page.ts'
 import { schemaPage } from './reference-pages/schema-page.ts'
 
-// `npm run generate -- reference` writes the pages of docs/reference that come from sources and migrations. It starts a private
+// `npm run generate:reference` writes the pages of docs/reference that come from sources and migrations. It starts a private
 // PostgreSQL.
 
 const folder = fileURLToPath(new URL('../docs/reference/', import.meta.url))

@@ -31,16 +31,20 @@ jobs:
       # It installs the servers itself, without containers.
       - run: .ci/run
 
-  # The library itself, on every Node and every PostgreSQL that it supports.
+  # The quick tests run on each supported PostgreSQL and each supported Node.js. PostgreSQL comes from npm.
   versions:
     name: Node ${{ matrix.node }}, PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 15
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24, 26]
+        node: [24]
         postgres: [14, 15, 16, 17, 18]
+        include:
+          - { node: 20, postgres: 18 }
+          - { node: 22, postgres: 18 }
+          - { node: 26, postgres: 18 }
     env:
       INORDER_POSTGRES_MAJOR: ${{ matrix.postgres }}
     steps:
@@ -51,9 +55,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           package-manager-cache: false
-      # PostgreSQL comes from npm, the other servers from Debian packages.
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer
-      - run: npm test -- packages/core packages/relay-memory packages/relay-redis-streams
+      - run: npm test
 
   # Each change needs a changeset for users who upgrade. An empty one means that they need not know about it.
   changeset:

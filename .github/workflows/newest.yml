@@ -34,7 +34,7 @@ jobs:
         run: npm run test:integration
       - name: Test the database libraries and the instrumentations
         if: ${{ !cancelled() }}
-        run: npm test -- packages/core/test/postgres/clients test/scenarios/tracing
+        run: npm run test:release -- packages/core/test/postgres/clients test/scenarios/tracing
       - name: Test the second Kafka client
         if: ${{ !cancelled() }}
         run: npm run nightly -- kafka

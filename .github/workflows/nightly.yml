@@ -12,7 +12,7 @@ permissions:
 jobs:
   everything:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
         with:
@@ -44,3 +44,4 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends valkey-server
       - run: sudo ln -s "$(command -v valkey-server)" /usr/local/bin/redis-server
       - run: npm test -- packages/relay-redis-streams
+      - run: npm run test:release -- packages/relay-redis-streams

@@ -1,7 +1,7 @@
 name: Release
 
 # With changesets on main this keeps a pull request open that gives the packages their next version. Merging that one
-# publishes them.
+# starts the release run, and publishes the packages if it passes.
 on:
   push:
     branches: [main]
@@ -13,10 +13,44 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # This job cannot publish, because it has neither the environment nor the token that npm trusts.
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+      pull-requests: write
+    outputs:
+      # While changesets are waiting, main is ahead of its version, and nothing is published.
+      due: ${{ steps.tag.outputs.found == '' && steps.changesets.outputs.hasChangesets == 'false' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - name: Look for the tag of the present version
+        id: tag
+        run: |
+          version=$(node --print "require('./packages/core/package.json').version")
+          echo "found=$(git tag --list "@inorder/core@$version")" >> "$GITHUB_OUTPUT"
+      - uses: changesets/action@v1
+        id: changesets
+        with:
+          version: npm run bump
+          title: Release
+          commit: Give the packages their next version
+        env:
+          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+
   # With no right to write anything, and without a credential that a test could use.
   everything:
+    needs: version
+    if: needs.version.outputs.due == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     permissions:
       contents: read
     steps:
@@ -42,9 +76,8 @@ jobs:
     # The trusted publisher at npm is configured with this name. The environment can require reviewers.
     environment: release
     permissions:
-      # Tags, releases and the branch of the pull request.
+      # The job pushes tags and creates releases.
       contents: write
-      pull-requests: write
       # npm trusts this workflow, so there is no token to lose. npm also signs the origin of each package.
       id-token: write
     steps:
@@ -56,12 +89,9 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      - run: npm run check -- packages
+      - run: npm run check:packages
       - uses: changesets/action@v1
         with:
-          version: npm run bump
           publish: npm run release
-          title: Release
-          commit: Give the packages their next version
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}

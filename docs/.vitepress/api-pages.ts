@@ -90,7 +90,7 @@ export async function writeApiPages(): Promise<boolean> {
     plugin: [load],
     entryPoints: entryPoints.map(({ source }) => join(packages, source)),
     tsconfig: `${docs}../tsconfig.json`,
-    // `npm run check -- types` reports type errors.
+    // `npm run typecheck` reports type errors.
     skipErrorChecking: true,
     out,
     router: 'module',

@@ -43,7 +43,7 @@ beforeAll(async () => {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, code)
   }
-  const command = ['npm', 'run', '--silent', 'check:lint', '--', '--format=json', 'packages', 'tools']
+  const command = ['npm', 'exec', '--no', '--', 'oxlint', '--format=json', 'packages', 'tools']
   const { how, stdout } = await startCommand(command, {}, { cwd: folder.path }).end
   exitCode = how
   found = (JSON.parse(stdout) as { diagnostics: typeof found }).diagnostics

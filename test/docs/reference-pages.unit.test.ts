@@ -16,7 +16,7 @@ function read(path: string): string {
 }
 
 test('the page about options matches the sources', () => {
-  expect(read('docs/reference/options.md'), 'npm run generate -- reference').toBe(optionsPage())
+  expect(read('docs/reference/options.md'), 'npm run generate:reference').toBe(optionsPage())
 })
 
 test('every exported options type is on the page', () => {
@@ -93,5 +93,5 @@ test('every metric is listed with its names, kind, labels and meaning', () => {
 })
 
 test('the page about errors says what the sources say', () => {
-  expect(read('docs/reference/errors.md'), 'npm run generate -- reference').toBe(errorsPage())
+  expect(read('docs/reference/errors.md'), 'npm run generate:reference').toBe(errorsPage())
 })

@@ -163,5 +163,5 @@ test('a large object in the old table is refused, and not stored as its number',
 test('the page about the schema matches the migrations', async () => {
   const pool = await database()
   const page = readFileSync(`${root}docs/reference/sql-schema.md`, 'utf8')
-  expect(page, 'npm run generate -- reference').toBe(await schemaPage(pool, 'outbox'))
+  expect(page, 'npm run generate:reference').toBe(await schemaPage(pool, 'outbox'))
 })

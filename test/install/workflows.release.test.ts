@@ -22,6 +22,8 @@ interface Workflow {
       string,
       {
         readonly 'timeout-minutes'?: number
+        readonly needs?: string
+        readonly if?: string
         readonly steps: readonly Step[]
       }
     >
@@ -67,7 +69,7 @@ test.each(names)('%s runs scripts that exist', (name) => {
     scripts: Record<string, string>
   }
   const called = stepsOf(name)
-    .flatMap(({ run = '' }) => [...run.matchAll(/npm (?:run )?([\w-]+)/g)])
+    .flatMap(({ run = '' }) => [...run.matchAll(/npm (?:run )?([\w:-]+)/g)])
     .map(([, script = '']) => script)
   const all = stepsOf(name).filter(({ run = '' }) => run.startsWith('.ci/run'))
   expect(called.length + all.length).toBeGreaterThan(0)
@@ -78,4 +80,12 @@ test.each(names)('%s fetches the released commits for each job that runs all tes
   for (const { steps } of Object.values(workflow(name).jobs))
     if (steps.some(({ run = '' }) => run.startsWith('.ci/run')))
       expect(steps[0]?.with).toMatchObject({ 'fetch-depth': 0 })
+})
+
+test('the only job that can publish runs only after the release run has passed', () => {
+  const jobs = names.flatMap((name) => Object.values(workflow(name).jobs))
+  const publishing = jobs.filter((job) => /npm run release|"environment":"release"/.test(JSON.stringify(job)))
+  // A condition such as `always()` would start the job after a failed or skipped run.
+  expect(publishing.map((job) => [job.needs, job.if])).toEqual([['everything', undefined]])
+  expect(workflow('release.yml').jobs.everything?.steps).toContainEqual({ run: '.ci/run nightly' })
 })

@@ -8,7 +8,7 @@ type Option = Command['options'][number]
 
 /** The page has prose around its generated parts. Each part lies between two comments, of which the first names the part. */
 const generatedPart =
-  /(<!-- Written by npm run generate -- reference: ([a-z ]+) -->)[^]*?(<!-- End of the generated part -->)/g
+  /(<!-- Written by npm run generate:reference: ([a-z ]+) -->)[^]*?(<!-- End of the generated part -->)/g
 
 /** Returns docs/reference/cli.md with its commands and flags as `--help` describes them now. */
 export function cliPage(): string {

@@ -6,7 +6,7 @@ export function errorsPage(): string {
   )
   return `# Errors
 
-<!-- Written by npm run generate -- reference -->
+<!-- Written by npm run generate:reference -->
 
 Inorder throws an \`OutboxError\` with one of these codes. \`problems\` lists each fault, and \`cause\` is the underlying error. Match the \`code\`, never the text.
 An error of PostgreSQL [keeps its SQLSTATE](database.md#when-a-connection-fails). An error of a broker is not thrown, but

@@ -7,7 +7,7 @@ const tableHead = '| Name | Default | Description |\n| --- | --- | --- |'
 export function optionsPage(): string {
   return `# Options
 
-<!-- Written by npm run generate -- reference -->
+<!-- Written by npm run generate:reference -->
 
 Most programs need only [createOutbox](#createoutbox), [the fields of an event](#fields-of-an-event), [outbox.relay](#outboxrelay),
 [createConsumer](#createconsumer), and the options of their broker: [Kafka](#kafkapublisher), [SQS](#sqsfifopublisher),

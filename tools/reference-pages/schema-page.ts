@@ -33,7 +33,7 @@ from pg_proc where pronamespace = $1::regnamespace order by proname`,
   )
   return `# SQL schema
 
-<!-- Written by npm run generate -- reference -->
+<!-- Written by npm run generate:reference -->
 
 \`outbox.migrate()\` creates these tables, and \`outbox.migrationSql()\` returns the same SQL with their indexes.
 The schema is called \`outbox\` unless the option \`schema\` names another. You may read these tables, but change them only through

@@ -61,10 +61,6 @@ export const parts: Readonly<Record<string, Part>> = {
 
 /** These commands are not parts of the release run, and run only when somebody names them. */
 export const onRequest: Readonly<Record<string, Command>> = {
-  tests: {
-    about: 'Runs the release tests of any part by their path: -- tests chaos/damage',
-    run: ['tools/release-tests.ts', '--project=release*'],
-  },
   kafka: {
     about: "Runs only the tests with Kafka's second client.",
     run: ['tools/release-tests.ts', '--project=release-versions-platformatic'],

@@ -9,7 +9,7 @@ import { inorder } from './terminal.ts'
 const page = readFileSync(new URL('../../../docs/reference/cli.md', import.meta.url), 'utf8')
 
 test('the reference of the command line matches its help', () => {
-  expect(page, 'npm run generate -- reference').toBe(cliPage())
+  expect(page, 'npm run generate:reference').toBe(cliPage())
 })
 
 test('every command and flag has a help text', () => {

@@ -10,7 +10,7 @@ import { publisherFor, receiverFor } from '../../../test/harness/brokers/src/ind
 import pg from 'pg'
 import { chromium } from 'playwright-core'
 
-// `npm run generate -- screenshot`: takes the pictures of the README and the dashboard's guide from the real pages.
+// `npm run generate:screenshot`: takes the pictures of the README and the dashboard's guide from the real pages.
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../../docs/topics/${name}.png`, import.meta.url))
 const executablePath = programOnPath('chromium')

@@ -17,7 +17,7 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sns'] as const)('on %s', (
     'after restores, losses, a canary and a late start, the printed advice gives every event one effect, in order',
     { timeout: patience },
     async () => {
-      console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage/campaign`)
+      console.log(`DAMAGE_SEED=${seed} npm run test:release -- chaos/damage/campaign`)
       const broker = forThisTest(await startBroker(name, { destinations: ['orders'] }))
       await playCampaign(fanOut(broker), createRandom(seed))
     },
@@ -27,7 +27,7 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sns'] as const)('on %s', (
     'the first printed command copies nothing without a loss, and never makes a stored state wrong',
     { timeout: patience },
     async () => {
-      console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage/campaign`)
+      console.log(`DAMAGE_SEED=${seed} npm run test:release -- chaos/damage/campaign`)
       const broker = forThisTest(await startBroker(name, { destinations: ['orders', 'carts'] }))
       await playLatestState(fanOut(broker), createRandom(seed))
     },

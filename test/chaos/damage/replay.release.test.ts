@@ -16,7 +16,7 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', (
     'verify names exactly the events that damage has lost or reordered, and its replay brings them back',
     { timeout: patience },
     async () => {
-      console.log(`DAMAGE_SEED=${seed} npm test -- chaos/damage/replay`)
+      console.log(`DAMAGE_SEED=${seed} npm run test:release -- chaos/damage/replay`)
       const random = createRandom(seed)
       const broker = forThisTest(await startBroker(name, { destinations: ['orders'] }))
       const shop = await new ShopFixture(random).start(await freshDatabase(), broker)

@@ -45,7 +45,7 @@ describe.each(['redis', 'kafka', 'rabbitmq-classic', 'sqs'] as const)('on %s', {
   test.skipIf(!canStartBroker(name))(
     '5,000 messages of a plain client take effect once and in order, while replicas are killed and frozen',
     async () => {
-      console.log(`FOREIGN_SEED=${seed} npm test -- chaos/foreign`)
+      console.log(`FOREIGN_SEED=${seed} npm run test:release -- chaos/foreign`)
       const random = createRandom(seed)
       await using postgres = await startPostgres({ settings: { track_commit_timestamp: 'on' } })
       const databaseUrl = await postgres.createDatabase()

@@ -1,14 +1,12 @@
-import { writeSync } from 'node:fs'
 import type { Reporter } from 'vitest/node'
 import { closingText, type Tally } from '../../../tools/closing-text.mjs'
 
 /**
  * Ends a run with the closing line and the right exit code. A failure outside any test (an uncaught error, a file that
  * does not load, a global setup that throws) counts as one failed, and so does a run without a test.
- * With INORDER_TALLY_FD the tally goes to that file
- * descriptor instead: tools/test.mjs reads it, and prints the line even when this process is killed.
  */
-export function closingLine(): Reporter {
+// eslint-disable-next-line import/no-default-export -- Vitest loads the default export of a file that --reporter names.
+export default function closingLine(): Reporter {
   const tally: Tally = { passed: 0, failed: 0, skipped: 0 }
   let finished = false
   return {
@@ -22,9 +20,7 @@ export function closingLine(): Reporter {
           )
         }
         if (tally.failed > 0) process.exitCode = code === 0 ? 1 : code
-        const pipe = process.env.INORDER_TALLY_FD
-        if (pipe === undefined) console.log(closingText(tally))
-        else writeSync(Number(pipe), JSON.stringify(tally))
+        console.log(closingText(tally))
       })
     },
     onTestRunEnd(modules, unhandledErrors) {

@@ -21,15 +21,14 @@ async function runVitest(
 ): Promise<{ last: string; code: number }> {
   const place = join(folder, name)
   const reporter = join(root, 'test/harness/src/closing-line.ts')
-  const config = `import { closingLine } from ${JSON.stringify(reporter)}
+  const config = `import closingLine from ${JSON.stringify(reporter)}
     export default { test: { reporters: ['default', closingLine()], include: ['*.case.ts'], ${settings} } }`
   for (const [path, content] of Object.entries({ ...files, 'vitest.config.ts': config })) {
     mkdirSync(dirname(join(place, path)), { recursive: true })
     writeFileSync(join(place, path), content)
   }
-  const { INORDER_TALLY_FD: _, ...env } = process.env
   const run = spawn(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--root', place], {
-    env: { ...env, VITEST: undefined, VITEST_POOL_ID: undefined, VITEST_WORKER_ID: undefined },
+    env: { ...process.env, VITEST: undefined, VITEST_POOL_ID: undefined, VITEST_WORKER_ID: undefined },
     stdio: ['ignore', 'pipe', 'ignore'],
   })
   const [output, code] = await Promise.all([

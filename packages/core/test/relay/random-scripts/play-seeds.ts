@@ -13,7 +13,7 @@ export async function playSeeds(seeds: Iterable<number>): Promise<Map<Counted, n
     const model = createModel(counts)
     await play(seed, database, model).catch((cause: unknown) => {
       console.log(model.story.join('\n'))
-      expect.fail(`INORDER_SCRIPTS_SEED=${seed} npm test -- model.release: ${String(cause)}`)
+      expect.fail(`INORDER_SCRIPTS_SEED=${seed} npm run test:release -- model.release: ${String(cause)}`)
     })
     scripts += 1
     if (scripts % 10 === 0)
