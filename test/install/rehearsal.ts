@@ -38,13 +38,14 @@ async function rehearse(steps: Steps): Promise<void> {
 }
 
 async function publish(steps: Steps, repository: RepositoryCopy, title: 'first' | 'next'): Promise<string> {
-  const before = await repository.version()
-  let { version } = before
+  let { version } = await repository.version()
   await steps.take(`give the ${title} version its number`, async () => {
     await repository.bump()
     const after = await repository.version()
-    // If the range followed core, a minor version of core would be a major one of the adapters.
-    if (after.peers !== before.peers) throw new Error(`The peer ranges changed from ${before.peers} to ${after.peers}.`)
+    if (!after.peers.startsWith(`workspace:>=${after.version} `))
+      throw new Error(`The adapters of ${after.version} accept core ${after.peers}.`)
+    // If changesets raised the peer ranges, a minor version of core would be a major version of all packages.
+    if (after.version.split('.')[0] !== version.split('.')[0]) throw new Error(`${version} became ${after.version}.`)
     version = after.version
     return version
   })

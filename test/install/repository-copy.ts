@@ -1,4 +1,4 @@
-import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import { runCommand } from '@inorder/harness'
 import { copyWorkingTree } from '../mutants/working-copy.ts'
@@ -28,9 +28,8 @@ export async function copyRepository(root: string, npmrc: string): Promise<Repos
   const copy = await copyWorkingTree(root)
   const { folder } = copy
   await writeFile(join(folder, '.npmrc'), npmrc)
-  // Links the installed packages, so that nothing is fetched again.
-  const stamp = join('node_modules', '.bootstrap-stamp')
-  await copyFile(join(root, stamp), join(folder, stamp))
+  // The copy links the installed packages, so it must not install them again after a bump has changed the lock file.
+  await writeFile(join(folder, 'tools/bootstrap.mjs'), '')
   const path = [join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter)
   const run = (args: readonly string[]): Promise<string> =>
     runCommand('npm', args, { cwd: folder, env: { PATH: path } })
@@ -47,6 +46,9 @@ export async function copyRepository(root: string, npmrc: string): Promise<Repos
     },
     async bump() {
       await run(['run', 'bump'])
+      // This fails if the lock file no longer agrees with the manifests.
+      const check = ['install', '--frozen-lockfile', '--lockfile-only', '--trust-lockfile', '--offline']
+      await runCommand('pnpm', check, { cwd: folder, env: { PATH: path } })
     },
     async release() {
       await commitAll(folder)
