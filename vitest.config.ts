@@ -3,8 +3,12 @@ import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import closingLine from './test/harness/src/closing-line.ts'
 import { progressLines } from './test/harness/src/progress-lines.ts'
+import { forgetShellServers } from './test/harness/src/shell-servers.ts'
 import { slowestFiles } from './test/harness/src/slowest-files.ts'
 import { type Project, projects, repeatedProjects } from './test/tiers/projects.ts'
+
+// The workers, and every program that a test starts, inherit the variables of this process.
+forgetShellServers()
 
 const root = import.meta.dirname
 /** A run that starts in the folder of a package leaves out the tests of all other folders. */

@@ -1,18 +1,20 @@
 import { parseArgs } from 'node:util'
 import { exampleFolder, exampleNames } from './example/example-folder.ts'
-import { runExample } from './example/run-example.ts'
+import { type ExampleRun, runExample } from './example/run-example.ts'
 
 // `npm run example -- kafka`: starts the servers that an example needs, runs it and ends them.
 // Exit codes: that of the example, 1 if a server or variable is missing, 2 for invalid options.
 
-const usage = `npm run example -- NAME [--packed] [-- OPTIONS OF THE EXAMPLE]
+const usage = `npm run example -- NAME [--packed] [--use-env] [-- OPTIONS OF THE EXAMPLE]
 
-  NAME      one of: ${exampleNames().join(', ')}
-  --packed  packs the packages as they would be published, installs them in a copy of the example and runs it there
+Starts private servers, runs the example on them, and removes them again.
 
-A server whose address is in the environment, as in the file .env.example, is not started.`
+  NAME       one of: ${exampleNames().join(', ')}
+  --packed   packs the packages as they would be published, installs them in a copy of the example and runs it there
+  --use-env  uses each server whose address your shell has, in the variables of the example's .env.example. The example
+             creates tables there, and publishes every pending event of the outbox, so name only servers for experiments.`
 
-function readOptions(): { name: string; packed: boolean; args: string[] } {
+function readOptions(): ExampleRun & { name: string } {
   const given = process.argv.slice(2)
   const dashes = given.indexOf('--')
   const own = dashes === -1 ? given : given.slice(0, dashes)
@@ -20,7 +22,11 @@ function readOptions(): { name: string; packed: boolean; args: string[] } {
     const { values, positionals } = parseArgs({
       args: own,
       allowPositionals: true,
-      options: { packed: { type: 'boolean', default: false }, help: { type: 'boolean', short: 'h', default: false } },
+      options: {
+        packed: { type: 'boolean', default: false },
+        'use-env': { type: 'boolean', default: false },
+        help: { type: 'boolean', short: 'h', default: false },
+      },
     })
     if (values.help) {
       console.log(usage)
@@ -28,17 +34,22 @@ function readOptions(): { name: string; packed: boolean; args: string[] } {
     }
     const [name = '', ...others] = positionals
     if (others.length > 0 || !exampleNames().includes(name))
-      throw new Error(`No example is named '${positionals.join(' ')}'.`)
-    return { name, packed: values.packed, args: dashes === -1 ? [] : given.slice(dashes + 1) }
+      throw new Error(name === '' ? 'Name an example.' : `No example is named '${positionals.join(' ')}'.`)
+    return {
+      name,
+      packed: values.packed,
+      useEnv: values['use-env'],
+      args: dashes === -1 ? [] : given.slice(dashes + 1),
+    }
   } catch (error) {
     console.error(`${error instanceof Error ? error.message : String(error)}\n\n${usage}`)
     process.exit(2)
   }
 }
 
-const { name, packed, args } = readOptions()
+const { name, ...run } = readOptions()
 try {
-  process.exitCode = await runExample(exampleFolder(name), { packed, args })
+  process.exitCode = await runExample(exampleFolder(name), run)
 } catch (error) {
   console.error(error instanceof Error ? error.message : error)
   process.exitCode = 1

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { createOutbox, fromPg } from '@inorder/core'
-import { startPostgres } from '@inorder/harness'
+import { forgetShellServers, startPostgres } from '@inorder/harness'
 import pg from 'pg'
 import { cliPage } from './reference-pages/cli-page.ts'
 import { errorsPage } from './reference-pages/errors-page.ts'
@@ -21,6 +21,7 @@ async function write(name: string, text: string): Promise<void> {
 await write('cli.md', cliPage())
 await write('errors.md', errorsPage())
 await write('options.md', optionsPage())
+forgetShellServers()
 const server = await startPostgres()
 const pool = new pg.Pool({ connectionString: server.url() })
 try {

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { constants } from 'node:os'
+import { forgetShellServers } from '@inorder/harness'
 import { durationText } from './closing-text.mjs'
 import { type Command, onRequest, type Part, parts } from './release-run/parts.ts'
 import { forgetPass, hashInputs, readPass, savePass } from './release-run/passes.ts'
@@ -82,5 +83,6 @@ function runNamed(name: string, args: readonly string[]): number {
   return outcome.status
 }
 
+forgetShellServers()
 const [name, ...args] = process.argv.slice(2)
 process.exitCode = name === undefined ? runAll() : runNamed(name, args)

@@ -1,4 +1,4 @@
-import { available } from '@inorder/harness'
+import { available, forgetShellServers } from '@inorder/harness'
 import { readChaosOptions } from './chaos-options.ts'
 import { runCitusCommand } from './citus/command.ts'
 import { runDeploymentsCommand } from './deployments/command.ts'
@@ -14,6 +14,7 @@ import { runPreset } from './run-preset.ts'
 
 // `npm run campaign -- NAME`. Exit codes: 0 every promise was kept, 1 one was not, 2 wrong options, 130 interrupted.
 
+forgetShellServers()
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
 if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { startPostgres } from '@inorder/harness'
+import { forgetShellServers, startPostgres } from '@inorder/harness'
 
 // `npm run demo` runs `inorder demo` on a private PostgreSQL, so that users need none. Options and exit codes are those of
 // `inorder demo`.
@@ -24,6 +24,7 @@ const given = process.argv.slice(2)
 if (given.includes('--help') || given.includes('-h')) process.exitCode = await inorder(['demo', '--help'])
 else if (given.some((word) => /^--url($|=)/.test(word))) process.exitCode = await inorder(['demo', ...given])
 else {
+  forgetShellServers()
   await using server = await startPostgres()
   process.exitCode = await inorder(['--url', await server.createDatabase('demo'), 'demo', ...given])
 }

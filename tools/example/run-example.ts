@@ -1,12 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
+import { forgetShellServers } from '@inorder/harness'
 import { variablesOf } from './example-folder.ts'
 import { installPacked } from './install-packed.ts'
-import { startServers } from './servers.ts'
+import { startServers, withoutGiven } from './servers.ts'
 
 export interface ExampleRun {
   /** Uses the packed packages instead of their sources. */
   readonly packed: boolean
+  /** Uses the servers whose addresses are in the environment, and starts only the other servers. */
+  readonly useEnv: boolean
   /** Arguments of the example. */
   readonly args: readonly string[]
 }
@@ -16,10 +19,12 @@ export interface ExampleRun {
  *
  * @throws Error when a server is missing or the packages cannot be installed.
  */
-export async function runExample(folder: string, { packed, args }: ExampleRun): Promise<number> {
+export async function runExample(folder: string, { packed, useEnv, args }: ExampleRun): Promise<number> {
   const say = (line: string): void => console.error(line)
+  if (!useEnv) forgetShellServers()
+  const names = withoutGiven(variablesOf(folder, args), process.env, say)
   using installed = packed ? await installPacked(folder, say) : undefined
-  await using servers = await startServers(variablesOf(folder, args), say)
+  await using servers = await startServers(names, say)
   const sources = packed
     ? {}
     : { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --conditions=@inorder/source`.trim() }

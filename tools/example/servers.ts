@@ -1,8 +1,9 @@
+import { redact } from '@inorder/core/redact'
 import {
   available,
   createDisposal,
   type Disposal,
-  missingPrograms,
+  howToInstall,
   type ServerName,
   startNats,
   startPostgres,
@@ -18,7 +19,7 @@ interface Need {
   readonly needs: readonly ServerName[]
   /** Its name in messages. */
   readonly title: string
-  /** Variables with its address. It is started if the example needs the first one and the environment does not set it. */
+  /** Variables with its address. An example needs the server if it needs the first variable. */
   readonly variables: readonly [string, ...string[]]
   readonly start: (open: Disposal) => Promise<Variables>
 }
@@ -26,8 +27,6 @@ interface Need {
 function broker(name: BrokerName, ...variables: Need['variables']): Need {
   return { ...brokerPlans[name], variables, start: async (open) => open.use(await startBroker(name)).variables }
 }
-
-const awsVariables = ['AWS_REGION', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY']
 
 const needs: readonly Need[] = [
   {
@@ -46,8 +45,8 @@ const needs: readonly Need[] = [
   broker('redis', 'REDIS_URL'),
   broker('kafka', 'KAFKA_BROKERS'),
   broker('rabbitmq', 'RABBITMQ_URL'),
-  broker('sns', 'SNS_ENDPOINT', 'SQS_ENDPOINT', 'AWS_ACCOUNT_ID', ...awsVariables),
-  broker('sqs', 'SQS_ENDPOINT', ...awsVariables),
+  // This emulator comes from npm, so the examples for SQS need no Java.
+  broker('sns', 'SQS_ENDPOINT', 'SNS_ENDPOINT', 'AWS_ACCOUNT_ID', 'AWS_REGION'),
   {
     needs: ['nats'],
     title: 'NATS',
@@ -62,7 +61,7 @@ export function unknownVariables(names: readonly string[]): string[] {
   return names.filter((name) => !known.has(name))
 }
 
-/** Whether all servers can be started or have an address in the environment. Prints how to install missing ones. */
+/** Whether all servers can be started. Prints how to install missing ones. */
 export function canStart(names: readonly string[]): boolean {
   return (
     neededBy(names)
@@ -72,21 +71,31 @@ export function canStart(names: readonly string[]): boolean {
 }
 
 function neededBy(names: readonly string[]): Need[] {
-  const named = needs.filter(({ variables: [first] }) => names.includes(first))
-  // The first server that has a variable provides it.
-  return named.filter(
-    ({ variables: [first] }, index) =>
-      named.findIndex(({ variables }) => variables.includes(first)) === index && (process.env[first] ?? '') === '',
-  )
+  return needs.filter(({ variables: [first] }) => names.includes(first))
 }
 
-/** Says how to get a missing server. It names programs, because the names of packages differ between systems. */
-function whatIsMissing({ needs: servers, title, variables: [variable] }: Need): string[] {
-  const programs = servers.flatMap(missingPrograms)
-  if (programs.length === 0) return []
-  return [
-    `${title} cannot be started without ${programs.join(' and ')} on the PATH. Install them, or set ${variable} to the address of your own server.`,
-  ]
+/**
+ * Leaves out the variables of each server whose address is in `env`, and says which addresses the example will take from there.
+ *
+ * @throws Error if `env` has only some of the variables of a server.
+ */
+export function withoutGiven(names: readonly string[], env: NodeJS.ProcessEnv, say: (line: string) => void): string[] {
+  const isSet = (name: string): boolean => (env[name] ?? '') !== ''
+  const given = neededBy(names).flatMap(({ title, variables }) => {
+    const [first, needed] = [variables[0], variables.filter((name) => names.includes(name))]
+    if (!isSet(first)) return []
+    const unset = needed.filter((name) => !isSet(name)).join(' and ')
+    if (unset === '') return needed
+    throw new Error(
+      `--use-env takes ${first}, but this example also needs ${unset}. To let the command start ${title} itself, first run:\n  unset ${first}`,
+    )
+  })
+  for (const name of given) say(`Using ${name}=${redact(env[name] ?? '')}`)
+  return names.filter((name) => !given.includes(name))
+}
+
+function whatIsMissing({ needs: servers, title }: Need): string[] {
+  return servers.flatMap((server) => howToInstall(server) ?? []).map((how) => `${title} cannot be started ${how}`)
 }
 
 export interface ExampleServers extends AsyncDisposable {
@@ -95,7 +104,7 @@ export interface ExampleServers extends AsyncDisposable {
 }
 
 /**
- * Starts the servers that the environment does not name.
+ * Starts the servers that provide these variables.
  *
  * @throws Error that says what to install when a server is missing.
  */

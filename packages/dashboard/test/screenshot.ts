@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { createOutbox, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { createDashboard } from '../src/index.ts'
-import { programOnPath, startPostgres, startRedis } from '@inorder/harness'
+import { forgetShellServers, programOnPath, startPostgres, startRedis } from '@inorder/harness'
 import { publisherFor, receiverFor } from '../../../test/harness/brokers/src/index.ts'
 import pg from 'pg'
 import { chromium } from 'playwright-core'
@@ -16,6 +16,7 @@ const pathOf = (name: string): string => fileURLToPath(new URL(`../../../docs/to
 const executablePath = programOnPath('chromium')
 if (executablePath === undefined) throw new Error('The picture needs a browser: apt-get install chromium')
 
+forgetShellServers()
 await using server = await startPostgres()
 const pool = new pg.Pool({ connectionString: await server.createDatabase('shop'), max: 40 })
 const client = fromPg(pool)

@@ -32,13 +32,14 @@ export {
   available,
   borrowRedis,
   givenUrl,
+  howToInstall,
   lacking,
-  missingPrograms,
   missingServers,
   type ServerName,
 } from './require-server.ts'
 export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'
 export { createServerFolder } from './server-folder.ts'
+export { forgetShellServers } from './shell-servers.ts'
 export { type StandbyOptions, type StandbyServer, startStandby, takeBaseBackup } from './standby.ts'
 export { startProxy, type TcpProxy } from './tcp-proxy.ts'
 export { type Runtime, runtimeProgram } from './runtimes.ts'

@@ -27,10 +27,16 @@ interface Source {
   /** What must be on the PATH. Empty for PostgreSQL, which comes from npm. */
   readonly programs: readonly string[]
   readonly howToGet: string
+  /** The formulae of Homebrew, for a server that an example needs. */
+  readonly brew?: string
 }
 
 /** Servers that come from Maven Central as jars, see `java-library.ts`. */
-const fromMaven: Source = { programs: ['java', 'mvn'], howToGet: 'apt-get install default-jre-headless maven' }
+const fromMaven: Source = {
+  programs: ['java', 'mvn'],
+  howToGet: 'apt-get install default-jre-headless maven',
+  brew: 'openjdk maven',
+}
 
 const fromCondaForge: Source = {
   programs: ['micromamba'],
@@ -55,6 +61,7 @@ const SOURCES: Record<ServerName, Source> = {
     variable: 'INORDER_TEST_REDIS',
     programs: ['redis-server'],
     howToGet: 'apt-get install redis-server',
+    brew: 'redis',
   },
   pgbouncer: {
     programs: ['pgbouncer'],
@@ -80,10 +87,11 @@ const SOURCES: Record<ServerName, Source> = {
   elasticmq: fromMaven,
   rabbitmq: fetchesRabbitMq()
     ? fromCondaForge
-    : { programs: ['rabbitmq-server'], howToGet: 'apt-get install rabbitmq-server' },
+    : { programs: ['rabbitmq-server'], howToGet: 'apt-get install rabbitmq-server', brew: 'rabbitmq' },
   nats: {
     programs: ['nats-server'],
     howToGet: 'apt-get install nats-server',
+    brew: 'nats-server',
   },
   // It fetches other versions of Node from conda-forge.
   micromamba: fromCondaForge,
@@ -100,8 +108,19 @@ const SOURCES: Record<ServerName, Source> = {
 }
 
 /** Programs that are not on the PATH, without which this server cannot be started here. */
-export function missingPrograms(server: ServerName): string[] {
+function missingPrograms(server: ServerName): string[] {
   return SOURCES[server].programs.filter((program) => programOnPath(program) === undefined)
+}
+
+/** Names the programs that a server lacks here, and the command that installs them. Undefined if it lacks none. */
+export function howToInstall(server: ServerName): string | undefined {
+  const [programs, { howToGet, brew }] = [missingPrograms(server), SOURCES[server]]
+  if (programs.length === 0) return undefined
+  const lacks = `without ${programs.join(' and ')} on the PATH`
+  if (brew === undefined) return `${lacks}: ${howToGet}`
+  return process.platform === 'darwin'
+    ? `${lacks}. With Homebrew, run:\n  brew install ${brew}`
+    : `${lacks}. On Debian or Ubuntu, run:\n  sudo ${howToGet}`
 }
 
 /** The servers that cannot be started here. */

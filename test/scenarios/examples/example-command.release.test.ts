@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
 import { borrowRedis, type Program, startProgram } from '@inorder/harness'
 import { afterEach, describe, expect, test } from 'vitest'
 import { exampleNames, exampleFolder, variablesOf } from '../../../tools/example/example-folder.ts'
@@ -8,7 +10,7 @@ let program: Program | undefined
 
 afterEach(() => program?.process.kill('SIGKILL'))
 
-describe('npm run example', { timeout: 60_000 }, () => {
+describe('npm run example', () => {
   test('lists the examples when it is called with an unknown one', async () => {
     program = startProgram('tools/example.ts', ['nope'])
     const { how, stderr } = await program.end
@@ -17,21 +19,42 @@ describe('npm run example', { timeout: 60_000 }, () => {
     for (const name of exampleNames()) expect(stderr).toContain(name)
   })
 
-  test('names missing programs, and the variable for an external server', async () => {
-    program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH: '', KAFKA_BROKERS: '' })
+  test('names missing programs, and the command that installs them', async () => {
+    program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH: '' })
     const { how, stderr } = await program.end
     expect(how).toBe(1)
-    expect(stderr).toBe(
-      'Kafka cannot be started without java and mvn on the PATH. Install them, or set KAFKA_BROKERS to the address of your own server.\n',
-    )
+    expect(stderr).toMatch(/^Kafka cannot be started without java and mvn on the PATH\. .*\n  .* install .*maven\n$/)
   })
+
+  for (const name of ['redis-streams', 'sqs-fifo', 'rabbitmq', 'kafka'])
+    test.skipIf(!canStart(variablesOf(exampleFolder(name))))(
+      `runs ${name} without a connection to any server that the shell names`,
+      async () => {
+        let connections = 0
+        await using decoy = createServer((socket) => {
+          connections += 1
+          socket.destroy()
+        })
+        await once(decoy.listen(0, '127.0.0.1'), 'listening')
+        const host = `127.0.0.1:${(decoy.address() as AddressInfo).port}`
+        program = startProgram('tools/example.ts', [name], {
+          ...process.env,
+          ...{ DATABASE_URL: `postgres://${host}/shop`, PGSSLMODE: 'require', REDIS_URL: `redis://${host}` },
+          ...{ KAFKA_BROKERS: host, RABBITMQ_URL: `amqp://${host}`, SQS_ENDPOINT: `http://${host}` },
+          ...{ AWS_ENDPOINT_URL: `http://${host}`, AWS_USE_FIPS_ENDPOINT: 'true' },
+        })
+        const { how, stdout, stderr } = await program.end
+        expect({ how, connections }, stderr).toEqual({ how: 0, connections: 0 })
+        expect(stdout).toContain('Billing booked invoice, payment and refund of 10 orders')
+      },
+    )
 
   test.skipIf(!canStart(variablesOf(exampleFolder('redis-streams'))))(
     'stops the servers that it has started when it is interrupted',
     async () => {
       await using redis = await borrowRedis()
       const addresses = { ...(await freshDatabases(exampleFolder('redis-streams'))), REDIS_URL: redis.url }
-      const args = ['redis-streams', '--', '--orders', '2000']
+      const args = ['redis-streams', '--use-env', '--', '--orders', '2000']
       const started = startProgram('tools/example.ts', args, { ...process.env, ...addresses })
       program = started
       started.process.stdout?.on('data', (text: string) => {
@@ -40,6 +63,7 @@ describe('npm run example', { timeout: 60_000 }, () => {
       // The processes that it started hold the other end of its output, so this arrives when all of them have ended.
       const { how, stdout, stderr } = await started.end
       expect(how, stdout + stderr).toBe(143)
+      expect(stderr).toContain('Using REDIS_URL=')
       expect(stdout).not.toContain('Billing booked')
     },
   )

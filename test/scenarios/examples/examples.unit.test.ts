@@ -8,7 +8,7 @@ import {
   outputOf,
   variablesOf,
 } from '../../../tools/example/example-folder.ts'
-import { unknownVariables } from '../../../tools/example/servers.ts'
+import { unknownVariables, withoutGiven } from '../../../tools/example/servers.ts'
 import { publicPackages } from '../../../tools/pack-packages.mjs'
 
 const read = (name: string, file: string): string => readFileSync(join(exampleFolder(name), file), 'utf8')
@@ -21,7 +21,7 @@ const core = JSON.parse(readFileSync(new URL('../../../packages/core/package.jso
 
 /** A package that only examples use is not in the catalog, and may have any range with a caret. */
 function rangeOf(name: string): unknown {
-  // A maintainer raises this range with each release, as docs/contributing/releases.md describes.
+  // `npm run bump` raises this range with each release.
   if (published.has(name)) return `>=${core.version}`
   const version = new RegExp(`^  "?${name}"?: (.*)$`, 'm').exec(workspace)?.[1]
   return version === undefined ? expect.stringMatching(/^\^\d/) : `^${version}`
@@ -48,5 +48,22 @@ describe.each(exampleNames())('the example %s', (name) => {
     const ranges: Record<string, string> = { ...dependencies, ...devDependencies }
     const wanted = Object.keys(ranges).map((each) => [each, rangeOf(each)])
     expect(ranges).toEqual(Object.fromEntries(wanted))
+  })
+})
+
+describe('--use-env', () => {
+  const names = variablesOf(exampleFolder('rabbitmq'))
+
+  test('prints the addresses that it takes without their passwords, and leaves the other servers to be started', () => {
+    const said: string[] = []
+    const env = { RABBITMQ_URL: 'amqp://shop:hunter2@broker:5672', REDIS_URL: 'redis://unused' }
+    expect(withoutGiven(names, env, (line) => said.push(line))).toEqual(['DATABASE_URL', 'BILLING_DATABASE_URL'])
+    expect(said).toEqual(['Using RABBITMQ_URL=amqp://***@broker:5672'])
+  })
+
+  test('refuses a shell that names only one of two databases', () => {
+    expect(() => withoutGiven(names, { DATABASE_URL: 'postgres://db/shop' }, () => undefined)).toThrow(
+      'also needs BILLING_DATABASE_URL',
+    )
   })
 })
