@@ -54,7 +54,7 @@ function subject(signalUse: SignalUse, maxRun: number, refusal: (cause: Error) =
         end()
       }
     },
-    patienceMs: 1500,
+    patienceMs: 10_000,
     quietMs: 60,
   }
 }

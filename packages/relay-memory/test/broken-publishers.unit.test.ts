@@ -5,9 +5,13 @@ import { memorySubject } from './subject.ts'
 
 describe('the conformance suite rejects a publisher that', () => {
   // Each has its own broker, and spends most of its time waiting.
-  test.concurrent.each(brokenPublishers)('$name', { timeout: 30_000 }, async (broken) => {
+  test.concurrent.each(brokenPublishers)('$name', async (broken) => {
     const failed: string[] = []
-    for (const { name, run, skipped } of conformanceCases(breakSubject(memorySubject(), broken))) {
+    const patient = conformanceCases(breakSubject(memorySubject(), broken))
+    // A case that must fail may wait for its whole patience, so only such a case gets a short one.
+    const hasty = conformanceCases(breakSubject({ ...memorySubject(), patienceMs: 1500 }, broken))
+    const mustFail = ({ name }: { name: string }): boolean => broken.breaks.includes(name)
+    for (const { name, run, skipped } of [...hasty.filter(mustFail), ...patient.filter((each) => !mustFail(each))]) {
       if (skipped !== undefined) continue
       const error = await run().then(
         () => undefined,

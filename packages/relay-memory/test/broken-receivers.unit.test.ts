@@ -5,7 +5,7 @@ import { memoryReceiverSubject } from './subject.ts'
 
 describe('the conformance suite rejects a receiver that', () => {
   // Each has its own broker, and spends most of its time waiting.
-  test.concurrent.each(brokenReceivers)('$name', { timeout: 30_000 }, async (broken) => {
+  test.concurrent.each(brokenReceivers)('$name', async (broken) => {
     const failed: string[] = []
     for (const { name, run } of receiverCases(breakReceivers(memoryReceiverSubject(), broken))) {
       await run().catch((error: unknown) => {

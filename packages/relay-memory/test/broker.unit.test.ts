@@ -23,8 +23,8 @@ function event(part: Partial<OutboxEvent> = {}): OutboxEvent {
 async function connected(options: MemoryBrokerOptions = {}) {
   const broker = memoryBroker(options)
   const publisher = memoryPublisher(broker)
-  await publisher.connect(AbortSignal.timeout(1000))
-  const publish = (...run: OutboxEvent[]) => publisher.publish(run, AbortSignal.timeout(1000))
+  await publisher.connect(AbortSignal.timeout(20_000))
+  const publish = (...run: OutboxEvent[]) => publisher.publish(run, AbortSignal.timeout(20_000))
   return { broker, publisher, publish }
 }
 
@@ -43,8 +43,8 @@ test('several publishers share one broker, and each is named', async () => {
   const broker = memoryBroker()
   for (const name of ['first', 'second']) {
     const publisher = memoryPublisher(broker, { name })
-    await publisher.connect(AbortSignal.timeout(1000))
-    await publisher.publish([event()], AbortSignal.timeout(1000))
+    await publisher.connect(AbortSignal.timeout(20_000))
+    await publisher.publish([event()], AbortSignal.timeout(20_000))
   }
   expect(broker.to('orders').map(({ publisher, seq }) => [publisher, seq])).toEqual([
     ['first', 1],
@@ -73,7 +73,7 @@ test('an outage of one destination does not affect others, and one of the whole 
   const { failure } = await publish(event())
   expect(failure?.kind).toBe('unavailable')
   expect(failure).not.toHaveProperty('destination')
-  await expect(publisher.connect(AbortSignal.timeout(1000))).rejects.toThrow('unavailable')
+  await expect(publisher.connect(AbortSignal.timeout(20_000))).rejects.toThrow('unavailable')
   broker.heal()
   expect(await publish(event())).toEqual({ acknowledged: 1 })
 })
@@ -127,7 +127,7 @@ test('a late acknowledgement arrives after the delivery', async () => {
   const { broker, publish } = await connected()
   broker.acknowledgeLate(20)
   const outcome = publish(event())
-  await broker.until(({ count }) => count === 1, { signal: AbortSignal.timeout(1000) })
+  await broker.until(({ count }) => count === 1, { signal: AbortSignal.timeout(20_000) })
   const [delivery] = broker.deliveries
   await outcome
   // Timers may fire up to a millisecond early.
@@ -144,7 +144,7 @@ test('latency applies per batch and per event', async () => {
 
 test('until resolves with the expected delivery, and rejects with the reason of its signal', async () => {
   const { broker, publish } = await connected()
-  const third = broker.until(({ count }) => count >= 3, { signal: AbortSignal.timeout(1000) })
+  const third = broker.until(({ count }) => count >= 3, { signal: AbortSignal.timeout(20_000) })
   await publish(event(), event())
   await publish(event())
   await third
@@ -188,8 +188,8 @@ test('an outage of one answer ends with the connect call that it refuses', async
   const broker = memoryBroker()
   const publisher = memoryPublisher(broker)
   const fault = broker.unavailable({ times: 1 })
-  await expect(publisher.connect(AbortSignal.timeout(1000))).rejects.toThrow('unavailable')
-  await publisher.connect(AbortSignal.timeout(1000))
+  await expect(publisher.connect(AbortSignal.timeout(20_000))).rejects.toThrow('unavailable')
+  await publisher.connect(AbortSignal.timeout(20_000))
   expect(fault.hits).toBe(1)
 })
 

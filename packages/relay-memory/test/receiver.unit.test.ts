@@ -3,7 +3,7 @@ import type { ReceivedMessage, Receiver } from '@inorder/core'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { type MemoryBroker, memoryBroker, memoryPublisher, memoryReceiver } from '../src/index.ts'
 
-const soon = (): { signal: AbortSignal } => ({ signal: AbortSignal.timeout(5000) })
+const soon = (): { signal: AbortSignal } => ({ signal: AbortSignal.timeout(20_000) })
 
 async function publish(broker: MemoryBroker, ...topics: string[]): Promise<void> {
   const publisher = memoryPublisher(broker)

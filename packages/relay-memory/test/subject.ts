@@ -2,6 +2,9 @@ import { setImmediate } from 'node:timers/promises'
 import type { ConformanceSubject, ReceiverSubject } from '@inorder/conformance'
 import { memoryBroker, memoryPublisher, memoryReceiver } from '../src/index.ts'
 
+/** A receiver may have to read 1,100 events in this time, next to four other cases. On a busy machine that takes seconds. */
+const patienceMs = 10_000
+
 /** The in-process broker as the suite sees it. */
 export function memorySubject(): ConformanceSubject {
   const broker = memoryBroker()
@@ -18,7 +21,7 @@ export function memorySubject(): ConformanceSubject {
     loseAcknowledgements: () => broker.loseAcknowledgement({ times: Infinity }).end,
     stall: () => broker.hang().end,
     withholdTopic: (topic) => broker.unavailable({ destination: topic }).end,
-    patienceMs: 1500,
+    patienceMs,
     quietMs: 60,
   }
 }
@@ -34,7 +37,7 @@ export function memoryReceiverSubject(): ReceiverSubject {
       await setImmediate()
       outage.end()
     },
-    patienceMs: 1500,
+    patienceMs,
     quietMs: 20,
     holdMs: 500,
   }

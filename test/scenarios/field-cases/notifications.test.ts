@@ -47,7 +47,7 @@ describe('a business transaction', { timeout: 120_000 }, () => {
       const stuck = holder.query('commit').catch(() => undefined)
       const holds = (): Promise<number> =>
         fixture.count(`select count(*) from pg_locks where ${notifyLock} and granted and pid = $1`, [rows[0]?.pid])
-      await expect.poll(holds, { timeout: 10_000 }).toBe(1)
+      await expect.poll(holds).toBe(1)
 
       // Each of these would wait behind that commit forever.
       const writers = Array.from({ length: 8 }, async () => {

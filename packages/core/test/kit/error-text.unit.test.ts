@@ -168,9 +168,10 @@ describe('the text of an error', () => {
   })
 
   it('takes no longer for a broker that echoes a whole payload', () => {
-    const started = performance.now()
+    const started = process.cpuUsage()
     errorText(new Error('a'.repeat(1_000_000)))
     errorText(new Error('secret'.repeat(100_000)))
-    expect(performance.now() - started).toBeLessThan(5000)
+    // Unlike the time on the clock, the CPU time does not grow on a busy machine.
+    expect(process.cpuUsage(started).user / 1000).toBeLessThan(5000)
   })
 })

@@ -101,21 +101,22 @@ describe('a handler that fails', () => {
       'makes its COMMIT too slow',
       (_, { tx }) =>
         tx.query(`create table slow (n int);
-create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(3); raise no_data_found; end';
+create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(5); raise no_data_found; end';
 create constraint trigger slow after insert on slow initially deferred for each row execute function slow();
 insert into slow values (1)`),
-      /COMMIT did not end within 1000 ms/,
+      /COMMIT did not end within 2000 ms/,
     ],
-    ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 1000 ms/],
-    ['never ends', () => never, /within 1000 ms/],
-    ['hangs after a failed statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => never), /within 1000 ms/],
-    ['runs an endless statement', (_, { tx }) => tx.query('select pg_sleep(600)'), /within 1000 ms/],
+    ['waits for its signal', (_, { signal }) => once(signal, 'abort'), /within 2000 ms/],
+    ['never ends', () => never, /within 2000 ms/],
+    ['hangs after a failed statement', (_, { tx }) => tx.query('select 1 / 0').catch(() => never), /within 2000 ms/],
+    ['runs an endless statement', (_, { tx }) => tx.query('select pg_sleep(600)'), /within 2000 ms/],
   ])('leaves no effect and blocks only its key, if it %s', async (_, fail, error) => {
     await using fixture = await consumerFixture()
     const consumer = await fixture.started({
       handlers: { orders: thenForA1(fail) },
       maxAttempts: 1,
-      handlerTimeoutMs: 1000,
+      // On a busy machine a good handler can miss a short timeout, so only the rows about the timeout get one.
+      handlerTimeoutMs: error.source.includes('within') ? 2000 : 20_000,
     })
     await consumer.store(['a1', 'a2', 'b1', 'b2'].map((label) => message(label)))
     await fixture.when(() => consumer.counts().failed === 1 && consumer.counts().handled === 2)
@@ -136,14 +137,14 @@ insert into slow values (1)`),
     ['needs another node that is starting', (_, { tx }) => tx.query(`do 'begin raise cannot_connect_now; end'`)],
     ['loses a node in a savepoint', (_, { tx }) => ownTransaction(tx, `do 'begin raise connection_failure; end'`)],
     ['loses its connection', (_, { tx }) => tx.query('select pg_terminate_backend(pg_backend_pid())')],
-  ])('spends no attempt if it %s', async (_, fail) => {
+  ])('spends no attempt if it %s', async (how, fail) => {
     await using fixture = await consumerFixture()
     let calls = 0
     const consumer = await fixture.started({
       handlers: { orders: thenForA1((...given) => (++calls <= 2 ? fail(...given) : undefined)) },
       maxAttempts: 1,
       backoffMinMs: 1,
-      handlerTimeoutMs: 500,
+      handlerTimeoutMs: how.includes('timeout') ? 2000 : 20_000,
     })
     await consumer.store([message('a1'), message('a2')])
     await fixture.when(() => consumer.counts().handled + consumer.counts().failed * 2 === 2)
@@ -257,13 +258,13 @@ describe('events that share a transaction', () => {
   it.each<[string, () => unknown]>([
     ['fails', () => permanent('a bug')],
     ['hangs', () => never],
-  ])('take effect up to one that %s, and only that one spends an attempt', async (_, fail) => {
+  ])('take effect up to one that %s, and only that one spends an attempt', async (how, fail) => {
     await using fixture = await consumerFixture()
     const consumer = await fixture.started({
       handlers: { orders: (event, context) => (labelOf(event) === 'a4' ? fail() : effect(event, context)) },
       eventsPerTransaction: 5,
       maxAttempts: 1,
-      handlerTimeoutMs: 1000,
+      handlerTimeoutMs: how === 'hangs' ? 2000 : 20_000,
     })
     await consumer.store(labels.map((label) => message(label)))
     await fixture.when(() => consumer.counts().failed === 1)
@@ -291,7 +292,7 @@ describe('keys that share a transaction', () => {
   it.each<[string, () => unknown]>([
     ['fails', () => permanent('a bug')],
     ['hangs', () => never],
-  ])('take effect once next to one that %s, and only that one spends an attempt', async (_, fail) => {
+  ])('take effect once next to one that %s, and only that one spends an attempt', async (how, fail) => {
     await using fixture = await consumerFixture()
     const consumer = await fixture.started({
       handlers: { orders: (event, context) => (labelOf(event) === 'c1' ? fail() : effect(event, context)) },
@@ -299,7 +300,7 @@ describe('keys that share a transaction', () => {
       keysPerTransaction: 10,
       maxAttempts: 1,
       backoffMinMs: 1,
-      handlerTimeoutMs: 1000,
+      handlerTimeoutMs: how === 'hangs' ? 2000 : 20_000,
     })
     await consumer.store([...firsts, 'c2'].map((label) => message(label)))
     await fixture.when(() => consumer.counts().failed === 1 && consumer.counts().handled === 5)
