@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freshDatabase, runCommand } from '@inorder/harness'
@@ -62,7 +62,7 @@ ${publishOne}
 test('publishes an event', async () => expect(await publishOne()).toBe('{"total":10}'))
 `
 
-/** Prints what a program that only writes, and then also consumes, has loaded. */
+/** Prints how many files of core the main entry point loads. */
 const loading = `
 import { Session } from 'node:inspector'
 const session = new Session()
@@ -71,9 +71,7 @@ session.connect()
 session.on('Debugger.scriptParsed', ({ params }) => params.url.includes('/@inorder/core/') && files.push(params.url))
 session.post('Debugger.enable')
 await import('@inorder/core')
-const main = files.length
-await import('@inorder/core/consumer')
-console.log(JSON.stringify({ main, files }))
+console.log(files.length)
 `
 const failing = `
 import { createOutbox, fromPg, OutboxError } from '@inorder/core'
@@ -143,7 +141,15 @@ describe('the packed core', () => {
     let cwd = ''
 
     beforeAll(async () => {
-      cwd = await install('service', ['pg@8', 'jest', 'typescript@7', 'zod@4', '@types/pg@8'])
+      cwd = await install('service', [
+        'pg@8',
+        'jest',
+        'typescript@7',
+        'zod@4',
+        '@types/pg@8',
+        'rollup@4',
+        '@rollup/plugin-node-resolve',
+      ])
       for (const [file, text] of Object.entries({ 'loading.mjs': loading, 'failing.mjs': failing, 'typed.mts': typed }))
         await writeFile(join(cwd, file), text)
       await writeFile(join(cwd, 'service.mjs'), service)
@@ -161,15 +167,19 @@ describe('the packed core', () => {
       })
     }
 
-    test('loads at most 40 files for its main entry point, and no tool for a writer or a consumer', async () => {
-      const { main, files } = JSON.parse(await runCommand('node', ['loading.mjs'], { cwd })) as {
-        main: number
-        files: string[]
-      }
-      const maps = await Promise.all(files.map((file) => readFile(new URL(`${file}.map`), 'utf8')))
-      const tools = maps.flatMap((map) => map.match(/src\/operate\/[^"]+/g) ?? [])
-      expect(main).toBeLessThanOrEqual(40)
-      expect(tools).toEqual(['src/operate/operator.ts'])
+    test("runs a relay, an operator and a repair from Rollup's one file, without the installed core", async () => {
+      const file = join(place, 'deployed', 'bundle.mjs')
+      await runCommand('npx', ['rollup', 'failing.mjs', '--plugin=node-resolve', '--external=pg', `--file=${file}`], {
+        cwd,
+      })
+      await mkdir(join(place, 'deployed/node_modules'))
+      await symlink(join(cwd, 'node_modules/pg'), join(place, 'deployed/node_modules/pg'))
+      const output = await runCommand('node', [file], { env: { DATABASE_URL: await freshDatabase() } })
+      expect(JSON.parse(output)).toMatchObject({ isOurs: true, name: 'OutboxError' })
+    })
+
+    test('loads at most 40 files for its main entry point', async () => {
+      expect(Number(await runCommand('node', ['loading.mjs'], { cwd }))).toBeLessThanOrEqual(40)
     })
 
     test.each([

@@ -31,7 +31,16 @@ import { RepairTotals } from './repair-totals.ts'
 import { requireRepairable } from './require-repairable.ts'
 import { refuseDoubtfulRouting, Routing } from './routing.ts'
 
-/** `entries/repair.ts` describes this function and the next one. */
+/**
+ * Copies the events that a consumer lacks from the outbox straight into its inbox, in order. It needs no broker, and no other
+ * consumer sees anything. It also copies events that may still wait at the broker, because the inbox drops their duplicates later.
+ * Afterwards it requeues the held events that had failed without an earlier event of their key.
+ *
+ * It is safe while the consumer runs. After an interruption, call it again with the same options. It uses two connections.
+ * If the consumer has several inboxes, use `repairShards`, because the events of the other inboxes look lost to this function.
+ *
+ * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED, DATABASE_UNREACHABLE, STATEMENT_TIMEOUT.
+ */
 export async function repairConsumer(
   outbox: WatchedOutbox,
   inbox: Required<WatchedOutbox>,
@@ -43,6 +52,14 @@ export async function repairConsumer(
   return connectAndRepair('repairConsumer', { outboxes: [partsOf(outbox)], inboxes: [partsOf(inbox)] }, options)
 }
 
+/**
+ * Works like `repairConsumer` for several outboxes, and for a consumer that has an inbox in each of several databases. It copies an
+ * event only if no inbox has it or may have purged it, and only into the inbox that `route` names.
+ *
+ * It changes nothing if a database cannot be read, or if `route` is wrong or has no answer for a missing event.
+ *
+ * @throws OutboxError as `repairConsumer`.
+ */
 export async function repairShards(path: WatchedPath, options: RepairShardsOptions): Promise<RepairReport> {
   const ends = endsOf('repairShards', path)
   const fromOutboxes = listOption(choiceOption(...ends.outboxes.flatMap(({ label }) => label ?? [])))
