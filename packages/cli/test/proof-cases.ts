@@ -10,6 +10,15 @@ const reads =
       [name, began],
     )
 
+/** The consumer has a handler for payments, and has received an order but no payment. */
+const withoutPayments = {
+  ...oneLost,
+  first: inOutbox(`topic = 'payments', type = 'paid' where id = 2`),
+  last: ({ billing, replica }: Ends) =>
+    replica.stop().then(() => billing.started({ handlers: { placed: effect, paid: effect } })),
+  counts: { handled: 1 },
+}
+
 /** These cases are about whether the consumer was meant to get an absent event. */
 export const proofCases: Readonly<Record<string, Case>> = {
   'every event is lost': {
@@ -25,6 +34,24 @@ export const proofCases: Readonly<Record<string, Case>> = {
     counts: {},
     report: { otherTopics: ['orders'], needsRepair: false },
     says: /no event of a topic that it is known to read/,
+  },
+  'a queue is not bound to the topic of a handler': {
+    ...withoutPayments,
+    code: 1,
+    report: { unreceivedTopics: ['payments'], needsRepair: false, replayIds: [] },
+    says: /has never received such an event.*--topic/s,
+  },
+  'a period has events for which that queue is not bound': {
+    ...withoutPayments,
+    flags: ['--published-from', '2000-01-01'],
+    code: 1,
+  },
+  'the first event of a handler is still in flight': { ...withoutPayments, flags: ['--grace', '600000'], code: 0 },
+  'the operator has left out the topic of an unused handler': {
+    ...withoutPayments,
+    flags: ['--topic', 'orders'],
+    code: 0,
+    says: /billing: verified: .*; the topic payments was not compared\n$/,
   },
   'only a repair has brought events of a topic': {
     ...oneLost,

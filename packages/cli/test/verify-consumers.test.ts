@@ -70,7 +70,9 @@ describe('verify with a consumer', () => {
     const { send, deliver, verify } = await bothEnds()
     await send('a1 b1')
     await deliver('a1')
-    expect((await verify('--grace', '600000')).stdout).toContain('billing: nothing wrong so far: ')
+    expect((await verify('--grace', '600000')).stdout).toMatch(
+      /billing: not judged yet, so verify again in 600 s: .*\n$/,
+    )
   })
 
   it('prints a repair that keeps the order, and lets the operator choose what happens to late events', async () => {
@@ -90,7 +92,9 @@ describe('verify with a consumer', () => {
     const repaired = await obey(stdout, /inorder (repair .*)/)
     expect(await billing.effects()).toEqual(['a2', 'b1'])
     expect(await obey(repaired, /`inorder (verify .*)`\.\n$/)).toMatch(/^billing: verified: /m)
-    await obey(stdout, /`inorder (repair .*)`/)
+    const onlyLate = (await verify()).stdout
+    expect(onlyLate).not.toContain('--only-in-order')
+    await obey(onlyLate, /`inorder (repair .*)`/)
     expect(await verify()).toMatchObject({
       code: 0,
       stdout: expect.stringMatching(

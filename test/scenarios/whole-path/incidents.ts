@@ -119,7 +119,7 @@ export const incidents: readonly Incident[] = [
     cause: ({ consumer }) => consumer.stop().then(() => () => consumer.start()),
     level: 'critical',
     headline: /No replica of the consumer is running/,
-    detail: /Start the consumer/,
+    detail: /Otherwise start the consumer/,
     why: /No replica of the consumer is running/,
     facts: ['the order waits', 'no replica runs'],
   },

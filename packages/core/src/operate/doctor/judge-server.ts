@@ -129,7 +129,7 @@ export function judgePooler(first: string, other: string, again: string, { relay
       severity: 'info',
       what: `Connections go through a pooler in transaction mode. Everything works, but ${relay}s cannot listen for wake-ups, so they poll.`,
       evidence: { first, other, again },
-      fix: advice(`Connect ${relay}s directly if latency matters, or set listen: false.`),
+      fix: advice(`Connect ${relay}s directly if latency matters.`),
     },
   ]
 }

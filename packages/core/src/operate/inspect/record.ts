@@ -22,7 +22,7 @@ export function currentDeployments({ deployments }: InboxRecord): Deployment[] {
 }
 
 /** Returns the names of the current handlers for which no event has ever arrived. */
-function unusedHandlers(record: InboxRecord): string[] {
+export function unusedHandlers(record: InboxRecord): string[] {
   const used = new Set(record.arrivals.flatMap(({ topic, type }) => [topic, type]))
   const names = currentDeployments(record).flatMap(({ handlers }) => handlerNames(handlers))
   return [...new Set(names)].filter((name) => !used.has(name))

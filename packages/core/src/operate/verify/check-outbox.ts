@@ -1,4 +1,3 @@
-import type { EventKind } from '../../contract/handler-set.ts'
 import type { AllInboxes } from './all-inboxes.ts'
 import { readSent, type SentRow, sentRows, sentStatement } from './deliveries.sql.ts'
 import { judgeOvertakings } from './find-disorders.ts'
@@ -21,7 +20,7 @@ interface OutboxCheck extends AllInboxes {
   readonly reach: number
   readonly progress: (step: { readonly phase: 'events' | 'order'; readonly share: number }) => void
   readonly tally: DeliveryTally
-  readonly onLeftOut: (kind: EventKind) => void
+  readonly onLeftOut: (sent: SentRow, dueAt: number) => void
 }
 
 /** Looks every event of an outbox up in the inboxes. Then it reads those keys again whose order is in doubt. The tally gets the results. */
@@ -51,7 +50,7 @@ async function compare(
   await walk(async (part, share) => {
     progress({ phase, share })
     const all = readSent(await askEnd(outbox, sentStatement(outbox.names, part, { from, ...(marks && { marks }) })))
-    for (const sent of all) if (!isCompared(sent)) onLeftOut(sent)
+    for (const sent of all) if (!isCompared(sent)) onLeftOut(sent, dueAt)
     await take(await judge(all.filter(isCompared).filter(only), dueAt))
     return all[sentRows - 1]?.id
   })

@@ -2,7 +2,7 @@ import { canHandle, type EventKind, handlerIn } from '../../contract/handler-set
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import { lateMs } from '../health/problem.ts'
 import type { Arrivals, InboxRecord, KnownSource } from '../inspect/record.sql.ts'
-import { currentDeployments, mistypedHandler, ranDuring, type TimeRange } from '../inspect/record.ts'
+import { currentDeployments, mistypedHandler, ranDuring, type TimeRange, unusedHandlers } from '../inspect/record.ts'
 import type { SentRow } from './deliveries.sql.ts'
 
 // A repair copies the events that are missing, and so runs handlers for them. Therefore an absent event is `missing` only if the record of
@@ -45,6 +45,17 @@ export function isBlindSpot(record: InboxRecord, kind: EventKind, leftOutBy: 'fi
     record.sources.some(({ name }) => name === kind.topic) ||
     record.arrivals.some(({ topic, type }) => topic === kind.topic && (type ?? kind.type) === kind.type)
   return isReceived && sets.some((set) => canHandle(set, kind))
+}
+
+/**
+ * Whether a handler seems to wait in vain for this kind, as when nobody has bound the consumer's queue to the topic. That is a guess, so it
+ * raises an alarm, but makes no event missing.
+ */
+export function isUnreceived(record: InboxRecord, kind: EventKind): boolean {
+  return (
+    isBlindSpot(record, kind, 'record') &&
+    unusedHandlers(record).some((name) => name === kind.type || name === kind.topic)
+  )
 }
 
 /** What the record says about the topic of an event. */

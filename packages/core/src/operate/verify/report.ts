@@ -57,7 +57,7 @@ export interface DeliveryFinding extends EventKind {
 export interface DeliveryReport {
   /**
    * False if an event is missing, waiting, unpublished, unhandled or out of order, or if nothing was proved. Also while the inbox has a
-   * held or failed event, a doubtful skip, or a report of damage, and while another database reads in its group.
+   * held or failed event, a doubtful skip, or a report of damage, while another database reads in its group, and if there are `unreceivedTopics`.
    */
   readonly ok: boolean
   /** The events of `topics`. */
@@ -101,6 +101,11 @@ export interface DeliveryReport {
    * may then be about those events.
    */
   readonly isPartial?: boolean
+  /**
+   * Topics that were not compared, although they have events for a handler that has never received an event. The consumer's queue may
+   * lack a binding. With the option `topics`, this list is always empty.
+   */
+  readonly unreceivedTopics?: readonly string[]
   /** Up to `maxProblems` of the events that are counted as `unknown`, the oldest first. */
   readonly unknownEvents?: readonly Omit<DeliveryFinding, 'kind'>[]
   /**

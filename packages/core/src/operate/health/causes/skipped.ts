@@ -88,7 +88,7 @@ function onlySkipping({ relays, skipped = [], terms }: VerdictFacts, record: Inb
   ])
   return {
     sentence: `The consumer only skips. ${capital(skippedEvents(skipped))} had no handler, such as those of ${kindText(first)}, and no recent event is for ${names}.`,
-    action: `Compare the names of the handlers with the types of the events. If you skip these events on purpose, say so with an empty handler \`otherwise\`. If you correct a name, then run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
+    action: `Compare the names of the handlers with the types of the events. If you skip these events on purpose, this warning ends when a handler gets its first event. If you correct a name, then run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
     event: first.example,
   }
 }
@@ -98,7 +98,7 @@ function mistyped({ skipped = [], terms }: VerdictFacts, record: InboxRecord): S
   if (kind === undefined) return undefined
   return {
     sentence: `${skippedKinds([kind])}, and no recent event is for its handler ${mistypedHandler(record, kind) ?? ''}.`,
-    action: `If you skip such events on purpose, say so with an empty handler \`otherwise\`. If that name is a typo, correct it and run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
+    action: `If you skip such events on purpose, this warning ends when that handler gets its first event. If that name is a typo, correct it and run ${inlineCommand(terms, 'replay', { skipped: true })}.`,
     event: kind.example,
   }
 }
