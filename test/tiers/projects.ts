@@ -61,6 +61,16 @@ export const repeatedProjects: readonly Project[] = [
     exclude: [...patterns.unit, ...patterns['release-rest']],
   },
   {
+    name: 'release-versions-redis-6',
+    // These files have the outages and the main paths. The other files need a cluster, or counts that only Redis 7 has.
+    include: [
+      'packages/relay-redis-streams/test/{refusals,server-states,waiting,lost-connection,connection.release,consumers,reader}.test.ts',
+      'test/scenarios/brokers/redis-outage.test.ts',
+    ],
+    exclude: [],
+    env: { INORDER_TEST_REDIS_MAJOR: '6' },
+  },
+  {
     name: 'release-versions-platformatic',
     include: ['packages/relay-kafka/test/*.test.ts'],
     // The conformance tests always run with both clients of Kafka.

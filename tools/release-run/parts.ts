@@ -38,7 +38,7 @@ export const parts: Readonly<Record<string, Part>> = {
   adapters: { about: 'Runs the release tests of the adapters and their brokers.', ...releaseTests('adapters') },
   rest: { about: 'Runs the release tests of the other packages, and the scenarios.', ...releaseTests('rest') },
   versions: {
-    about: "Repeats tests on PostgreSQL 14, on RabbitMQ 4, and with Kafka's second client.",
+    about: "Repeats tests on PostgreSQL 14, on Redis 6.2, on RabbitMQ 4, and with Kafka's second client.",
     ...releaseTests('versions'),
   },
   model: {

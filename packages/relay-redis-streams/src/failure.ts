@@ -23,7 +23,8 @@ function elsewhere(cause: Error): Error {
 
 /** The code of an error reply: OOM, READONLY, WRONGTYPE, or ERR for every reply without its own code. */
 export function replyCode(message: string): string {
-  return /^-?([A-Z]+)(?: |$)/.exec(message)?.[1] ?? 'ERR'
+  // Inside a script, Redis 6 puts the position before the code, as in `@user_script: 32: -OOM`.
+  return /^(?:.*@user_script: ?\d+: (?=-))?-?([A-Z]+)(?: |$)/.exec(message)?.[1] ?? 'ERR'
 }
 
 /**

@@ -13,6 +13,10 @@ describe('a reply about the server is an outage of the whole broker', () => {
     'MISCONF Redis is configured to save RDB snapshots, but it is currently unable to persist on disk.',
     'NOAUTH Authentication required.',
     'WRONGPASS invalid username-password pair or user is disabled.',
+    // Redis 6.2 words the errors inside a script like this.
+    "@user_script: 1: -OOM command not allowed when used memory > 'maxmemory'.",
+    "@user_script: 1: -READONLY You can't write against a read only replica.",
+    "ERR Error running script (call to f_c8f5915a): @user_script:1: @user_script: 1: -READONLY You can't write against a read only replica.",
   ])('%s', (reply) => {
     for (const scope of ['script', 'entry'] as const) {
       const failure = failureOf(new Error(reply), 'orders', scope)

@@ -38,15 +38,16 @@ test('a snapshot that cannot be written (MISCONF) is an outage until it succeeds
 })
 
 test('a server that becomes a replica, loads and loses its primary (READONLY, LOADING, MASTERDOWN) is one outage', async () => {
-  await using other = await startRedis()
+  await using other = await startRedis({ config: { rdbcompression: 'no' } })
   await using plainClient = observe(other.url)
   const pipeline = plainClient.redis.pipeline()
-  for (let key = 0; key < 4000; key++) pipeline.set(`key-${key}`, 'value')
+  // While Redis loads data, it answers after every 2 MB.
+  for (let key = 0; key < 4000; key++) pipeline.set(`key-${key}`, 'x'.repeat(16_000))
   await pipeline.exec()
   const publisher = await connected()
   await publishUntilAcknowledged(publisher, run(1))
-  const slowly = ['key-load-delay', '500', 'loading-process-events-interval-bytes', '1024'] as const
-  await redis.config('SET', 'replica-serve-stale-data', 'no', ...slowly)
+  await redis.config('SET', 'replica-serve-stale-data', 'no')
+  await redis.config('SET', 'key-load-delay', '500')
   try {
     await redis.replicaof('127.0.0.1', other.port)
     await eventually('it loads what it was sent', async () => (await redis.info()).includes('loading:1'))
@@ -56,7 +57,8 @@ test('a server that becomes a replica, loads and loses its primary (READONLY, LO
     await says(publisher, 'MASTERDOWN')
   } finally {
     await redis.replicaof('NO', 'ONE')
-    await redis.config('SET', 'replica-serve-stale-data', 'yes', 'key-load-delay', '0')
+    await redis.config('SET', 'replica-serve-stale-data', 'yes')
+    await redis.config('SET', 'key-load-delay', '0')
   }
   const events = run(3)
   await publishUntilAcknowledged(publisher, events)

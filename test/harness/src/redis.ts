@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers'
 import { freePort } from './free-port.ts'
 import { type OwnServer, startServer } from './own-server.ts'
 import { programOnPath } from './program-on-path.ts'
+import { runtimeProgram } from './runtimes.ts'
 import { until } from './until.ts'
 
 const ANSWER_TIMEOUT_MS = 1_000
@@ -30,11 +31,12 @@ export interface RedisServer extends OwnServer {
 
 /** Starts a private Redis. It never outlives the current process. */
 export async function startRedis(options: RedisOptions = {}): Promise<RedisServer> {
+  const program = await redisProgram()
   const server = await startServer({
     name: 'redis',
     cleanStop: 'SIGTERM',
     quickStop: 'SIGTERM',
-    command: (folder, port) => ({ program: redisProgram(), args: settings(options, folder, port) }),
+    command: (folder, port) => ({ program, args: settings(options, folder, port) }),
     answers: (folder, port) => mustBeOurs(folder, port, options.config?.requirepass),
   })
   return Object.assign(server, { url: `redis://127.0.0.1:${server.port}` })
@@ -42,6 +44,7 @@ export async function startRedis(options: RedisOptions = {}): Promise<RedisServe
 
 /** Starts a private Sentinel that watches one primary and, alone, promotes a replica of it. */
 export async function startSentinel(name: string, primary: number, downAfterMs: number): Promise<OwnServer> {
+  const program = await redisProgram()
   return startServer({
     name: 'redis-sentinel',
     cleanStop: 'SIGTERM',
@@ -56,7 +59,7 @@ export async function startSentinel(name: string, primary: number, downAfterMs: 
         ].join('\n'),
       ),
     command: (folder, port) => ({
-      program: redisProgram(),
+      program,
       // Its file comes first: Sentinel stores its state there.
       args: [join(folder, 'sentinel.conf'), '--sentinel', '--port', String(port), '--bind', '127.0.0.1'],
     }),
@@ -116,7 +119,11 @@ async function busPort(port: number): Promise<string> {
   return /cluster-port\r\n\$\d+\r\n(\d+)/.exec(answer)?.[1] ?? ''
 }
 
-function redisProgram(): string {
+async function redisProgram(): Promise<string> {
+  const major = process.env.INORDER_TEST_REDIS_MAJOR ?? ''
+  if (major === '6') return runtimeProgram('redis-6.2')
+  if (major !== '')
+    throw new Error(`INORDER_TEST_REDIS_MAJOR is ${major}. Set it to 6, or unset it for the installed Redis.`)
   const program = programOnPath('redis-server')
   if (program !== undefined) return program
   throw new Error('redis-server is not on PATH. Install it (apt-get install redis-server) and run again.')

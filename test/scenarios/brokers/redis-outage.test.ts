@@ -22,7 +22,7 @@ describe.skipIf(!available('redis', { own: true }))('an unavailable Redis', () =
     await rounds(2)
     await expect.poll(() => published(shop), waiting).toBe(20)
     const observer = client(server)
-    await observer.config('SET', 'maxmemory', '1mb')
+    await observer.config('SET', 'maxmemory', '1')
     await rounds(3)
     const refusals = async (): Promise<number> =>
       Number(/errorstat_OOM:count=(\d+)/.exec(await observer.info('errorstats'))?.[1] ?? 0)
