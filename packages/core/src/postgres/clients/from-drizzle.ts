@@ -65,8 +65,18 @@ export function fromDrizzle<D extends DrizzleDb>(
     },
     transaction(given, work) {
       // Only a transaction has `rollback`, and inside it this is a savepoint.
-      const run = isOnPostgresJs(given) && !('rollback' in given) ? postgresJsTransaction : libraryTransaction
-      return run(beginOn(given), { calls, work, guard, check, driver, isSealed: isOnPostgresJs })
+      const run = 'rollback' in given ? libraryTransaction : postgresJsTransaction
+      // An object that the application has put around Drizzle shows no driver, and may stand for an open transaction.
+      const parts = {
+        calls,
+        work,
+        guard,
+        check,
+        driver,
+        isSealed: isOnPostgresJs,
+        mayBeNested: driver(given) === undefined,
+      }
+      return run(beginOn<DrizzleTransactionOf<D>>(given), parts)
     },
     ...lentSessions(
       connector ?? own,

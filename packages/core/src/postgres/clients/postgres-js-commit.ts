@@ -28,6 +28,7 @@ const collected = Symbol.for('inorder.collected-queries')
  * COMMIT. Version 4 checks that itself. Version 3 ignores the answer, and sends its COMMIT as a prepared statement. A pooler may pass
  * that to a session which does not know the statement. The error fails the transaction, the driver's retry is answered with ROLLBACK,
  * and `sql.begin` resolves. So our last check finds the connection, on which the driver's own COMMIT is then sent unprepared.
+ * With any other driver of Drizzle, this function does the same as `libraryTransaction`.
  *
  * Our own `commit and chain` before the driver's COMMIT would need no connection, but it was rejected for two reasons:
  *
@@ -36,7 +37,7 @@ const collected = Symbol.for('inorder.collected-queries')
  */
 export async function postgresJsTransaction<Tx extends object, T>(
   begin: Begin<Tx>,
-  parts: LibraryTransaction<Tx, T>,
+  parts: LibraryTransaction<Tx, T> & { readonly mayBeNested?: boolean },
 ): Promise<T> {
   const driverOf = parts.driver ?? ((tx: Tx): unknown => tx)
   /** The queries that follow our last check. It stays undefined unless the driver is version 3. */
@@ -49,11 +50,18 @@ export async function postgresJsTransaction<Tx extends object, T>(
   }
 
   const isSealed = (tx: Tx): boolean => !isVersion3(driverOf(tx)) && parts.isSealed?.(tx) === true
-  const result = await libraryTransaction(begin, { ...parts, check, isSealed }).catch(explainUnknownStatement)
+  let isPostgresJs = false
+  const work = (tx: Tx): Promise<T> => ((isPostgresJs = typeof driverOf(tx) === 'function'), parts.work(tx))
+  const result = await libraryTransaction(begin, { ...parts, work, check, isSealed }).catch((error: unknown) => {
+    throw isPostgresJs ? explainUnknownStatement(error) : error
+  })
   if (later === undefined) return result
   refuseUndone(later.map(textOf))
   const end = later.at(-1)
-  if (end === undefined || !isEnd(end)) throw unseenCommit()
+  if (end === undefined || !isEnd(end)) {
+    if (parts.mayBeNested === true) return result
+    throw unseenCommit()
+  }
   if ((await end).command === 'ROLLBACK') throw swallowedFailure()
   return result
 }
@@ -109,8 +117,8 @@ function unseenCommit(): OutboxError {
 const cure = 'A pooler in transaction mode may keep no prepared statements. Give postgres.js the option prepare: false.'
 
 /** The error stays the same object, because callers compare its class and its code. */
-function explainUnknownStatement(error: unknown): never {
+function explainUnknownStatement(error: unknown): unknown {
   if (error instanceof Error && sqlFault(error) === 'unprepared' && !error.message.endsWith(cure))
     error.message = `${error.message}. ${cure}`
-  throw error
+  return error
 }

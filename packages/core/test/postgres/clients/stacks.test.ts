@@ -17,6 +17,12 @@ const withWrappedSession: OpenLibrary = async (url, max) => {
   return library
 }
 
+/** The application has an object of its own around Drizzle, for example to set a tenant. */
+const wrapperOf = (db: unknown): Pick<NodePgDatabase, 'execute' | 'transaction'> => ({
+  execute: (query) => (db as NodePgDatabase).execute(query),
+  transaction: (work) => (db as NodePgDatabase).transaction(work),
+})
+
 const postgresJs3 = postgresJsLibrary(postgres)
 
 stackPromise('postgres.js 3', 'behind PgBouncer with four server connections', postgresJs3)
@@ -48,6 +54,13 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
     expect(await shop.take()).toMatchObject({ events: 8 })
   })
 
+  it('with an object of its own around Drizzle commits through such a pooler too', async () => {
+    await using shop = await behindPooler(drizzleOnPostgresJs)
+    for (let round = 0; round < 8; round++)
+      await shop.outbox.transaction(wrapperOf(shop.library.db), (tx) => shop.outbox.enqueue(tx, event))
+    expect(await shop.take()).toMatchObject({ events: 8 })
+  })
+
   it.each([
     [true, /does not exist.*prepare: false/],
     [false, undefined],
@@ -63,6 +76,19 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
     for (const error of errors)
       expect(error).toMatchObject({ code: '26000', message: expect.stringMatching(refusal ?? '') as string })
   })
+})
+
+it('an object around an open transaction of Drizzle on postgres.js leaves the commit to that transaction', async () => {
+  await using shop = await openShop(drizzleOnPostgresJs)
+  await shop.library.begin((outer) => shop.outbox.transaction(wrapperOf(outer), (tx) => shop.outbox.enqueue(tx, event)))
+  expect(await shop.take()).toMatchObject({ events: 1 })
+})
+
+it('a user of Drizzle on pg gets no advice about postgres.js', async () => {
+  await using shop = await openShop(drizzleOnPg)
+  const unknown = Object.assign(new Error('no such statement'), { code: '26000', severity: 'ERROR' })
+  const ended = shop.outbox.transaction(wrapperOf(shop.library.db), () => Promise.reject(unknown))
+  await expect(ended).rejects.toThrow(/^no such statement$/)
 })
 
 describe.each([
