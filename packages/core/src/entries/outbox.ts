@@ -154,7 +154,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     // Before any await: the client may be able to send the statement before the caller's next one.
     const session = client.session(tx)
     const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]
-    const limits = { maxPayloadBytes, serialize, context: traceHeaders?.() }
+    const limits = { maxPayloadBytes, serialize, notice, context: traceHeaders?.() }
     const events =
       registry === undefined ? checkPlainEvents(inputs, limits) : await checkEvents(inputs, limits, registry)
     for (const event of events) {

@@ -52,5 +52,5 @@ async function checkTyped(input: EventInput, limits: EventLimits, registry: Even
   if ('problems' in typed) return typed
   const checked = checkEvent(typed.input, limits)
   if ('problems' in checked) return checked
-  return (await readBack(checked.event, registry, limits)) ?? checked
+  return (await readBack(checked.event, typed.input.payload, registry, limits)) ?? checked
 }

@@ -115,7 +115,7 @@ async function withExisting(
     await session.run(withdrawEventsStatement(names, [...inserted.values()]))
     throw new OutboxError(
       'EVENT_ID_CONFLICT',
-      `Nothing was enqueued: the event id ${conflicts.map(({ eventId }) => eventId).join(', ')} belongs to an event with another topic, key or payload. Use a new event id for a new event.`,
+      `Nothing was enqueued: the event id ${conflicts.map(({ eventId }) => eventId).join(', ')} belongs to an event with another topic, key or payload. A repeated request must give the same payload, and only a new event may get a new id.`,
       {
         problems: conflicts.map(({ eventId }) => ({
           path: '/eventId',

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Problem } from '../contract/errors.ts'
 import type { EventKey } from '../contract/event.ts'
 import {
@@ -9,9 +10,9 @@ import {
   textOf,
 } from './event-registry.ts'
 import { type InputOf, type StandardSchema, validate } from './standard-schema.ts'
-import { syncResult } from '../kit/user-functions.ts'
+import { awaited, syncResult } from '../kit/user-functions.ts'
 import type { NewEvent } from './insert-events.sql.ts'
-import { encodePayload } from './payload.ts'
+import { type EncodedPayload, encodePayload } from './payload.ts'
 import type { EventInput, EventLimits } from './validate-event.ts'
 
 /** What an application enqueues with a registry, which sets topic and key. */
@@ -97,7 +98,11 @@ function threw(path: string, what: string, cause: unknown): Refusal {
   return { ...refused(path, `made ${what} throw: ${textOf(cause)}`), cause }
 }
 
-const dateAdvice = '. JSON has no dates, so the schema must also accept their ISO text, as z.coerce.date() does'
+const dateAdvice =
+  '. JSON has no dates, so the schema must also accept their ISO text, as z.date().or(z.string()).pipe(z.coerce.date()) does'
+
+/** The definitions whose warning has been logged. */
+const warned = new WeakSet<object>()
 
 /**
  * Checks that consumers will get the enqueued payload: reads the stored bytes back through the schema, and compares. A
@@ -106,8 +111,9 @@ const dateAdvice = '. JSON has no dates, so the schema must also accept their IS
  */
 export async function readBack(
   event: NewEvent,
+  written: unknown,
   registry: EventRegistry,
-  { serialize }: EventLimits,
+  { serialize, notice }: EventLimits,
 ): Promise<Refusal | undefined> {
   const read = await readPayload(registry, event)
   if ('problems' in read) {
@@ -117,11 +123,34 @@ export async function readBack(
     }))
     return { ...read, problems }
   }
-  // A custom serializer may return different bytes each time; readable ones are enough.
-  if (serialize !== undefined || event.payload === null) return undefined
-  const again = encodePayload(read.payload, undefined)
-  const same = 'encoded' in again && Buffer.compare(event.payload, again.encoded.bytes ?? new Uint8Array()) === 0
-  return same
-    ? undefined
-    : refused('/payload', `is another value when it is read back: the schema of ${read.name} changes its own result`)
+  if (event.payload === null) return undefined
+  // A serializer may add the current time or encrypt, so equal results of the schema must be enough.
+  if (serialize !== undefined && isDeepStrictEqual(written, read.payload)) return undefined
+  const again = encodePayload(read.payload, serialize)
+  if ('encoded' in again && (await isSameValue(registry, event.payload, again.encoded))) return undefined
+  const fault = `is another value when it is read back: the schema of ${read.name} changes its own result`
+  if (serialize === undefined) return refused('/payload', fault)
+  // Released programs enqueue such payloads, and a consumer without this schema reads them correctly.
+  const definition = registry.definitions[read.name] ?? registry
+  if (!warned.has(definition))
+    notice?.(
+      `A payload ${fault}. A consumer with this schema gets a wrong value. Convert the value before you enqueue it, and not in the schema.`,
+    )
+  warned.add(definition)
+  return undefined
+}
+
+/** Bytes that differ can still be the same value, with its fields in another order. */
+async function isSameValue(
+  registry: EventRegistry,
+  stored: Uint8Array,
+  { bytes, contentType }: EncodedPayload,
+): Promise<boolean> {
+  if (bytes === null) return false
+  if (Buffer.compare(stored, bytes) === 0) return true
+  const parse = async (each: Uint8Array): Promise<unknown> => awaited('parse', registry.parse(each, contentType))
+  return Promise.all([parse(stored), parse(bytes)]).then(
+    ([one, other]) => isDeepStrictEqual(one, other),
+    () => false,
+  )
 }

@@ -193,6 +193,28 @@ describe('a schema', () => {
     expect(Buffer.from((await written({ type: 't', payload }, registry)).payload ?? []).toString()).toBe(text)
   })
 
+  it('that fills in a field is accepted, although its second result has another order of fields', async () => {
+    const schema = z
+      .object({ currency: z.string().optional(), total: z.int() })
+      .transform((order) => ({ ...order, currency: order.currency ?? 'EUR' }))
+    const registry = defineEvents({ t: { schema, key: () => null } })
+    const event = await written({ type: 't', payload: { total: 25 } }, registry)
+    expect((await registry.decode(event)).payload).toEqual({ total: 25, currency: 'EUR' })
+  })
+
+  it.each([
+    ['turns euros into cents', z.number().transform((euros) => 100 * euros), 1],
+    ['changes nothing', z.number(), 0],
+  ])('that %s is accepted with a serializer, and gets one warning only for a change', async (_, total, count) => {
+    const registry = defineEvents({ placed: { schema: z.object({ total }), key: () => null } })
+    const warnings: string[] = []
+    let sentAt = 0
+    const serialize = (payload: unknown): string => JSON.stringify({ ...(payload as object), sentAt: sentAt++ })
+    const options = { ...limits, serialize, notice: (text: string) => void warnings.push(text) }
+    for (const euros of [12.5, 7]) await written({ type: 'placed', payload: { total: euros } }, registry, options)
+    expect(warnings).toEqual(Array(count).fill(expect.stringContaining('schema of placed changes its own result')))
+  })
+
   it('of bytes receives them unchanged', async () => {
     const registry = defineEvents({ t: { schema: z.instanceof(Uint8Array), key: (bytes) => String(bytes.byteLength) } })
     expect(await written({ type: 't', payload: new Uint8Array([0, 255]) }, registry)).toMatchObject({
