@@ -141,6 +141,9 @@ catalogs:
     dependency-cruiser:
       specifier: 17.4.3
       version: 17.4.3
+    dotenv:
+      specifier: 17.4.2
+      version: 17.4.2
     drizzle-orm:
       specifier: 0.45.4
       version: 0.45.4
@@ -966,6 +969,9 @@ importers:
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1
+      dotenv:
+        specifier: 'catalog:'
+        version: 17.4.2
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0(supports-color@8.1.1)
@@ -1435,6 +1441,9 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   test/harness:
     dependencies:

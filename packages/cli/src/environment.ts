@@ -16,3 +16,13 @@ export function cleaned(value: string): string {
     .replace(/^(["'])(.*)\1$/s, '$2')
     .trim()
 }
+
+/** Names each address that still has `$NAME` or `${NAME}`. The reference is not shown, because it may be a part of a password. */
+export function unreplacedReferences(env: Io['env']): string[] {
+  return ['INORDER_DATABASE_URL', 'DATABASE_URL', 'INORDER_CONSUMERS', 'INORDER_OUTBOXES', 'INORDER_BROKER_URL']
+    .filter((name) => /\$(\{\w|[A-Z][A-Z\d_]+\b)/.test(env[name] ?? ''))
+    .map(
+      (name) =>
+        `${name} has a reference to a variable that was not replaced. In the file of --dotenv, set that variable, and write the reference as \${NAME}, outside single quotes.`,
+    )
+}

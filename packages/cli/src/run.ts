@@ -25,7 +25,7 @@ import { addRepairCommand } from './commands/repair.ts'
 import { addVerifyCommand } from './commands/verify.ts'
 import { addWhyCommand } from './commands/why.ts'
 import { loadDotenv } from './dotenv.ts'
-import { cleaned } from './environment.ts'
+import { cleaned, unreplacedReferences } from './environment.ts'
 import { explainError } from './explain-error.ts'
 import { groupedHelp } from './help-groups.ts'
 import { CliError, exitCodes, type Io } from './io.ts'
@@ -39,10 +39,13 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   try {
     const words = args.map(withoutFileMarks)
     await createProgram(io, words, (ended) => (code = ended)).parseAsync(words, { from: 'user' })
-    return code
   } catch (error) {
-    return report(error, io)
+    code = report(error, io)
   }
+  // A wrong address ends a command with one of these codes, whichever part of the address is wrong.
+  if (code === exitCodes.usage || code === exitCodes.unreachable)
+    for (const line of unreplacedReferences(io.env)) io.stderr.write(`${line}\n`)
+  return code
 }
 
 export function createProgram(io: Io, words: readonly string[], ended: (code: number) => void): Command {

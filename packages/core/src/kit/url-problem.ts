@@ -18,9 +18,8 @@ export function urlProblem(text: string, schemes: readonly string[]): string | u
   if (/^[^=]*@[^=]*(:\d|\/)/.test(rest) || !isDecodable(host)) return passwordHint
   if (host.slice(host.lastIndexOf('@') + 1).includes(',')) return `has several hosts. ${addressRules.oneHost}`
   // A missing host is valid when a parameter names a socket, but URL accepts none behind a user.
-  return URL.canParse(text.replace('@/', '@localhost/'))
-    ? undefined
-    : `is not a valid address. ${addressRules.password}`
+  if (URL.canParse(text.replace('@/', '@localhost/'))) return undefined
+  return /\$[^@]*$/.test(host) ? 'has a $ in its host or port' : `is not a valid address. ${addressRules.password}`
 }
 
 /** A % needs two hexadecimal digits, and together the bytes must be UTF-8. */
