@@ -36,19 +36,21 @@ test('every SQL sample has a test', () => {
 
 test('the SQL function writes an event in the transaction of the caller', async () => {
   const pool = await database()
+  await pool.query("insert into orders values ('order-7', 'placed')")
   await run(pool, 'enqueue.sql')
   expect(await events(pool)).toEqual(['orders order-7 order.paid {"total": 10}'])
 })
 
 test('the query for alerts finds a pending event, and later its dead letter', async () => {
   const pool = await database()
+  await pool.query("insert into orders values ('order-7', 'placed')")
   await run(pool, 'enqueue.sql')
   expect(await run(pool, 'alert.sql')).toEqual([{ dead_letters: '0', longest_wait: expect.anything() as unknown }])
   await pool.query("update outbox.events set status = 'held', failed_at = now()")
   expect(await run(pool, 'alert.sql')).toEqual([{ dead_letters: '1', longest_wait: null }])
 })
 
-test('the trigger writes an event for each change of a row', async () => {
+test('the trigger writes an event for each new status of a row', async () => {
   const pool = await database()
   await run(pool, 'trigger.sql')
   await pool.query("insert into orders values ('order-7', 'placed')")

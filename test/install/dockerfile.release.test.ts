@@ -85,7 +85,9 @@ test.skipIf(!available('redis', { own: true }))(
     expect(commands).toHaveLength(3)
     for (const words of commands) await runCommand(entry, words, { cwd, env })
     const pool = new pg.Pool({ connectionString: url })
-    await pool.query(`create table orders (id text, status text); ${await read('docs/samples/sql/enqueue.sql')}`)
+    await pool.query(
+      `create table orders as select 'order-7' id, 'placed' status; ${await read('docs/samples/sql/enqueue.sql')}`,
+    )
     await pool.end()
 
     const [checker = '', ...check] = wordsOf(declared.HEALTHCHECK)

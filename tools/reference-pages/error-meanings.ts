@@ -18,7 +18,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   EVENT_ID_CONFLICT: {
     happened: 'Your event id belongs to an event with another topic, key or payload. Nothing was written.',
-    fix: "Use a new id for a new event, or leave out `eventId` to get one. If the id comes from a broker and alone identifies the event, pass `{ onDuplicate: 'ignore' }`.",
+    fix: "If the request is a repetition, its event exists already, so roll back, and keep changing values such as the current time out of the payload. Only a new event may get a new id. If the id comes from a broker and alone identifies the event, pass `{ onDuplicate: 'ignore' }`.",
   },
   EVENT_CRASHED: {
     happened:
@@ -91,7 +91,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   DATABASE_UNREACHABLE: {
     happened:
       'There was no connection or no answer in time, or the server is read-only because it is a replica or failing over. Waiting can help.',
-    fix: "A running relay continues automatically when the database is back, and `health()` shows its state. Repeat any other call. If the address is that of a replica, use the primary's.",
+    fix: "A running relay continues automatically when the database is back, and `health()` shows its state. A transaction whose connection broke during its COMMIT may have committed, so repeat it only if [it enqueues its event only once](../manual/4-publish.md#enqueue-an-event-only-once). Repeat any other call. If the address is that of a replica, use the primary's.",
   },
   RELAY_STATE: {
     happened: 'A relay was started twice, or used after it was closed.',

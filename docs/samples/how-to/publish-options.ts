@@ -13,8 +13,8 @@ await outbox.migrate()
 const connection = await pool.connect()
 try {
   await connection.query('begin')
-  await connection.query("update orders set status = 'paid' where id = $1", ['order-7'])
-  await outbox.enqueue(connection, { topic: 'orders', key: 'order-7', type: 'order.paid', payload: { total: 10 } })
+  const { rowCount } = await connection.query("update orders set status = 'paid' where id = 7 and status = 'placed'")
+  if (rowCount === 1) await outbox.enqueue(connection, { topic: 'orders', key: 7, type: 'order.paid', payload: {} })
   await connection.query('commit')
   outbox.wake()
 } catch (error) {
@@ -24,14 +24,18 @@ try {
   connection.release()
 }
 
-const { duplicate } = await outbox.enqueue(tx, {
-  topic: 'orders',
-  key: 'order-7',
-  type: 'order.paid',
-  payload: { total: 10 },
-  eventId: requestUuid,
-})
-if (duplicate) console.log('This request already has its event.')
+const repeated = new Error('This request has already taken effect')
+try {
+  await outbox.transaction(async (tx) => {
+    await tx.query("update orders set status = 'paid' where id = 7")
+    const event = { topic: 'orders', key: 7, type: 'order.paid', payload: { total: 10 }, eventId: requestUuid }
+    const { duplicate } = await outbox.enqueue(tx, event)
+    // This rolls the update back, which could otherwise undo a later change of the order.
+    if (duplicate) throw repeated
+  })
+} catch (error) {
+  if (error !== repeated) throw error
+}
 
 const oneHour = 60 * 60 * 1000
 await outbox.enqueue(tx, { topic: 'reminders', key: 'order-7', payload: { total: 10 }, delayMs: oneHour })

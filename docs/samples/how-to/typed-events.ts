@@ -6,10 +6,11 @@ import { z } from 'zod'
 declare const receiver: Receiver
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 
+const date = z.date().or(z.string()).pipe(z.coerce.date())
 const events = defineEvents(
   {
     'order.placed': { schema: z.object({ id: z.int(), total: z.int() }), key: (order) => order.id },
-    'order.paid': { schema: z.object({ id: z.int(), paidAt: z.coerce.date() }), key: (order) => order.id },
+    'order.paid': { schema: z.object({ id: z.int(), paidAt: date }), key: (order) => order.id },
   },
   { topic: 'orders' },
 )
@@ -17,7 +18,9 @@ const events = defineEvents(
 const client = fromPg(pool)
 const outbox = createOutbox({ client, events })
 await outbox.transaction(async (tx) => {
-  await tx.query("update orders set status = 'paid' where id = 7")
+  const { rowCount } = await tx.query("update orders set status = 'paid' where id = 7 and status = 'placed'")
+  // A repeated request changes no row, and must not announce a second payment.
+  if (rowCount === 0) return
   await outbox.enqueue(tx, { type: 'order.paid', payload: { id: 7, paidAt: new Date() } })
 })
 
@@ -26,7 +29,10 @@ const handlers: HandlersFor<typeof client, typeof events> = {
     await tx.query('insert into invoices (order_id, total) values ($1, $2)', [payload.id, payload.total])
   },
   async 'order.paid'({ payload }, { tx }) {
-    await tx.query('update invoices set paid_at = $2 where order_id = $1', [payload.id, payload.paidAt])
+    const update = 'update invoices set paid_at = $2 where order_id = $1'
+    const { rowCount } = await tx.query(update, [payload.id, payload.paidAt])
+    // If order.placed was lost, the payment must wait for it, and not count as handled.
+    if (rowCount === 0) throw new Error(`Order ${String(payload.id)} has no invoice`)
   },
 }
 export const billing = createConsumer({ name: 'billing', client, events, handlers, receiver })

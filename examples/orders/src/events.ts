@@ -22,7 +22,9 @@ export function totalOf({ lines }: { readonly lines: readonly z.infer<typeof lin
   return lines.reduce((sum, { quantity, unitCents }) => sum + quantity * unitCents, 0)
 }
 
-const placed = z.object({ orderId: z.uuid(), customer: z.string(), totalCents: z.int(), lines: z.array(line) })
+// Unlike a request, an event may have unknown fields, because its producer can be newer than its consumer.
+const eventLines = z.array(z.object(line.shape))
+const placed = z.object({ orderId: z.uuid(), customer: z.string(), totalCents: z.int(), lines: eventLines })
 const cancelled = z.object({ orderId: z.uuid() })
 
 /** The payload of each event, by its name. */

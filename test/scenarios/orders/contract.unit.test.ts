@@ -3,6 +3,7 @@ import type { RelayOptions } from '@inorder/core'
 import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { describe, expect, test } from 'vitest'
 import { contract } from '../../../examples/orders/src/contract.ts'
+import { events } from '../../../examples/orders/src/events.ts'
 import { createOrdersRelay } from '../../../examples/orders/src/orders-relay.ts'
 import { catalogue } from './catalogue.ts'
 
@@ -87,4 +88,12 @@ describe('the fault table of the README', () => {
     const rows = tableOf('Situation').map(([situation, , command]) => [situation, command])
     expect(rows).toEqual(catalogue.map(({ name, fault }) => [fault, `\`npm run nightly -- orders ${name}\``]))
   })
+})
+
+test('a consumer reads an order whose lines have a field that only a newer producer knows', async () => {
+  const line = { sku: 'mug', quantity: 1, unitCents: 900 }
+  const order = { orderId: crypto.randomUUID(), customer: 'ann@example.com', totalCents: 900 }
+  const payload = Buffer.from(JSON.stringify({ ...order, lines: [{ ...line, colour: 'blue' }] }))
+  const event = await events.decode({ topic: 'orders', type: 'order.placed', payload })
+  expect(event.payload).toEqual({ ...order, lines: [line] })
 })

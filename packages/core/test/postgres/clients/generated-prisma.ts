@@ -42,7 +42,8 @@ const schema = `generator client {
 datasource db {
   provider = "postgresql"
 }
-model orders {
+`
+const usualModels = `model orders {
   id    BigInt  @id
   lines lines[]
 }
@@ -57,10 +58,10 @@ model lines {
  * Generates a client where no check of the repository looks, and removes it afterwards. Prisma would download a schema
  * engine first, which this generator does not need: any program that exists will do.
  */
-export async function generatePrisma(): Promise<GeneratedPrisma> {
+export async function generatePrisma(models: string = usualModels): Promise<GeneratedPrisma> {
   await mkdir(cache, { recursive: true })
   const folder = await mkdtemp(join(cache, 'prisma-'))
-  await writeFile(join(folder, 'schema.prisma'), schema)
+  await writeFile(join(folder, 'schema.prisma'), schema + models)
   await writeFile(
     join(folder, 'prisma.config.ts'),
     `export default { schema: './schema.prisma', datasource: { url: 'postgres://unused' } }\n`,
