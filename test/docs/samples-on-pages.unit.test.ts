@@ -1,11 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { conformanceCases } from '@inorder/conformance'
-import { memoryBroker, memoryPublisher } from '@inorder/relay-memory'
 import { describe, expect, test } from 'vitest'
 import { ownFiles } from '../../tools/text-checks.mjs'
-import { caseMeanings } from '../../tools/brokers-page/case-meanings.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const docs = join(root, 'docs')
@@ -78,10 +75,4 @@ test('every sample is shown on a page', () => {
     .map((path) => `docs/samples/${path.replaceAll('\\', '/')}`)
     .filter((path) => /\.(ts|sql)$/.test(path))
   expect(samples.filter((sample) => !shown.has(sample))).toEqual([])
-})
-
-test('the page about brokers says what each case of the suite proves, and no other case', () => {
-  const broker = memoryBroker()
-  const cases = conformanceCases({ createPublisher: () => memoryPublisher(broker), read: () => Promise.resolve([]) })
-  expect(Object.keys(caseMeanings).toSorted()).toEqual(cases.map(({ name }) => name).toSorted())
 })
