@@ -108,8 +108,6 @@ catalog:
   typeorm: 1.1.1
   typescript: 6.0.3
   valibot: 1.5.0
-  vega: 6.3.0
-  vega-lite: 6.4.1
   verdaccio: 6.8.0
   vitepress: 1.6.4
   vitest: 4.1.12

@@ -83,7 +83,7 @@ const result = await benchmark.run({ ...options, seconds: options.seconds ?? ben
 process.exitCode = await report(benchmark, result, options)
 
 async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json, save }: Given): Promise<number> {
-  const { tables, figures, environment, broken, charts } = given
+  const { tables, figures, environment, broken } = given
   for (const table of tables) console.log(`\n${formatTable(table)}`)
   console.log('')
   const missed = figures.filter((figure) => judge(figure) === 'missed')
@@ -111,10 +111,9 @@ async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json
         .map((figure) => [figure.name, { ...figure.target, verdict: judge(figure) }]),
     ),
     environment,
-    ...(charts === undefined ? {} : { charts }),
   }
   if (save) {
-    await writeResult(bench, document, tables)
+    await writeResult(bench, commit, given)
     say(`written to benchmarks/results/${bench}.md`)
   }
   for (const figure of missed) console.error(colours.red(`MISSED ${describe(figure)}`))

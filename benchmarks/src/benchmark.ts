@@ -1,3 +1,4 @@
+import type { Chart } from './chart.ts'
 import type { Figure } from './figure.ts'
 import type { Table } from './table.ts'
 
@@ -39,17 +40,8 @@ export interface BenchmarkResult {
   readonly environment: Readonly<Record<string, string>>
   /** Broken promises, such as a lost event. Each fails the run, whatever the figures are. */
   readonly broken: readonly string[]
-  /** The documentation build draws these from the saved result. */
+  /** The charts appear only in the saved result, because a terminal cannot draw them. */
   readonly charts?: readonly Chart[]
-}
-
-/** A chart with one bar for each compared program. */
-export interface Chart {
-  /** Name of its image file, without the extension. */
-  readonly file: string
-  readonly title: string
-  readonly unit: string
-  readonly bars: readonly { readonly label: string; readonly value: number; readonly ours: boolean }[]
 }
 
 export function wanted(only: readonly string[] | undefined, part: string): boolean {

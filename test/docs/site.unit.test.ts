@@ -2,8 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { chartFolder, drawCharts } from '../../docs/.vitepress/charts.ts'
+import { expect, onTestFinished, test } from 'vitest'
 import { anchorFaults } from '../../docs/.vitepress/check-anchors.ts'
 import { headingAnchor } from '../../docs/.vitepress/heading-anchor.ts'
 import { writeLlmsText } from '../../docs/.vitepress/llms-text.ts'
@@ -11,11 +10,6 @@ import { titleOf } from '../../docs/.vitepress/page-text.ts'
 import { repositoryLinks } from '../../docs/.vitepress/repository-links.ts'
 import { sidebar } from '../../docs/.vitepress/sidebar.ts'
 import { ownFiles } from '../../tools/text-checks.mjs'
-
-// Loading vega-lite gives every Set a toJSON, and later test files run in this process.
-afterAll(() => {
-  Reflect.deleteProperty(Set.prototype, 'toJSON')
-})
 
 const docs = fileURLToPath(new URL('../../docs/', import.meta.url))
 
@@ -120,11 +114,4 @@ test('the README links the eight pages of the manual in order', () => {
   const numbered = [...readme.matchAll(/^\d\. \[.+?\]\(docs(\/.+?)\.md\)/gm)].map(([, page]) => page)
   expect(numbered).toHaveLength(8)
   expect(numbered).toEqual(sidebar[0]?.items?.map(({ link }) => link))
-})
-
-test('the tracked charts show the saved comparison', async () => {
-  const charts = await drawCharts()
-  expect(charts.size).toBeGreaterThan(0)
-  for (const [file, svg] of charts)
-    expect(readFileSync(new URL(file, chartFolder), 'utf8'), 'Run `npm run generate -- charts`').toBe(svg)
 })

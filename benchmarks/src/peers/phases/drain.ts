@@ -169,14 +169,9 @@ function report({ events, keys }: Backlog, measured: readonly Measured[]): Phase
       ),
     charts: [
       {
-        file: `drain-${keys}-keys`,
         title: `Drain, ${keysText}`,
         unit: 'events/s',
-        bars: measured.map((each) => ({
-          label: each.contender.name,
-          value: median(ratesOf(each)),
-          ours: isOurs(each),
-        })),
+        bars: measured.map((each) => ({ label: each.contender.name, value: median(ratesOf(each)) })),
       },
     ],
   }
