@@ -406,9 +406,6 @@ importers:
       '@inorder/core':
         specifier: workspace:*
         version: link:../packages/core
-      '@inorder/dashboard':
-        specifier: workspace:*
-        version: link:../packages/dashboard
       '@inorder/harness':
         specifier: workspace:*
         version: link:../test/harness

@@ -3,10 +3,8 @@ import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
 import { citus } from './citus.ts'
-import { dashboard } from './dashboard.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
-import { many } from './many.ts'
 import { neighbours } from './neighbours.ts'
 import { operate } from './operate.ts'
 import { peers } from './peers.ts'
@@ -27,10 +25,8 @@ const benchmarks: readonly Benchmark[] = [
   operate,
   verify,
   repair,
-  dashboard,
   peers,
   everyday,
-  many,
   neighbours,
   webhooks,
   citus,

@@ -1,146 +1,119 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { text } from 'node:stream/consumers'
-import { fileURLToPath } from 'node:url'
-import { fromPg, type Operator, type SqlConnector } from '@inorder/core'
-import { keyPath } from '@inorder/core/watch'
-import type pg from 'pg'
-import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
-import { type Figure, rounded } from './figure.ts'
-import { blockedKeysOf, fillLargeOutbox, largeOutboxRows } from './large-outbox.ts'
-import { keyIndexCost } from './operate/key-index.ts'
-import { openClient, openOutbox, startBenchmarkServer } from './server.ts'
-import { median } from './statistics.ts'
+import { fromPg } from '@inorder/core'
+import { diagnose } from '@inorder/core/doctor'
+import type { Benchmark, BenchmarkContext, BenchmarkResult } from './benchmark.ts'
+import { rounded } from './figure.ts'
+import { fill } from './fill.ts'
+import { sinkPublisher } from './peers/contenders/inorder.ts'
+import { createSink } from './peers/sink.ts'
+import { type BenchmarkServer, openOutbox, type OutboxUnderTest, startBenchmarkServer } from './server.ts'
+import { mean, meanRatio } from './statistics.ts'
 
-/** Target for one answer. An operator waits for it. */
-const answerMs = 300
-/** Target for a search that reads every row. */
-const searchMs = 20_000
+const historyRows = 100_000
+const eventsOfARound = 10_000
+const payload = `jsonb_build_object('text', repeat('x', 288))::text`
 
-const cli = fileURLToPath(new URL('../../packages/cli/src/main.ts', import.meta.url))
+/** Each key has four events. New numbers go to the end of the index, but random UUIDs touch all of its pages. */
+const kindsOfKey: Readonly<Record<string, (first: number) => string>> = {
+  'rising numbers': (first) => `'order-' || 1000000 + (${first} + n) / 4`,
+  'random UUIDs': (first) => `md5(((${first} + n) / 4)::text)::uuid::text`,
+}
 
-interface Question {
-  readonly name: string
-  /** Arguments of the command line after `--url`. */
-  readonly args: readonly string[]
-  ask(operator: Operator, client: SqlConnector): Promise<unknown>
-  readonly target?: number
+interface Round {
+  readonly perSecond: number
+  readonly walBytes: number
+  readonly indexBytes: number
 }
 
 export const operate: Benchmark = {
   name: 'operate',
-  about:
-    'commands of an operator on call: status, lanes, why, failures and lists, on ten million rows with 100,000 blocked keys',
-  async run(context) {
-    await using server = await startBenchmarkServer()
-    const ofIndex = wanted(context.only, 'key-index')
-      ? await keyIndexCost(server, context)
-      : { tables: [], figures: [] }
-    if (!wanted(context.only, 'questions')) return { ...ofIndex, environment: server.environment, broken: [] }
-    const url = await server.emptyOutbox()
-    const rows = context.rows ?? largeOutboxRows
-    const questions = await load(url, rows, context)
-    const figures: Figure[] = [...ofIndex.figures]
-    const cells: string[][] = []
-    await using under = await openOutbox(url)
-    const operator = under.outbox.operator({ actor: 'benchmark' })
-    for (const question of questions) {
-      const { first, again, command } = await measure(question, [operator, fromPg(under.pool)], url, context)
-      cells.push([question.name, ...[first, again, command].map(rounded)])
-      figures.push(
-        { name: `${question.name}, first`, value: first, unit: 'ms' },
-        {
-          name: question.name,
-          value: again,
-          unit: 'ms',
-          ...(question.target === undefined ? {} : { target: { atMost: question.target, tolerance: 0.5 } }),
-        },
-        { name: `inorder ${question.args[0] ?? ''} (${question.name}), the whole process`, value: command, unit: 'ms' },
-      )
-    }
-    const table = {
-      title: `Milliseconds per answer, with ${rounded(rows)} rows and ${rounded(blockedKeysOf(rows))} blocked keys`,
-      head: ['question', 'asked first', 'median again', 'whole process'],
-      rows: cells,
-    }
-    return { tables: [table, ...ofIndex.tables], figures, environment: server.environment, broken: [] }
-  },
+  about: 'what the optional index for keys costs a relay',
+  run: keyIndexCost,
 }
 
-async function load(url: string, rows: number, { say }: BenchmarkContext): Promise<Question[]> {
-  await using client = await openClient(url)
-  await fillLargeOutbox(client, rows, say)
-  say('vacuum')
-  await client.query('vacuum (analyze) outbox.events')
-  return await questionsAbout(client)
-}
-
-async function questionsAbout(client: pg.Client): Promise<Question[]> {
-  const idOf = async (where: string): Promise<string> => {
-    const { rows } = await client.query<{ id: string }>(`select id::text from outbox.events where ${where} limit 1`)
-    if (rows[0] === undefined) throw new Error(`The benchmark's data has no event with ${where}.`)
-    return rows[0].id
+/** Measures what the optional index for keys costs a relay whose broker costs nothing. */
+async function keyIndexCost(context: BenchmarkContext): Promise<BenchmarkResult> {
+  await using server = await startBenchmarkServer()
+  const results = []
+  for (const [keys, keyFrom] of Object.entries(kindsOfKey)) {
+    context.say(`the index for keys, with ${keys}`)
+    const [without, indexed] = await takeTurns(server, keyFrom, 2 * context.repetitions)
+    const all = (rounds: readonly Round[], figure: keyof Round): number[] => rounds.map((round) => round[figure])
+    const { ratio, error } = meanRatio(all(indexed, 'perSecond'), all(without, 'perSecond'))
+    const figures = [
+      { name: 'rate without', value: mean(all(without, 'perSecond')), unit: 'events/s' },
+      { name: 'rate with the index', value: 100 * ratio, unit: '%' },
+      { name: 'error of that rate', value: 100 * error, unit: '%' },
+      { name: 'WAL without', value: mean(all(without, 'walBytes')), unit: 'bytes' },
+      { name: 'WAL with the index', value: mean(all(indexed, 'walBytes')), unit: 'bytes' },
+      { name: 'size of the index', value: indexed.at(-1)?.indexBytes ?? Number.NaN, unit: 'bytes' },
+    ]
+    results.push({ keys, figures })
   }
-  const why = async (name: string, id: Promise<string>): Promise<Question> => {
-    const reference = await id
-    return {
-      name: `why, ${name}`,
-      args: ['why', reference],
-      ask: (operator) => operator.why({ id: reference }),
-      target: answerMs,
-    }
+  const table = {
+    title: 'What the index for keys costs a relay, with bytes for each event',
+    head: ['keys', ...(results[0]?.figures ?? []).map(({ name, unit }) => `${name}, ${unit}`)],
+    rows: results.map(({ keys, figures }) => [keys, ...figures.map(({ value }) => rounded(value))]),
   }
-  return [
-    { name: 'status', args: ['status'], ask: (operator) => operator.counts(), target: answerMs },
-    { name: 'blocked keys', args: ['lanes'], ask: (operator) => operator.blockedKeys(), target: answerMs },
-    await why('the head of a blocked key', idOf("key = 'blocked-17' and attempts = 1")),
-    await why('the last of a blocked key', idOf("key = 'blocked-17' and attempts = 0 order by id desc")),
-    await why('a ready event', idOf("key = 'ready-17' order by id desc")),
-    await why('a failed event', idOf("status = 'failed'")),
-    await why('a published event', idOf("status = 'published'")),
-    await why('an unknown event', Promise.resolve('9000000000000000')),
-    {
-      name: 'a key in the whole table',
-      args: ['why', 'no-such-key'],
-      ask: (_, client) => keyPath([{ client }], 'no-such-key'),
-      target: searchMs,
-    },
-    { name: 'failures by cause', args: ['failed', 'groups'], ask: (operator) => operator.failures() },
-    { name: 'the newest events', args: ['events'], ask: (operator) => operator.events() },
-  ]
+  return {
+    tables: [table],
+    figures: results.flatMap(({ keys, figures }) =>
+      figures.map((each) => ({ ...each, name: `key index, ${keys}, ${each.name}` })),
+    ),
+    environment: server.environment,
+    broken: [],
+  }
 }
 
-async function measure(
-  question: Question,
-  through: Parameters<Question['ask']>,
-  url: string,
-  { say, repetitions }: BenchmarkContext,
-): Promise<{ first: number; again: number; command: number }> {
-  const [first = Number.NaN, ...again] = await times(2 * repetitions + 1, () => question.ask(...through))
-  const command = await times(repetitions, () => askProcess(question, url))
-  const measured = { first, again: median(again), command: median(command) }
-  say(`${question.name}: ${rounded(measured.again)} ms, with its process ${rounded(measured.command)} ms`)
+async function takeTurns(
+  server: BenchmarkServer,
+  keyFrom: (first: number) => string,
+  rounds: number,
+): Promise<[without: Round[], indexed: Round[]]> {
+  const url = await outboxWithHistory(server, keyFrom(0))
+  await using indexed = await openOutbox(await server.copy(url))
+  await using plain = await openOutbox(url)
+  const { findings } = await diagnose({ client: fromPg(indexed.pool) })
+  const create = findings.find(({ evidence }) => evidence.index === 'key_history')?.fix?.lines[0]
+  if (create === undefined) throw new Error('The doctor did not print the index for keys.')
+  await indexed.pool.query(create)
+  const measured: [Round[], Round[]] = [[], []]
+  for (let round = 0; round <= rounds; round++)
+    for (const side of round % 2 === 0 ? [plain, indexed] : [indexed, plain]) {
+      const result = await drainOnce(side, keyFrom(historyRows + round * eventsOfARound))
+      // The first round only warms up.
+      if (round > 0) measured[side === plain ? 0 : 1].push(result)
+    }
   return measured
 }
 
-async function times(count: number, work: () => Promise<unknown>): Promise<number[]> {
-  const taken: number[] = []
-  for (let n = 0; n < count; n++) {
-    const began = performance.now()
-    await work()
-    taken.push(performance.now() - began)
-  }
-  return taken
+async function outboxWithHistory(server: BenchmarkServer, key: string): Promise<string> {
+  await using under = await openOutbox(await server.emptyOutbox())
+  await fill(under.pool, { rows: historyRows, key, payload, columns: { status: "'published'", published_at: 'now()' } })
+  await under.pool.query('vacuum (analyze) outbox.events')
+  // An autovacuum would add its WAL to the round in which it happens to run.
+  await under.pool.query('alter table outbox.events set (autovacuum_enabled = off)')
+  return under.url
 }
 
-/** Runs the command line from its sources in a separate process. Most of the measured time is compilation. */
-async function askProcess({ args, name }: Question, url: string): Promise<void> {
-  const child = spawn(
-    process.execPath,
-    ['--conditions=@inorder/source', '--import', 'tsx', cli, '--url', url, '--json', ...args],
-    { stdio: ['ignore', 'ignore', 'pipe'] },
-  )
-  const [[code], said] = await Promise.all([once(child, 'close') as Promise<[number | null]>, text(child.stderr)])
-  // Exit code 1 reports a finding, such as a waiting event.
-  if (code !== 0 && code !== 1) throw new Error(`${name}: the command line ended with ${code}: ${said}`)
+async function drainOnce({ pool, outbox }: OutboxUnderTest, key: string): Promise<Round> {
+  const read = async (value: string): Promise<number> =>
+    Number((await pool.query<{ n: string }>(`select ${value} n`)).rows[0]?.n)
+  const wal = "pg_current_wal_insert_lsn() - '0/0'"
+  await pool.query('vacuum outbox.events')
+  // After a checkpoint, the first change of each page writes the whole page to the WAL. That is most of what random keys cost.
+  await pool.query('checkpoint')
+  await fill(pool, { rows: eventsOfARound, key, payload })
+  const sink = createSink({ perRunMs: 0, perEventMs: 0 })
+  await using relay = outbox.relay({ publisher: sinkPublisher(sink), onSignal: () => undefined })
+  const [walBefore, beganAt] = [await read(wal), performance.now()]
+  await relay.drain()
+  if (sink.delivered !== eventsOfARound)
+    throw new Error(`The relay published ${sink.delivered} of ${eventsOfARound} events.`)
+  return {
+    perSecond: (1000 * eventsOfARound) / (performance.now() - beganAt),
+    walBytes: ((await read(wal)) - walBefore) / eventsOfARound,
+    indexBytes: await read(
+      "pg_relation_size(to_regclass('outbox.key_history')) / (select count(*) from outbox.events)",
+    ),
+  }
 }

@@ -4,7 +4,6 @@ import type { Benchmark } from './benchmark.ts'
 import { buildPackages } from './build-packages.ts'
 import { inorder } from './built-command.ts'
 import { rounded } from './figure.ts'
-import { largeOutboxRows } from './large-outbox.ts'
 import { openClient, startBenchmarkServer } from './server.ts'
 
 /** In each period, one event is lost and one is out of order. */
@@ -13,7 +12,7 @@ const period = 10_000
 export const verify: Benchmark = {
   name: 'verify',
   about: 'time and memory of verify and why with a consumer, on up to ten million events at each end',
-  async run({ rows: most = largeOutboxRows, say }) {
+  async run({ rows: most = 10_000_000, say }) {
     buildPackages({ say })
     await using server = await startBenchmarkServer()
     const url = await server.emptyOutbox()
