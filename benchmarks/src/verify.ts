@@ -1,10 +1,13 @@
+import { fromPg } from '@inorder/core'
+import { createConsumer } from '@inorder/core/consumer'
 import type { DeliveryReport, KeyPath } from '@inorder/core/watch'
+import { memoryBroker, memoryReceiver } from '@inorder/relay-memory'
 import type pg from 'pg'
 import type { Benchmark } from './benchmark.ts'
 import { buildPackages } from './build-packages.ts'
 import { inorder } from './built-command.ts'
 import { rounded } from './figure.ts'
-import { openClient, startBenchmarkServer } from './server.ts'
+import { openClient, openOutbox, startBenchmarkServer } from './server.ts'
 
 /** In each period, one event is lost and one is out of order. */
 const period = 10_000
@@ -17,7 +20,7 @@ export const verify: Benchmark = {
     await using server = await startBenchmarkServer()
     const url = await server.emptyOutbox()
     await using client = await openClient(url)
-    await inorder(url, 'migrate', 'up', '--schema', 'inbox_billing', '--yes')
+    await startConsumerOnce(url)
     const broken: string[] = []
     const runs = []
     for (let filled = 0, share = 4; share >= 1; share /= 4) {
@@ -65,6 +68,19 @@ export const verify: Benchmark = {
       broken,
     }
   },
+}
+
+/** A consumer records in its inbox since when it wants a topic. Without that record, an absent event is unknown instead of missing. */
+async function startConsumerOnce(url: string): Promise<void> {
+  await using under = await openOutbox(url)
+  await using consumer = createConsumer({
+    name: 'billing',
+    client: fromPg(under.pool),
+    receiver: memoryReceiver(memoryBroker()),
+    handlers: { orders: () => undefined },
+  })
+  await consumer.migrate()
+  await consumer.start()
 }
 
 /** Every other key is handled 2,000 events late, as in a partition that is behind. */
