@@ -112,7 +112,9 @@ async function drain(
   const steps: Step[] = []
   for await (const arrival of (await broker.reader([destination])).read(AbortSignal.timeout(600_000)))
     if ('event' in arrival) steps.push(stepOf(arrival.event.payload))
-  await broker.remove(destination)
+  // A producer of kafkajs asks for the metadata of every topic that it has used, and fails if one of them is gone. The hand-written
+  // relay keeps its producer for all rounds.
+  if (broker.address.kind !== 'kafka') await broker.remove(destination)
   broken.push(...faultsOf(name, steps, events, 'may repeat'))
   return result
 }
