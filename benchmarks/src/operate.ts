@@ -9,7 +9,6 @@ import { type BenchmarkServer, openOutbox, type OutboxUnderTest, startBenchmarkS
 import { mean, meanRatio } from './statistics.ts'
 
 const historyRows = 100_000
-const eventsOfARound = 10_000
 const payload = `jsonb_build_object('text', repeat('x', 288))::text`
 
 /** Each key has four events. New numbers go to the end of the index, but random UUIDs touch all of its pages. */
@@ -36,7 +35,7 @@ async function keyIndexCost(context: BenchmarkContext): Promise<BenchmarkResult>
   const results = []
   for (const [keys, keyFrom] of Object.entries(kindsOfKey)) {
     context.say(`the index for keys, with ${keys}`)
-    const [without, indexed] = await takeTurns(server, keyFrom, 2 * context.repetitions)
+    const [without, indexed] = await takeTurns(server, keyFrom, context)
     const all = (rounds: readonly Round[], figure: keyof Round): number[] => rounds.map((round) => round[figure])
     const { ratio, error } = meanRatio(all(indexed, 'perSecond'), all(without, 'perSecond'))
     const figures = [
@@ -67,7 +66,7 @@ async function keyIndexCost(context: BenchmarkContext): Promise<BenchmarkResult>
 async function takeTurns(
   server: BenchmarkServer,
   keyFrom: (first: number) => string,
-  rounds: number,
+  { rows: eventsOfARound = 10_000, repetitions }: BenchmarkContext,
 ): Promise<[without: Round[], indexed: Round[]]> {
   const url = await outboxWithHistory(server, keyFrom(0))
   await using indexed = await openOutbox(await server.copy(url))
@@ -77,9 +76,9 @@ async function takeTurns(
   if (create === undefined) throw new Error('The doctor did not print the index for keys.')
   await indexed.pool.query(create)
   const measured: [Round[], Round[]] = [[], []]
-  for (let round = 0; round <= rounds; round++)
+  for (let round = 0; round <= 2 * repetitions; round++)
     for (const side of round % 2 === 0 ? [plain, indexed] : [indexed, plain]) {
-      const result = await drainOnce(side, keyFrom(historyRows + round * eventsOfARound))
+      const result = await drainOnce(side, keyFrom(historyRows + round * eventsOfARound), eventsOfARound)
       // The first round only warms up.
       if (round > 0) measured[side === plain ? 0 : 1].push(result)
     }
@@ -95,7 +94,7 @@ async function outboxWithHistory(server: BenchmarkServer, key: string): Promise<
   return under.url
 }
 
-async function drainOnce({ pool, outbox }: OutboxUnderTest, key: string): Promise<Round> {
+async function drainOnce({ pool, outbox }: OutboxUnderTest, key: string, eventsOfARound: number): Promise<Round> {
   const read = async (value: string): Promise<number> =>
     Number((await pool.query<{ n: string }>(`select ${value} n`)).rows[0]?.n)
   const wal = "pg_current_wal_insert_lsn() - '0/0'"

@@ -15,7 +15,6 @@ export interface WholePath {
 }
 
 export const steadyPerSecond = 100
-const [warmUpEvents, burstEvents] = [4000, 8000]
 
 /** The commit times of each order and its effect, in ms. */
 const timesSql = (
@@ -28,7 +27,7 @@ from orders join effects using (key, step) where orders.id > ${first}`
 export async function measureWholePath(
   kind: BrokerAddress['kind'],
   checkout: string,
-  { seconds }: BenchmarkContext,
+  { seconds, rows: burstEvents = 8000 }: BenchmarkContext,
   broken: string[],
 ): Promise<WholePath> {
   await using server = await startBenchmarkServer({ track_commit_timestamp: 'on' })
@@ -48,6 +47,7 @@ export async function measureWholePath(
     return producer.query(timesSql(first))
   }
 
+  const warmUpEvents = Math.ceil(burstEvents / 2)
   await send(warmUpEvents)
   const steady = await send(steadyPerSecond * Math.ceil(seconds / 3), steadyPerSecond)
   const burst = await send(burstEvents)

@@ -1,0 +1,50 @@
+import { available, citusAvailable, lastJson, type ServerName, startProgram } from '@inorder/harness'
+import { expect, onTestFinished, test } from 'vitest'
+
+const bench = 'benchmarks/src/bench.ts'
+/** A benchmark may first have to build the packages, and to fetch Kafka. */
+const timeout = 600_000
+
+interface TinyRun {
+  readonly rows: number
+  /** Many parts take a fixed time at any size, so the longer benchmarks play only these parts. */
+  readonly only?: string
+  readonly needs?: readonly (ServerName | 'citus')[]
+}
+
+const tinyRuns: Readonly<Record<string, TinyRun>> = {
+  production: { rows: 20, only: 'drizzle burst,relay', needs: ['redis', 'pgbouncer'] },
+  pipeline: { rows: 100, only: 'effect redis,relay,sqs,writer', needs: ['redis', 'kafka', 'rabbitmq', 'elasticmq'] },
+  operate: { rows: 200 },
+  verify: { rows: 20_000 },
+  // The first repair must still be copying when the benchmark kills it.
+  repair: { rows: 10_000 },
+  peers: { rows: 200, only: 'drain 100 keys' },
+  everyday: { rows: 1000, only: 'insert,10/s' },
+  neighbours: { rows: 1000, only: 'slow small,paused' },
+  webhooks: { rows: 30 },
+  citus: { rows: 20, needs: ['citus'] },
+}
+
+test('every benchmark that the command lists has a tiny run', async () => {
+  const { stderr } = await startProgram(bench, []).end
+  const listed = [...stderr.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name)
+  expect(new Set(listed)).toEqual(new Set(Object.keys(tinyRuns)))
+})
+
+for (const [name, { rows, only, needs = [] }] of Object.entries(tinyRuns)) {
+  const hasServers = needs.every((server) => (server === 'citus' ? citusAvailable() : available(server, { own: true })))
+
+  test.skipIf(!hasServers)(`the benchmark ${name} measures, and finds nothing broken`, { timeout }, async () => {
+    const size = [`--rows=${rows}`, '--seconds=1', '--repetitions=1', ...(only === undefined ? [] : [`--only=${only}`])]
+    const program = startProgram(bench, [name, ...size, '--json'])
+    onTestFinished(() => void program.process.kill())
+    const end = await program.end
+
+    // The exit code is also 1 for a missed target, which means nothing at this size. A crash shows as a missing result.
+    expect(end.stdout, program.printed()).toContain(`{"bench":"${name}"`)
+    const { broken, figures } = lastJson(end)
+    expect(broken).toEqual([])
+    expect(figures).not.toEqual({})
+  })
+}
