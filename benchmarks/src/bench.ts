@@ -1,4 +1,4 @@
-import { currentCommit } from '@inorder/harness'
+import { currentCommit, forgetShellServers } from '@inorder/harness'
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
 import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
@@ -74,6 +74,7 @@ function say(line: string): void {
   console.error(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`)
 }
 
+forgetShellServers()
 const commit = options.save ? currentCommit() : undefined
 const result = await benchmark.run({ ...options, seconds: options.seconds ?? benchmark.seconds ?? 20, say })
 process.exitCode = await report(benchmark, result, options)

@@ -53,7 +53,7 @@ describe.each(pages)('the page %s', (page) => {
     const { scripts } = JSON.parse(read(root, 'package.json')) as { scripts: Record<string, string> }
     const commands = blocks.filter(({ language }) => language === 'sh').flatMap(({ code }) => code.trim().split('\n'))
     for (const command of [...commands, ...inlineCommands(read(docs, page))]) {
-      const [, script] = /^npm run ([\w-]+)/.exec(command) ?? []
+      const [, script] = /^npm run ([\w:-]+)/.exec(command) ?? []
       if (script !== undefined) expect(Object.keys(scripts), command).toContain(script)
       expect(command).toMatch(/^(npm|npx|node|export|docker|git|psql) /)
     }
