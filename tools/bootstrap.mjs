@@ -32,10 +32,11 @@ const wantedPart = wanted + (filter ?? '')
 
 if (installed !== wantedPart) {
   const windows = process.platform === 'win32'
-  // With an empty cache, a partial installation stood still for two minutes after pnpm had checked the whole lock file against its
-  // policies. The full installation of CI makes that check for every change, and pnpm always checks the hash of each package.
-  const only = filter === undefined ? [] : ['--prod', '--filter', filter, '--trust-lockfile']
-  const args = ['--yes', packageManager, 'install', '--frozen-lockfile', ...only]
+  // With an empty cache, pnpm takes half a minute to check the whole lock file against its policies, and a partial installation then stood
+  // still for two minutes. The full installation of CI makes that check for every change, and pnpm always checks the hash of each package.
+  const trust = filter === undefined && process.env.CI !== undefined ? [] : ['--trust-lockfile']
+  const only = filter === undefined ? [] : ['--prod', '--filter', filter]
+  const args = ['--yes', packageManager, 'install', '--frozen-lockfile', ...only, ...trust]
   // The output of the installation goes to stderr, because scripts parse the stdout of `--json`.
   const install = spawnSync(windows ? 'npx.cmd' : 'npx', args, {
     cwd: root,
