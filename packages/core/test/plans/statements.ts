@@ -57,8 +57,9 @@ export const hotStatements = [
   'read_keys',
   'due',
   'sweep',
-  'settle',
+  // A rolled-back `settle` leaves a dead version of each row, which a later `load` would have to read too.
   'load',
+  'settle',
   'insert',
   'claim',
   'claim_function',
