@@ -53,7 +53,7 @@ function configure({ name, include, exclude, env = {} }: Project): TestProjectCo
 
 /** These files are small but take minutes. The longest come first. */
 const longFiles = [
-  /packed-examples|random-scripts\/model|effects\/short|damage\/campaign/,
+  /sick-process|benchmarks\.release|packed-examples|random-scripts\/model|effects\/short|damage\/campaign/,
   /(new-project|presets|effects\/brokers|rehearsal)\.release/,
   /(\/(chaos|install)\/.*|tutorial|brokers\/outage)\.release/,
 ]

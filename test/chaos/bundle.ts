@@ -1,16 +1,16 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { createServerFolder } from '@inorder/harness'
+import { createServerFolder, type ReleasedCore } from '@inorder/harness'
 import { build, type Plugin } from 'esbuild'
 
 /**
  * Compiles a program of this repository into a temporary folder, which lasts as long as this process. A relay then starts with
  * 0.5 s of CPU, and with 2.9 s under tsx. Campaigns start dozens.
  *
- * @param core the URL of a module that replaces `@inorder/core`, except in the adapters
+ * @param core the release that replaces `@inorder/core` and its entry point `consumer`, except in the adapters
  */
-export async function bundle(program: URL, core?: string): Promise<URL> {
+export async function bundle(program: URL, core?: ReleasedCore): Promise<URL> {
   const outdir = createServerFolder('bundle').path
   await build({
     entryPoints: { main: fileURLToPath(program) },
@@ -30,14 +30,14 @@ export async function bundle(program: URL, core?: string): Promise<URL> {
 }
 
 /** Installed packages stay where they are, and each source keeps its own `import.meta.url`. */
-function inPlace(core: string | undefined): Plugin {
+function inPlace(core: ReleasedCore | undefined): Plugin {
   return {
     name: 'in-place',
     setup(plugin) {
       plugin.onResolve({ filter: /^[^./]/ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
         if (pluginData === true) return undefined
-        if (path === '@inorder/core' && core !== undefined && !importer.includes('/packages/relay-'))
-          return { path: fileURLToPath(core) }
+        if (/^@inorder\/core(\/consumer)?$/.test(path) && core !== undefined && !importer.includes('/packages/relay-'))
+          return { path: fileURLToPath(core.entryOf(path.replace('@inorder/core', '.'))) }
         const found = await plugin.resolve(path, { kind, resolveDir, pluginData: true })
         return found.path.includes('node_modules') ? { path: pathToFileURL(found.path).href, external: true } : found
       })

@@ -64,7 +64,7 @@ const portions = [
 export async function createRelays(options: FixtureOptions, parts: RelaysParts): Promise<Relays> {
   const source = new URL('./relay-process.ts', import.meta.url)
   const versions = [undefined, ...parts.releasedCores]
-  const programs = await Promise.all(versions.map((version) => bundle(source, version?.entry)))
+  const programs = await Promise.all(versions.map((version) => bundle(source, version)))
   const { broker, faults, say } = parts
   const children = new Map<string, Child<ToRelay>>()
   /** When each one started to work. */

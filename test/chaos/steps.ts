@@ -9,13 +9,14 @@ export function createSteps(standstillMs: number, { say, signal }: Program) {
   const unexpected: string[] = []
 
   /** Resolves when `left` is 0. Rejects when it has not fallen for `standstillMs`. */
-  async function until(what: string, left: () => Promise<number>, ended = signal): Promise<void> {
+  async function until(what: string, left: () => Promise<number>, ended = signal, counted = 'events'): Promise<void> {
     for (let least = Infinity, deadline = 0; ; await delay(200, 0, { signal: ended })) {
       const now = await left()
       if (now <= 0) return
       if (now < least) deadline = performance.now() + standstillMs
       least = Math.min(least, now)
-      if (performance.now() > deadline) throw new Error(`${now} events were still not ${what} after ${standstillMs} ms`)
+      if (performance.now() > deadline)
+        throw new Error(`${now} ${counted} were still not ${what} after ${standstillMs} ms`)
     }
   }
 

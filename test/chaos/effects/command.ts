@@ -4,6 +4,7 @@ import { randomSeed, whole } from '../chaos-options.ts'
 import { keepEvidence } from '../keep-evidence.ts'
 import { type Program, runProgram } from '../program.ts'
 import { listed, printRows, zero } from '../report.ts'
+import { playSickness } from '../sickness/command.ts'
 import { type EffectsPlan, replicas, runEffects, timing } from './campaign.ts'
 import { judgeEffects } from './judge.ts'
 
@@ -18,6 +19,8 @@ const sizes = {
 interface Options {
   readonly short: boolean
   readonly pooled: boolean
+  readonly sick?: true | string
+  readonly released: boolean
   readonly events?: number
   readonly timeout: number
   readonly seed: number
@@ -31,6 +34,11 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
     .addArgument(new Argument('[broker]', 'the broker (default: each in turn)').choices(brokers))
     .option('--short', 'inject each fault once, with outages of seconds', false)
     .option('--pooled', 'let the consumers use Drizzle behind PgBouncer', false)
+    .option(
+      '--sick [word]',
+      'instead, make one of three processes sick; with a word, only in the ways that have it in their name',
+    )
+    .option('--released', 'with --sick: let the two healthy processes run the latest release', false)
     .option('--events <n>', 'continue until this number of events is committed (default: 20000)', whole(1))
     .option('--timeout <s>', 'seconds without any progress until missing effects count as lost', whole(1), 120)
     .option(
@@ -46,7 +54,9 @@ export function runEffectsCommand(args: readonly string[]): Promise<never> {
   if (!chosen.every(canStartBroker)) process.exit(2)
   return runProgram(async (program) => {
     const kept: boolean[] = []
-    for (const broker of chosen) kept.push(await play(broker, command.opts<Options>(), program))
+    const options = command.opts<Options>()
+    for (const broker of chosen)
+      kept.push(await (options.sick === undefined ? play : playSickness)(broker, options, program))
     return kept.every(Boolean)
   })
 }

@@ -35,8 +35,10 @@ export interface EffectsJudgement {
 }
 
 /** Compares the consumer's table with what the writers committed. Pure. */
-export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
-  const { committed, effects, poison, beforeRequeue } = evidence
+export function judgeLedger({
+  committed,
+  effects,
+}: Pick<EffectsEvidence, 'committed' | 'effects'>): Omit<EffectsJudgement, 'poison'> {
   const places = groupBy([...effects.keys()], (place) => effects[place] ?? '')
   const known = new Set(committed.map(({ eventId }) => eventId))
   const lost = committed.filter(({ eventId }) => !places.has(eventId))
@@ -46,10 +48,6 @@ export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
     committed.filter(({ eventId }) => places.has(eventId)),
     (eventId) => places.get(eventId)?.[0] ?? Infinity,
   )
-  const early = new Set(beforeRequeue.effects)
-  const waited = committed.filter(({ eventId }) => !early.has(eventId) && eventId !== poison.eventId)
-  // An event without order is a lane of its own for its writer, but may have the key of the poison event.
-  const others = waited.filter(({ lane, eventId }) => lane !== poison.lane && lane !== eventId)
   return {
     events: committed.length,
     applied: effects.length,
@@ -57,7 +55,6 @@ export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
     doubled: doubled.length,
     outOfOrder: overtakings.length,
     phantoms: phantoms.length,
-    poison: { waited: waited.length - others.length, otherKeysWaited: others.length },
     broken: [
       ...none('lost', lost.map(named)),
       ...none('doubled', doubled),
@@ -66,6 +63,23 @@ export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
         overtakings.map(({ early, late }) => `${early.eventId} before ${named(late)}`),
       ),
       ...none('applied and never committed', phantoms),
+    ],
+  }
+}
+
+/** Also judges what the poison event and the foreign message have held up. Pure. */
+export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
+  const { committed, poison, beforeRequeue } = evidence
+  const ledger = judgeLedger(evidence)
+  const early = new Set(beforeRequeue.effects)
+  const waited = committed.filter(({ eventId }) => !early.has(eventId) && eventId !== poison.eventId)
+  // An event without order is a lane of its own for its writer, but may have the key of the poison event.
+  const others = waited.filter(({ lane, eventId }) => lane !== poison.lane && lane !== eventId)
+  return {
+    ...ledger,
+    poison: { waited: waited.length - others.length, otherKeysWaited: others.length },
+    broken: [
+      ...ledger.broken,
       ...none('of other keys not applied while the poison event was held', others.map(named)),
       ...findNotHeld(evidence),
     ],

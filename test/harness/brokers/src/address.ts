@@ -55,8 +55,13 @@ export async function publisherFor(address: BrokerAddress, settings: PublisherSe
   }
 }
 
-/** Each broker waits at most 6 s for a silent receiver, so that another replica takes over during a freeze. */
-export async function receiverFor(address: BrokerAddress, topics: readonly string[]): Promise<Receiver> {
+/** Unless the receiver keeps its default timeouts, each broker waits at most 6 s for a silent receiver, so that another replica takes over during a freeze. */
+export async function receiverFor(
+  address: BrokerAddress,
+  topics: readonly string[],
+  timeouts: 'short' | 'default' = 'short',
+): Promise<Receiver> {
+  const isShort = timeouts === 'short'
   const [topic = '', ...more] = topics
   if (more.length > 0 && address.kind !== 'redis' && address.kind !== 'kafka')
     throw new Error('The harness receives several topics only from Redis and Kafka.')
@@ -67,11 +72,11 @@ export async function receiverFor(address: BrokerAddress, topics: readonly strin
       return (await load.kafka()).kafkaReceiver({
         config: { brokers: [...address.brokers] },
         topic: topics,
-        sessionTimeoutMs: 6000,
+        ...(isShort && { sessionTimeoutMs: 6000 }),
       })
     case 'rabbitmq':
       return (await load.rabbitmq()).rabbitMqReceiver({
-        url: `${address.url}?heartbeat=2`,
+        url: isShort ? `${address.url}?heartbeat=2` : address.url,
         queue: topic,
         queueArguments: { 'x-queue-type': address.queueType },
       })
@@ -79,7 +84,7 @@ export async function receiverFor(address: BrokerAddress, topics: readonly strin
       return (await load.sqs()).sqsFifoReceiver({
         config: { ...anybody, endpoint: address.endpoint },
         queueUrl: `${topic}.fifo`,
-        visibilityTimeoutMs: 5000,
+        ...(isShort && { visibilityTimeoutMs: 5000 }),
       })
   }
 }
