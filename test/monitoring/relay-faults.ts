@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createOutbox, fromPg, type Receiver } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
@@ -102,6 +103,31 @@ async function consumeUntil(
 }
 
 export const relayFaults: readonly RelayFault[] = [
+  {
+    alertname: 'OutboxBreakerOpen',
+    when: 'a replica has stepped aside, and another replica has handled its events',
+    schema: 'inbox_billing',
+    async bringAbout(fixture) {
+      const receive: Receiver['receive'] = async ({ signal }) => void (await once(signal, 'abort'))
+      const options = {
+        name: 'billing',
+        client: fromPg(fixture.pool),
+        receiver: { receive },
+        concurrency: 1,
+        leaseMs: 3000,
+      }
+      await using well = createConsumer({ ...options, handlers: { orders: () => undefined } })
+      await using sick = createConsumer({ ...options, handlers: { orders: () => Promise.reject(new Error('no')) } })
+      await sick.migrate()
+      for (const replica of [sick, well]) await replica.start()
+      await fixture.pool.query(
+        `insert into inbox_billing.events (topic, key, payload) select 'orders', n, '1' from generate_series(1, 16) n`,
+      )
+      await until(() => assert.equal(well.counts().handled, 16), { timeoutMs: 60_000 })
+      const first = await scrape(fixture, 'outbox_oldest_pending_age_seconds', (value) => value === 0)
+      return { scrapes: [first, await later(fixture, first)] }
+    },
+  },
   {
     alertname: 'OutboxConsumerNotReceiving',
     when: 'the receiver of a consumer cannot connect',

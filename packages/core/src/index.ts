@@ -169,6 +169,7 @@ export type { Why, WhyFacts, WhyVerdict } from './operate/why/why.ts'
 export type {
   BrokerBacklog,
   ReceiverState,
+  TroubleState,
   ReceiverStatus,
   RelayState,
   UnavailableDestination,

@@ -39,6 +39,8 @@ export interface RelayState {
   readonly keysWithoutPlace?: number
   /** A relay of `relayMany` whose outbox is not busy takes only slots with events, so others may have no owner. */
   readonly takesSlotsOnDemand?: true
+  /** It is present while every event fails in this process. Older relays and those of `relayMany` never report it. */
+  readonly trouble?: TroubleState
   /** Only for the relay of a consumer. */
   readonly receiver?: ReceiverState
   /** Only for the relay of a consumer. Absent from older replicas. */
@@ -53,12 +55,24 @@ export interface RelayState {
   readonly handled?: number
 }
 
+export interface TroubleState {
+  /**
+   * With `failing`, the relay keeps its keys. With `aside`, it has left them to the other relays. With `returned`, it has taken its share
+   * again, and has had no success yet.
+   */
+  readonly phase: 'failing' | 'aside' | 'returned'
+  /** How long nothing has succeeded. It is absent with `failing`. */
+  readonly forMs?: number
+  /** The last error. It is absent with `failing`. */
+  readonly cause?: string
+}
+
 /**
  * - `connecting`: it has no working connection to the broker, and retries.
  * - `refused`: a setting of the queue would lose or reorder events. It checks again every 5 s.
  * - `receiving`: it stores messages, or waits for some.
  * - `full`: the inbox has `maxBacklog` events, so messages wait at the broker.
- * - `not-storing`: the database does not accept a batch. It keeps the batch, and retries.
+ * - `not-storing`: the database does not accept a batch. It keeps the batch and retries, or has left the broker until its lease holds again.
  * - `stopped`: the consumer does not run.
  */
 export type ReceiverStatus = 'connecting' | 'refused' | 'receiving' | 'full' | 'not-storing' | 'stopped'

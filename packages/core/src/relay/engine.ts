@@ -273,6 +273,7 @@ export class Engine {
   #ended(batch: Batch, outcome: Outcome): void {
     const { scheduler, settler } = this.stages
     const judgement = this.#judgementOf(batch)
+    if (this.#options.rules.lease.showsHealth(outcome)) this.#noteHealth(batch, outcome, judgement.nowMs)
     const decision = decideBatch(batch.rows, outcome, judgement, batch.answered)
     const answered = scheduler.answered(batch, batch.rows.length, judgement.nowMs)
     const rows = answered.slice(0, decision.entries.length)
@@ -288,6 +289,13 @@ export class Engine {
       settler.store(batch, rows, entries, decision.ended)
     }
     if (scheduler.publishing === 0) this.#onQuiet?.()
+  }
+
+  #noteHealth({ key: { lane } }: Batch, { acknowledged, failure }: Outcome, now: number): void {
+    const { trouble, lease } = this.stages
+    if (acknowledged > 0) trouble?.note({ kind: 'success' }, now)
+    else if (failure !== undefined) trouble?.note({ kind: 'failure', failure, lane }, now)
+    if (trouble?.wantsHeartbeat === true) lease.hurry()
   }
 
   #acknowledged(destination: string, events: number): void {

@@ -84,6 +84,7 @@ export function logEntryOf(
       })
     }
     case 'breaker': {
+      if (signal.aside === true) return asideEntry(signal, terms, textOf)
       const { destination, open, unused } = signal
       const name = destination === '*' ? terms.broker : destination
       if (!open) {
@@ -128,6 +129,18 @@ export function logEntryOf(
     case 'settled':
       return undefined
   }
+}
+
+function asideEntry(
+  { kind, destination, open, unused, cause }: RelaySignal & { kind: 'breaker' },
+  { relay }: Vocabulary,
+  textOf: (cause: unknown) => string,
+): LogEntry {
+  const fields = { signal: kind, destination, open, aside: true }
+  const back = unused === true ? 'has its share of the keys again, but has had no event to try' : 'works again'
+  if (!open) return { level: 'info', message: `this ${relay} ${back}`, fields }
+  const message = `every event fails in this ${relay}, so it has stepped aside, and leaves its keys to the other ${relay}s. It tries again by itself. Its last error was: ${briefly(cause, textOf)}`
+  return { level: 'warn', message, fields: { ...fields, cause: textOf(cause) } }
 }
 
 function fieldsOf({ id, eventId, topic, key, traceId }: SignalEvent, handler: string | undefined): LogEntry['fields'] {

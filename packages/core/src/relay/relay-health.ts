@@ -10,7 +10,7 @@ export interface RelayHealth {
   /** False while a statement of the relay fails; it is retried forever. The cause is the latest one. */
   readonly database: { readonly ok: boolean; readonly cause: unknown }
   readonly publisher: { readonly state: string; readonly cause: unknown }
-  /** Unavailable destinations, and since how many ms. */
+  /** Unavailable destinations, and since how many ms. A relay that has stepped aside lists itself here, as `this process`. */
   readonly unavailable: readonly { readonly destination: string; readonly forMs: number; readonly cause: unknown }[]
   readonly leaseHolds: boolean
   /** The last error that `onSignal` threw. */
@@ -47,11 +47,13 @@ export function readRelayHealth({
     relay: stages?.lease.relay,
     database: { ok: databaseErrors.size === 0, cause: [...databaseErrors.values()].at(-1) },
     publisher: { state: stages?.link.state ?? 'closed', cause: stages?.link.cause },
-    unavailable: (stages?.scheduler.breakers.open() ?? []).map(({ destination, sinceMs, cause }) => ({
-      destination,
-      forMs: now - sinceMs,
-      cause,
-    })),
+    unavailable: (stages?.scheduler.breakers.open() ?? [])
+      .concat(stages?.trouble?.breaker ?? [])
+      .map(({ destination, sinceMs, cause }) => ({
+        destination,
+        forMs: now - sinceMs,
+        cause,
+      })),
     observerFault,
     leaseHolds: stages?.lease.holds() ?? false,
     slots: stages?.slots.size ?? 0,

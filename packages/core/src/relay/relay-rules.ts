@@ -3,6 +3,7 @@ import type { RelayState } from '../contract/relay-state.ts'
 import { stackOf } from '../kit/stack.ts'
 import { noop } from '../kit/waits.ts'
 import type { Heartbeat } from './lease/slots.sql.ts'
+import type { Outcome } from './publish/outcome.ts'
 import type { InFlightRules } from './schedule/in-flight.ts'
 import type { Acknowledgement } from './settle/settle.sql.ts'
 import type { Settlement } from './settle/settler.ts'
@@ -23,6 +24,8 @@ export interface RelayRules {
     readonly onHeartbeat: (answer: Heartbeat) => void
     /** Decides whether the other relays must learn of this relay's start before their next heartbeat. */
     readonly mustAnnounceStart: (answer: Heartbeat) => boolean
+    /** Decides whether the outcome of a batch shows if this process can do its work. */
+    readonly showsHealth: (outcome: Outcome) => boolean
   }
   readonly schedule: InFlightRules & {
     /** If true, a key sends its next batch only after the outcome of its previous batch is stored. */
@@ -46,7 +49,13 @@ export interface RelayRules {
 export function outboxRules({ runsHandlers }: PublisherCapabilities): RelayRules {
   return {
     schemaKind: 'outbox',
-    lease: { essentialState: {}, extraState: () => ({}), onHeartbeat: noop, mustAnnounceStart: () => false },
+    lease: {
+      essentialState: {},
+      extraState: () => ({}),
+      onHeartbeat: noop,
+      mustAnnounceStart: () => false,
+      showsHealth: () => true,
+    },
     schedule: { waitsUntilStored: false, countsCalls: false, cap: () => Infinity, ceiling: () => Infinity },
     publish: { callsShareConnection: runsHandlers !== true },
     settle: {

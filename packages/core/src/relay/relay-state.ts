@@ -1,6 +1,7 @@
 import type { Finding, Publisher } from '../contract/publisher.ts'
 import type { RelayState, UnavailableDestination } from '../contract/relay-state.ts'
 import { syncResult } from '../kit/user-functions.ts'
+import type { TroubleAlarm } from './lease/trouble-alarm.ts'
 import type { Keys } from './schedule/keys.ts'
 import type { Places } from './schedule/places.ts'
 import type { WaitingKey } from './schedule/waiting-for.ts'
@@ -79,6 +80,17 @@ export function relayState(
     eventsInFlight: inFlight.events,
     keysWithoutPlace: inFlight.keys === 0 ? 0 : keysIn(lines, [...open, ...rates.reached()]),
   }
+}
+
+/** Adds the trouble of a relay to its state. */
+export function withTrouble(state: RelayState, trouble: TroubleAlarm | undefined, now: number): RelayState {
+  const { phase = 'well', breaker } = trouble ?? {}
+  if (phase === 'well') return state
+  if (breaker === undefined) return { ...state, trouble: { phase } }
+  const alarm = { forMs: Math.round(now - breaker.sinceMs), cause: shortText(breaker.cause) }
+  // The health checks of earlier releases know no `trouble`, and must fail too.
+  const unavailable = phase === 'aside' ? [{ destination: wholePublisher, ...alarm }] : state.unavailable
+  return { ...state, unavailable, trouble: { phase, ...alarm } }
 }
 
 /** Without the keys of these destinations, or topics with a limit. */

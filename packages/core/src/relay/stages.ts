@@ -12,6 +12,7 @@ import type { Demand } from './lease/demand.ts'
 import { Isolation, Suspects } from './lease/isolation.ts'
 import { Lease } from './lease/lease.ts'
 import { createSlotTable, type SlotTable } from './lease/slot-table.ts'
+import { TroubleAlarm } from './lease/trouble-alarm.ts'
 import type { Limits } from './limits.ts'
 import { destinationOfRow } from './publish/next-call.ts'
 import { createPayloadLoader } from './publish/payload-loader.ts'
@@ -19,7 +20,7 @@ import { PublisherLink } from './publish/publisher-link.ts'
 import { Sender, type SenderOptions } from './publish/sender.ts'
 import { Reader } from './read/reader.ts'
 import type { RelayRules } from './relay-rules.ts'
-import { relayState } from './relay-state.ts'
+import { relayState, withTrouble } from './relay-state.ts'
 import { requireSchema } from './start/require-schema.ts'
 import { Congestion } from './schedule/congestion.ts'
 import type { RateBudget } from './schedule/rate-budget.ts'
@@ -61,6 +62,8 @@ export interface Stages {
   readonly checkSchema: (session: SqlSession) => Promise<void>
   readonly slots: SlotTable
   readonly lease: Lease
+  /** The relays of `relayMany` have none, because they stop when they are idle, and would then forget that they are aside. */
+  readonly trouble: TroubleAlarm | undefined
   readonly suspects: Suspects
   readonly reader: Reader
   readonly scheduler: Scheduler
@@ -104,15 +107,17 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const timeoutMs = settings.publishTimeoutMs + settings.publishGraceMs
   const link = new PublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
   const purger = createPurger({ ...common, settings, session: sessions.load })
+  const trouble = options.demand === undefined ? new TroubleAlarm(common) : undefined
   const lease = new Lease({
     ...common,
     session: sessions.lease,
     slots,
     demand: options.demand,
     link,
+    trouble,
     purger,
     inFlight: scheduler.inFlight,
-    state: () => ({ ...stateOf(options, scheduler, link), pool: reportPool(options.client) }),
+    state: () => ({ ...stateOf(options, { scheduler, link, trouble }), pool: reportPool(options.client) }),
     rules: rules.lease,
   })
   const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })
@@ -147,14 +152,27 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     enough: waitsUntilStored ? 1 : Math.min(enoughToStore, scheduler.inFlight.maxUnsaved / 2),
     acknowledgement: () => rules.settle.acknowledgement(purger.acknowledgement()),
   })
-  return { sessions, checkSchema, slots, lease, suspects, reader, scheduler, link, sender, retryRules, settler, purger }
+  return {
+    sessions,
+    checkSchema,
+    slots,
+    lease,
+    trouble,
+    suspects,
+    reader,
+    scheduler,
+    link,
+    sender,
+    retryRules,
+    settler,
+    purger,
+  }
 }
 
 /** What a heartbeat stores. The outage of a destination that no event waits for ends here, because no probe ever would end it. */
 function stateOf(
   { names, settings, budget, demand, emit }: StageOptions,
-  scheduler: Scheduler,
-  link: PublisherLink,
+  { scheduler, link, trouble }: Pick<Stages, 'scheduler' | 'link' | 'trouble'>,
 ): RelayState {
   const { keys, breakers, rates, inFlight } = scheduler
   const now = performance.now()
@@ -167,5 +185,8 @@ function stateOf(
   const { publisher } = settings
   const { lines } = keys.places
   const parts = { settings, samples, publisher, link, breakers, rates, budget, waiting, lines, inFlight, uncounted }
-  return { ...relayState(parts, now), ...(demand?.isSparse === true && { takesSlotsOnDemand: true }) }
+  return {
+    ...withTrouble(relayState(parts, now), trouble, now),
+    ...(demand?.isSparse === true && { takesSlotsOnDemand: true }),
+  }
 }

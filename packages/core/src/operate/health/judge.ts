@@ -1,3 +1,4 @@
+import { aside } from './causes/aside.ts'
 import { betweenOwners } from './causes/between-owners.ts'
 import { damaged } from './causes/damage.ts'
 import { failed } from './causes/failed.ts'
@@ -28,8 +29,10 @@ const causes: readonly Cause[] = [
   noRelay,
   unavailable,
   betweenOwners,
-  slow,
   held,
+  slow,
+  // The keys of such a relay have moved, so it must not count as the cause of late events.
+  aside,
   failed,
   unreadable,
   retrying,

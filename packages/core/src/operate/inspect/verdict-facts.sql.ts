@@ -13,12 +13,16 @@ export interface Milestones {
   readonly lastPublishedAtMs: number | null
   /** When the oldest event that is still failed did fail. Null without one, or when an outbox has 1,000 older held events. */
   readonly firstFailedAtMs: number | null
+  /** Whether the server or the database is read-only. A setting of the operator's own role or session does not count. */
+  readonly isReadOnly?: boolean
 }
 
 /** Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed` or `failed_events`, at most 1,000 entries. Locks: none. */
 export function milestonesStatement(names: Names, source: RowSource = {}): Statement {
   const events = names.table('events')
   const text = `select jsonb_build_object('nowMs', ${millisSql('clock_timestamp()')},
+  'isReadOnly', pg_is_in_recovery() or current_setting('default_transaction_read_only')::boolean and exists (
+    select from pg_settings where name = 'default_transaction_read_only' and source not in ('user', 'database user', 'client', 'session')),
   'lastPublishedAtMs', (select ${millisSql('published_at')} from ${events} published
     where status = 'published' and published_at is not null order by published_at desc limit 1),
   'firstFailedAtMs', (select ${millisSql('failed_at')} from (

@@ -25,13 +25,15 @@ import { decideSlots } from './fair-share.ts'
 import { LeaseClock } from './lease-clock.ts'
 import { type Registration, registerRelay } from './register.ts'
 import type { SlotTable } from './slot-table.ts'
+import type { TroubleAlarm } from './trouble-alarm.ts'
 
 export interface LeaseOptions extends Registration {
   readonly session: Session
   readonly slots: SlotTable
   /** Only in `relayMany`. */
   readonly demand: Demand | undefined
-  readonly link: { readonly isStuck: boolean }
+  readonly link: { readonly isStuck: boolean; readonly state: string; readonly cause: unknown }
+  readonly trouble: TroubleAlarm | undefined
   /** Whether an event of a slot is at the publisher, or its outcome being stored. */
   readonly inFlight: { hasIn(slot: number): boolean }
   /** What each heartbeat reports. */
@@ -49,6 +51,7 @@ export interface LeaseOptions extends Registration {
  * registered: it has an id, and has not read its slots. Nothing may be published.
  * holding: heartbeats renew the lease, and take or give up slots. For a quiet outbox of `relayMany` it takes only slots with events.
  * doubtful: no heartbeat was answered in time. Nothing may be published. The next one renews the lease, or registers a new id.
+ * aside: every event fails here while another relay is well. It acts as if it were leaving, until `trouble.ts` lets it try again.
  * leaving: the relay stops. It takes no slot, and releases each one when nothing of it is in flight.
  * ended, abandoned: it sends no more heartbeats.
  */
@@ -133,8 +136,12 @@ export class Lease {
     return this.#options.link.isStuck
   }
 
+  get #wantsNoSlots(): boolean {
+    return this.#isLeaving || this.#options.trouble?.phase === 'aside'
+  }
+
   get #wantsShare(): boolean {
-    return !this.#isLeaving && this.#options.demand?.isSparse !== true
+    return !this.#wantsNoSlots && this.#options.demand?.isSparse !== true
   }
 
   /** A heartbeat and a release are several statements each. They run one at a time. */
@@ -188,6 +195,8 @@ export class Lease {
     const wasAlone = !this.#hasOthers
     this.#hasOthers = answer.nextExpiryMs < Infinity
     if (wasAlone && this.#hasOthers) return this.#beat(kind)
+    // The other relays must know whether to count this relay before its slots move.
+    if (this.#reviewTrouble(answer) === 'turned') return this.#beat(kind)
     const before = this.#known
     this.#known = answer
     clock.renewed(sent, answer.process)
@@ -202,6 +211,17 @@ export class Lease {
     clock.endBeat(sent + answer.nextExpiryMs, performance.now())
     const lacksSlots = kind === 'renewal' && this.#wantsShare && answer.others.some((owned) => owned > slots.size + 1)
     if (lacksSlots && clock.wantsShare(performance.now())) await this.#announce()
+  }
+
+  /** Returns whether this relay has just stepped aside or returned. */
+  #reviewTrouble({ others, isOtherWell }: Heartbeat): 'turned' | 'unchanged' {
+    const { trouble, link } = this.#options
+    const [wantedNoSlots, now, { cause }] = [this.#wantsNoSlots, performance.now(), link]
+    // A publisher that cannot connect makes no call that could fail.
+    if (link.state === 'connecting' && cause !== undefined)
+      trouble?.note({ kind: 'failure', failure: { kind: 'unavailable', cause } }, now)
+    trouble?.note({ kind: 'heartbeat', hasOthers: others.length > 0, isOtherWell }, now)
+    return this.#wantsNoSlots === wantedNoSlots ? 'unchanged' : 'turned'
   }
 
   /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only the essential part. */
@@ -226,10 +246,10 @@ export class Lease {
 
   /** Takes free slots, or begins to give some up. */
   async #share(answer: Heartbeat, sent: number): Promise<void> {
-    const { session, names, group, slots, inFlight, emit, onChange } = this.#options
+    const { session, names, group, slots, inFlight, trouble, emit, onChange } = this.#options
     const { gained: found, lost } = slots.reconcile(answer.owned, sent)
     const shares = { ...answer, owned: slots.size - slots.draining }
-    const only = this.#isLeaving ? [] : await this.#demandedSlots()
+    const only = this.#wantsNoSlots ? [] : await this.#demandedSlots()
     const { claim, giveUp } = only === undefined ? decideSlots(shares) : { claim: only.length, giveUp: 0 }
     const statement = claim > 0 ? claimStatement(names)(group, this.#relay, claim, this.#formerIds, only) : undefined
     const claimed = statement === undefined ? [] : readClaimed((await session.run(statement)).rows)
@@ -237,7 +257,10 @@ export class Lease {
     const gained = found + claimed.length
     const givesUp = giveUp > 0 && slots.draining === 0
     if (slots.draining === 0) slots.drain(giveUp, performance.now(), (slot) => !inFlight.hasIn(slot))
-    if (gained > 0 || givesUp) onChange()
+    // A relay that stops decides by itself which of its slots may be released.
+    const stepsAside = trouble?.phase === 'aside' && !this.#isLeaving && slots.size > slots.draining
+    if (stepsAside) slots.drainAll()
+    if (gained > 0 || givesUp || stepsAside) onChange()
     if (gained + lost > 0) emit({ kind: 'slots', owned: slots.size, gained, lost })
   }
 

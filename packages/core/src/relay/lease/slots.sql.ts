@@ -27,6 +27,8 @@ export interface Heartbeat {
   readonly owned: readonly OwnedSlot[]
   /** How many slots each other live relay of the group owns. */
   readonly others: readonly number[]
+  /** Whether one of those relays is connected, and reports no trouble and no outage. */
+  readonly isOtherWell: boolean
   readonly free: number
   /** How many of the free slots have been free for a whole heartbeat. */
   readonly stale: number
@@ -60,7 +62,7 @@ export interface HeartbeatParameters {
  *
  * - An expired lease is not renewed.
  * - Other relays count only after their first renewal. So a relay that crashes at every start gets no share of the slots, and
- *   neither does one that stops.
+ *   neither does one that stops or has stepped aside.
  */
 export function heartbeatStatement(names: Names): (relay: HeartbeatParameters) => Statement {
   const relays = names.table('relays')
@@ -70,7 +72,8 @@ export function heartbeatStatement(names: Names): (relay: HeartbeatParameters) =
       || coalesce((select jsonb_build_object('process', ${noteSql}) from pg_stat_get_activity(pg_backend_pid()) a where a.pid = $7::bigint), '{}')
   where id = $2 and expires_at > clock_timestamp() returning state->>'process' process),
 other_relays as materialized (
-  select id from ${relays} where relay_group = $1 and expires_at > clock_timestamp() and id <> $2 and renewals > 0),
+  select id, state->>'publisher' = 'ready' and state->'unavailable' = '[]' and state->'trouble' is null is_well
+  from ${relays} where relay_group = $1 and expires_at > clock_timestamp() and id <> $2 and renewals > 0),
 group_slots as materialized (
   select s.slot, s.epoch, s.owner, s.crashes, s.suspicions, greatest(s.released_at, r.expires_at) free_since,
     s.owner is null or r.id is null or r.expires_at <= clock_timestamp() free
@@ -86,7 +89,8 @@ select exists (select 1 from renewed),
    from ${relays} r where r.relay_group = $1 and r.id <> $2 and r.expires_at > clock_timestamp()),
   (select process from renewed),
   (select jsonb_agg(jsonb_build_object('id', r.id, 'handlers', r.state -> 'handlers')) from ${relays} r
-   where r.id <> $2 and r.expires_at > clock_timestamp() and r.state -> 'handlers' <> $6::jsonb -> 'handlers')`
+   where r.id <> $2 and r.expires_at > clock_timestamp() and r.state -> 'handlers' <> $6::jsonb -> 'handlers'),
+  exists (select 1 from other_relays where is_well)`
   const name = statementName('heartbeat', text)
   return ({ group, relay, leaseMs, beatMs, renewal, state, processId }) => ({
     name,
@@ -106,6 +110,7 @@ export function readHeartbeat(rows: readonly Row[]): Heartbeat {
       return { slot: Number(slot), epoch: epochs[index] ?? '0', crashes, suspicions }
     }),
     others: readArray(row[3]).map(Number),
+    isOtherWell: row[11] === 't',
     free: Number(row[4]),
     stale: Number(row[5]),
     holdsVersion: row[7] as string,

@@ -39,6 +39,7 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       })),
     }
   }
+  if (facts.isReadOnly === true) return { ...judged, ...readOnly(facts, effect) }
   const isIdle = !terms.isInbox && unserved.length === 0 && rowsIn(counted, 'ready').length === 0
   // A replica that stops in an orderly way leaves no lease.
   const last = lastPublishedAtMs === null ? '' : ` The last event was handled ${span(nowMs - lastPublishedAtMs)} ago.`
@@ -50,6 +51,18 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
     action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}`,
     check: 'relays',
     entries: [{ ...noneAlive(facts), ...(isIdle && { advice: adviceWhenIdle(terms) }) }],
+  }
+}
+
+/** Relays that run cannot renew their leases in such a database, so to start one would not help. */
+function readOnly(facts: VerdictFacts, effect: string): Pick<Judged, 'sentence' | 'action' | 'check' | 'entries'> {
+  const { relay } = facts.terms
+  const action = `If this server is a standby, ask its primary. Otherwise make the database writable, and running ${relay}s continue by themselves.`
+  return {
+    sentence: `The database is read-only, and no ${relay} has renewed its lease${effect}.`,
+    action,
+    check: 'relays',
+    entries: [{ ...noneAlive(facts), advice: action }],
   }
 }
 

@@ -10,7 +10,9 @@ import { type DoctorEntry, type Judged, severityOf } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
 
 /** A broker, a destination or a handler that relays cannot reach. */
-export function unavailable(facts: VerdictFacts): Judged[] {
+export function unavailable(all: VerdictFacts): Judged[] {
+  // No event waits for a relay that has stepped aside, and `aside.ts` reports it.
+  const facts = { ...all, relays: all.relays.filter(({ state }) => state.trouble?.phase !== 'aside') }
   const destinations = facts.terms.isInbox ? waitsForHandler(facts) : destinationsLost(facts)
   return [brokerLost(facts), destinations, ...connecting(facts)].filter((each) => each !== undefined)
 }
