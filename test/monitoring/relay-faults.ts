@@ -108,7 +108,9 @@ export const relayFaults: readonly RelayFault[] = [
     when: 'a replica has stepped aside, and another replica has handled its events',
     schema: 'inbox_billing',
     async bringAbout(fixture) {
-      const receive: Receiver['receive'] = async ({ signal }) => void (await once(signal, 'abort'))
+      const receive: Receiver['receive'] = async ({ signal }) => {
+        await once(signal, 'abort')
+      }
       const options = {
         name: 'billing',
         client: fromPg(fixture.pool),

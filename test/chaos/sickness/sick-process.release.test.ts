@@ -17,14 +17,16 @@ describe.each([
 ] as const)('with the default options', (...runs) => {
   for (const [broker, flags] of runs) {
     const canRun = canStartBroker(broker) && (flags === '' || (available('pgbouncer') && hasReleasedCores()))
-    test.concurrent.skipIf(!canRun)(
-      `every key advances while one of three processes is sick, on ${broker} ${flags}`,
-      { timeout: 2 * patience },
-      async () => {
-        const verdict = await play(0, 'effects', broker, '--sick', '--short', ...(flags.match(/\S+/g) ?? []))
-        expect(verdict).toMatchObject({ applied: verdict.events, lost: 0, doubled: 0, outOfOrder: 0 })
-        expect(verdict.events).toBeGreaterThan(1000)
-      },
-    )
+    test
+      .skipIf(!canRun)
+      .concurrent(
+        `every key advances while one of three processes is sick, on ${broker} ${flags}`,
+        { timeout: 2 * patience },
+        async () => {
+          const verdict = await play(0, 'effects', broker, '--sick', '--short', ...(flags.match(/\S+/g) ?? []))
+          expect(verdict).toMatchObject({ applied: verdict.events, lost: 0, doubled: 0, outOfOrder: 0 })
+          expect(verdict.events).toBeGreaterThan(1000)
+        },
+      )
   }
 })

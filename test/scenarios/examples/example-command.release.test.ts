@@ -23,7 +23,7 @@ describe('npm run example', () => {
     program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH: '' })
     const { how, stderr } = await program.end
     expect(how).toBe(1)
-    expect(stderr).toMatch(/^Kafka cannot be started without java and mvn on the PATH\. .*\n  .* install .*maven\n$/)
+    expect(stderr).toMatch(/^Kafka cannot be started without java and mvn on the PATH\. .*\n {2}.* install .*maven\n$/)
   })
 
   for (const name of ['redis-streams', 'sqs-fifo', 'rabbitmq', 'kafka'])

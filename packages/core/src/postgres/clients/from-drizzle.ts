@@ -67,16 +67,9 @@ export function fromDrizzle<D extends DrizzleDb>(
       // Only a transaction has `rollback`, and inside it this is a savepoint.
       const run = 'rollback' in given ? libraryTransaction : postgresJsTransaction
       // An object that the application has put around Drizzle shows no driver, and may stand for an open transaction.
-      const parts = {
-        calls,
-        work,
-        guard,
-        check,
-        driver,
-        isSealed: isOnPostgresJs,
-        mayBeNested: driver(given) === undefined,
-      }
-      return run(beginOn<DrizzleTransactionOf<D>>(given), parts)
+      const mayBeNested = driver(given) === undefined
+      const begin = beginOn<DrizzleTransactionOf<D>>(given)
+      return run(begin, { calls, work, guard, check, driver, isSealed: isOnPostgresJs, mayBeNested })
     },
     ...lentSessions(
       connector ?? own,

@@ -80,7 +80,9 @@ describe.skipIf(!available('pgbouncer'))('a writer', () => {
 
 it('an object around an open transaction of Drizzle on postgres.js leaves the commit to that transaction', async () => {
   await using shop = await openShop(drizzleOnPostgresJs)
-  await shop.library.begin((outer) => shop.outbox.transaction(wrapperOf(outer), (tx) => shop.outbox.enqueue(tx, event)))
+  await shop.library.begin(async (outer) => {
+    await shop.outbox.transaction(wrapperOf(outer), (tx) => shop.outbox.enqueue(tx, event))
+  })
   expect(await shop.take()).toMatchObject({ events: 1 })
 })
 

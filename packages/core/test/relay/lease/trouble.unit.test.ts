@@ -13,8 +13,10 @@ const failure = (lane: string, more: Partial<Failure> = {}): TroubleNews => ({
 const twoKeys = (more?: Partial<Failure>): TroubleNews[] => [failure('a', more), failure('b', more)]
 const heartbeat = (isOtherWell = true, hasOthers = true): TroubleNews => ({ kind: 'heartbeat', hasOthers, isOtherWell })
 
+type Period = readonly [seconds: number, ...news: TroubleNews[]]
+
 /** Repeats each list of news once a second, and returns the phases in which the seconds ended, each with its first second. */
-function phases(...periods: readonly (readonly [seconds: number, ...news: TroubleNews[]])[]): string {
+function phases(...periods: Period[]): string {
   const changes: string[] = []
   let [trouble, second] = [noTrouble, 0]
   for (const [seconds, ...news] of periods)
@@ -46,7 +48,7 @@ describe('a relay next to a relay that is well', () => {
 
   const untilAside = [11, ...twoKeys(), heartbeat()] as const
 
-  it.each<[string, Parameters<typeof phases>, string]>([
+  it.each<[string, Period[], string]>([
     [
       'steps aside again at its first failure',
       [
