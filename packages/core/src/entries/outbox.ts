@@ -163,7 +163,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
     }
     writtenSlots.wrote(tx, events)
     const opened = session instanceof Promise ? await session : session
-    const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites })
+    const writing = enqueueEvents(opened, names, events, { ...given, serializeWrites, notice })
     warnIfCursorBlocks(watchedOf(tx), writing, notice)
     const enqueued = await writing
     return Array.isArray(input) ? enqueued : (enqueued[0] as Enqueued)

@@ -7,6 +7,7 @@ import {
   existingEventsStatement,
   insertEventsStatement,
   type NewEvent,
+  otherTypesStatement,
   readExisting,
   readInserted,
   withdrawEventsStatement,
@@ -35,6 +36,7 @@ export interface EnqueueOptions {
 
 export interface EnqueueSettings extends EnqueueOptions {
   readonly serializeWrites?: boolean | undefined
+  readonly notice?: (message: string) => void
 }
 
 export const enqueueTable: TableOf<EnqueueOptions> = {
@@ -81,7 +83,7 @@ export async function enqueueEvents(
   if (inserted.size === events.length) {
     return events.map(({ eventId }) => ({ id: inserted.get(eventId) ?? '', eventId, duplicate: false }))
   }
-  return withExisting(session, names, events, inserted, fillDefaults(settings, enqueueTable).onDuplicate)
+  return withExisting(session, names, events, inserted, settings)
 }
 
 function* partsOf(events: readonly NewEvent[]): Generator<readonly NewEvent[]> {
@@ -105,8 +107,9 @@ async function withExisting(
   names: Names,
   events: readonly NewEvent[],
   inserted: ReadonlyMap<string, string>,
-  onDuplicate: 'compare' | 'ignore',
+  settings: EnqueueSettings,
 ): Promise<Enqueued[]> {
+  const { onDuplicate } = fillDefaults(settings, enqueueTable)
   const existing: ExistingEvent[] = []
   for (const part of partsOf(events))
     existing.push(...readExisting((await session.run(existingEventsStatement(names, part))).rows))
@@ -125,6 +128,12 @@ async function withExisting(
       },
     )
   }
+  // The type does not decide what a duplicate is, and released programs may rely on that, as when they rename a type.
+  if (existing[0]?.mayReadType === true && events.some(({ type }) => type !== null))
+    for (const [eventId, given, stored] of (await session.run(otherTypesStatement(names, events))).rows)
+      settings.notice?.(
+        `An event of the type ${String(given)} was dropped as a duplicate, because its id ${String(eventId)} belongs to an event of the type ${String(stored)}. If they are different events, enqueue it again with its own id.`,
+      )
   const ids = new Map(existing.map(({ id, eventId }) => [eventId, id]))
   const fresh = new Set(inserted.keys())
   return events.map(({ eventId }) => {
