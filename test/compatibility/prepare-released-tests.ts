@@ -34,12 +34,14 @@ function sourcesSince(releaseFolder: string): Sources {
   }
 }
 
-/** A test ends at its first failed expectation. If an exception excuses that one, the later expectations must still be checked. */
+/** Lets the tests of a file go on after a failed expectation, if an exception excuses a changed text in that file. */
 function goingOnAfterTexts(path: string, content: string): string {
   const names = exceptionsOf(latestRelease, 'tests').flatMap((each) => (each.kind === 'wording' ? each.names : []))
-  return names.some((name) => name.startsWith(`${path}: `))
-    ? content.replaceAll(/\bexpect\(/g, 'expect.soft(')
-    : content
+  if (!names.some((name) => name.startsWith(`${path}: `))) return content
+  const changed = content
+    .replaceAll(/\bexpect\(/g, 'expectAndGoOn(')
+    .replaceAll(/(?<![.\w]|function )(eventually|until)\(/g, 'waitAndGoOn($1, ')
+  return `import { expectAndGoOn, waitAndGoOn } from '${import.meta.resolve('./going-on.ts')}'; ${changed}`
 }
 
 /** Puts today's sources under the tests in this copy of the latest release. */
