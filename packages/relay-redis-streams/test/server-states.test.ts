@@ -46,13 +46,14 @@ test('a server that becomes a replica, loads and loses its primary (READONLY, LO
   await pipeline.exec()
   const publisher = await connected()
   await publishUntilAcknowledged(publisher, run(1))
-  await redis.config('SET', 'replica-serve-stale-data', 'no')
   await redis.config('SET', 'key-load-delay', '500')
   try {
     await redis.replicaof('127.0.0.1', other.port)
     await eventually('it loads what it was sent', async () => (await redis.info()).includes('loading:1'))
     await says(publisher, 'LOADING')
     await says(publisher, 'READONLY')
+    // With this setting, Redis 6 would have said MASTERDOWN instead of LOADING.
+    await redis.config('SET', 'replica-serve-stale-data', 'no')
     await other.kill()
     await says(publisher, 'MASTERDOWN')
   } finally {

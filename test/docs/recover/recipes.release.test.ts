@@ -232,7 +232,9 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await shop.write(20)
       await Promise.all([
         billing.deploy(),
-        commands.repeatUntil(/^billing: .*: \d+ handled$/m).then(() => commands.next()),
+        commands
+          .repeatUntil(/^billing: .*: \d+ handled(; the topic sales was not compared)?$/m)
+          .then(() => commands.next()),
       ])
       await billing.deploy({ topics: ['sales'] })
     },
