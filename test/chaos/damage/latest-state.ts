@@ -111,7 +111,7 @@ class Operator {
     expect([report.counts.missing, report.overtaken]).toEqual([lost.length, late.length])
     const { code, stdout } = await this.#run(`${this.#verify} --grace 0`)
     const command = /^ +inorder (.*)$/m.exec(stdout)?.[1]
-    expect([code, command !== undefined], stdout).toEqual(lost.length === 0 ? [0, false] : [1, true])
+    expect([code, command !== undefined], stdout).toEqual([Number(lost.length > 0), inOrder.length > 0])
     // A repair that nobody has advised must not copy anything either.
     const repair = await this.#run(`${command ?? 'repair --consumer billing --only-in-order'} --yes --trust-inboxes`)
     expect(repair.code, repair.stderr).toBe(0)
