@@ -39,7 +39,7 @@ export interface RelayState {
   readonly keysWithoutPlace?: number
   /** A relay of `relayMany` whose outbox is not busy takes only slots with events, so others may have no owner. */
   readonly takesSlotsOnDemand?: true
-  /** It is present while every event fails in this process. Older relays and those of `relayMany` never report it. */
+  /** This field is present while every event fails in this process. Older relays and the relays of `relayMany` never set it. */
   readonly trouble?: TroubleState
   /** Only for the relay of a consumer. */
   readonly receiver?: ReceiverState

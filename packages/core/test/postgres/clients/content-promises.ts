@@ -119,8 +119,8 @@ export function contentPromises(open: OpenLibrary): void {
   it('an existing event id is a duplicate, and with other content a conflict that stores nothing', async () => {
     const eventId = crypto.randomUUID()
     await shop.library.begin(async (tx) => {
-      const first = await shop.outbox.enqueue(tx, { ...event, eventId })
-      const again = await shop.outbox.enqueue(tx, { ...event, eventId })
+      const first = await shop.outbox.enqueue(tx, { ...event, type: 'order.paid', eventId })
+      const again = await shop.outbox.enqueue(tx, { ...event, type: 'order.paid', eventId })
       expect(first).toMatchObject({ eventId, duplicate: false })
       expect(again).toEqual({ ...first, duplicate: true })
       const conflict = shop.outbox.enqueue(tx, [event, { ...event, eventId, payload: 'another' }])
@@ -150,7 +150,7 @@ export function contentPromises(open: OpenLibrary): void {
     await other.query(`insert into outbox.events (event_id, topic) values ('${eventId}', 'orders')`)
     const work = shop.library.begin(async (tx) => {
       await shop.library.run(tx, "set local lock_timeout = '10ms'")
-      await shop.outbox.enqueue(tx, { ...event, eventId })
+      await shop.outbox.enqueue(tx, { ...event, type: 'order.paid', eventId })
     })
     const error = await work.then(
       () => undefined,
