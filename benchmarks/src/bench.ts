@@ -50,7 +50,6 @@ const command = new Command('npm run bench --')
     'length of each timed phase; 20, or 5 for production, 10 for everyday, 40 for webhooks and 60 for pipeline',
     whole,
   )
-  .option('--cap-seconds <n>', 'time limit of the plain query to compare with', whole, 10)
   .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>
     text.split(','),

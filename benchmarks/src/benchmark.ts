@@ -25,8 +25,6 @@ export interface BenchmarkOptions {
   readonly also: string | undefined
   readonly repetitions: number
   readonly seconds: number
-  /** Time limit of the plain query to compare with, in seconds. */
-  readonly capSeconds: number
   /** How long a new relay may take to read past a backlog, in seconds. */
   readonly deadlineSeconds: number
   /** Names of the parts to run; undefined is all of them. */
