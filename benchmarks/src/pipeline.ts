@@ -5,38 +5,53 @@ import { type Figure, rounded, shareTarget } from './figure.ts'
 import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
 import type { Measured } from './pipeline/orders.ts'
 import { measureRestart } from './pipeline/restart.ts'
-import { type Entry, type Part, playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
+import { entriesOf, type Part, playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
+import { type Size, sizes, smallSize, wantedAtSize } from './pipeline/sizes.ts'
 import { startBenchmarkServer } from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
 const kinds = ['redis', 'kafka', 'rabbitmq'] as const
-/** The rates of an emulator say nothing about Amazon's service, so SQS is measured only on request. */
+/** The rates of an emulator say little about Amazon's service, so SQS has no target, and only its relay is measured. */
 const allKinds = [...kinds, 'sqs'] as const
 
-/** A part may have a lowest acceptable rate, as a share of the hand-written rate. */
-type Parts = Readonly<Record<string, Part & { readonly title: string; readonly atLeast?: number }>>
-
-const parts: Parts = {
-  ...Object.fromEntries(
-    kinds.map((broker) => {
-      const title = `relay to ${brokerPlans[broker].title}`
-      return [`relay ${broker}`, { ...relayBacklog, broker, title, atLeast: broker === 'redis' ? 0.75 : 0.65 }]
-    }),
-  ),
-  writer: { task: 'write', events: 1000, keys: 1000, warmUps: 6, title: 'writer', atLeast: 0.8 },
+interface NamedPart extends Part {
+  readonly name: string
+  readonly title: string
+  /** The lowest acceptable rate, as a share of the hand-written rate. */
+  readonly atLeast?: number | undefined
+  /** Whether the part gets only a quarter of `--seconds`. */
+  readonly isBrief?: boolean
 }
 
+const leastShares = { redis: 0.75, kafka: 0.65, rabbitmq: 0.65, sqs: undefined }
+const backlogs: Readonly<Record<Size, number>> = { '200 B': relayBacklog.events, '5 KB': 5000, '20 KB': 2000 }
+const backlogsOfSqs: Readonly<Record<Size, number>> = { '200 B': 1000, '5 KB': 500, '20 KB': 250 }
+
+function relayPart(broker: (typeof allKinds)[number], size: Size): NamedPart {
+  const events = (broker === 'sqs' ? backlogsOfSqs : backlogs)[size]
+  // The hand-written relay can send several requests to SQS at a time only if each key occurs once.
+  const keys = broker === 'sqs' ? events : events / 2
+  const atLeast = size === smallSize ? leastShares[broker] : undefined
+  const [name, title] = [`relay ${broker}`, `relay to ${brokerPlans[broker].title}, ${size}`]
+  return { ...relayBacklog, name, title, broker, size, events, keys, atLeast, isBrief: atLeast === undefined }
+}
+
+const parts: readonly NamedPart[] = [
+  ...allKinds.flatMap((broker) => sizes.map((size) => relayPart(broker, size))),
+  { name: 'writer', title: 'writer', task: 'write', events: 1000, keys: 1000, warmUps: 6, atLeast: 0.8 },
+]
+
 /** These parts run only if `--only` names them, and so do `memory` and `restart`. */
-const partsOnRequest: Parts = {
-  sqs: { task: 'relay', broker: 'sqs', events: 2000, keys: 2000, warmUps: 2, title: 'relay to SQS' },
-  ...Object.fromEntries(
-    allKinds.map((broker) => {
-      const title = `one key to ${brokerPlans[broker].title}`
-      // The other adapters wait for the acknowledgement of each event before they send the next event of its key.
-      const events = broker === 'redis' || broker === 'kafka' ? 20_000 : 1000
-      return [`one key ${broker}`, { task: 'relay', broker, events, keys: 1, warmUps: 2, title }]
-    }),
-  ),
+const partsOnRequest = allKinds.map((broker): NamedPart => {
+  const title = `one key to ${brokerPlans[broker].title}`
+  // The other adapters wait for the acknowledgement of each event before they send the next event of its key.
+  const events = broker === 'redis' || broker === 'kafka' ? 20_000 : 1000
+  return { name: `one key ${broker}`, title, task: 'relay', broker, events, keys: 1, warmUps: 2 }
+})
+
+/** Only a target needs a small error, so the parts without a target can be brief, which keeps a full run short. */
+function briefly(context: BenchmarkContext): BenchmarkContext {
+  return { ...context, seconds: context.seconds / 4 }
 }
 
 export const pipeline: Benchmark = {
@@ -44,9 +59,10 @@ export const pipeline: Benchmark = {
   about: 'rate and latency through each broker, and relay and writer compared with hand-written code',
   seconds: 60,
   async run(context) {
-    const other = otherCheckout(context)
+    // A wrong folder in `--also` should fail before the first measurement.
+    otherCheckout(context)
     buildPackages(context)
-    const [whole, shares] = [await measurePaths(context), await measureShares(context, other)]
+    const [whole, shares] = [await measurePaths(context), await measureShares(context)]
     const results = [whole, shares, await measureMemoryAndRestarts(context)]
     return {
       tables: results.flatMap(({ tables }) => tables).filter(({ rows }) => rows.length > 0),
@@ -59,11 +75,14 @@ export const pipeline: Benchmark = {
 
 async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
-  for (const kind of kinds.filter((each) => wanted(context.only, `effect ${each}`))) {
-    context.say(`from commit to effect through ${brokerPlans[kind].title}`)
-    const { p50, p99, rate } = await measureWholePath(kind, repository, context, broken)
-    const name = `commit to effect through ${brokerPlans[kind].title}`
-    rows.push([brokerPlans[kind].title, ...[p50, p99, rate].map(rounded)])
+  const paths = kinds.flatMap((kind) => sizes.map((size) => ({ kind, size })))
+  for (const { kind, size } of paths.filter((path) => wantedAtSize(context.only, `effect ${path.kind}`, path.size))) {
+    const path = `${brokerPlans[kind].title}, ${size}`
+    const name = `commit to effect through ${path}`
+    context.say(`from ${name}`)
+    const timed = size === smallSize ? context : briefly(context)
+    const { p50, p99, rate } = await measureWholePath(kind, size, repository, timed, broken)
+    rows.push([path, ...[p50, p99, rate].map(rounded)])
     figures.push(
       { name: `${name}, p50`, value: p50, unit: 'ms' },
       { name: `${name}, p99`, value: p99, unit: 'ms' },
@@ -74,20 +93,15 @@ async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkRe
   return { tables: [{ title, head: ['', 'p50 ms', 'p99 ms', 'most events/s'], rows }], figures, broken }
 }
 
-async function measureShares(context: BenchmarkContext, other: string | undefined): Promise<BenchmarkResult> {
+async function measureShares(context: BenchmarkContext): Promise<BenchmarkResult> {
   await using server = await startBenchmarkServer(quietServer)
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
-  for (const [, { title, atLeast, ...usual }] of Object.entries({
-    ...parts,
-    ...(context.only && partsOnRequest),
-  }).filter(([name]) => wanted(context.only, name))) {
+  const { only } = context
+  for (const { name: selector, title, atLeast, isBrief, ...usual } of only ? [...parts, ...partsOnRequest] : parts) {
+    if (!(usual.size ? wantedAtSize(only, selector, usual.size) : wanted(only, selector))) continue
     const part = { ...usual, events: context.rows ?? usual.events, keys: context.keys ?? usual.keys }
-    const entries: Entry[] = [
-      { name: `${title} by hand`, checkout: repository, isByHand: true },
-      { name: title, checkout: repository },
-      ...(other === undefined ? [] : [{ name: `${title} of --also`, checkout: other }]),
-    ]
-    const played = await playRounds(server, part, entries, context, broken)
+    const entries = entriesOf(title, context)
+    const played = await playRounds(server, part, entries, isBrief ? briefly(context) : context, broken)
     // The speed of a shared core changes within seconds. Scaling takes that out for relays, and adds noise for the others.
     const rateOf = ({ rate, probe }: Measured): number => (part.task === 'relay' ? rate * probe : rate)
     for (const [index, { name }] of entries.entries()) {
@@ -95,9 +109,9 @@ async function measureShares(context: BenchmarkContext, other: string | undefine
       const { ratio, error } = meanRatio(rounds.map(rateOf), played[0]?.map(rateOf) ?? [])
       const means = (['rate', 'node', 'postgres'] as const).map((of) => rounded(mean(rounds.map((round) => round[of]))))
       rows.push([name, String(rounds.length), ...means, index === 0 ? '' : `${ratio.toFixed(2)} ± ${error.toFixed(2)}`])
-      if (name === title && atLeast !== undefined)
+      if (index === 1 && atLeast !== undefined)
         figures.push({
-          name: `${name}, share of the hand-written rate`,
+          name: `${title}, share of the hand-written rate`,
           value: ratio,
           unit: '',
           target: shareTarget(atLeast, error),
@@ -112,12 +126,11 @@ async function measureShares(context: BenchmarkContext, other: string | undefine
 async function measureMemoryAndRestarts(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const { only = [], repetitions } = context
   const [figures, broken]: [Figure[], string[]] = [[], []]
-  for (const [name, usual] of Object.entries({
-    ...parts,
-    ...partsOnRequest,
-    consumer: { task: 'consume', broker: 'redis', events: 10_000, keys: 100 } as const,
-  })) {
-    if (!/^(relay|sqs|consumer)/.test(name) || !wanted(only, `memory ${name}`)) continue
+  for (const { name, ...usual } of [
+    ...allKinds.map((broker) => relayPart(broker, smallSize)),
+    { name: 'consumer', task: 'consume', broker: 'redis', events: 10_000, keys: 100 } as const,
+  ]) {
+    if (!wanted(only, `memory ${name}`)) continue
     await using server = await startBenchmarkServer(quietServer)
     async function megabytesWith(events: number): Promise<number> {
       const part = { ...usual, events, warmUps: 0, samplesMemory: true } as const

@@ -14,7 +14,11 @@ interface TinyRun {
 
 const tinyRuns: Readonly<Record<string, TinyRun>> = {
   production: { rows: 20, only: 'drizzle burst,relay', needs: ['redis', 'pgbouncer'] },
-  pipeline: { rows: 100, only: 'effect redis,relay,sqs,writer', needs: ['redis', 'kafka', 'rabbitmq', 'elasticmq'] },
+  pipeline: {
+    rows: 100,
+    only: 'effect redis 5 KB,relay redis 200 B,20 KB relay,writer',
+    needs: ['redis', 'kafka', 'rabbitmq', 'elasticmq'],
+  },
   operate: { rows: 200 },
   verify: { rows: 20_000 },
   // The first repair must still be copying when the benchmark kills it.

@@ -4,6 +4,7 @@ import { Redis } from 'ioredis'
 import kafkajs from 'kafkajs'
 import type pg from 'pg'
 import type { Measured, Turn } from './orders.ts'
+import { bytesOf, smallSize } from './sizes.ts'
 import { brokerOf, kept, measured, warmPool } from './turn.ts'
 
 // The limit: the same tables, brokers and fields, without retries, slots, timeouts or late commits.
@@ -52,12 +53,12 @@ const senders = {
     const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 10 } })
     const producer = kafka.producer({ idempotent: true, createPartitioner: kafkajs.Partitioners.DefaultPartitioner })
     await producer.connect()
-    return (rows, topic) =>
-      producer.send({
-        topic,
-        acks: -1,
-        messages: rows.map((row) => ({ key: row[3], value: row[9], headers: identityOf(row) })),
-      })
+    return async (rows, topic) => {
+      // Kafka refuses more than 1 MiB for a partition in one request. The headers of a message need less than 400 bytes.
+      const perRequest = Math.floor(1_000_000 / ((rows[0]?.[9].length ?? 0) + 400))
+      const messages = rows.map((row) => ({ key: row[3], value: row[9], headers: identityOf(row) }))
+      while (messages.length > 0) await producer.send({ topic, acks: -1, messages: messages.splice(0, perRequest) })
+    }
   },
   async rabbitmq(address: string): Promise<Send> {
     const channel = await (await connect(address, { noDelay: true })).createConfirmChannel()
@@ -102,17 +103,21 @@ const senderOf = kept((turn) => {
   return senders[address.kind](address.kind === 'sqs' ? address.endpoint : address.url)
 })
 
-const readSql = `select id, event_id, topic, key, content_type, headers::text, attempts, requeues, date_part('epoch', created_at) * 1000, payload
-from outbox.events where id > $1 and status || '' = 'pending' order by id limit 1000`
+const readSql = (
+  rows: number,
+): string => `select id, event_id, topic, key, content_type, headers::text, attempts, requeues, date_part('epoch', created_at) * 1000, payload
+from outbox.events where id > $1 and status || '' = 'pending' order by id limit ${rows}`
 /** It sets `ordering` for the same reason as the relay does: see `updateEventsSql`. */
 const markSql = `update outbox.events set ordering = ordering, status = 'published', published_at = now()
 where id = any(array(select unnest($1::bigint[])))`
 
-/** While it sends 1,000 events, it reads the next ones and marks those before. */
+/** While the relay sends a batch, it reads the next batch and marks the previous batch. */
 export async function relayByHand(turn: Turn): Promise<Measured> {
   const [pool, send] = await Promise.all([warmPool(turn.url, 4), senderOf(turn)])
+  // A batch has at most 4 MB, because reading and sending could hardly overlap if a backlog had only two or three batches.
+  const text = readSql(Math.min(1000, Math.floor(4_000_000 / bytesOf[turn.size ?? smallSize])))
   const read = async (after = '0'): Promise<Row[]> =>
-    (await pool.query<Row>({ name: 'read', text: readSql, values: [after], rowMode: 'array' })).rows
+    (await pool.query<Row>({ name: 'read', text, values: [after], rowMode: 'array' })).rows
   return measured(turn, async () => {
     let marking: Promise<unknown> = Promise.resolve()
     for (let rows = await read(); rows.length > 0; ) {

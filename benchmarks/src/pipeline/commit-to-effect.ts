@@ -4,6 +4,7 @@ import { startBenchmarkServer } from '../server.ts'
 import { percentile } from '../statistics.ts'
 import { faultsOf, openContender } from './contender.ts'
 import type { Step } from './orders.ts'
+import type { Size } from './sizes.ts'
 import { until } from './turn.ts'
 
 /** Latencies are in ms. */
@@ -16,6 +17,8 @@ export interface WholePath {
 
 export const steadyPerSecond = 100
 
+const eventsOfBurst: Readonly<Record<Size, number>> = { '200 B': 8000, '5 KB': 2000, '20 KB': 1000 }
+
 /** The commit times of each order and its effect, in ms. */
 const timesSql = (
   first: number,
@@ -26,13 +29,14 @@ from orders join effects using (key, step) where orders.id > ${first}`
 /** One process writes and relays, and another consumes. They share a database, whose commit times are the clock. */
 export async function measureWholePath(
   kind: BrokerAddress['kind'],
+  size: Size,
   checkout: string,
-  { seconds, rows: burstEvents = 8000 }: BenchmarkContext,
+  { seconds, rows: burstEvents = eventsOfBurst[size] }: BenchmarkContext,
   broken: string[],
 ): Promise<WholePath> {
   await using server = await startBenchmarkServer({ track_commit_timestamp: 'on' })
   await using broker = await startBroker(kind, { destinations: ['orders'], durable: false })
-  await using producer = await openContender(server, checkout, { broker: broker.address })
+  await using producer = await openContender(server, checkout, { broker: broker.address, size })
   await using consumer = await openContender(server, checkout, { broker: broker.address, url: producer.url })
   await Promise.all([producer.ask('start relay'), consumer.ask('start consumer')])
   let written = 0
@@ -52,7 +56,12 @@ export async function measureWholePath(
   const steady = await send(steadyPerSecond * Math.ceil(seconds / 3), steadyPerSecond)
   const burst = await send(burstEvents)
   broken.push(
-    ...faultsOf(kind, await producer.query<Step>('select key, step from effects order by id'), written, 'once'),
+    ...faultsOf(
+      `${kind}, ${size}`,
+      await producer.query<Step>('select key, step from effects order by id'),
+      written,
+      'once',
+    ),
   )
   const latencies = steady.map(({ ordered, applied }) => applied - ordered)
   const ms = Math.max(...burst.map(({ applied }) => applied)) - Math.min(...burst.map(({ ordered }) => ordered))

@@ -3,7 +3,8 @@ import { liveWithParent, tellParent } from '@inorder/harness'
 import type pg from 'pg'
 import { createConsumer, createOutbox, createTelemetry, fromPg, publisherTo, receiverOf } from './built.ts'
 import { enqueueByHand, relayByHand } from './by-hand.ts'
-import { type Measured, type Order, payloadOf, stepOf, type Task, type Turn } from './orders.ts'
+import { type Measured, type Order, stepOf, type Task, type Turn } from './orders.ts'
+import { payloadOf } from './payloads.ts'
 import { startTelemetrySdk } from './telemetry-sdk.ts'
 import { brokerOf, inTransaction, kept, keptPool, measured, until, warmPool } from './turn.ts'
 
@@ -59,13 +60,13 @@ type Transaction = (order: (tx: Pick<pg.ClientBase, 'query'>) => Promise<unknown
 
 /** Each transaction has one business row and one event. A key has one writer if the number of keys is a multiple of theirs. */
 function write(turn: Turn, transaction: Transaction): Promise<Measured> {
-  const { first, events, keys, perSecond = Infinity } = turn
+  const { first, events, perSecond = Infinity } = turn
   const began = performance.now()
   async function writer(offset: number): Promise<void> {
     for (let number = offset; number < events; number += writers) {
       const earlyMs = began + (number * 1000) / perSecond - performance.now()
       if (earlyMs > 0) await pause(earlyMs)
-      const payload = payloadOf(first + number, keys)
+      const payload = payloadOf(first + number, turn)
       await transaction(
         (tx) => tx.query('insert into orders (key, step) values ($1, $2)', [payload.key, payload.step]),
         {

@@ -1,4 +1,5 @@
 import type { BrokerAddress } from '@inorder/harness-brokers'
+import type { Size } from './sizes.ts'
 
 // What the benchmark and its processes say to each other.
 
@@ -14,6 +15,8 @@ export interface Turn {
   readonly first: number
   readonly events: number
   readonly keys: number
+  /** The size of each payload. The default is 200 bytes. */
+  readonly size?: Size | undefined
   /** Whether the relay records spans and metrics. */
   readonly hasTelemetry?: boolean | undefined
   /** Whether to measure the memory. That forces garbage collections, so the rate of such a turn means nothing. */
@@ -46,16 +49,6 @@ export interface Step {
   /** The type of its event, and how long its handler waits, as for a call of another service. */
   readonly type?: string
   readonly waitMs?: number
-}
-
-export const payloadBytes = 200
-
-export function payloadOf(number: number, keys: number): Step & { readonly pad: string } {
-  return { key: number % keys, step: Math.floor(number / keys), pad: 'x'.repeat(payloadBytes - 30) }
-}
-
-export function payloadsOf(first: number, { events, keys }: Pick<Turn, 'events' | 'keys'>): Step[] {
-  return Array.from({ length: events }, (_, index) => payloadOf(first + index, keys))
 }
 
 export function stepOf(payload: Uint8Array | null | undefined): Step {

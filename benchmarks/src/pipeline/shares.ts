@@ -1,15 +1,17 @@
 import { randomUUID } from 'node:crypto'
 import { type Broker, type BrokerAddress, startBroker } from '@inorder/harness-brokers'
 import type { BenchmarkContext } from '../benchmark.ts'
+import { otherCheckout, repository } from '../build-packages.ts'
 import { rounded } from '../figure.ts'
 import { fill } from '../fill.ts'
 import { type BenchmarkServer, openClient } from '../server.ts'
 import { type Contender, faultsOf, openContender } from './contender.ts'
 import { fillStream } from './fill-stream.ts'
-import { type Measured, payloadBytes, payloadsOf, type Step, stepOf, type Turn } from './orders.ts'
+import { type Measured, type Step, stepOf, type Turn } from './orders.ts'
+import { payloadSql, payloadsOf } from './payloads.ts'
 
 /** One stage of the path, which Inorder and hand-written code run in turns. */
-export interface Part extends Pick<Turn, 'samplesMemory'> {
+export interface Part extends Pick<Turn, 'size' | 'samplesMemory'> {
   readonly task: 'relay' | 'consume' | 'write'
   readonly broker?: BrokerAddress['kind']
   readonly events: number
@@ -22,6 +24,16 @@ export interface Entry extends Pick<Turn, 'hasTelemetry'> {
   readonly name: string
   readonly checkout: string
   readonly isByHand?: true
+}
+
+/** The hand-written code is first, because the other entries are compared with it. */
+export function entriesOf(title: string, context: BenchmarkContext): Entry[] {
+  const other = otherCheckout(context)
+  return [
+    { name: `${title}, by hand`, checkout: repository, isByHand: true },
+    { name: `${title}, Inorder`, checkout: repository },
+    ...(other === undefined ? [] : [{ name: `${title}, Inorder of --also`, checkout: other }]),
+  ]
 }
 
 interface Player extends Entry {
@@ -119,13 +131,8 @@ async function drain(
   return result
 }
 
-async function fillOutbox({ url }: Contender, { events, keys }: Part): Promise<void> {
+async function fillOutbox({ url }: Contender, part: Part): Promise<void> {
   await using client = await openClient(url)
-  const start = `format('{"key":%s,"step":%s,"pad":"', mod(n - 1, ${keys}), (n - 1) / ${keys})`
-  await fill(client, {
-    rows: events,
-    key: `'key-' || mod(n - 1, ${keys})`,
-    payload: `rpad(${start}, ${payloadBytes - 2}, 'x') || '"}'`,
-  })
+  await fill(client, { rows: part.events, key: `'key-' || mod(n - 1, ${part.keys})`, payload: payloadSql(part) })
   await client.query('vacuum analyze')
 }

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { createRandom } from '@inorder/harness'
-import { payloadsOf, type Step } from '../pipeline/orders.ts'
+import type { Step } from '../pipeline/orders.ts'
+import { payloadsOf } from '../pipeline/payloads.ts'
 import { inSpan } from '../pipeline/telemetry-sdk.ts'
 import type { Commit } from './orders.ts'
 import { type Load, perSecond, writers } from './plan.ts'
