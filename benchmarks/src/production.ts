@@ -3,6 +3,7 @@ import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
 import { buildPackages, repository } from './build-packages.ts'
 import { rounded } from './figure.ts'
 import { playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
+import { smallSize, wantedAtSize } from './pipeline/sizes.ts'
 import { leastShareWithTelemetry, loadsOf, setups } from './production/plan.ts'
 import { rateRow, type Section, sectionOf, sectionsOf } from './production/report.ts'
 import { playSetup, type Series } from './production/rounds.ts'
@@ -18,7 +19,9 @@ export const production: Benchmark = {
     const [all, broken]: [Series[], string[]] = [[], []]
     const environment: Record<string, string> = {}
     for (const setup of setups) {
-      const loads = loadsOf(context.seconds).filter(({ name }) => wanted(context.only, `${setup} ${name}`))
+      const loads = loadsOf(context.seconds).filter(({ name, size = smallSize }) =>
+        wantedAtSize(context.only, `${setup} ${name}`, size),
+      )
       if (loads.length === 0) continue
       const open = createDisposal()
       const played = await playSetup(open, setup, loads, context, broken).finally(() => open.run())

@@ -13,7 +13,9 @@ export interface Broker {
 }
 
 export async function openRedis(open: Disposal): Promise<Broker> {
-  const redis = open.use(await startRedis({ appendOnly: true, config: { appendfsync: 'everysec' } }))
+  // Large payloads would start a rewrite of the append-only file, which takes CPU time from whichever variant has its turn.
+  const config = { appendfsync: 'everysec', 'auto-aof-rewrite-percentage': '0' }
+  const redis = open.use(await startRedis({ appendOnly: true, config }))
   return {
     address: { kind: 'redis', url: redis.url },
     create: () => Promise.resolve(),

@@ -1,3 +1,5 @@
+import { type Size, sizes, smallSize } from '../pipeline/sizes.ts'
+
 // This file says what the benchmark compares, under which loads, and with which targets.
 
 /** The library `pg` connects directly to PostgreSQL, and Drizzle connects through PgBouncer. */
@@ -17,6 +19,8 @@ export interface Load {
   readonly arrival: 'burst' | 'light' | 'steady' | 'backlog'
   readonly events: number
   readonly keys: number
+  /** The size of each payload. The default is 200 bytes. */
+  readonly size?: Size
   /** Each event gets one of these types at random, and each type has its own handler. */
   readonly types?: readonly string[]
   /** How long a handler waits, given a random number from 0 to 1. */
@@ -31,15 +35,18 @@ export type LoadName = (typeof allLoads)[number]
 
 /** The backlogs come last, because their events take the ids that the outbox would assign next. */
 export function loadsOf(seconds: number): (Load & { readonly name: LoadName })[] {
+  const largeSizes = sizes.filter((size) => size !== smallSize)
   return [
     { name: 'burst', arrival: 'burst', events: warmUp.events, keys: 1000 },
     { name: 'light', arrival: 'light', events: perSecond.light * seconds, keys: 1000 },
     { name: 'steady', arrival: 'steady', events: perSecond.steady * seconds, keys: 1000 },
+    ...largeSizes.map((size) => ({ name: 'burst', arrival: 'burst', events: 500, keys: 500, size }) as const),
     { name: 'backlog', arrival: 'backlog', events: 2000, keys: 1000 },
     { name: 'one key', arrival: 'backlog', events: 200, keys: 1 },
     { name: 'waiting', arrival: 'backlog', events: 1000, keys: 1000, waitMs: () => 20 },
     { name: 'three types', arrival: 'backlog', events: 1000, keys: 200, waitMs: () => 20, types },
     { name: 'uneven', arrival: 'backlog', events: 1000, keys: 1000, waitMs: (drawn) => (drawn < 0.02 ? 510 : 10) },
+    ...largeSizes.map((size) => ({ name: 'backlog', arrival: 'backlog', events: 1000, keys: 500, size }) as const),
   ]
 }
 

@@ -3,7 +3,7 @@ import { mean, meanRatio, percentile } from '../statistics.ts'
 import type { Table } from '../table.ts'
 import { type Role, roles } from './orders.ts'
 import { leastShares, perSecond, type Variant } from './plan.ts'
-import type { Series } from './rounds.ts'
+import { labelOf, type Series } from './rounds.ts'
 import type { Cost } from './side.ts'
 
 export interface Section {
@@ -41,7 +41,7 @@ export function rateRow(name: string, rates: readonly number[], baseline: readon
 
 export function sectionsOf(all: readonly Series[]): Section[] {
   const rival = (series: Series, variant: Variant): Series =>
-    all.find(({ setup, load, name }) => setup === series.setup && load === series.load && name === variant) ?? series
+    all.find((each) => nameOf(each) === nameOf({ ...series, name: variant })) ?? series
   const steady = all.filter(({ load }) => load in perSecond)
   return [
     sectionOf(
@@ -58,7 +58,8 @@ export function sectionsOf(all: readonly Series[]): Section[] {
     ),
     sectionOf(
       'Disk space for one event: the growth of the tables and their indexes in a burst, after a vacuum',
-      all.filter(({ load }) => load === 'burst').map(diskRow),
+      // Only a burst of small payloads finds as much free space as it leaves behind, because the warm-up has small payloads.
+      all.filter(({ load, size }) => load === 'burst' && size === undefined).map(diskRow),
     ),
     ...roles.map((role) =>
       sectionOf(
@@ -98,8 +99,8 @@ function costRow(series: Series, role: Role): Row {
   }
 }
 
-function nameOf({ setup, load, name }: Series): string {
-  return `${setup} ${load}, ${name}`
+function nameOf({ setup, load, size, name }: Series): string {
+  return `${labelOf(setup, load, size)}, ${name}`
 }
 
 function ratesOf({ turns }: Series): number[] {

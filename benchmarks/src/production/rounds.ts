@@ -22,8 +22,14 @@ export interface TurnResult {
 export interface Series {
   readonly setup: Setup
   readonly load: LoadName
+  readonly size: Load['size']
   readonly name: string
   readonly turns: TurnResult[]
+}
+
+/** A load with the default size is named without its size, as in the targets of the plan. */
+export function labelOf(setup: Setup, load: LoadName, size: Load['size']): string {
+  return size === undefined ? `${setup} ${load}` : `${setup} ${load} ${size}`
 }
 
 interface Player {
@@ -87,9 +93,9 @@ export async function playSetup(
       for (const [player, turns] of round % 2 === 0 ? playing : playing.toReversed()) {
         const turn = await play(player, load)
         turns.push(turn)
-        context.say(`${setup} ${load.name}, ${player.name}: ${rounded(turn.rate)}/s`)
+        context.say(`${labelOf(setup, load.name, load.size)}, ${player.name}: ${rounded(turn.rate)}/s`)
       }
-    series.push(...playing.map(([{ name }, turns]) => ({ setup, load: load.name, name, turns })))
+    series.push(...playing.map(([{ name }, turns]) => ({ setup, load: load.name, size: load.size, name, turns })))
   }
   // A duplicate could have taken effect after the last turn.
   for (const { name, consumer } of players)
