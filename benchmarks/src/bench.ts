@@ -42,7 +42,7 @@ interface Given extends Omit<BenchmarkOptions, 'seconds'> {
 const command = new Command('npm run bench --')
   .argument('[name]', benchmarks.map(({ name }) => name).join(', '))
   .option('--rows <n>', 'size of the benchmark; each has its own default', whole)
-  .option('--keys <n>', 'keys of the events of pipeline', whole)
+  .option('--keys <n>', 'keys of the events of pipeline, and of the part drain of production', whole)
   .option('--also <folder>', 'another built checkout, which plays in the same rounds of production or pipeline')
   .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
   .option(

@@ -13,7 +13,7 @@ interface TinyRun {
 }
 
 const tinyRuns: Readonly<Record<string, TinyRun>> = {
-  production: { rows: 20, only: 'drizzle burst 200 B,5 KB drizzle,relay', needs: ['redis', 'pgbouncer'] },
+  production: { rows: 20, only: 'drizzle burst 200 B,5 KB drizzle,relay,drain 5 KB', needs: ['redis', 'pgbouncer'] },
   pipeline: {
     rows: 100,
     only: 'effect redis 5 KB,relay redis 200 B,20 KB relay,writer',

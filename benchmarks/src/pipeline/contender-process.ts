@@ -6,7 +6,7 @@ import { enqueueByHand, relayByHand } from './by-hand.ts'
 import { type Measured, type Order, stepOf, type Task, type Turn } from './orders.ts'
 import { payloadOf } from './payloads.ts'
 import { startTelemetrySdk } from './telemetry-sdk.ts'
-import { brokerOf, inTransaction, kept, keptPool, measured, until, warmPool } from './turn.ts'
+import { brokerOf, inTransaction, kept, keptPool, measured, simulateNetworkOnce, until, warmPool } from './turn.ts'
 
 const writers = 8
 
@@ -115,5 +115,8 @@ const tasks: Record<Task, (turn: Turn) => Promise<unknown>> = {
 }
 
 liveWithParent()
-process.on('message', (order: Order) => void tasks[order.task](order).then((answer) => tellParent(answer ?? {})))
+process.on('message', (order: Order) => {
+  if (order.hasNetwork) simulateNetworkOnce(order)
+  void tasks[order.task](order).then((answer) => tellParent(answer ?? {}))
+})
 await tellParent({ kind: 'started' })

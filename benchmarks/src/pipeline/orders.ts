@@ -19,6 +19,8 @@ export interface Turn {
   readonly size?: Size | undefined
   /** Whether the relay records spans and metrics. */
   readonly hasTelemetry?: boolean | undefined
+  /** Whether the answers of PostgreSQL and the broker are delayed, as in the benchmark `production`. */
+  readonly hasNetwork?: true
   /** Whether to measure the memory. That forces garbage collections, so the rate of such a turn means nothing. */
   readonly samplesMemory?: true
   /** Writers follow the clock, and not each other. */
@@ -36,6 +38,8 @@ export interface Measured {
   readonly rate: number
   readonly node: number
   readonly postgres: number
+  /** The round trips to PostgreSQL for each event, or 0 without `hasNetwork`. */
+  readonly roundTrips: number
   /** How long a fixed piece of work took during the turn, in µs. */
   readonly probe: number
   /** The most that heap and buffers held after a garbage collection, or 0 without `samplesMemory`. */

@@ -11,7 +11,7 @@ import { type Measured, type Step, stepOf, type Turn } from './orders.ts'
 import { payloadSql, payloadsOf } from './payloads.ts'
 
 /** One stage of the path, which Inorder and hand-written code run in turns. */
-export interface Part extends Pick<Turn, 'size' | 'samplesMemory'> {
+export interface Part extends Pick<Turn, 'size' | 'hasNetwork' | 'samplesMemory'> {
   readonly task: 'relay' | 'consume' | 'write'
   readonly broker?: BrokerAddress['kind']
   readonly events: number

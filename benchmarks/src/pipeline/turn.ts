@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
 import { serverCpuSeconds } from '../peers/server-cost.ts'
+import { simulateNetwork } from '../production/network.ts'
 import type { Measured, Turn } from './orders.ts'
 
 const sample = JSON.stringify(
@@ -23,6 +24,11 @@ function usedMegabytes(): number {
   return (heapUsed + arrayBuffers) / 1e6
 }
 
+let roundTrips = 0
+
+/** The delay applies only to connections that are opened later, so a process calls this before its first task. */
+export const simulateNetworkOnce = kept(({ url }) => simulateNetwork(url, () => (roundTrips += 1)))
+
 export async function measured(
   { events, postgresPid, samplesMemory }: Turn,
   work: () => Promise<unknown>,
@@ -32,6 +38,7 @@ export async function measured(
   const probing = setInterval(() => probes.push(probeMicros()), 20)
   const megabytes = [samplesMemory ? usedMegabytes() : 0]
   const sampling = samplesMemory && setInterval(() => megabytes.push(usedMegabytes()), 500)
+  roundTrips = 0
   const [cpu, began] = [process.cpuUsage(), performance.now()]
   await work().finally(() => [probing, sampling].forEach(clearInterval))
   const [ms, { user, system }] = [performance.now() - began, process.cpuUsage(cpu)]
@@ -40,6 +47,7 @@ export async function measured(
   return {
     rate: (events * 1000) / ms,
     node: (user + system) / events,
+    roundTrips: roundTrips / events,
     postgres: (((await serverCpuSeconds(postgresPid)) - serverBefore) * 1e6) / events,
     probe: kept.reduce((sum, each) => sum + each) / kept.length,
     megabytes: Math.max(...megabytes),

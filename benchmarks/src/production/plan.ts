@@ -58,6 +58,9 @@ export const warmUp = { turns: 8, events: 1000 }
 
 export const partitions = 6
 
+/** The part `drain` gives a relay a backlog of this many events, each with its own key. */
+export const drainEvents: Readonly<Record<Size, number>> = { '200 B': 10_000, '5 KB': 4000, '20 KB': 2000 }
+
 export interface VariantPlan {
   readonly loads: readonly LoadName[]
   /** A variant on Kafka plays only in the setup `pg`. */

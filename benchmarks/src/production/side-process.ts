@@ -13,14 +13,12 @@ import * as withInorder from './with-inorder.ts'
 
 liveWithParent()
 const orders = readOrders() as Orders
-const databasePort = Number(new URL(orders.url).port)
 let counts = { roundTrips: 0, connections: 0 }
 let cpuBefore = process.cpuUsage()
 
 startTelemetrySdk()
 let connectionsInUse = (): number => 0
-simulateNetwork((port) => {
-  if (port !== databasePort) return
+simulateNetwork(orders.url, () => {
   counts.roundTrips += 1
   counts.connections = Math.max(counts.connections, connectionsInUse())
 })
