@@ -1,4 +1,5 @@
 import { type Benchmark, type BenchmarkContext, type BenchmarkResult, wanted } from './benchmark.ts'
+import { measureIdleTraffic } from './everyday/idle-traffic.ts'
 import { measureInsert } from './everyday/insert-cost.ts'
 import { libraries } from './everyday/libraries.ts'
 import { type Load, type LoadResult, measureLoad } from './everyday/steady-load.ts'
@@ -27,20 +28,29 @@ const targets: Readonly<Record<string, Target>> = {
   '10/s inorder, p50 compared with graphile-worker': { atMost: 1.2, tolerance: 0.2 },
   '100/s inorder, p50 compared with graphile-worker': { atMost: 1.2, tolerance: 0.2 },
   '100/s inorder, p99': { atMost: 60, tolerance: 0.5 },
+  'idle inorder relay, received in 30 days': { atMost: 2.5, tolerance: 0 },
+  'idle inorder consumer, received in 30 days': { atMost: 3, tolerance: 0 },
 }
 
 export const everyday: Benchmark = {
   name: 'everyday',
-  about: 'what 10 and 100 events a second cost the server, compared with other libraries, and what one insert costs',
+  about:
+    'what 10 and 100 events a second cost the server, compared with other libraries, and the costs of an insert and of idling',
   seconds: 10,
   async run(context) {
     const loads = loadsOf(context.rows ?? 3_000_000).filter(([name]) => wanted(context.only, name))
     const parts: BenchmarkResult[] = []
     if (wanted(context.only, 'insert')) parts.push(await measureInsert(context))
+    if (wanted(context.only, 'idle')) parts.push(await measureIdleTraffic(['inorder consumer', ...compared], context))
     if (loads.length > 0) parts.push(await measureLoads(loads, context))
     return {
       tables: parts.flatMap(({ tables }) => tables),
-      figures: parts.flatMap(({ figures }) => figures),
+      figures: parts
+        .flatMap(({ figures }) => figures)
+        .map((figure) => {
+          const target = targets[figure.name]
+          return target === undefined ? figure : { ...figure, target }
+        }),
       environment: Object.fromEntries(parts.flatMap(({ environment }) => Object.entries(environment))),
       broken: parts.flatMap(({ broken }) => broken),
     }
@@ -97,10 +107,7 @@ async function measureLoads(loads: readonly NamedLoad[], context: BenchmarkConte
         rows: Object.entries(libraries).map(([name, { settings }]) => [name, settings]),
       },
     ],
-    figures: figuresOf(results).map((figure) => {
-      const target = targets[figure.name]
-      return target === undefined ? figure : { ...figure, target }
-    }),
+    figures: figuresOf(results),
     environment: {
       ...server.environment,
       ...(await peerVersions(['pg-boss', 'graphile-worker'])),

@@ -24,7 +24,7 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   // The first repair must still be copying when the benchmark kills it.
   repair: { rows: 10_000 },
   peers: { rows: 200, only: 'drain 100 keys' },
-  everyday: { rows: 1000, only: 'insert,10/s' },
+  everyday: { rows: 1000, only: 'insert,idle,10/s' },
   neighbours: { rows: 1000, only: 'slow small,paused' },
   webhooks: { rows: 30 },
   citus: { rows: 20, needs: ['citus'] },
