@@ -23,7 +23,7 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   verify: { rows: 20_000 },
   // The first repair must still be copying when the benchmark kills it.
   repair: { rows: 10_000 },
-  peers: { rows: 200, only: 'drain 100 keys' },
+  peers: { rows: 200, only: 'drain 100 keys,drain warm' },
   everyday: { rows: 1000, only: 'insert,idle,10/s' },
   neighbours: { rows: 1000, only: 'slow small,paused' },
   webhooks: { rows: 30 },

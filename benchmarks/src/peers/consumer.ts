@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import type { ConsumerOrders, ConsumerReport } from './consumer-process.ts'
+import type { ConsumerOrders, ConsumerReport, WarmUp } from './consumer-process.ts'
 import type { Contender } from './contender.ts'
 import type { Delivery, SinkOptions } from './sink.ts'
 
@@ -11,6 +11,8 @@ const stopMs = 15_000
 
 /** The process that runs the consumer of a contender. */
 export interface ConsumerProcess {
+  /** The number of events that the process delivered in its warm-up. */
+  readonly warmUpEvents: number
   /** Resolves when it has started to consume. */
   start(): Promise<void>
   readonly deliveries: readonly Delivery[]
@@ -20,10 +22,15 @@ export interface ConsumerProcess {
   stop(): Promise<number>
 }
 
-/** Opens the process. It consumes nothing until `start`. */
-export async function openConsumer(contender: Contender, url: string, sink: SinkOptions): Promise<ConsumerProcess> {
+/** Opens the process, and waits for its warm-up if it has one. It consumes nothing from `url` until `start`. */
+export async function openConsumer(
+  contender: Contender,
+  url: string,
+  sink: SinkOptions,
+  warmUp?: WarmUp,
+): Promise<ConsumerProcess> {
   const deliveries: Delivery[] = []
-  const orders: ConsumerOrders = { contender: contender.name, url, sink }
+  const orders: ConsumerOrders = { contender: contender.name, url, sink, warmUp }
   // Without the condition `@inorder/source`, so that each library runs as built for its users. From its sources our relay is
   // 7 % slower, because tsx names functions at run time.
   const child = fork(fileURLToPath(new URL('consumer-process.ts', import.meta.url)), [JSON.stringify(orders)], {
@@ -32,9 +39,10 @@ export async function openConsumer(contender: Contender, url: string, sink: Sink
   child.on('message', (report: ConsumerReport) => {
     if (report.kind === 'delivered') for (const delivery of report.deliveries) deliveries.push(delivery)
   })
-  await reported(child, 'loaded')
+  const loaded = await reported(child, 'loaded')
 
   return {
+    warmUpEvents: loaded.kind === 'loaded' ? loaded.warmUpEvents : 0,
     deliveries,
     async start() {
       const started = reported(child, 'started')

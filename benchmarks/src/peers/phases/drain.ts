@@ -6,16 +6,26 @@ import { openConsumer } from '../consumer.ts'
 import { type Contender, inFlight } from '../contender.ts'
 import { contenders } from '../contenders.ts'
 import { describeVerdict, judge, type Verdict } from '../judge.ts'
-import type { Phase, PhaseResult } from '../phase.ts'
+import { type Phase, type PhaseResult, settleDown } from '../phase.ts'
 import { openServerCost } from '../server-cost.ts'
 import { clock } from '../sink.ts'
 import { type Backlog, writtenOf } from '../work.ts'
 
 const defaultEvents = 20_000
-const numbersOfKeys = [1, 100, 1000, 20_000]
+/** A new process spends much of its first 20,000 events in code that is not yet optimised, so one load also runs in a warm process. */
+const loads = [
+  ...[1, 100, 1000, 20_000].map((keys) => ({ name: `${keys} keys`, keys, isWarm: false })),
+  { name: 'warm', keys: 1000, isWarm: true },
+]
 const sink = { perRunMs: 1, perEventMs: 0 }
 /** Time limit of a drain. A library that exceeds it is measured once, by the events that arrived. */
 const capSeconds = 8
+/** A warm-up has a much longer limit, so that a slow library delivers as many events in it as a fast library does. */
+const warmUpCapSeconds = 120
+
+interface Load extends Backlog {
+  readonly isWarm: boolean
+}
 
 /** The result of one drain. CPU is in microseconds per event, WAL in bytes per event. */
 interface Drain {
@@ -24,6 +34,7 @@ interface Drain {
   readonly serverCpu: number
   readonly wal: number
   readonly verdict: Verdict
+  readonly warmUpEvents: number
 }
 
 interface Measured {
@@ -38,9 +49,9 @@ export const drain: Phase = {
   async run(server, context) {
     const events = context.rows ?? defaultEvents
     const results: PhaseResult[] = []
-    for (const keys of numbersOfKeys)
-      if (context.only?.includes('drain') !== false || wanted(context.only, `drain ${keys} keys`))
-        results.push(await drainAll(server, { events, keys: Math.min(keys, events) }, context))
+    for (const { name, keys, isWarm } of loads)
+      if (context.only?.includes('drain') !== false || wanted(context.only, `drain ${name}`))
+        results.push(await drainAll(server, { events, keys: Math.min(keys, events), isWarm }, context))
     return {
       tables: results.flatMap(({ tables }) => tables),
       figures: results.flatMap(({ figures }) => figures),
@@ -53,21 +64,22 @@ export const drain: Phase = {
 /** Libraries take turns, each time in reverse order, so that other work on the machine slows down all of them. */
 async function drainAll(
   server: BenchmarkServer,
-  backlog: Backlog,
+  backlog: Load,
   { repetitions, say }: BenchmarkContext,
 ): Promise<PhaseResult> {
   const measured: Measured[] = []
   for (const contender of contenders)
     measured.push({ contender, template: await fillDatabase(server, contender, backlog), drains: [] })
   for (let repetition = 1; repetition <= repetitions; repetition++) {
-    for (const { contender, template, drains } of repetition % 2 === 1 ? measured : measured.toReversed()) {
+    for (const each of repetition % 2 === 1 ? measured : measured.toReversed()) {
+      const { contender, template, drains } = each
       if (drains.some(({ verdict }) => verdict.arrived < verdict.expected)) continue
       const url = await server.copy(template)
-      const result = await drainOnce(server, contender, url, backlog)
+      const result = await drainOnce(server, each, url, backlog)
       await server.drop(url)
       drains.push(result)
       say(
-        `drain, ${backlog.keys} keys, ${repetition}/${repetitions}, ${contender.name}: ${rounded(result.rate)} events/s, ${describeVerdict(result.verdict)}`,
+        `${nameOf(backlog)}, ${repetition}/${repetitions}, ${contender.name}: ${rounded(result.rate)} events/s, ${describeVerdict(result.verdict)}`,
       )
     }
   }
@@ -85,9 +97,22 @@ async function fillDatabase(server: BenchmarkServer, contender: Contender, backl
   return url
 }
 
-async function drainOnce(server: BenchmarkServer, contender: Contender, url: string, backlog: Backlog): Promise<Drain> {
+async function drainOnce(
+  server: BenchmarkServer,
+  { contender, template }: Measured,
+  url: string,
+  backlog: Load,
+): Promise<Drain> {
   await using client = await openClient(url)
-  const consumer = await openConsumer(contender, url, sink)
+  const warmUp = backlog.isWarm
+    ? { url: await server.copy(template), events: backlog.events, capSeconds: warmUpCapSeconds }
+    : undefined
+  const consumer = await openConsumer(contender, url, sink, warmUp)
+  if (warmUp !== undefined) {
+    // Otherwise autovacuum would clean up after the warm-up, and its cost would count for the measured drain.
+    await using warmUpClient = await openClient(warmUp.url)
+    await settleDown(warmUpClient)
+  }
   const cost = await openServerCost(server.postgres.pid, client)
   const began = clock()
   await consumer.start()
@@ -97,6 +122,8 @@ async function drainOnce(server: BenchmarkServer, contender: Contender, url: str
   // Stopping stores the outcomes of acknowledged events.
   const relayCpu = await consumer.stop()
   const { cpuSeconds, walBytes } = await cost()
+  // The database is dropped only after the process has ended, because a library may close its connections late.
+  if (warmUp !== undefined) await server.drop(warmUp.url)
   const arrived = Math.max(1, deliveries.length)
   return {
     rate: (deliveries.length * 1000) / (lastAt - began),
@@ -104,11 +131,17 @@ async function drainOnce(server: BenchmarkServer, contender: Contender, url: str
     serverCpu: (cpuSeconds * 1e6) / arrived,
     wal: walBytes / arrived,
     verdict: judge(deliveries, writtenOf(backlog), await contender.left(client)),
+    warmUpEvents: consumer.warmUpEvents,
   }
 }
 
-function report({ events, keys }: Backlog, measured: readonly Measured[]): PhaseResult {
-  const name = `drain, ${keys} keys`
+function nameOf({ keys, isWarm }: Load): string {
+  return `drain, ${keys} keys${isWarm ? ', warm' : ''}`
+}
+
+function report(load: Load, measured: readonly Measured[]): PhaseResult {
+  const { events, keys, isWarm } = load
+  const name = nameOf(load)
   const keysText = keys === 1 ? 'one key' : `${rounded(keys)} keys`
   const isOurs = ({ contender }: Measured): boolean => contender.name.startsWith('inorder')
   const ratesOf = ({ drains }: Measured): number[] => drains.map(({ rate }) => rate)
@@ -141,8 +174,20 @@ function report({ events, keys }: Backlog, measured: readonly Measured[]): Phase
   return {
     tables: [
       {
-        title: `Drain of ${rounded(events)} events with ${keysText}, ${inFlight} in flight, median of up to ${ours.length}; CPU and WAL per event`,
-        head: ['', 'events/s', 'least', 'most', 'of Inorder', 'relay µs', 'server µs', 'both µs', 'WAL bytes', 'order'],
+        title: `Drain of ${rounded(events)} events with ${keysText}${isWarm ? ' in a warm process' : ''}, ${inFlight} in flight, median of up to ${ours.length}; CPU and WAL per event`,
+        head: [
+          '',
+          'events/s',
+          'least',
+          'most',
+          'of Inorder',
+          'relay µs',
+          'server µs',
+          'both µs',
+          'WAL bytes',
+          'order',
+          ...(isWarm ? ['warm-up events'] : []),
+        ],
         rows: measured.map((each) => {
           const { median: middle, least, most } = spreadOf(ratesOf(each))
           const of = (figure: 'relayCpu' | 'serverCpu' | 'wal'): string =>
@@ -155,6 +200,7 @@ function report({ events, keys }: Backlog, measured: readonly Measured[]): Phase
             measuredOr(cpuOf(each)),
             of('wal'),
             [...new Set(each.drains.map(({ verdict }) => describeVerdict(verdict)))].join('; '),
+            ...(isWarm ? [rounded(Math.min(...each.drains.map(({ warmUpEvents }) => warmUpEvents)))] : []),
           ]
         }),
       },
@@ -169,7 +215,7 @@ function report({ events, keys }: Backlog, measured: readonly Measured[]): Phase
       ),
     charts: [
       {
-        title: `Drain, ${keysText}`,
+        title: `Drain, ${keysText}${isWarm ? ', warm process' : ''}`,
         unit: 'events/s',
         bars: measured.map((each) => ({ label: each.contender.name, value: median(ratesOf(each)) })),
       },
