@@ -7,6 +7,15 @@ const inlineBytes = 4096
 /** Bytes that no other event has. */
 export function payloadOf(eventId: string, random: Random): Buffer {
   const outputLength = random.chance(0.03) ? inlineBytes + 1 + random.below(inlineBytes) : 16 + random.below(200)
+  return bytesOf(eventId, outputLength)
+}
+
+/** Whether `payloadOf` has made these bytes for this event. */
+export function isPayloadOf(eventId: string, payload: Uint8Array | null): boolean {
+  return payload !== null && payload.length > 0 && bytesOf(eventId, payload.length).equals(payload)
+}
+
+function bytesOf(eventId: string, outputLength: number): Buffer {
   return createHash('shake128', { outputLength }).update(eventId).digest()
 }
 

@@ -5,6 +5,7 @@ import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import { receiverFor } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { chance } from '../chance.ts'
+import { isPayloadOf } from '../payload.ts'
 import type { ConsumerOrders, FromConsumer, Place, ToConsumer } from './consumers.ts'
 import { consumerName, poisonHeader } from './tables.ts'
 
@@ -77,7 +78,10 @@ async function withDrizzle(): Promise<HandlerLibrary> {
   }
 }
 
-const handle: ConsumerHandler<unknown> = async ({ eventId, type, headers }, { tx }) => {
+const handle: ConsumerHandler<unknown> = async ({ eventId, type, headers, payload }, { tx }) => {
+  const isFromWriters = orders.decode === undefined && !(poisonHeader in headers)
+  if (isFromWriters && !isPayloadOf(eventId, payload))
+    tell({ kind: 'fault', what: `got a wrong payload for ${eventId}` })
   // The effect comes first, so that every failure has something to roll back.
   await library.insertEffect(tx, eventId)
   await reach('in a handler')

@@ -34,6 +34,8 @@ export interface TcpProxy extends AsyncDisposable {
   retarget(port: number): void
   /** Whether new connections are ended as soon as they are made. */
   refuse(refusing: boolean): void
+  /** Returns what has passed since the last call. Requests that a client sends without waiting count as one round trip. */
+  takeTraffic(): { readonly roundTrips: number; readonly replyBytes: number }
   /** Live client connections. */
   connections(): number
   /** Resolves when the proxy has closed its port and all connections. */
@@ -44,6 +46,8 @@ interface Link {
   readonly client: Socket
   readonly upstream: Socket
   stranded: boolean
+  /** Whether the client has sent data since the server last did. */
+  hasAsked: boolean
   /** Resolves when it forwards data again. */
   held: Promise<void> | undefined
   /** Resolves when both of its ends are closed. */
@@ -54,6 +58,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
   const links = new Set<Link>()
   let target = targetPort
   let refusing = false
+  let traffic = { roundTrips: 0, replyBytes: 0 }
   let frozen: { readonly end: Promise<void>; thaw(): void } | undefined
 
   const server = createServer({ allowHalfOpen: true }, (client) => {
@@ -64,7 +69,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     const upstream = connect({ port: target, host: '127.0.0.1', allowHalfOpen: true })
     let end = (): void => undefined
     const over = new Promise<void>((resolve) => (end = resolve))
-    const link: Link = { client, upstream, stranded: false, held: undefined, over }
+    const link: Link = { client, upstream, stranded: false, hasAsked: false, held: undefined, over }
     links.add(link)
     for (const socket of [client, upstream]) {
       socket.setNoDelay(true)
@@ -93,6 +98,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
         if (stalled || link.stranded || dropping() || !to.writable) continue
         const end = from === link.client && proxy.stallAt !== undefined ? piece.indexOf(proxy.stallAt) : -1
         stalled = end >= 0
+        count(link, from, piece)
         to.write(stalled ? piece.subarray(0, end) : piece)
       }
       if (!link.stranded) to.end()
@@ -100,6 +106,14 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
       // One side was reset: the other side learns it the same way.
       if (!link.stranded) to.resetAndDestroy()
     }
+  }
+
+  function count(link: Link, from: Socket, { length }: Buffer): void {
+    if (from === link.upstream) {
+      traffic.roundTrips += Number(link.hasAsked)
+      traffic.replyBytes += length
+    }
+    link.hasAsked = from === link.client
   }
 
   const proxy: TcpProxy = {
@@ -144,6 +158,11 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     },
     refuse(value) {
       refusing = value
+    },
+    takeTraffic() {
+      const taken = traffic
+      traffic = { roundTrips: 0, replyBytes: 0 }
+      return taken
     },
     connections: () => [...links].filter(({ client }) => !client.destroyed).length,
     async close() {

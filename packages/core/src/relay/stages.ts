@@ -16,6 +16,7 @@ import { TroubleAlarm } from './lease/trouble-alarm.ts'
 import type { Limits } from './limits.ts'
 import { destinationOfRow } from './publish/next-call.ts'
 import { createPayloadLoader } from './publish/payload-loader.ts'
+import { PayloadsAhead } from './publish/payloads-ahead.ts'
 import { PublisherLink } from './publish/publisher-link.ts'
 import { Sender, type SenderOptions } from './publish/sender.ts'
 import { Reader } from './read/reader.ts'
@@ -77,6 +78,9 @@ export interface Stages {
 /** Acknowledgements that are worth a statement. */
 const enoughToStore = 200
 
+/** The payloads that are loaded ahead may have this part of `maxInFlightBytes`, by default half of what small ones take in full queues. */
+const partLoadedAhead = 1 / 16
+
 /** Each part knows only those above it. Nothing runs yet. */
 export function createStages(options: StageOptions, events: StageEvents): Stages {
   const { client, names, outbox, settings, budget, limits, rules, emit } = options
@@ -130,6 +134,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     scheduler,
     checkServer,
   })
+  const ahead = new PayloadsAhead(scheduler.keys, settings.maxInFlightBytes * partLoadedAhead)
   const sender = new Sender({
     ...common,
     link,
@@ -139,7 +144,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     reader,
     scheduler,
     validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
-    load: createPayloadLoader(sessions.load, names, emit),
+    load: createPayloadLoader({ session: sessions.load, names, ahead, emit }),
   })
   const retryRules = judgingRulesOf(settings)
   const settler = new Settler({

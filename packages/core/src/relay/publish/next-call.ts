@@ -2,9 +2,8 @@ import type { OutboxEvent } from '../../contract/event.ts'
 import type { Failure, Publisher, Rejection } from '../../contract/publisher.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import { saysPromise, syncResult } from '../../kit/user-functions.ts'
-import type { EventRow } from '../read/event-row.sql.ts'
+import { type EventRow, lacksPayload, type Payloads } from '../read/event-row.sql.ts'
 import type { Outcome } from './outcome.ts'
-import type { LoadPayloads } from './payload-loader.ts'
 import { toEvent } from './relay-event.ts'
 
 export interface CallContext {
@@ -14,14 +13,13 @@ export interface CallContext {
   readonly validate: (event: OutboxEvent) => Rejection | undefined
   readonly batchSize: number
   readonly batchBytes: number
-  readonly load: LoadPayloads
   readonly emit: (signal: RelaySignal) => void
 }
 
 /** How long a key waits when its payloads could not be loaded. */
 const loadRetryMs = 1000
 
-const noPayloads: ReadonlyMap<string, Uint8Array> = new Map()
+const noPayloads: Payloads = new Map()
 
 export interface PublishCall {
   readonly events: readonly OutboxEvent[]
@@ -31,10 +29,15 @@ export interface PublishCall {
 }
 
 /** The next events for one call: one destination, within count and bytes, ending before an invalid one. */
-export async function nextCall(rows: readonly EventRow[], from: number, context: CallContext): Promise<PublishCall> {
+export async function nextCall(
+  rows: readonly EventRow[],
+  from: number,
+  context: CallContext,
+  load: (rows: readonly EventRow[]) => Promise<Payloads | undefined>,
+): Promise<PublishCall> {
   const wanted = takeRows(rows, from, context)
-  const missing = wanted.filter(({ payload, size }) => payload === null && size !== null)
-  const payloads = missing.length === 0 ? noPayloads : await context.load(missing.map(({ id }) => id))
+  const missing = wanted.filter(lacksPayload)
+  const payloads = missing.length === 0 ? noPayloads : await load(missing)
   if (payloads === undefined) return { events: [], destination: '', rest: { pauseMs: loadRetryMs } }
   const call = callOf(wanted, payloads, context)
   const failure = call.rest?.failure
@@ -55,11 +58,7 @@ export function onlyCall(rows: readonly EventRow[], context: CallContext): Publi
   return call.events.length === rows.length ? call : undefined
 }
 
-function callOf(
-  wanted: readonly EventRow[],
-  payloads: ReadonlyMap<string, Uint8Array>,
-  context: CallContext,
-): PublishCall {
+function callOf(wanted: readonly EventRow[], payloads: Payloads, context: CallContext): PublishCall {
   const { publisher } = context
   const events: OutboxEvent[] = []
   let destination = ''

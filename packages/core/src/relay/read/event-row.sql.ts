@@ -29,15 +29,20 @@ export interface EventRow {
 /** Payloads up to this many bytes come with the row. The relay loads larger ones later, within its byte budget. */
 export const inlinePayloadBytes = 4096
 
+export const lacksPayload = ({ payload, size }: EventRow): boolean => payload === null && size !== null
+
 /** The content type of most events. The server sends null instead: to read a text from an answer costs more than to compare. */
 const usualContentType = 'application/json'
 
-/** The columns of an `EventRow` in the order `readEventRow` expects them; `e` is the event. */
-export const eventRowColumns = (
-  inlineBytes: number,
-): string => `e.id, e.event_id, e.topic, e.key, e.type, nullif(e.content_type, '${usualContentType}'), nullif(e.headers, '{}'),
+/** The columns of an `EventRow` before its payload, in the order `readEventRow` expects them; `e` is the event. */
+export const eventTextColumns: string = `e.id, e.event_id, e.topic, e.key, e.type, nullif(e.content_type, '${usualContentType}'), nullif(e.headers, '{}'),
       e.attempts, e.requeues, date_part('epoch', e.created_at), date_part('epoch', nullif(e.ready_at, e.created_at)), octet_length(e.payload),
-      case when octet_length(e.payload) <= ${String(inlineBytes)} then e.payload end, ${isErasedSql}`
+      (${isErasedSql})::int`
+
+export const inlinePayloadSql = (inlineBytes: number): string =>
+  `case when octet_length(e.payload) <= ${String(inlineBytes)} then e.payload end`
+
+export const eventRowColumns = (inlineBytes: number): string => `${eventTextColumns}, ${inlinePayloadSql(inlineBytes)}`
 
 export const eventRowWidth = 14
 
@@ -61,8 +66,8 @@ export function readEventRow(row: Row, from: number, readAt: number): EventRow |
     createdAtMs: Math.min(milliseconds(createdAt), latestDateMs),
     readyAtMs: milliseconds(text(10) ?? createdAt),
     size: size === null ? null : Number(size),
-    payload: row[from + 12] as Uint8Array | null,
-    isErased: text(13) === 't',
+    isErased: text(12) === '1',
+    payload: row[from + 13] as Uint8Array | null,
     readAt,
   }
 }
@@ -118,8 +123,10 @@ export function loadPayloadsStatement(names: Names): (ids: readonly string[]) =>
   return (ids) => ({ name, text, values: [ids] })
 }
 
-/** By event id, because a row id may belong to another event after a failover. */
-export function readPayloads(rows: readonly Row[]): Map<string, Uint8Array> {
+/** Payloads by event id, because a row id may belong to another event after a failover. */
+export type Payloads = ReadonlyMap<string, Uint8Array>
+
+export function readPayloads(rows: readonly Row[]): Payloads {
   const payloads = new Map<string, Uint8Array>()
   for (const [id, payload] of rows) if (payload instanceof Uint8Array) payloads.set(id as string, payload)
   return payloads

@@ -220,12 +220,12 @@ export function createPlaces(onDue: () => void): Places {
   }
 }
 
-/** The first keys of a set, without a copy of all. */
-export function firstOf(keys: Iterable<Key>, count: number): Key[] {
-  const first: Key[] = []
-  for (const key of keys) {
+/** The first items of a set, without a copy of all. */
+export function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
+  const first: Item[] = []
+  for (const item of items) {
     if (first.length >= count) break
-    first.push(key)
+    first.push(item)
   }
   return first
 }

@@ -23,6 +23,9 @@ import { type Library, type OpenLibrary, patientPool } from './library.ts'
 const keys = ['a', 'b', 'c', 'd', 'e', 'f']
 const numbers = Array.from({ length: 12 }, (_, number) => number)
 
+/** Every third payload is too large to come with its row, so relay and consumer load it separately. */
+const payloadOf = (number: number): string => String(number).padEnd(number % 3 === 0 ? 5000 : 0)
+
 const tablesSql = `${outboxSql}; ${consumerSql};
 create table public.orders (key text, number int);
 create table public.accounts as select owner, key, '' history
@@ -133,7 +136,7 @@ export function stackPromise(name: string, stackName: StackName, openLibrary: Op
         for (const number of numbers) {
           await outbox.transaction(shop.db, async (tx) => {
             await shop.run(tx, `insert into orders values ('${key}', ${number})`)
-            await outbox.enqueue(tx, { topic: 'orders', key, payload: number })
+            await outbox.enqueue(tx, { topic: 'orders', key, payload: payloadOf(number) })
           })
           const claim = { consumer: 'mail', eventId: randomUUID() }
           const process = (): Promise<unknown> =>
