@@ -14,7 +14,7 @@ export interface Cost {
  * on a busy machine. The tests of plans limit what one poll costs.
  */
 const notMeasured = 'pg_stat_(activity|user_tables|statements)'
-const [fullPoll, shortPoll] = ['read_before', '^select about\\.']
+const [fullPoll, shortPoll] = ['read_before', 'about\\.facts']
 const leftOut = { 'with polls': notMeasured, 'without polls': `${notMeasured}|${fullPoll}|${shortPoll}` }
 
 /**

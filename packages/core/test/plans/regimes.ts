@@ -32,6 +32,7 @@ export const usual: Regime['expected'] = {
   full_poll: { indexes: polled, buffers: pages({ scans: 5 + aheadOfAPoll, rows: heads + 3 * aheadOfAPoll }) },
   short_poll: { indexes: shortPolled, buffers: pages({ scans: 5, rows: 2 * heads }) },
   idle_short_poll: { indexes: shortPolled, buffers: pages({ scans: 5 }) },
+  paused_short_poll: { indexes: shortPolled, buffers: pages({ scans: 5, rows: 2 * heads }) },
   // All pending events, in table order; with misleading statistics also in key order: the planner may search for held
   // ones in any index that has them.
   begin_slots: {

@@ -53,6 +53,7 @@ export const hotStatements = [
   'full_poll',
   'short_poll',
   'idle_short_poll',
+  'paused_short_poll',
   'begin_slots',
   'read_keys',
   'due',
@@ -78,12 +79,17 @@ function pollFrom({ seen, xmax }: Situation, unreadFrom: string, page: number): 
 }
 
 /** The same with the short poll. */
-function shortPollFrom(situation: Situation, unreadFrom: string): Statement {
+function shortPollFrom(situation: Situation, unreadFrom: string, changes = '0 0'): Statement {
   // With a transaction that was running, because that adds a scan.
   const seen = situation.seen.replace(/^\d+:(\d+):$/, '1:$1:1')
   const groups = [{ slots: everySlot, unreadFrom, late: [{ first: '0', below: unreadFrom, seen }] }]
   const parameters = { groups, topics: null, page: 1000, ahead: 0, newFrom: '0' }
-  const statement = shortPollStatement(names, usualLimits)(parameters, { changes: '0 0', sequence: null })
+  const statement = shortPollStatement(names, usualLimits)(parameters, {
+    changes,
+    sequence: null,
+    server: '',
+    ordering: 'key',
+  })
   if (statement === undefined) throw new Error('one position is too much for a short poll')
   return statement
 }
@@ -116,6 +122,7 @@ export function statementsFor(situation: Situation): Record<HotStatement, Statem
     full_poll: pollFrom(situation, first, 1000),
     short_poll: shortPollFrom(situation, heads.at(-1)?.id ?? '1'),
     idle_short_poll: shortPollFrom(situation, String(Number(heads[0]?.id ?? 0) + 1)),
+    paused_short_poll: shortPollFrom(situation, heads.at(-1)?.id ?? '1', '1 1 1700000000'),
     begin_slots: beginSlots(everySlot, null, 50_000),
     read_keys: readKeys(
       heads.map(({ lane }) => lane),

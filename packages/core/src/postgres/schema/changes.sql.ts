@@ -17,7 +17,12 @@ export function changesSql(names: Names): string {
     (select concat_ws(' ', count(*), extract(epoch from max(held_at))) from (select held_at from ${names.table('holds')} limit 100) pauses))`
 }
 
-/** The counter in a text of `changesSql`. Undefined while anything is paused. */
-export function counterWithoutPauses(changes: string): string | undefined {
-  return /^(\d+) 0$/.exec(changes)?.[1]
+/** Has the text of `changesSql` while nothing is paused, and another text otherwise. It costs less, and needs the row of the settings. */
+export function changesWithoutPausesSql(names: Names): string {
+  return `concat_ws(' ', holds_version, coalesce((select 1 from ${names.table('holds')} limit 1), 0))`
+}
+
+/** Whether anything was paused, given a text of `changesSql`. */
+export function hasPauses(changes: string): boolean {
+  return !/^\d+ 0$/.test(changes)
 }

@@ -4,7 +4,7 @@ import type { Session } from '../../postgres/connection/session.ts'
 import { slotCount } from '../../postgres/schema/lane.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
-import type { RowSet } from '../../contract/sql-client.ts'
+import { KnownAnswers } from '../../postgres/connection/known-answers.sql.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { endLeaseStatement, notedProcessesStatement, readNotedProcesses } from './relays.sql.ts'
 import {
@@ -60,6 +60,7 @@ export class Lease {
   readonly #clock: LeaseClock
   readonly #heartbeatSql: ReturnType<typeof heartbeatStatement>
   readonly #pace = createPace()
+  readonly #answers = new KnownAnswers()
   /** Earlier ids of this process, from before its lease expired. */
   readonly #formerIds: string[] = []
   #relay = ''
@@ -184,7 +185,7 @@ export class Lease {
     const clock = this.#clock
     clock.beginBeat()
     const sent = performance.now()
-    const answer = readHeartbeat((await this.#renew(kind, sent)).rows)
+    const answer = await this.#renew(kind, sent)
     if (!answer.renewed) {
       emit({ kind: 'lease-lost' })
       slots.clear()
@@ -225,16 +226,19 @@ export class Lease {
   }
 
   /** Reporting state must never cost the lease: if the database cannot store it, the relay reports only the essential part. */
-  async #renew(kind: 'first' | 'renewal', sent: number): Promise<RowSet> {
+  async #renew(kind: 'first' | 'renewal', sent: number): Promise<Heartbeat> {
     const { session, group, leaseMs, rules } = this.#options
     const renewal = kind === 'renewal' && this.#wantsShare
-    const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal }
-    const send = (state: Partial<RelayState>): Promise<RowSet> =>
-      session.runInProcess((id) => {
+    const known = this.#answers.to('heartbeat')
+    const lease = { group, relay: this.#relay, leaseMs, beatMs: this.#clock.beatMs, renewal, known }
+    const send = async (state: Partial<RelayState>): Promise<Heartbeat> => {
+      const { rows } = await session.runInProcess((id) => {
         const processId = this.#hasOthers ? id : undefined
         if (processId !== undefined) this.#clock.naming(sent)
         return this.#heartbeatSql({ ...lease, processId, state })
       })
+      return readHeartbeat(rows, known)
+    }
     const state = { ...this.#options.state(), ...rules.extraState(), ...rules.essentialState }
     try {
       return await send(state)
@@ -299,7 +303,8 @@ export class Lease {
   async #replaceDead(): Promise<void> {
     const { session, names, group } = this.#options
     const sent = performance.now()
-    const noted = readNotedProcesses((await session.run(notedProcessesStatement(names)(group))).rows)
+    const known = this.#answers.to('processes')
+    const noted = readNotedProcesses((await session.run(notedProcessesStatement(names)(group, known))).rows, known)
     if (!noted.some(({ relay, runs }) => relay === this.#relay && runs)) return this.#beat('renewal')
     const now = performance.now()
     const { dead, seen, nextMs } = findDeadRelays(noted, this.#seen, now)

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { type KnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 
 export interface RelayIdentity {
@@ -107,25 +108,23 @@ export const noteSql = `concat(a.pid, ' ', floor(extract(epoch from a.backend_st
 /**
  * Lists the processes that the live relays of a group noted, and whether they still run.
  *
- * Parameters: $1 relay group. Reads `relays` and the sessions of the server. Locks: none.
+ * Parameters: $1 relay group, $2 the hash of the known answer. Reads `relays` and the sessions of the server. Locks: none.
  *
  * Without rights to another role's session, a role sees the process id but not the start. Then a process with that id counts as
  * running. The function behind `pg_stat_activity` saves the joins of that view.
  */
-export function notedProcessesStatement(names: Names): (group: string) => Statement {
-  const text = `select r.id, r.state->>'process', a.pid is not null and (a.backend_start is null or ${noteSql} = r.state->>'process')
-from ${names.table('relays')} r left join lateral pg_stat_get_activity(split_part(r.state->>'process', ' ', 1)::int) a on true
-where r.relay_group = $1 and r.expires_at > clock_timestamp() and r.state->>'process' is not null`
+export function notedProcessesStatement(names: Names): (group: string, known: KnownAnswer) => Statement {
+  const processes = `select coalesce(json_agg(noted order by relay), '[]')::text from (
+  select r.id relay, r.state->>'process' process, a.pid is not null and (a.backend_start is null or ${noteSql} = r.state->>'process') runs
+  from ${names.table('relays')} r left join lateral pg_stat_get_activity(split_part(r.state->>'process', ' ', 1)::int) a on true
+  where r.relay_group = $1 and r.expires_at > clock_timestamp() and r.state->>'process' is not null) noted`
+  const text = `select ${unlessKnownSql(processes, '$2')} a`
   const name = statementName('processes', text)
-  return (group) => ({ name, text, values: [group] })
+  return (group, known) => ({ name, text, values: [group, known.hash] })
 }
 
-export function readNotedProcesses(rows: readonly Row[]): NotedProcess[] {
-  return rows.map(([relay, process, runs]) => ({
-    relay: relay as string,
-    process: process as string,
-    runs: runs === 't',
-  }))
+export function readNotedProcesses(rows: readonly Row[], known: KnownAnswer): NotedProcess[] {
+  return JSON.parse(known.complete(rows[0]?.[0] as string)) as NotedProcess[]
 }
 
 /** Ends the lease of a dead relay, unless it has noted another process since. $1 relay, $2 process. Locks: its row. */

@@ -1,9 +1,9 @@
 import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { RelayState } from '../../contract/relay-state.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { type KnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 import { noteSql } from './relays.sql.ts'
-import { readArray } from '../../postgres/schema/read-array.ts'
 
 /** A slot that this relay owns. The epoch rises with each owner. */
 export interface OwnedSlot {
@@ -52,20 +52,35 @@ export interface HeartbeatParameters {
   readonly state: Partial<RelayState>
   /** The server's process of this session, as the client knows it. Behind a pooler it is another one, and is not noted. */
   readonly processId: number | undefined
+  readonly known: KnownAnswer
 }
 
 /**
  * Renews the lease of a relay, and reads how many slots each relay of its group owns.
  *
  * Parameters: $1 relay group, $2 relay, $3 lease in ms, $4 heartbeat in ms, $5 1 for a renewal or 0 to reset them, $6 state of the
- * relay as JSON, $7 process id or null. Locks: the relay's own row. Reads the 256 slots of the group.
+ * relay as JSON, $7 process id or null, $8 the hash of the known answer. Locks: the relay's own row. Reads the 256 slots of the group.
  *
  * - An expired lease is not renewed.
  * - Other relays count only after their first renewal. So a relay that crashes at every start gets no share of the slots, and
  *   neither does one that stops or has stepped aside.
+ * - Only the time until the next expiry differs between two ordinary answers, so it has its own column. Each list has a fixed order.
+ * - Epochs and the counter are texts, because a number of JSON cannot hold a `bigint`.
  */
 export function heartbeatStatement(names: Names): (relay: HeartbeatParameters) => Statement {
   const relays = names.table('relays')
+  const answer = `select json_build_object('renewed', exists (select 1 from renewed),
+  'owned', array(select json_build_array(slot, epoch::text, crashes, case when crashes > 0 then suspicions end)
+    from group_slots where owner = $2 order by slot),
+  'others', array(select (select count(*) from group_slots where owner = other_relays.id) from other_relays order by id),
+  'isOtherWell', exists (select 1 from other_relays where is_well),
+  'free', (select count(*) from group_slots where free and owner is distinct from $2),
+  'stale', (select count(*) from group_slots
+    where free and owner is distinct from $2 and coalesce(free_since, '-infinity') < clock_timestamp() - $4::float8 * interval '1 ms'),
+  'holdsVersion', (select holds_version::text from ${names.table('settings')}),
+  'process', (select process from renewed),
+  'replicas', array(select json_build_object('id', r.id, 'handlers', r.state -> 'handlers') from ${relays} r
+    where r.id <> $2 and r.expires_at > clock_timestamp() and r.state -> 'handlers' <> $6::jsonb -> 'handlers' order by r.id))::text`
   const text = `with renewed as (
   update ${relays} set expires_at = clock_timestamp() + $3::float8 * interval '1 ms', renewals = (renewals + 1) * $5::int,
     state = $6::jsonb || jsonb_build_object('atMs', floor(extract(epoch from clock_timestamp()) * 1000))
@@ -78,45 +93,30 @@ group_slots as materialized (
   select s.slot, s.epoch, s.owner, s.crashes, s.suspicions, greatest(s.released_at, r.expires_at) free_since,
     s.owner is null or r.id is null or r.expires_at <= clock_timestamp() free
   from ${names.table('slots')} s left join ${relays} r on r.id = s.owner where s.relay_group = $1)
-select exists (select 1 from renewed),
-  (select array_agg(slot order by slot) from group_slots where owner = $2), (select array_agg(epoch order by slot) from group_slots where owner = $2),
-  (select array_agg((select count(*) from group_slots where owner = other_relays.id)) from other_relays),
-  (select count(*) from group_slots where free and owner is distinct from $2),
-  (select count(*) from group_slots where free and owner is distinct from $2 and coalesce(free_since, '-infinity') < clock_timestamp() - $4::float8 * interval '1 ms'),
-  (select jsonb_object_agg(slot, jsonb_build_array(crashes, suspicions)) from group_slots where owner = $2 and crashes > 0),
-  (select holds_version from ${names.table('settings')}),
-  (select ((extract(epoch from min(r.expires_at)) - extract(epoch from clock_timestamp())) * 1000)::float8
-   from ${relays} r where r.relay_group = $1 and r.id <> $2 and r.expires_at > clock_timestamp()),
-  (select process from renewed),
-  (select jsonb_agg(jsonb_build_object('id', r.id, 'handlers', r.state -> 'handlers')) from ${relays} r
-   where r.id <> $2 and r.expires_at > clock_timestamp() and r.state -> 'handlers' <> $6::jsonb -> 'handlers'),
-  exists (select 1 from other_relays where is_well)`
+select ${unlessKnownSql(answer, '$8')} a,
+  (select ceil((extract(epoch from min(r.expires_at)) - extract(epoch from clock_timestamp())) * 1000)
+   from ${relays} r where r.relay_group = $1 and r.id <> $2 and r.expires_at > clock_timestamp()) e`
   const name = statementName('heartbeat', text)
-  return ({ group, relay, leaseMs, beatMs, renewal, state, processId }) => ({
+  return ({ group, relay, leaseMs, beatMs, renewal, state, processId, known }) => ({
     name,
     text,
-    values: [group, relay, leaseMs, beatMs, renewal ? 1 : 0, JSON.stringify(state), processId ?? null],
+    values: [group, relay, leaseMs, beatMs, renewal ? 1 : 0, JSON.stringify(state), processId ?? null, known.hash],
   })
 }
 
-export function readHeartbeat(rows: readonly Row[]): Heartbeat {
-  const row = rows[0] ?? []
-  const epochs = readArray(row[2])
-  const crashed = (typeof row[6] === 'string' ? JSON.parse(row[6]) : {}) as Record<string, [number, Suspicions]>
+interface SentHeartbeat extends Omit<Heartbeat, 'owned' | 'nextExpiryMs' | 'process'> {
+  readonly owned: readonly [slot: number, epoch: string, crashes: number, suspicions: Suspicions | null][]
+  readonly process: string | null
+}
+
+export function readHeartbeat(rows: readonly Row[], known: KnownAnswer): Heartbeat {
+  const [answer, nextExpiryMs] = rows[0] ?? []
+  const { owned, process, ...rest } = JSON.parse(known.complete(answer as string)) as SentHeartbeat
   return {
-    renewed: row[0] === 't',
-    owned: readArray(row[1]).map((slot, index) => {
-      const [crashes, suspicions] = crashed[slot] ?? [0, {}]
-      return { slot: Number(slot), epoch: epochs[index] ?? '0', crashes, suspicions }
-    }),
-    others: readArray(row[3]).map(Number),
-    isOtherWell: row[11] === 't',
-    free: Number(row[4]),
-    stale: Number(row[5]),
-    holdsVersion: row[7] as string,
-    nextExpiryMs: typeof row[8] === 'string' ? Number(row[8]) : Infinity,
-    process: (row[9] ?? undefined) as string | undefined,
-    replicas: typeof row[10] === 'string' ? (JSON.parse(row[10]) as OtherReplica[]) : [],
+    ...rest,
+    owned: owned.map(([slot, epoch, crashes, suspicions]) => ({ slot, epoch, crashes, suspicions: suspicions ?? {} })),
+    nextExpiryMs: typeof nextExpiryMs === 'string' ? Number(nextExpiryMs) : Infinity,
+    process: process ?? undefined,
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { type KnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
 import type { ServerSettings } from '../../postgres/connection/session.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 import { entriesReadSql } from '../read/read-keys.sql.ts'
@@ -39,7 +40,8 @@ export interface ThoroughSearch {
  * Finds the outboxes of a database for which a relay has something to do: a pending event or a due one.
  *
  * Parameters: $1 `from` of each outbox, or null to leave the outbox out, $2 `running` of all outboxes, $3 `dueWithinMs` of each
- * outbox, $4 `purgeMs`, if it is given. Locks: none. Indexes: `arrival`, `waiting` and `published`, one probe each.
+ * outbox, $4 the hash of the database's known name, $5 `purgeMs`, if it is given. Locks: none.
+ * Indexes: `arrival`, `waiting` and `published`, one probe each.
  *
  * - $1 and $3 skip the index entries of published events, which an old snapshot may keep for hours. The `xmin` of the last
  *   snapshot cannot replace $1 and $2, because one long transaction keeps it from moving.
@@ -50,7 +52,7 @@ export interface ThoroughSearch {
 export function findWorkStatement(
   outboxes: readonly Names[],
   thorough?: ThoroughSearch,
-): (ranges: readonly (SearchRange | undefined)[]) => Statement {
+): (ranges: readonly (SearchRange | undefined)[], known: KnownAnswer) => Statement {
   const purgeMs = thorough?.purgeMs
   const parts = outboxes.flatMap((names, index) => {
     const place = String(index + 1)
@@ -61,11 +63,12 @@ export function findWorkStatement(
     const pending = first('pending', 'xid', `${isReady} and xid >= firsts[${place}] and xid < ends[${place}]`)
     const due = first('due', 'available_at', `available_at >= due_from[${place}] and available_at <= now()`)
     if (thorough === undefined) return [pending, due]
-    const isExpired = `status = 'published' and published_at < now() - $4::float8 * interval '1 ms'`
+    const isExpired = `status = 'published' and published_at < now() - $5::float8 * interval '1 ms'`
     const expired = first('expired', 'published_at', `firsts[${place}] is not null and ${isExpired}`)
     return [pending, entries('before'), due, entries('after'), ...(purgeMs === undefined ? [] : [expired])]
   })
   const ofEach = (bound: string): string => `array_agg(case when first is not null then ${bound} end order by place)`
+  const database = `select 'database', ${unlessKnownSql(`select ${databaseSql}`, '$4')}`
   const text = `with first_committed as materialized (select xid from unnest($2::text[]::xid8[]) xid
   where case when pg_visible_in_snapshot(xid, pg_current_snapshot()) then pg_xact_status(xid) is distinct from 'aborted' end order by xid limit 1),
 bounds as materialized (select ${ofEach('least(first, (select xid from first_committed))')} firsts,
@@ -73,28 +76,30 @@ bounds as materialized (select ${ofEach('least(first, (select xid from first_com
     ${ofEach(`coalesce(now() - within_ms * interval '1 ms', '-infinity')`)} due_from
   from unnest($1::text[]::xid8[], $3::float8[]) with ordinality ranges(first, within_ms, place))
 select facts.* from bounds cross join lateral (
-${[`select 'snapshot'::text, pg_current_snapshot()::text`, `select 'database', ${databaseSql}`, ...parts].join('\nunion all ')}) facts`
+${[`select 'snapshot'::text, pg_current_snapshot()::text`, database, ...parts].join('\nunion all ')}) facts(k, v)`
   const name = statementName('work', text)
-  return (ranges) => ({
+  return (ranges, known) => ({
     name,
     text,
     values: [
       ranges.map((range) => range?.from ?? null),
       [...new Set(ranges.flatMap((range) => range?.running ?? []))],
       ranges.map((range) => range?.dueWithinMs ?? null),
+      known.hash,
       ...(purgeMs === undefined ? [] : [purgeMs]),
     ],
   })
 }
 
 /** Returns a function that gives the result of the outbox at an index. */
-export function readFoundWork(rows: readonly Row[]): (index: number) => FoundWork {
+export function readFoundWork(rows: readonly Row[], known: KnownAnswer): (index: number) => FoundWork {
   const facts = new Map(rows as readonly (readonly [string, string])[])
   const [, xmax = '0', ...running] = facts.get('snapshot')?.match(/\d+/g) ?? []
+  const database = known.complete(facts.get('database') as string)
   return (index) => {
     const fact = (name: string): string | undefined => facts.get(`${name} ${String(index + 1)}`)
     return {
-      database: facts.get('database'),
+      database,
       xmax,
       running,
       firstPending: fact('pending'),

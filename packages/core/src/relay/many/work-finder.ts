@@ -1,3 +1,4 @@
+import { KnownAnswers } from '../../postgres/connection/known-answers.sql.ts'
 import { Pool } from '../../postgres/connection/pool.ts'
 import { fixedReservation } from '../../postgres/connection/pool-budget.ts'
 import { Session } from '../../postgres/connection/session.ts'
@@ -53,6 +54,7 @@ export function createWorkFinder(
   const briefly = rememberStatements()
   const purgeMs = purges ? retainPublishedMs + purgeSlackMs(retainPublishedMs) : undefined
   const thoroughly = rememberStatements({ purgeMs })
+  const answers = new KnownAnswers()
   let channels: readonly string[] = []
   let thoroughAt = 0
   let isThorough = false
@@ -86,9 +88,10 @@ export function createWorkFinder(
     const ranges = outboxes.map((names) => (asked.has(names) ? rangeFrom(positionOf(names), sentAt) : undefined))
     // A relay may stop only after a search that included expired events, and counted the dead due times that it left.
     const wereIdle = outboxes.every((names) => !asked.has(names) || lastSearch.get(names)?.hasWork === false)
-    const statement = (wereIdle && !isThorough ? briefly : thoroughly)(outboxes)(ranges)
+    const known = answers.to('database')
+    const statement = (wereIdle && !isThorough ? briefly : thoroughly)(outboxes)(ranges, known)
     try {
-      const workAt = readFoundWork((await session.run(statement)).rows)
+      const workAt = readFoundWork((await session.run(statement)).rows, known)
       for (const [place, names] of outboxes.entries()) {
         if (!asked.has(names)) continue
         const work = workAt(place)

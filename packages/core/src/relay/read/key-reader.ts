@@ -13,6 +13,7 @@ import {
   sweepStatement,
   type Swept,
 } from './read-keys.sql.ts'
+import { KnownAnswers } from '../../postgres/connection/known-answers.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isOtherServer } from './server-name.sql.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
@@ -47,6 +48,7 @@ export class KeyReader {
   readonly #keysSql: ReturnType<typeof readKeysStatement>
   readonly #firstEventsSql: ReturnType<typeof firstEventsStatement>
   readonly #sweepSql: ReturnType<typeof sweepStatement>
+  readonly #sweptKeys = new KnownAnswers()
   #sweptTo = firstLane(0)
 
   constructor(options: KeyReaderOptions) {
@@ -111,9 +113,10 @@ export class KeyReader {
     while (last + 1 < first + mostSlots && slots.epoch(last + 1) !== undefined) last += 1
     const from = slotOf(this.#sweptTo) === first ? this.#sweptTo : firstLane(first)
     const count = Math.ceil(limits.keysPerRead * (scheduler.keys.evicted.hasIn(first) ? partIfEvicted : 1))
-    const rows = await this.#run(this.#sweepSql(from, lastLane(last), count, server, unreadFrom, dueWithinMs))
+    const known = this.#sweptKeys.to(from)
+    const rows = await this.#run(this.#sweepSql(from, lastLane(last), count, server, unreadFrom, dueWithinMs, known))
     if (rows === undefined) return undefined
-    const swept = readSwept(rows, unreadFrom)
+    const swept = readSwept(rows, unreadFrom, known)
     const next = this.#compare(swept.firsts, count, lastLane(last))
     this.#sweptTo = next ?? firstLane((last + 1) % slotCount)
     return { ...swept, slots: (next === undefined ? last : slotOf(next)) - first + 1 }

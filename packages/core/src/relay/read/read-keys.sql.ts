@@ -1,5 +1,6 @@
 import { compareIds } from '../../postgres/schema/lane.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { type KnownAnswer, noKnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
 import { type Names, quoteIdentifier, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
 import { nextDueSql } from './due.sql.ts'
 import {
@@ -96,7 +97,9 @@ export interface FirstEvent {
 export function firstEventsStatement(
   names: Names,
 ): (from: string, to: string, keys: number, server?: string) => Statement {
-  const text = `${firstEventsSql(names)}\n${otherServerSql(names, '$4', 4)}`
+  const text = `${withFirstEventsSql(names)}
+select ${firstEventColumns(names)} from first_events e
+${otherServerSql(names, '$4', 4)}`
   const name = statementName('sweep', text)
   return (from, to, keys, server) => ({ name, text, values: [from, to, keys, server ?? null] })
 }
@@ -113,10 +116,9 @@ export function withFirstEventsSql(names: Names): string {
   from first_events previous cross join lateral (${next('> (previous.lane, 9223372036854775807)')}) next_event where previous.number < $3::int)`
 }
 
-/** `before` and `after` are more branches of the union, which the server runs in their order. */
-function firstEventsSql(names: Names, before = '', after = ''): string {
-  return `${withFirstEventsSql(names)}
-${before}select lane, id, case when ordering <> 'total' then topic end, ${waitsSql(names, 'e')} is not null from first_events e${after}`
+/** The columns that `readFirstEvents` reads. They are the same texts in a row and in JSON. */
+function firstEventColumns(names: Names): string {
+  return `lane::text, id::text, case when ordering <> 'total' then topic end, (${waitsSql(names, 'e')} is not null)::text`
 }
 
 export function readFirstEvents(rows: readonly Row[]): FirstEvent[] {
@@ -124,7 +126,7 @@ export function readFirstEvents(rows: readonly Row[]): FirstEvent[] {
     lane: lane as string,
     id: id as string,
     topic: topic as string | null,
-    waits: waits === 't',
+    waits: waits === 'true',
   }))
 }
 
@@ -146,42 +148,63 @@ export interface Swept {
  * Reads what polls do not look at, and counts what that costs: the first events of keys, the next due time, and
  * the end of the table.
  *
- * Parameters: $1 to $4 as there, $5 the first unread id or null, $6 how many ms to look back or null. Indexes: `lane`,
- * `waiting`, the primary key. Locks: none.
+ * Parameters: $1 to $4 as there, $5 the first unread id or null, $6 how many ms to look back or null, $7 the hash of the
+ * known keys. Indexes: `lane`, `waiting`, the primary key. Locks: none.
  *
  * - No limit of a statement counts invisible rows. The server's statistics do, so they are read before and after. With
  *   `track_counts` off they stay 0.
  * - A role that may not read the sequence finds the last id from the last row, and the invisible rows behind it.
+ * - The server runs the branches of the union in their order. Their texts are joined, because an idle relay receives the answer
+ *   every second, and each row and column would add to it.
  */
 export function sweepStatement(
   names: Names,
-): (from: string, to: string, keys: number, server?: string, unreadFrom?: string, dueWithinMs?: number) => Statement {
-  const fact = (values: readonly string[]): string =>
-    `select 0, null::bigint, json_build_array(${values.join(', ')})::text, false`
-  const entries = fact(['lane', 'waiting', 'events_pkey'].map((index) => entriesReadSql(names, index)))
+): (
+  from: string,
+  to: string,
+  keys: number,
+  server?: string,
+  unreadFrom?: string,
+  dueWithinMs?: number,
+  known?: KnownAnswer,
+) => Statement {
+  const list = (values: readonly string[]): string => `select to_json(array[${values.join(', ')}])::text`
+  const entries = list(['lane', 'waiting', 'events_pkey'].map((index) => entriesReadSql(names, index)))
+  const firsts = `select to_json(array(select array[${firstEventColumns(names)}] from first_events e))::text`
   const lastRow = `(select id::text from ${names.table('events')} last_row
   where (last_row.id, 0) >= ((select $5::bigint), 0) order by last_row.id desc limit 1)`
-  const after = `\nunion all ${fact([nextDueSql(names, '$6'), lastRow])}\nunion all ${entries}`
-  const text = `${firstEventsSql(names, `${entries}\nunion all `, after)}\n${otherServerSql(names, '$4', 4)}`
+  const text = `${withFirstEventsSql(names)}
+select array_to_string(array(${entries}
+  union all select ${unlessKnownSql(firsts, '$7')}
+  union all ${list([`${nextDueSql(names, '$6')}::text`, lastRow])}
+  union all ${entries}), chr(10)) a
+${otherServerSql(names, '$4', 1)}`
   const name = statementName('sweep', text)
-  return (from, to, keys, server, unreadFrom, dueWithinMs) => ({
+  return (from, to, keys, server, unreadFrom, dueWithinMs, known = noKnownAnswer) => ({
     name,
     text,
-    values: [from, to, keys, server ?? null, unreadFrom ?? null, dueWithinMs ?? null],
+    values: [from, to, keys, server ?? null, unreadFrom ?? null, dueWithinMs ?? null, known.hash],
   })
 }
 
-export function readSwept(rows: readonly Row[], unreadFrom: string | undefined): Swept {
-  const facts = rows.filter(([, id]) => id === null).map(([, , json]) => JSON.parse(json as string) as unknown[])
-  const [before = [], [nextDueMs, lastRow] = [], after = []] = facts
-  const firsts = readFirstEvents(rows.filter(([, id]) => id !== null))
+export function readSwept(
+  rows: readonly Row[],
+  unreadFrom: string | undefined,
+  known: KnownAnswer = noKnownAnswer,
+): Swept {
+  const [[answer] = []] = rows
+  const lines = (answer as string).split('\n')
+  const [before, keys, [nextDueMs, lastRow], after] = lines.map(
+    (line, index) => JSON.parse(index === 1 ? known.complete(line) : line) as unknown,
+  ) as [number[], Row[], (string | null)[], number[]]
+  const firsts = readFirstEvents(keys)
   const passed = (index: number, found: number): number =>
     Math.max(0, Number(after[index]) - Number(before[index]) - found)
   const lastSeen = typeof lastRow === 'string' ? lastRow : unreadFrom
   return {
     firsts,
     passed: { keys: passed(0, firsts.length), due: passed(1, 1) },
-    nextDueMs: nextDueMs as number | null,
+    nextDueMs: typeof nextDueMs === 'string' ? Number(nextDueMs) : null,
     lastId: lastSeen === undefined ? null : String(BigInt(lastSeen) + BigInt(passed(2, 1))),
   }
 }

@@ -300,7 +300,8 @@ export class Reader {
     const polled =
       (short && readShortPoll((await session.run(short)).rows, last, parameters.page, performance.now())) ??
       readPolled((await session.run(this.#pollSql(parameters))).rows, performance.now())
-    if (isOrdinary(polled)) this.#ordinary = { changes: polled.changes, sequence: polled.sequence }
+    const { changes, sequence, server, ordering } = polled
+    if (isOrdinary(polled)) this.#ordinary = { changes, sequence, server, ordering }
     return polled
   }
 

@@ -44,6 +44,39 @@ export function sessionPromises(open: OpenLibrary, { sessions }: Features): void
     await outbox.close()
   })
 
+  it('keep ids and epochs above 2^53 exact in the polls and heartbeats of a running relay', async () => {
+    const outbox = createOutbox({ client: shop.library.client, schema: 'large_ids' })
+    await outbox.migrate()
+    const large = 2n ** 62n + 1n
+    await shop.admin.query(`select setval('large_ids.events_id_seq', ${large});
+      update large_ids.settings set holds_version = ${large};
+      insert into large_ids.slots (relay_group, slot, epoch) select 'default', n, ${large} from generate_series(0, 255) n`)
+    const { changed, until } = createWatch()
+    const [ids, kinds]: [string[], string[]] = [[], []]
+    const publisher = testPublisher((run) => (ids.push(...run.map(({ id }) => id)), { acknowledged: run.length }))
+    await using relay = outbox.relay({
+      publisher,
+      onSignal({ kind }) {
+        kinds.push(kind)
+        changed()
+      },
+    })
+    await relay.start()
+    await until(() => kinds.includes('idle') || undefined)
+    for (const count of [1, 2]) {
+      await outbox.transaction(shop.library.db, (tx) => outbox.enqueue(tx, event))
+      await until(() => ids.length >= count || undefined)
+    }
+    await relay.drain()
+    expect(ids).toEqual([large + 1n, large + 2n].map(String))
+    // An outcome is stored only with the exact epoch of its slot.
+    expect(await shop.admin.query(`select from large_ids.events where status = 'published'`)).toMatchObject({
+      rowCount: 2,
+    })
+    expect(kinds.filter((kind) => kind === 'slots')).toHaveLength(1)
+    await outbox.close()
+  })
+
   it('receive a notification immediately after a commit, where they can listen', async () => {
     const { changed, until } = createWatch()
     const heard: string[] = []

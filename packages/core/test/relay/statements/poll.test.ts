@@ -187,7 +187,9 @@ describe('a short poll', () => {
     `insert into outbox.events (topic, key${columns}) values ('orders', 'k'${values})`
   const stamp = 'update outbox.events set xid = pg_current_xact_id()'
 
-  it.each<[string, 'answers as the full one' | 'asks for the full one', string]>([
+  const pause = (topic: string): string => `insert into outbox.holds (topic) values ('${topic}')`
+
+  it.each<[string, 'answers as the full one' | 'asks for the full one', string, earlier?: string]>([
     ['nothing', 'answers as the full one', 'select'],
     ['new events', 'answers as the full one', `${write()}; ${write(', payload', `, 'x'`)}`],
     ['another topic', 'answers as the full one', `insert into outbox.events (topic) values ('mails')`],
@@ -197,7 +199,17 @@ describe('a short poll', () => {
     ['a requeued event', 'asks for the full one', stamp],
     ['a held event', 'asks for the full one', write(', status', `, 'held'`)],
     ['a retrying event', 'asks for the full one', write(', attempts, available_at', ', 1, now()')],
-    ['a pause', 'asks for the full one', `insert into outbox.holds (topic) values ('orders')`],
+    ['a pause', 'asks for the full one', pause('orders')],
+    ['new events during the pause of another topic', 'answers as the full one', write(), pause('mails')],
+    ['an event of a paused topic', 'asks for the full one', write(), pause('orders')],
+    ['a second pause', 'asks for the full one', pause('orders'), pause('mails')],
+    ['the end of a pause', 'asks for the full one', 'delete from outbox.holds', pause('mails')],
+    ['a change of the ordering', 'asks for the full one', `update outbox.settings set ordering = 'total'`],
+    [
+      'an event with quotes and line breaks in its texts',
+      'answers as the full one',
+      write(', type, headers, payload', `, E'"a\\\\\\n ż', '{"\\"": "\\n"}', '\\x00ff'`),
+    ],
     ['an operator action', 'asks for the full one', 'update outbox.settings set holds_version = holds_version + 1'],
     ['a full page', 'asks for the full one', Array.from({ length: 5 }, () => write()).join(';')],
     [
@@ -205,7 +217,8 @@ describe('a short poll', () => {
       'asks for the full one',
       `select setval('outbox.events_id_seq', nextval('outbox.events_id_seq') + 20000); ${write()}`,
     ],
-  ])('after %s %s', async (_, expected, sql) => {
+  ])('after %s %s', async (_, expected, sql, earlier = 'select') => {
+    await database.pool.query(earlier)
     const running = await database.connect()
     await running.query(`begin; ${write()}`)
     const { id } = await insert(database.pool, 'k', 'read before')
@@ -221,7 +234,7 @@ describe('a short poll', () => {
     const short = statement && readShortPoll((await database.session.run(statement)).rows, last, 5, 0)
     // Other databases of the server change the snapshot.
     const wanted = { ...(await full(parameters)), snapshot: expect.stringContaining(':') as string }
-    await running.query('rollback; delete from outbox.holds')
+    await running.query(`rollback; delete from outbox.holds; update outbox.settings set ordering = 'key'`)
     running.release()
     expect(statement).toBeDefined()
     expect(short).toEqual(expected === 'asks for the full one' ? undefined : wanted)
