@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ReceiverContext } from '@inorder/core'
 import { orAbort } from '@inorder/core/adapter'
+import { nextIdleRound } from './idle-rounds.ts'
 import type { Link } from './link.ts'
 import { messagesOf } from './received-message.ts'
 import { type StreamLayout, StreamPositions } from './stream-positions.ts'
@@ -19,8 +20,6 @@ interface Followed extends Request {
  * delay after a crash.
  */
 const takenMs = 500
-/** A waiting read does not notice a deleted group. */
-const idleMs = 1000
 
 /** Stores and acknowledges the entries of streams that can share a command, until that fails or the signal aborts. */
 export async function follow(
@@ -70,7 +69,7 @@ async function dueOf(link: Link, all: readonly Followed[], signal: AbortSignal):
 
 function after(before: Followed, { state, id, mark, entries }: Answer, now: number): Followed {
   if (state === 'later') return { ...before, stored: [], mark, dueAt: Math.min(before.dueAt, now - 1), end: undefined }
-  const waitMs = { entries: 0, gap: 0, taken: takenMs, idle: idleMs }[state]
+  const dueAt = { entries: now, gap: now, taken: now + takenMs, idle: nextIdleRound(now) }[state]
   const stored = entries.map((entry) => entry.id)
-  return { stream: before.stream, stored, mark, dueAt: now + waitMs, end: state === 'idle' ? id : undefined }
+  return { stream: before.stream, stored, mark, dueAt, end: state === 'idle' ? id : undefined }
 }

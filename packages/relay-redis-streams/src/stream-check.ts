@@ -65,6 +65,8 @@ export async function unreadIn(link: Link, { name, startAt }: Group, streams: re
   const firstId = async (command: string, ...args: string[]): Promise<Buffer | undefined> =>
     ((await ask(link, command, ...args)) as [Buffer][] | undefined)?.[0]?.[0]
   const unread: Unread[] = []
+  // Usually none of the streams exists. A cluster refuses to say that in one answer, and is then asked about each.
+  if (streams.length > 1 && (await ask(link, 'EXISTS', ...streams)) === 0) return unread
   for (const stream of streams) {
     if (!(Number(await ask(link, 'EXISTS', stream)) > 0)) continue
     const last = groupIn((await ask(link, 'XINFO', 'GROUPS', stream)) ?? [], name)?.get('last-delivered-id')

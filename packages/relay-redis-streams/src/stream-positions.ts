@@ -3,6 +3,7 @@ import { lossAdvice, orAbort } from '@inorder/core/adapter'
 import { sourceOf } from './beginning.ts'
 import { idAt, positionOf } from './entry-id.ts'
 import type { Link } from './link.ts'
+import { nextIdleRound } from './idle-rounds.ts'
 import { readGapPage } from './read-gap.ts'
 import { loss, receivedOf } from './received-message.ts'
 import type { Answer } from './take.ts'
@@ -29,7 +30,6 @@ interface StreamSpan extends PositionSpan {
   readonly isEstimate?: boolean
 }
 
-const visitEveryMs = 4000
 /** In a cluster each shard has a connection. Together they ask the inbox about idle streams at most this often. */
 const leastCheckDistanceMs = 250
 
@@ -77,7 +77,7 @@ export class StreamPositions {
     return this.#storeAfterGaps(messages, spans)
   }
 
-  /** Every few seconds, this announces the replica, and looks for gaps before the `end` of each idle stream. */
+  /** Once in each round, this announces the replica, and looks for gaps before the `end` of each idle stream. */
   async watch(streams: Iterable<{ readonly stream: string; readonly end: string | undefined }>): Promise<void> {
     const { layout, context } = this.#options
     if (performance.now() >= this.#visitAt) await this.#visit()
@@ -85,7 +85,7 @@ export class StreamPositions {
     const spans = [...streams].flatMap(({ stream, end }) => (end === undefined ? [] : this.#spanOf(stream, end)))
     if (spans.length === 0) return
     await orAbort(this.#storeAfterGaps([], spans), context.signal)
-    this.#checkAt = performance.now() + Math.max(visitEveryMs, layout.connections * leastCheckDistanceMs)
+    this.#checkAt = nextIdleRound(performance.now(), layout.connections * leastCheckDistanceMs)
   }
 
   async #visit(): Promise<VisitedGroup[]> {
@@ -99,7 +99,7 @@ export class StreamPositions {
     for (const { stream, groupId } of groups) this.#groupIds.set(stream, groupId ?? this.#groupIds.get(stream))
     const replicas = groups.flatMap((group) => group.replicas)
     if (replicas.length > 0) context.members?.see(replicas)
-    this.#visitAt = performance.now() + visitEveryMs
+    this.#visitAt = nextIdleRound(performance.now())
     return groups
   }
 
