@@ -87,8 +87,16 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'timeout-fails-the-whole-batch',
     promise: 'P2',
     breaks: 'An event spends its attempts for a later event of its batch that always times out.',
-    text: 'nextCall(isAlone ?',
-    becomes: 'nextCall(false ?',
+    text: 'const allowed = isAlone ?',
+    becomes: 'const allowed = false ?',
     test: 'does not fail the events before it in its batch',
+  },
+  {
+    name: 'failed-load-fails-all-its-calls',
+    promise: 'P4',
+    breaks: 'One payload that cannot be read keeps all keys waiting that share its statement.',
+    text: "shared === 'retry alone' ? await load(rows) : shared",
+    becomes: "shared === 'retry alone' ? undefined : shared",
+    test: 'delays only its own key when it %s',
   },
 ]

@@ -118,9 +118,13 @@ describe('a payload that cannot be read', () => {
     await insertEvents(fixture.pool, 40, large(5000, 20))
     await using relay = fixture.relay({ maxAttempts: 1, ...options })
     await relay.start()
-    await fixture.deliveries(38)
-    // The key of the bad payload has the events 10 and 30, and is the only one that has to wait for a retry.
-    await fixture.when(() => relay.health().waitingKeys.uncounted === 1)
+    // The key of the bad payload has the events 10 and 30, and must be the only one that ever waits for a retry.
+    let mostWaiting = 0
+    await fixture.when(() => {
+      mostWaiting = Math.max(mostWaiting, relay.health().waitingKeys.uncounted)
+      return mostWaiting > 1 || (mostWaiting === 1 && fixture.events.length === 38)
+    })
+    expect(mostWaiting).toBe(1)
     expect(failed[0]?.length).toBeGreaterThan(2)
     expect(fixture.events.filter(({ key }) => key === '10')).toEqual([])
     isBroken = false

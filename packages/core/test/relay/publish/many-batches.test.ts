@@ -39,6 +39,18 @@ it('keys that are ready together share one call, and one that hangs delays neith
   expect([calls, publisher.alone]).toEqual([[keys], ['b']])
 })
 
+it('keys whose large payloads were loaded together share one call', async () => {
+  await using fixture = await outboxFixture()
+  await fixture.enqueue(...keys.map((key) => ({ key, payload: key.repeat(5000) })))
+  const calls: string[][] = []
+  const publisher = withMany((batches, _, answer) => {
+    calls.push(batches.map(([event]) => Buffer.from(event?.payload ?? []).toString()).sort())
+    for (const index of batches.keys()) answer(index, { acknowledged: 1 })
+  })
+  await fixture.relay({ publisher }).drain()
+  expect([calls, publisher.alone]).toEqual([[keys.map((key) => key.repeat(5000))], []])
+})
+
 it.each<[string, (inner: Publisher, publish: Publisher['publish']) => Publisher]>([
   ['a spread', (inner, publish) => ({ ...inner, publish })],
   ['a prototype', (inner, publish) => Object.assign(Object.create(inner) as Publisher, { publish })],
