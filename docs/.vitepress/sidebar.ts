@@ -21,15 +21,13 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   'Your broker': brokers,
   Topics: indexed('topics'),
   Reference: lookedUp,
-  'For contributors': pagesIn('contributing'),
-  Decisions: pagesIn('contributing/decisions'),
 }
 
-export const sidebar: readonly Entry[] = Object.entries(groups).map(([text, pages], place) => ({
-  text,
-  collapsed: place > 1,
-  items: pages.map(entryOf),
-}))
+export const sidebar: readonly Entry[] = [
+  ...Object.entries(groups).map(([text, pages], place) => ({ text, collapsed: place > 1, items: pages.map(entryOf) })),
+  // This page links to the other pages for contributors, which users do not need.
+  { text: 'For contributors', link: '/contributing/architecture' },
+]
 
 function entryOf(page: string): Entry {
   return { text: titleOf(pageText(join(docs, `${page}.md`))), link: `/${page}` }

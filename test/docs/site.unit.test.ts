@@ -102,8 +102,8 @@ test('llms.txt lists the pages by folder, each as text with its includes', async
   expect(readFileSync(join(out, 'reference/kafka.md'), 'utf8')).toContain('## When order can break')
 })
 
-test('every page is in the sidebar once, so a new topic needs its row in the index', () => {
-  const unlisted = /^(index\.md|reference\/(api\/|older-releases))/
+test('every page for users is in the sidebar once, so a new topic needs its row in the index', () => {
+  const unlisted = /^(index\.md|reference\/api\/|contributing\/)/
   const pages = ownFiles(docs).filter((path) => path.endsWith('.md') && !unlisted.test(path))
   const listed = sidebar.flatMap(({ items = [] }) => items.map(({ link = '' }) => `${link.slice(1)}.md`))
   expect(listed.toSorted()).toEqual(pages.toSorted())
