@@ -39,7 +39,8 @@ async function shop() {
     return outbox
   }
   await pool.query('create table invoices (order_id int, total int, paid_at timestamptz)')
-  const variables = { pool, events, fromPg, createOutbox: open, outbox: open({}), requestUuid: randomUUID() }
+  const request = { uuid: randomUUID(), paidAt: new Date() }
+  const variables = { pool, events, fromPg, createOutbox: open, outbox: open({ events }), request }
   return {
     ...order,
     open,

@@ -3,7 +3,7 @@ import { createConsumer, type HandlersFor } from '@inorder/core/consumer'
 import pg from 'pg'
 import { z } from 'zod'
 
-declare const receiver: Receiver
+declare const receiver: Receiver, tx: pg.PoolClient, request: { uuid: string; paidAt: Date }
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 
 const date = z.date().or(z.string()).pipe(z.coerce.date())
@@ -11,6 +11,7 @@ const events = defineEvents(
   {
     'order.placed': { schema: z.object({ id: z.int(), total: z.int() }), key: (order) => order.id },
     'order.paid': { schema: z.object({ id: z.int(), paidAt: date }), key: (order) => order.id },
+    'order.overdue': { schema: z.object({ id: z.int() }), key: (order) => order.id },
   },
   { topic: 'orders' },
 )
@@ -23,6 +24,36 @@ await outbox.transaction(async (tx) => {
   if (rowCount === 0) return
   await outbox.enqueue(tx, { type: 'order.paid', payload: { id: 7, paidAt: new Date() } })
 })
+
+const connection = await pool.connect()
+try {
+  await connection.query('begin')
+  const { rowCount } = await connection.query("update orders set status = 'paid' where id = 7 and status = 'placed'")
+  if (rowCount === 1) await outbox.enqueue(connection, { type: 'order.paid', payload: { id: 7, paidAt: new Date() } })
+  await connection.query('commit')
+  outbox.wake()
+} catch (error) {
+  await connection.query('rollback')
+  throw error
+} finally {
+  connection.release()
+}
+
+const repeated = new Error('This request has already taken effect')
+try {
+  await outbox.transaction(async (tx) => {
+    await tx.query("update orders set status = 'paid' where id = 7")
+    const payload = { id: 7, paidAt: request.paidAt }
+    const { duplicate } = await outbox.enqueue(tx, { type: 'order.paid', payload, eventId: request.uuid })
+    // This rolls the update back, which could otherwise undo a later change of the order.
+    if (duplicate) throw repeated
+  })
+} catch (error) {
+  if (error !== repeated) throw error
+}
+
+const oneHour = 60 * 60 * 1000
+await outbox.enqueue(tx, { type: 'order.overdue', payload: { id: 7 }, delayMs: oneHour })
 
 const handlers: HandlersFor<typeof client, typeof events> = {
   async 'order.placed'({ payload }, { tx }) {

@@ -8,6 +8,7 @@ process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
 const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
+pool.on('error', (error) => console.error(error.message))
 const booked = `select from ledger where order_id = any ($1) group by order_id
   having array_agg(entry order by n) = '{invoice, payment, refund}'`
 const deadline = Date.now() + 60_000
