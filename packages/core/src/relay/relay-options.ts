@@ -79,6 +79,8 @@ export interface RelayOptions {
    * There are two exceptions. If slow calls use up the limit, each destination with nothing in flight may still send one event.
    * The relay may also exceed the limit by one very large event, so that such an event does not have to wait for room.
    *
+   * Payloads over 4 KiB that the relay loads before their turn can take another sixteenth of this limit.
+   *
    * Default: 64 MiB.
    */
   readonly maxInFlightBytes?: number

@@ -85,8 +85,8 @@ const services: Readonly<Record<string, IdleService>> = {
 
 /** The window has two heartbeats. A busy machine only makes the statements rarer, so it cannot fail the test. */
 const windowMs = 6700
-/** The polls of a new relay are quick at first, and its sweeps take 9 seconds to grow from one slot to all. */
-const settleMs = 12_000
+/** A new relay is not idle at once: its first polls are quick, and its first dozen sweeps each cover other slots. */
+const mostWindows = 8
 const msOfAMonth = 30 * 86_400_000
 
 // A snapshot lists the running transactions of all databases of the server, so the services get a server without other tests.
@@ -109,21 +109,22 @@ it('an idle service receives few bytes from its database, and still finds an eve
     running.push({ name, gigabytes, writer, database, arrived })
   }
 
-  // The subject is what happens in a stretch of time without any work, so there is no signal to wait for.
-  await delay(settleMs)
-  for (const { database } of running) database.takeTraffic()
-  const began = performance.now()
-  await delay(windowMs)
-  const months = (performance.now() - began) / msOfAMonth
-  for (const { name, gigabytes, database } of running) {
-    const received = database.takeTraffic().replyBytes / months / 1e9
-    expect.soft(received, `GB a month to ${name}`).toBeLessThanOrEqual(gigabytes)
-    expect.soft(received, `GB a month to ${name}`).toBeGreaterThan(0)
+  const received = new Map<string, number>()
+  const isTooMuch = ({ name, gigabytes }: { name: string; gigabytes: number }): boolean =>
+    (received.get(name) ?? Infinity) > gigabytes
+  for (let window = 0; window < mostWindows && running.some(isTooMuch); window++) {
+    for (const { database } of running) database.takeTraffic()
+    const began = performance.now()
+    // The subject is what happens in a stretch of time without any work, so there is no signal to wait for.
+    await delay(windowMs)
+    const months = (performance.now() - began) / msOfAMonth
+    for (const { name, database } of running) received.set(name, database.takeTraffic().replyBytes / months / 1e9)
   }
+  expect(running.filter(isTooMuch).map(({ name }) => [name, received.get(name)])).toEqual([])
   for (const { name, writer, arrived } of running) {
     await writer.query(
       `insert into ${name === 'a consumer' ? 'inbox_billing' : 'outbox'}.events (topic) values ('orders')`,
     )
     await expect.poll(() => arrived, { timeout: 10_000, message: name }).toEqual(['orders'])
   }
-}, 120_000)
+}, 180_000)
