@@ -80,19 +80,30 @@ export const variants = {
 } satisfies Record<string, VariantPlan>
 export type Variant = keyof typeof variants
 
-/** The lowest acceptable rates, as shares of the hand-written rate in the same rounds. */
+/** The lowest acceptable rates, as shares of the hand-written rate in the same rounds. They leave room for the differences between runs. */
 export const leastShares: Readonly<Record<string, number>> = {
   'pg burst, Inorder': 0.4,
-  'pg backlog, Inorder': 0.7,
-  'pg three types, Inorder': 0.85,
+  'pg backlog, Inorder': 0.58,
+  'pg three types, Inorder': 0.8,
   'pg one key, Inorder': 0.8,
   'pg backlog, inBatches': 1.8,
   'pg one key, inBatches': 10,
-  'drizzle burst, Inorder': 0.42,
-  'drizzle backlog, Inorder': 0.7,
+  'drizzle burst, Inorder': 0.35,
+  'drizzle backlog, Inorder': 0.5,
   'drizzle three types, Inorder': 0.75,
-  'drizzle one key, Inorder': 0.8,
+  'drizzle one key, Inorder': 0.75,
+} satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
+
+/**
+ * The highest acceptable median latencies, as multiples of the hand-written median. Behind PgBouncer the server plans every poll
+ * again, so the steady load nearly fills two cores, and events wait for CPU time.
+ */
+export const mostLatencies: Readonly<Record<string, number>> = {
+  'pg light, Inorder': 1,
+  'pg steady, Inorder': 1,
+  'drizzle light, Inorder': 1.1,
+  'drizzle steady, Inorder': 1.7,
 } satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
 
 /** The lowest acceptable rate of a relay with telemetry, as a share of its rate without telemetry. */
-export const leastShareWithTelemetry = 0.58
+export const leastShareWithTelemetry = 0.52

@@ -2,7 +2,7 @@ import { type Figure, rounded, shareTarget, type Target } from '../figure.ts'
 import { mean, meanRatio, percentile } from '../statistics.ts'
 import type { Table } from '../table.ts'
 import { type Role, roles } from './orders.ts'
-import { leastShares, perSecond, type Variant } from './plan.ts'
+import { leastShares, mostLatencies, perSecond, type Variant } from './plan.ts'
 import { labelOf, type Series } from './rounds.ts'
 import type { Cost } from './side.ts'
 
@@ -72,11 +72,11 @@ export function sectionsOf(all: readonly Series[]): Section[] {
 
 function latencyRow(series: Series, byHand: Series): Row {
   const [p50, p99] = [latencyOf(series, 0.5), latencyOf(series, 0.99)]
-  const compared = 'p50 compared with by hand'
+  const [compared, atMost] = ['p50 compared with by hand', mostLatencies[nameOf(series)]]
   return {
     name: nameOf(series),
     values: { 'p50 ms': p50, 'p99 ms': p99, [compared]: p50 / latencyOf(byHand, 0.5) },
-    targets: series.name === 'Inorder' ? { [compared]: { atMost: 1, tolerance: 0.2 } } : undefined,
+    targets: atMost === undefined ? undefined : { [compared]: { atMost, tolerance: 0.2 } },
   }
 }
 
