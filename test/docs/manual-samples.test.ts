@@ -65,10 +65,16 @@ describe('a payment that is sent twice takes effect once', () => {
 
   test('with the sample in SQL', async () => {
     const order = await shop()
-    await order.pool.query(`alter table orders alter id type text using 'order-7'`)
     const pay = (): Promise<unknown> => order.pool.query(enqueueSql)
     await order.contest(pay, pay)
     expect([await order.status(), await order.consume()]).toEqual(['paid', ['order.paid']])
+  })
+
+  test('with the sample in SQL, whose payload fits the definitions and the handlers', async () => {
+    const order = await shop()
+    await order.pool.query(`insert into invoices values (7, 10); ${enqueueSql} ${enqueueSql}`)
+    await order.consume(billing)
+    expect(await order.invoices()).toEqual([{ total: 10, paid_at: expect.any(Date) as Date }])
   })
 
   test('with the trigger, also if another column changes afterwards', async () => {

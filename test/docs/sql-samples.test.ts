@@ -29,6 +29,8 @@ async function events(pool: pg.Pool): Promise<unknown[]> {
   return rows.map(({ line }) => line)
 }
 
+const placedOrderSql = `drop table orders; create table orders as select 7 id, 'placed' status`
+
 test('every SQL sample has a test', () => {
   const tests = readFileSync(fileURLToPath(import.meta.url), 'utf8')
   expect(readdirSync(folder).filter((name) => !tests.includes(`'${name}'`))).toEqual([])
@@ -36,14 +38,14 @@ test('every SQL sample has a test', () => {
 
 test('the SQL function writes an event in the transaction of the caller', async () => {
   const pool = await database()
-  await pool.query("insert into orders values ('order-7', 'placed')")
+  await pool.query(placedOrderSql)
   await run(pool, 'enqueue.sql')
-  expect(await events(pool)).toEqual(['orders order-7 order.paid {"total": 10}'])
+  expect(await events(pool)).toEqual([expect.stringMatching(/^orders 7 order\.paid \{"id": 7, "paidAt": ".+"\}$/)])
 })
 
 test('the query for alerts finds a pending event, and later its dead letter', async () => {
   const pool = await database()
-  await pool.query("insert into orders values ('order-7', 'placed')")
+  await pool.query(placedOrderSql)
   await run(pool, 'enqueue.sql')
   expect(await run(pool, 'alert.sql')).toEqual([{ dead_letters: '0', longest_wait: expect.anything() as unknown }])
   await pool.query("update outbox.events set status = 'held', failed_at = now()")

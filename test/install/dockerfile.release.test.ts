@@ -86,7 +86,7 @@ test.skipIf(!available('redis', { own: true }))(
     for (const words of commands) await runCommand(entry, words, { cwd, env })
     const pool = new pg.Pool({ connectionString: url })
     await pool.query(
-      `create table orders as select 'order-7' id, 'placed' status; ${await read('docs/samples/sql/enqueue.sql')}`,
+      `create table orders as select 7 id, 'placed' status; ${await read('docs/samples/sql/enqueue.sql')}`,
     )
     await pool.end()
 
