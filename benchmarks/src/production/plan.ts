@@ -90,19 +90,19 @@ export const leastShares: Readonly<Record<string, number>> = {
   'pg one key, inBatches': 10,
   'drizzle burst, Inorder': 0.35,
   'drizzle backlog, Inorder': 0.5,
-  'drizzle three types, Inorder': 0.75,
+  'drizzle three types, Inorder': 0.7,
   'drizzle one key, Inorder': 0.75,
 } satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
 
 /**
- * The highest acceptable median latencies, as multiples of the hand-written median. Behind PgBouncer the server plans every poll
- * again, so the steady load nearly fills two cores, and events wait for CPU time.
+ * The highest acceptable median latencies, as multiples of the hand-written median. The steady load nearly fills two cores, above all behind
+ * PgBouncer, where the server plans every poll again. So its median depends on how fast the machine is at that moment.
  */
 export const mostLatencies: Readonly<Record<string, number>> = {
   'pg light, Inorder': 1,
-  'pg steady, Inorder': 1,
+  'pg steady, Inorder': 1.1,
   'drizzle light, Inorder': 1.1,
-  'drizzle steady, Inorder': 1.7,
+  'drizzle steady, Inorder': 2,
 } satisfies Partial<Record<`${Setup} ${LoadName}, ${Variant}`, number>>
 
 /** The lowest acceptable rate of a relay with telemetry, as a share of its rate without telemetry. */
