@@ -1,10 +1,16 @@
 import type { RelaySignal } from '../../contract/signals.ts'
 import { coalesce } from '../../kit/coalesce.ts'
-import { type EventRow, loadPayloadsStatement, type Payloads, readPayloads } from '../read/event-row.sql.ts'
+import {
+  bytesOfRows,
+  type EventRow,
+  loadPayloadsStatement,
+  type Payloads,
+  readPayloads,
+} from '../read/event-row.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import type { Batch } from '../schedule/in-flight.ts'
-import { bytesOfRows, type PayloadsAhead, type WantedRows } from './payloads-ahead.ts'
+import type { PayloadsAhead, WantedRows } from './payloads-ahead.ts'
 
 /** Reads the payloads that did not come with these rows of a batch. The result is undefined if that has failed, which is signalled. */
 export type LoadPayloads = (rows: readonly EventRow[], batch: Batch) => Promise<Payloads | undefined>

@@ -1,4 +1,4 @@
-import { type EventRow, lacksPayload, type Payloads } from '../read/event-row.sql.ts'
+import { bytesOfRows, type EventRow, lacksPayload, type Payloads } from '../read/event-row.sql.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import { reasonOfRoute } from '../schedule/key.ts'
 import type { Keys } from '../schedule/keys.ts'
@@ -12,8 +12,6 @@ export interface WantedRows {
 
 /** The search for the next large events ends after this many rows, because it may find only small ones. */
 const mostRowsSearched = 200
-
-export const bytesOfRows = (rows: readonly EventRow[]): number => rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
 
 /**
  * Keeps large payloads that were loaded before their publish call. A consumer starts only a few calls at a time, each with one

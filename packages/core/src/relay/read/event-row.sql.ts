@@ -31,6 +31,8 @@ export const inlinePayloadBytes = 4096
 
 export const lacksPayload = ({ payload, size }: EventRow): boolean => payload === null && size !== null
 
+export const bytesOfRows = (rows: readonly EventRow[]): number => rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
+
 /** The content type of most events. The server sends null instead: to read a text from an answer costs more than to compare. */
 const usualContentType = 'application/json'
 

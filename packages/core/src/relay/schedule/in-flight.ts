@@ -1,5 +1,5 @@
 import { slotCount } from '../../postgres/schema/lane.ts'
-import type { EventRow } from '../read/event-row.sql.ts'
+import { bytesOfRows, type EventRow } from '../read/event-row.sql.ts'
 import type { Key } from './key.ts'
 import type { RateLimits } from './rate-limits.ts'
 
@@ -204,7 +204,7 @@ export function createInFlight(
       usedIn: period,
     }
     const call = begun.get(key) ?? { load: current, calledIn: period }
-    const bytes = rows.reduce((sum, { size }) => sum + (size ?? 0), 0)
+    const bytes = bytesOfRows(rows)
     unanswered += sign * rows.length
     const change = sign * (countsCalls ? 1 : rows.length)
     const limited = rows[0] === apart ? 0 : sign * bytes
