@@ -92,7 +92,8 @@ export function findingsOf(topic: TopicSettings, { maxEventBytes, partitions }: 
   }
   const maxMessage = Number(config['max.message.bytes'] ?? Number.NaN)
   if (maxMessage < maxEventBytes) {
-    const fix = 'Raise max.message.bytes, or lower the option maxEventBytes so that such events are refused at enqueue'
+    const fix =
+      'Raise max.message.bytes, or lower the option maxEventBytes to that size and set maxPayloadBytes of the outbox below it, so that enqueue refuses larger payloads'
     add('warning', `max.message.bytes is ${maxMessage}, below maxEventBytes (${maxEventBytes})`, fix)
   }
   if (partitions !== undefined && partitions > topic.partitions) {

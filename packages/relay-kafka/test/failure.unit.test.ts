@@ -138,4 +138,9 @@ describe('the settings of a topic', () => {
     expect(findings.map(({ what }) => what)).toEqual([expect.stringContaining(words)])
     expect(findings.every(({ fix }) => fix !== '')).toBe(true)
   })
+
+  it('that allow only small records get advice with the option that enqueue checks', () => {
+    const [finding] = findingsOf({ ...safe, config: { ...safe.config, 'max.message.bytes': '1000' } }, options)
+    expect(finding?.fix).toContain('maxPayloadBytes')
+  })
 })

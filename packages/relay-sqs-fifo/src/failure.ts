@@ -143,7 +143,8 @@ export function findingsOf(
   }
   const maxMessage = Number(attributes.MaximumMessageSize ?? Number.NaN)
   if (maxMessage < maxEventBytes) {
-    const fix = 'Raise MaximumMessageSize, or lower the option maxEventBytes so that such events are refused at enqueue'
+    const fix =
+      'Raise MaximumMessageSize, or lower the option maxEventBytes to that size and set maxPayloadBytes of the outbox below it, so that enqueue refuses larger payloads'
     add('warning', `MaximumMessageSize is ${maxMessage}, below maxEventBytes (${maxEventBytes})`, fix)
   }
   if (Number(attributes.MessageRetentionPeriod ?? Number.NaN) < 86_400) {

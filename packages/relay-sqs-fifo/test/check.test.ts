@@ -61,6 +61,11 @@ describe('check of sqsFifoPublisher', async () => {
     expect(found).toEqual({ ok: true, findings: [] })
   })
 
+  test('names the option that enqueue checks, for a queue with a small largest message', async () => {
+    const { findings } = await checkOf({ MaximumMessageSize: '2048' })
+    expect(findings).toMatchObject([{ fix: expect.stringContaining('maxPayloadBytes') as string }])
+  })
+
   test('fails for a missing queue, and names it', async () => {
     const { ok, findings } = await checkOf({}, { queues: ['missing.fifo'] })
     expect(ok).toBe(false)
