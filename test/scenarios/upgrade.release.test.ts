@@ -20,7 +20,7 @@ import { describe, expect, it } from 'vitest'
 import { hasReleasedCores, numberedReleases, releases } from '../chaos/released-core.ts'
 
 describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release %s', (commit) => {
-  it('is upgraded while its writers and its relay run, and every key stays in order', async () => {
+  it('is upgraded and rolled back while its writers and its relay run, and every key stays in order', async () => {
     await using core = await extractReleasedCore(commit)
     const released = (await import(core.entry)) as typeof current
     const pool = new pg.Pool({ connectionString: await freshDatabase(), max: 30 }).on('error', () => undefined)
@@ -63,9 +63,15 @@ describe.skipIf(!hasReleasedCores()).each(releases)('the database of the release
     await moreArrive()
     await relays[0]?.stop()
     await moreArrive()
+    const rolledBack = old.relay({ publisher: memoryPublisher(broker), leaseMs: 6000 })
+    await rolledBack.start()
+    await expect.poll(() => rolledBack.health().slots).toBe(128)
+    await moreArrive()
+    await relays[1]?.stop()
+    await moreArrive()
     isWriting = false
     await Promise.all(writers)
-    await relays[1]?.drain()
+    await rolledBack.drain()
     expect(arrived).toEqual(written)
     await Promise.all([old.close(), upgraded.close()])
     await pool.end()
