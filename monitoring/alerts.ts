@@ -133,9 +133,9 @@ export const alerts: readonly Alert[] = [
     severity: 'critical',
     expr: 'sum by (outbox) (outbox_breaker_open) > 0',
     for: '1m',
-    summary: 'A destination of {{ $labels.outbox }} has been unavailable for a minute.',
+    summary: 'A destination of {{ $labels.outbox }} has been unavailable for a minute, or a process has stepped aside.',
     description:
-      'The broker or a part of it is down, or refuses the relay. No attempt is counted, and everything is published in order when it is back. inorder status names the destination and its answer.',
+      'The broker or a part of it is down or refuses the relay, or every recent event has failed in one process. An outage of the broker uses up no attempts, but other errors can. inorder status shows the error and any dead letters.',
   },
   {
     name: 'OutboxConsumerNotReceiving',

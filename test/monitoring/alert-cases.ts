@@ -180,7 +180,7 @@ export const alertCases: readonly AlertCase[] = [
     'OutboxBreakerOpen',
     'a destination is unavailable to one of two relays',
     { 'outbox_breaker_open{relay="b"}': '1x60' },
-    { summary: 'A destination of shop has been unavailable for a minute.' },
+    { summary: 'A destination of shop has been unavailable for a minute, or a process has stepped aside.' },
   ),
   silent('OutboxBreakerOpen', 'the destination recovers within a minute', {
     'outbox_breaker_open{relay="b"}': '0x59 1',
