@@ -39,8 +39,9 @@ export interface PublisherOptions<Config> {
   readonly topic?: (event: OutboxEvent) => string
   /**
    * Spreads the keys over this many partitions, even if the Kafka topic has more. Set it so that adding partitions later
-   * does not move keys and break their order. Every topic must have at least this many partitions. With 1, all events go to
-   * the first partition. Default: all partitions.
+   * does not move keys and break their order. The option applies to every topic, so each must have at least this many
+   * partitions, and setting it moves the keys of a topic that already uses more. With 1, all events go to the first partition.
+   * Default: all partitions.
    */
   readonly partitions?: number
   /**

@@ -48,7 +48,7 @@ export interface RabbitMqPublisherOptions {
   /**
    * Spreads events over this many queues, for when one queue is too slow. With 4, the routing key `orders` becomes
    * `orders.0` to `orders.3`. The number is the CRC-32 of the event's key modulo `shards`, so a key always uses the same
-   * queue. With 1, nothing is appended. Default: 1.
+   * queue. The option applies to every topic. With 1, nothing is appended. Default: 1.
    */
   readonly shards?: number
   /**
