@@ -1,6 +1,7 @@
 import type { Mutant } from '../mutant.ts'
 
 const test = 'keep their promises in any order of steps'
+const reusedRowId = 'gives each event its own payload if row %i has another event when the payloads are loaded'
 /** `next` is the SQL after the audit, which tells the statements of the file apart. */
 const uncounted = (next: string) => ({
   text: `auditSql(names, idsDetail)}${next}`,
@@ -22,9 +23,18 @@ export const limitsAndChanges: readonly Mutant[] = [
     name: 'payload-of-the-same-row-id',
     promise: 'P7',
     breaks: 'After a failover an event gets the payload of the event that has its row id now.',
-    text: 'payloads.get(row.eventId)',
-    becomes: 'payloads.get(row.eventId) ?? payloads.values().next().value',
-    test,
+    text: 'loaded.get(eventId)',
+    becomes: 'loaded.get(eventId) ?? loaded.values().next().value',
+    test: reusedRowId,
+  },
+  {
+    name: 'payload-ahead-of-another-event',
+    promise: 'P7',
+    breaks:
+      'After a failover a lost event gets another payload from the statement that should have loaded its own ahead.',
+    text: 'payloads?.get(row.eventId)',
+    becomes: 'payloads?.get(row.eventId) ?? payloads?.values().next().value',
+    test: reusedRowId,
   },
   {
     name: 'erase-notifies-no-relay',

@@ -174,3 +174,34 @@ describe('a relay that is connected to a standby without the last transactions',
     expect(await fixture.deliveries(3)).toEqual(['lost', 'first', 'second'])
   }, 60_000)
 })
+
+// An update stands in for the failover here. No connection breaks and no copy grows old, so only the event id can tell the events apart.
+describe('a relay that has not noticed a failover', () => {
+  // The first publish call needs the payload of row 1, and the same statement loads the payload of row 2 ahead.
+  it.each([1, 2])(
+    'gives each event its own payload if row %i has another event when the payloads are loaded',
+    async (id) => {
+      const loading = pause()
+      const stopLoads: Around = async (statement, run) => {
+        if (purposeOf(statement) === 'load') await loading.stop()
+        return run()
+      }
+      await using fixture = await outboxFixture(undefined, { alter: (client) => aroundStatements(client, stopLoads) })
+      await using relay = await fixture.limited({ copyMs: Infinity }, { ...still, batchSize: 1 })
+      await fixture.signal(({ kind }) => kind === 'idle')
+      await fixture.enqueue({ payload: 'a'.repeat(5000) }, { payload: 'b'.repeat(5000) })
+      await loading.reached
+      await fixture.pool.query('update outbox.events set event_id = gen_random_uuid(), payload = $2 where id = $1', [
+        id,
+        Buffer.alloc(5000, 'c'),
+      ])
+      loading.goOn()
+      await fixture.deliveries(2)
+      await relay.stop()
+      const { rows } = await fixture.pool.query(
+        `select event_id "eventId", convert_from(payload, 'utf8') payload from outbox.events order by id`,
+      )
+      expect(fixture.events.map(({ eventId }, index) => ({ eventId, payload: fixture.delivered[index] }))).toEqual(rows)
+    },
+  )
+})
