@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { createOutbox, type EventInput, fromPg, type Publisher } from '@inorder/core'
+import { createOutbox, type EventInput, fromPg } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { freshDatabase, type TcpProxy } from '@inorder/harness'
-import { anybody, type Broker, canStartBroker, startBroker } from '@inorder/harness-brokers'
-import { sqsFifoPublisher } from '@inorder/relay-sqs-fifo'
+import { type Broker, canStartBroker, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { countedDatabase } from '../../../packages/core/test/cost/counted-database.ts'
@@ -30,15 +29,6 @@ const textOf = (bytes: number): string => randomBytes(bytes / 2).toString('hex')
 /** A call that is repeated after a timeout adds round trips, which would measure the machine instead of the relay. */
 const publishTimeoutMs = 240_000
 
-/** The AWS client has its own timeout of 10 seconds. On a busy machine, ElasticMQ needs longer for 16 requests of 1 MiB. */
-async function patientPublisher(broker: Broker): Promise<Publisher> {
-  if (broker.address.kind !== 'sqs') return broker.publisher()
-  return sqsFifoPublisher({
-    config: { ...anybody, endpoint: broker.address.endpoint, requestHandler: { requestTimeout: publishTimeoutMs } },
-    queue: ({ topic }) => `${topic}.fifo`,
-  })
-}
-
 /** Returns the round trips of each part of the path, when a backlog with a key for each event goes from its commit to its effect. */
 async function countTrips(broker: Broker, topic: string, { payload, header }: Size) {
   await broker.create([topic])
@@ -57,8 +47,10 @@ async function countTrips(broker: Broker, topic: string, { payload, header }: Si
   const taken = (counter?: Pick<TcpProxy, 'takeTraffic'>): number => counter?.takeTraffic().roundTrips ?? Number.NaN
   await using outbox = createOutbox({ client: fromPg(outboxDatabase.pool) })
   taken(broker.proxy)
+  // The AWS client has its own timeout of 10 seconds. On a busy machine, ElasticMQ needs longer for 16 requests of 1 MiB.
+  const publisher = await broker.publisher({ sqs: { requestTimeoutMs: publishTimeoutMs } })
   // A busy machine must add no polls by the clock.
-  await outbox.relay({ publisher: await patientPublisher(broker), pollMinMs: 1000, publishTimeoutMs }).drain()
+  await outbox.relay({ publisher, pollMinMs: 1000, publishTimeoutMs }).drain()
   const relay = { outbox: taken(outboxDatabase), publishing: taken(broker.proxy) }
 
   const whole = new Set<string | null>()

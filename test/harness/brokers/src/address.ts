@@ -23,7 +23,7 @@ export interface PublisherSettings {
   readonly name?: string
   readonly kafka?: { readonly requestTimeoutMs: number }
   readonly rabbitmq?: { readonly heartbeatSeconds: number }
-  readonly sqs?: { readonly queue: string; readonly queues?: string[] }
+  readonly sqs?: { readonly queue?: string; readonly queues?: string[]; readonly requestTimeoutMs?: number }
 }
 
 /** Creates a publisher that sends each topic to the destination of the same name. */
@@ -44,14 +44,17 @@ export async function publisherFor(address: BrokerAddress, settings: PublisherSe
         exchange: '',
         ...named,
       })
-    case 'sqs':
+    case 'sqs': {
+      const { requestTimeoutMs, ...queues } = sqs ?? {}
+      const timeout = requestTimeoutMs !== undefined && { requestHandler: { requestTimeout: requestTimeoutMs } }
       return (await load.sqs()).sqsFifoPublisher({
-        config: { ...anybody, endpoint: address.endpoint },
+        config: { ...anybody, endpoint: address.endpoint, ...timeout },
         queue: ({ topic }) => `${topic}.fifo`,
         binary: 'base64',
         ...named,
-        ...sqs,
+        ...queues,
       })
+    }
   }
 }
 
