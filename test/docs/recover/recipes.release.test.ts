@@ -20,6 +20,8 @@ interface Production {
 }
 
 interface Recipe {
+  /** The heading in the guide, if this is a second case of a recipe. Default: the name of the case. */
+  readonly heading?: string
   /** Redis stands for the brokers with positions, and SNS with SQS for the brokers with queues. Default: Redis. */
   readonly brokers?: readonly BrokerName[]
   /** Whether the guide says that `verify` still has findings afterwards. */
@@ -63,19 +65,9 @@ async function takeCanaryBack({ shop, billing }: Production): Promise<Step[]> {
 }
 
 /** Creates a backlog in the inbox, as a slow consumer would have it. */
-async function pauseInbox(verb: 'pause' | 'resume', url: string): Promise<void> {
+async function pauseInbox(verb: 'pause' | 'resume', url: string, topic = 'orders'): Promise<void> {
   const reason = verb === 'pause' ? ['--reason', 'backlog'] : []
-  const ended = await inorder([
-    verb,
-    ...reason,
-    '--topic',
-    'orders',
-    '--schema',
-    'inbox_billing',
-    '--url',
-    url,
-    '--yes',
-  ])
+  const ended = await inorder([verb, ...reason, '--topic', topic, '--schema', 'inbox_billing', '--url', url, '--yes'])
   expect(ended).toMatchObject({ code: 0 })
 }
 
@@ -142,7 +134,29 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const url = (await restore()).url('billing')
       await commands.next({ BILLING_URL: url })
       await billing.deploy({ url, acceptsGaps: true })
-      await commands.next({ DEPLOYED_AT })
+      await commands.next({ DEPLOYED_AT, TOPIC: 'orders' })
+      await commands.next()
+    },
+  },
+  'If the backup is older than a handler and its topic': {
+    heading: 'If the backup is older than a handler',
+    brokers: ['redis', 'rabbitmq-classic', 'sns'],
+    async follow(production) {
+      const { shop, billing, commands, backUp } = production
+      const restore = await backUp()
+      const DEPLOYED_AT = new Date().toISOString()
+      await billing.deploy({ types: allTypes, topics: ['orders', 'carts'] })
+      shop.topic = 'carts'
+      await billing.settle(await shop.publish(20, 'order.refunded', ['cart-1', 'cart-2']))
+      shop.topic = 'orders'
+      await leaveBacklog(production)
+      const url = (await restore()).url('billing')
+      await commands.next({ BILLING_URL: url })
+      await pauseInbox('pause', url, 'carts')
+      await billing.deploy({ url, acceptsGaps: true })
+      await commands.next({ DEPLOYED_AT, TOPIC: 'carts' })
+      await commands.next()
+      await pauseInbox('resume', url, 'carts')
     },
   },
   "Restore the producer's database": {
@@ -323,7 +337,7 @@ test('every command on the page of recipes belongs to a tested recipe', () => {
 
 describe.each(Object.entries(recipes))(
   'the recipe "%s"',
-  (heading, { brokers = ['redis'] as const, leavesFindings, follow }) => {
+  (title, { heading = title, brokers = ['redis'] as const, leavesFindings, follow }) => {
     // One recipe moves from its broker to Redis.
     for (const name of brokers)
       test.skipIf(!canStartBroker(name) || !canStartBroker('redis'))(
