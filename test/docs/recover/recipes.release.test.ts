@@ -125,7 +125,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const restore = await backUp()
       billing.unwanted.push(...(await shop.publish(0, 'order.refunded')))
       await billing.settle()
-      const DEPLOYED_AT = new Date().toISOString()
+      const WANTED_SINCE = new Date().toISOString()
       await billing.deploy({ types: allTypes })
       await shop.publish(20, 'order.refunded')
       await shop.publish()
@@ -134,7 +134,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const url = (await restore()).url('billing')
       await commands.next({ BILLING_URL: url })
       await billing.deploy({ url, acceptsGaps: true })
-      await commands.next({ DEPLOYED_AT, TOPIC: 'orders' })
+      await commands.next({ WANTED_SINCE, TOPIC: 'orders' })
       await commands.next()
     },
   },
@@ -144,7 +144,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
     async follow(production) {
       const { shop, billing, commands, backUp } = production
       const restore = await backUp()
-      const DEPLOYED_AT = new Date().toISOString()
+      const WANTED_SINCE = new Date().toISOString()
       await billing.deploy({ types: allTypes, topics: ['orders', 'carts'] })
       shop.topic = 'carts'
       await billing.settle(await shop.publish(20, 'order.refunded', ['cart-1', 'cart-2']))
@@ -154,7 +154,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await commands.next({ BILLING_URL: url })
       await pauseInbox('pause', url, 'carts')
       await billing.deploy({ url, acceptsGaps: true })
-      await commands.next({ DEPLOYED_AT, TOPIC: 'carts' })
+      await commands.next({ WANTED_SINCE, TOPIC: 'carts' })
       await commands.next()
       await pauseInbox('resume', url, 'carts')
     },
