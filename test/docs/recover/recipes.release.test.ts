@@ -6,7 +6,7 @@ import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.t
 import { damagesOf, moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { fanOut, hasPositions, type Route } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
-import { eventually, forThisTest, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { eventually, forThisTest, poolFor, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
 import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
 
 /** Every recipe begins with a running consumer that has handled some events. */
@@ -136,6 +136,30 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.deploy({ url, acceptsGaps: true })
       await commands.next({ WANTED_SINCE, TOPIC: 'orders' })
       await commands.next()
+      await commands.next()
+    },
+  },
+  'If the backup is older than a handler, and the consumer stops reading during the repairs': {
+    heading: 'If the backup is older than a handler',
+    brokers: ['redis', 'rabbitmq-classic'],
+    async follow({ shop, billing, commands, backUp }) {
+      const restore = await backUp()
+      const variables = { WANTED_SINCE: new Date().toISOString(), TOPIC: 'orders' }
+      await billing.deploy({ types: allTypes })
+      await billing.settle(await shop.publish(20, 'order.refunded'))
+      await billing.stop()
+      const url = (await restore()).url('billing')
+      await commands.next({ BILLING_URL: url })
+      await billing.deploy({ url, acceptsGaps: true })
+      await billing.stop()
+      await commands.next(variables)
+      await shop.publish()
+      await shop.publish(0, 'order.refunded')
+      await commands.next(variables)
+      // Once the topic is resumed, a refund in the inbox would overtake any step that only the broker has.
+      await billing.received(shop.written)
+      await commands.next()
+      await billing.deploy()
     },
   },
   'If the backup is older than a handler and its topic': {
@@ -155,6 +179,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await pauseInbox('pause', url, 'carts')
       await billing.deploy({ url, acceptsGaps: true })
       await commands.next({ WANTED_SINCE, TOPIC: 'carts' })
+      await commands.next()
       await commands.next()
       await pauseInbox('resume', url, 'carts')
     },
@@ -325,6 +350,36 @@ const recipes: Readonly<Record<string, Recipe>> = {
       billing.unwanted.push(...(await leaveBacklog(production)))
       await moveGroupToEnd(route.address)
       await billing.deploy()
+    },
+  },
+  'Wait for a consumer': {
+    brokers: ['redis', 'kafka', 'rabbitmq-classic', 'sns'],
+    async follow(production) {
+      const { shop, billing, commands } = production
+      const { url } = billing.deployment
+      await leaveBacklog(production)
+      await pauseInbox('pause', url)
+      await Promise.all([
+        billing.deploy(),
+        commands.repeatUntil(/^at the broker +0$/m).then(async () => {
+          const { rowCount } = await poolFor(url).query('select from inbox_billing.events')
+          expect(rowCount, 'the events in the inbox when the wait ends').toBe(shop.written.length)
+        }),
+      ])
+      await pauseInbox('resume', url)
+    },
+  },
+  'Discard events by their ids': {
+    async follow({ shop, billing, commands }) {
+      await pauseInbox('pause', billing.deployment.url)
+      const steps = await shop.publish(20)
+      await billing.received(steps)
+      billing.unwanted.push(...steps.slice(3, 5))
+      const [FIRST_ID = '', SECOND_ID = ''] = billing.unwanted.map(({ eventId }) => eventId)
+      const list = await commands.next()
+      for (const { eventId } of steps) expect(list).toContain(`"eventId":"${eventId}"`)
+      await commands.next({ FIRST_ID, SECOND_ID })
+      await pauseInbox('resume', billing.deployment.url)
     },
   },
 }
