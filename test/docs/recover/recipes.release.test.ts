@@ -119,7 +119,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
     },
   },
   'If the backup is older than a handler': {
-    brokers: ['redis', 'sns'],
+    brokers: ['redis', 'rabbitmq-classic', 'sns'],
     async follow(production) {
       const { shop, billing, commands, backUp } = production
       const restore = await backUp()
@@ -134,30 +134,12 @@ const recipes: Readonly<Record<string, Recipe>> = {
       const url = (await restore()).url('billing')
       await commands.next({ BILLING_URL: url })
       await billing.deploy({ url, acceptsGaps: true })
-      await commands.next({ WANTED_SINCE, TOPIC: 'orders' })
-      await commands.next()
-      await commands.next()
-    },
-  },
-  'If the backup is older than a handler, and the consumer stops reading during the repairs': {
-    heading: 'If the backup is older than a handler',
-    brokers: ['redis', 'rabbitmq-classic'],
-    async follow({ shop, billing, commands, backUp }) {
-      const restore = await backUp()
-      const variables = { WANTED_SINCE: new Date().toISOString(), TOPIC: 'orders' }
-      await billing.deploy({ types: allTypes })
-      await billing.settle(await shop.publish(20, 'order.refunded'))
-      await billing.stop()
-      const url = (await restore()).url('billing')
-      await commands.next({ BILLING_URL: url })
-      await billing.deploy({ url, acceptsGaps: true })
-      await billing.stop()
+      const variables = { WANTED_SINCE, TOPIC: 'orders' }
       await commands.next(variables)
-      await shop.publish()
-      await shop.publish(0, 'order.refunded')
+      // The consumer stops reading between the repairs. After the resume, a copied refund would overtake a step that only the broker has.
+      const unread = [...(await leaveBacklog(production)), ...(await shop.publish(0, 'order.refunded'))]
       await commands.next(variables)
-      // Once the topic is resumed, a refund in the inbox would overtake any step that only the broker has.
-      await billing.received(shop.written)
+      await billing.received(unread)
       await commands.next()
       await billing.deploy()
     },
