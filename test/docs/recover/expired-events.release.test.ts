@@ -1,19 +1,15 @@
 import { createRandom, freshDatabase, startPostgres, takeBaseBackup } from '@inorder/harness'
 import { canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { expect, test } from 'vitest'
-import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { fanOut } from '../../chaos/damage/fan-out.ts'
 import { forThisTest, poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
 import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
 
-const recipe = recipesPage.section("If the backup is older than the outbox's events")
+const heading = "If the backup is older than the outbox's events"
 
-/** This recipe prints its own commands inside its sentences, and takes the others from the usual steps. */
-async function runPrinted(verb: 'pause' | 'resume', url: string): Promise<void> {
-  const [, command = ''] = new RegExp(`\`npx @inorder/cli (${verb} [^\`]+)`).exec(recipe.text) ?? []
-  expect(await inorder([...command.replace('"$BILLING_URL"', url).split(' '), '--yes'])).toMatchObject({ code: 0 })
-}
+/** The page prints the commands `pause` and `resume` of this recipe inside sentences, where `PrintedRecipe` does not look for commands. */
+const inlineCommands = recipesPage.section(heading).text.match(/npx @inorder\/cli [^`]+/g) ?? []
 
 for (const name of ['redis', 'kafka'] as const)
   test.skipIf(!canStartBroker(name))(
@@ -28,7 +24,7 @@ for (const name of ['redis', 'kafka'] as const)
       await billing.settle(await shop.publish())
       const backup = forThisTest(await takeBaseBackup(server))
       await shop.publish(20)
-      // This stands for a week of waiting. A purge leaves no other trace in the outbox.
+      // This deletion stands for the purge after 7 days, which leaves no other trace in the outbox.
       await poolFor(shop.url).query('delete from outbox.events')
       await billing.settle(await shop.publish(20))
       await billing.stop()
@@ -36,14 +32,16 @@ for (const name of ['redis', 'kafka'] as const)
       const url = forThisTest(await backup.restore()).url('billing')
       const variables = { DATABASE_URL: shop.url, BILLING_URL: url }
       const usualSteps = new PrintedRecipe("Restore the consumer's database", () => variables)
-      await runPrinted('pause', url)
+      const pauseAndResume = new PrintedRecipe(heading, () => variables)
+      pauseAndResume.blocks.push(...inlineCommands.map((commands) => ({ commands, output: '' })))
+      expect(await pauseAndResume.next()).toContain('orders is paused')
       await billing.deploy({ url })
       await billing.received()
       // The repair gets some events to copy, as it does while producers keep writing.
       await billing.stop()
       await shop.publish()
       await usualSteps.next()
-      await runPrinted('resume', url)
+      expect(await pauseAndResume.next()).toContain('orders is resumed')
       await billing.deploy()
 
       await billing.expectEveryStepOnceAndInOrder()
