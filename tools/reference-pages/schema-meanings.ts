@@ -23,7 +23,7 @@ export const tableMeanings: TableMeanings = {
       xid: 'The transaction that last wrote, requeued, rescheduled or unblocked it. Polls find new events by it.',
       available_at: 'When a scheduled event becomes pending, or when a failed one is retried.',
       ready_at: 'When it was written, became due or was requeued. The age of the backlog counts from here.',
-      created_at: 'When it was written.',
+      created_at: 'When the transaction that enqueued it began.',
       published_at: 'When a relay stored its acknowledgement.',
       failed_at: 'When it became `failed` or `held`. A `published` event has it only if an inbox skipped it.',
       last_error: 'Error of its last failure.',

@@ -12,7 +12,7 @@ export function beforeDiscard({
 }): string {
   const kind = kindOfRow({ topic: topic ?? unreadableTopic, type })
   if (kind === 'damage')
-    return ' A report of damage may be the only trace of a loss, so keep it until verify has shown what is missing.'
+    return ' A report of damage may be the only trace of a loss, so keep it until verify has shown what is missing. If the loss may be older than the events in the outbox, check your tables too.'
   return topic !== undefined && kind === 'unreadable'
     ? ''
     : ' Run verify first, to be sure that no event is missing. A handler often fails for lack of an earlier event of its key, and a discard would then lose a second event.'
@@ -21,5 +21,5 @@ export function beforeDiscard({
 export function beforeReplay({ isInbox }: { readonly isInbox: boolean }): string {
   return isInbox
     ? 'The handlers run again, so the effects of these events repeat.'
-    : 'A replay reaches every consumer of the topic. An inbox that has never had these events applies them, even if it began later or another inbox has handled them. The command repair reaches only one consumer.'
+    : 'A replay reaches every consumer of the topic. An inbox that has never had these events applies them, even if it began later or another inbox has handled them. If it has already handled later events of their keys, they can overwrite newer data. The command repair reaches only one consumer, and can keep the order.'
 }

@@ -64,7 +64,7 @@ function withHandler({ skipped = [], terms }: VerdictFacts, record: InboxRecord)
   if (first === undefined) return undefined
   return {
     sentence: `${skippedKinds(kinds)}, and now has a handler for ${skippedEvents(kinds) === '1 event' ? 'it' : 'them'}.`,
-    action: capital(replayStep(first, terms)),
+    action: `If the skipped events should never take effect, delete their content by an erase with --skipped and the same filter. Otherwise ${replayStep(first, terms)}`,
     event: first.example,
   }
 }
