@@ -159,6 +159,14 @@ const cases: Readonly<Record<string, Case>> = {
     report: { unseen: [expect.stringContaining('expired'), expect.stringContaining('may have begun earlier')] },
     effects: 'a1 a3',
   },
+  'warns of older events at the broker although the oldest event of the outbox has no handler': {
+    send: 'a1 a2 b1 a3',
+    change: `type = 'viewed' where id = 3`,
+    deliver: 'a1',
+    last: ({ shop }) => shop.pool.query('delete from outbox.events where id < 3'),
+    report: { unseen: [expect.stringContaining('expired'), expect.stringContaining('let it read its backlog')] },
+    effects: 'a1 a3',
+  },
   'leaves an event held that had all its predecessors': {
     send: 'p0 p1 p2',
     deliver: 'p0 p1',

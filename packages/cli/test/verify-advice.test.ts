@@ -56,6 +56,28 @@ describe('the advice of verify', () => {
     expect(stdout).toMatch(/Keep this report until you have verified every outbox.*\b1 handled/s)
   })
 
+  it.each([
+    ['no event', 'a1 b1', 'b1'],
+    ['only a late event', 'a1 b1 b2', 'b2'],
+    ['a newer event', 'a1 b1 b2', 'b1'],
+  ])('says that a report of damage may be about expired events if %s is missing', async (_, sent, delivered) => {
+    const ends = await bothEnds()
+    await ends.send(sent)
+    await ends.deliver(delivered)
+    await reportDamage(ends)
+    await ends.shop.pool.query('delete from outbox.events where id = 1')
+    expect((await ends.verify()).stdout).toMatch(/keep this report until you have compared the tables of billing/)
+  })
+
+  it('pauses a stopped consumer before the repair if the broker may have older events than the outbox', async () => {
+    const { shop, replica, send, deliver, verify } = await bothEnds()
+    await send('a1 a2 a3')
+    await deliver('a1')
+    await replica.stop()
+    await shop.pool.query('delete from outbox.events where id < 3')
+    expect(commandsOf(await verify()).map(([name]) => name)).toEqual(['pause', 'repair', 'resume'])
+  })
+
   it('advises no discard of a held event if it has left out a configured outbox', async () => {
     const [ends, other] = [await bothEnds(), await databaseFixture()]
     onTestFinished(() => other.pool.end())

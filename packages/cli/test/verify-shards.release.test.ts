@@ -235,7 +235,7 @@ it.each<[string, string, (ends: Delivered) => unknown, string?]>([
 it('prints the pauses with which several stopped inboxes can be started before a repair', async () => {
   const { cli, replicas, billing, writeRoute } = await delivered('a1', 'b1', 'a1 b1 a2 b2')
   for (const replica of replicas) await replica.stop()
-  const pauses = [...(await cli('verify --grace 0')).stdout.matchAll(/`inorder (pause .*?)`/g)]
+  const pauses = [...(await cli('verify --grace 0')).stdout.matchAll(/^ +inorder (pause .*)/gm)]
   expect(pauses).toHaveLength(2)
   for (const [, pause = ''] of pauses) expect((await cli(`${pause} --yes`)).code).toBe(0)
   for (const inbox of Object.values(billing)) {

@@ -1,50 +1,51 @@
-import { createRandom, freshDatabase, startPostgres, takeBaseBackup } from '@inorder/harness'
-import { canStartBroker, startBroker } from '@inorder/harness-brokers'
-import { expect, test } from 'vitest'
-import { ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
-import { fanOut } from '../../chaos/damage/fan-out.ts'
-import { forThisTest, poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
-import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
+import { canStartBroker } from '@inorder/harness-brokers'
+import { describe, expect, test } from 'vitest'
+import { inorder } from '../../../packages/cli/test/terminal.ts'
+import { expireEvents, leaveBacklog, type Production, startProduction } from './production-fixture.ts'
 
-const heading = "If the backup is older than the outbox's events"
+/** Each incident leaves the consumer stopped, and returns the address of its database. */
+const incidents: Readonly<Record<string, (production: Production) => Promise<string>>> = {
+  async 'has been stopped for longer than the outbox keeps events'(production) {
+    await leaveBacklog(production)
+    await expireEvents(production)
+    await production.shop.publish(20)
+    return production.billing.deployment.url
+  },
+  async 'is restored from a backup that is newer than the expired events'(production) {
+    const { shop, billing, backUp } = production
+    await expireEvents(production)
+    const restore = await backUp()
+    await billing.settle(await shop.publish(20))
+    await leaveBacklog(production)
+    return (await restore()).url('billing')
+  },
+}
 
-/** The page prints the commands `pause` and `resume` of this recipe inside sentences, where `PrintedRecipe` does not look for commands. */
-const inlineCommands = recipesPage.section(heading).text.match(/npx @inorder\/cli [^`]+/g) ?? []
+describe.each(Object.entries(incidents))('the advice of verify for a consumer that %s', (_, cause) => {
+  for (const broker of ['redis', 'kafka', 'rabbitmq-classic', 'sns'] as const)
+    test.skipIf(!canStartBroker(broker))(
+      `gives each event one effect, in order, on ${broker}`,
+      { timeout: 300_000 },
+      async () => {
+        const production = await startProduction(broker)
+        const { shop, billing } = production
+        const url = await cause(production)
+        const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `billing=${url}` }
+        const advice = async (): Promise<string> => (await inorder(['verify', '--grace', '0'], { env })).stdout
+        // A backup also has the lease of the replica that was running.
+        await expect.poll(advice, { timeout: 60_000 }).toContain('billing is stopped')
 
-for (const name of ['redis', 'kafka'] as const)
-  test.skipIf(!canStartBroker(name))(
-    `after a restore, the events that only ${name} still has take effect once, and before the events of the outbox`,
-    { timeout: 300_000 },
-    async () => {
-      const route = fanOut(forThisTest(await startBroker(name, { destinations: ['orders'], durable: false })))
-      const shop = await new ShopFixture(createRandom(1)).start(await freshDatabase(), route)
-      const server = forThisTest(await startPostgres())
-      const deployment = { name: 'billing', url: await server.createDatabase('billing'), route, acceptsGaps: true }
-      const billing = await new ConsumerFixture(shop, deployment).deploy()
-      await billing.settle(await shop.publish())
-      const backup = forThisTest(await takeBaseBackup(server))
-      await shop.publish(20)
-      // This deletion stands for the purge after 7 days, which leaves no other trace in the outbox.
-      await poolFor(shop.url).query('delete from outbox.events')
-      await billing.settle(await shop.publish(20))
-      await billing.stop()
+        async function runCommands(text = ''): Promise<void> {
+          for (const [, command = ''] of text.matchAll(/^ +inorder (.*)$/gm))
+            expect(await inorder([...command.split(' '), '--yes'], { env })).toMatchObject({ code: 0 })
+        }
+        const [beforeStart, afterStart] = (await advice()).split(/^Then start /m)
+        await runCommands(beforeStart)
+        await billing.deploy({ url, acceptsGaps: true })
+        await billing.received(await shop.publish())
+        await runCommands(afterStart)
 
-      const url = forThisTest(await backup.restore()).url('billing')
-      const variables = { DATABASE_URL: shop.url, BILLING_URL: url }
-      const usualSteps = new PrintedRecipe("Restore the consumer's database", () => variables)
-      const pauseAndResume = new PrintedRecipe(heading, () => variables)
-      pauseAndResume.blocks.push(...inlineCommands.map((commands) => ({ commands, output: '' })))
-      expect(await pauseAndResume.next()).toContain('orders is paused')
-      await billing.deploy({ url })
-      await billing.received()
-      // The repair gets some events to copy, as it does while producers keep writing.
-      await billing.stop()
-      await shop.publish()
-      await usualSteps.next()
-      expect(await pauseAndResume.next()).toContain('orders is resumed')
-      await billing.deploy()
-
-      await billing.expectEveryStepOnceAndInOrder()
-      expect(await usualSteps.next()).toContain('billing: verified')
-    },
-  )
+        await billing.expectEveryStepOnceAndInOrder()
+      },
+    )
+})

@@ -1,23 +1,24 @@
-import { createRandom, freshDatabase, type PostgresServer, startPostgres, takeBaseBackup } from '@inorder/harness'
-import { type BrokerName, canStartBroker, startBroker } from '@inorder/harness-brokers'
+import { freshDatabase } from '@inorder/harness'
+import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
 import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
-import { damagesOf, moveGroupToEnd } from '../../chaos/damage/damages.ts'
-import { fanOut, hasPositions, type Route } from '../../chaos/damage/fan-out.ts'
+import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
+import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
-import { eventually, forThisTest, poolFor, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
 import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
-
-/** Every recipe begins with a running consumer that has handled some events. */
-interface Production {
-  readonly shop: ShopFixture
-  readonly billing: ConsumerFixture
-  readonly route: Route
-  readonly commands: PrintedRecipe
-  /** Takes a backup of both databases, `shop` and `billing`. The returned function restores them to a new server. */
-  readonly backUp: () => Promise<() => Promise<PostgresServer>>
-}
+import {
+  expireEvents,
+  leaveBacklog,
+  loseMessages,
+  pauseInbox,
+  type Production,
+  random,
+  startProduction,
+  startRoute,
+  takeCanaryBack,
+} from './production-fixture.ts'
 
 interface Recipe {
   /** The heading in the guide, if this is a second case of a recipe. Default: the name of the case. */
@@ -27,48 +28,7 @@ interface Recipe {
   /** Whether the guide says that `verify` still has findings afterwards. */
   readonly leavesFindings?: true
   /** Does what the prose says, between the printed commands. */
-  readonly follow: (production: Production) => Promise<unknown>
-}
-
-const random = createRandom(1)
-
-const startRoute = async (name: BrokerName): Promise<Route> =>
-  fanOut(forThisTest(await startBroker(name, { destinations: ['orders'], durable: false })))
-
-async function leaveBacklog({ shop, billing }: Production): Promise<Step[]> {
-  await billing.stop()
-  return shop.publish(40)
-}
-
-/** Afterwards, the events that followed the lost events are held. */
-async function loseMessages(production: Production): Promise<Step[]> {
-  const { shop, billing, route } = production
-  const backlog = await leaveBacklog(production)
-  await Object.values(damagesOf(route.address, 'billing', random))[0]?.()
-  await shop.publish()
-  await billing.deploy()
-  await billing.settle()
-  expect(billing.refusals).toBeGreaterThan(0)
-  return backlog
-}
-
-/** Returns the refunds that have had no effect. */
-async function takeCanaryBack({ shop, billing }: Production): Promise<Step[]> {
-  const canary = await billing.addReplica(allTypes)
-  const refunds = await shop.publish(0, 'order.refunded')
-  await billing.received()
-  await eventually(() => expect(canary.counts().handled).toBeGreaterThan(0))
-  await canary.stop()
-  await billing.settle()
-  const effects = await billing.effects()
-  return refunds.filter((refund) => !effects.some(({ eventId }) => eventId === refund.eventId))
-}
-
-/** Creates a backlog in the inbox, as a slow consumer would have it. */
-async function pauseInbox(verb: 'pause' | 'resume', url: string, topic = 'orders'): Promise<void> {
-  const reason = verb === 'pause' ? ['--reason', 'backlog'] : []
-  const ended = await inorder([verb, ...reason, '--topic', topic, '--schema', 'inbox_billing', '--url', url, '--yes'])
-  expect(ended).toMatchObject({ code: 0 })
+  readonly follow: (production: Production & { readonly commands: PrintedRecipe }) => Promise<unknown>
 }
 
 const recipes: Readonly<Record<string, Recipe>> = {
@@ -105,6 +65,28 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.deploy({ url, acceptsGaps: true })
       await billing.settle()
       expect(await commands.next()).toContain('billing: verified')
+    },
+  },
+  "If the backup is older than the outbox's events": {
+    brokers: ['redis', 'kafka'],
+    async follow(production) {
+      const { shop, billing, commands, backUp } = production
+      const restore = await backUp()
+      await shop.publish(20)
+      await expireEvents(production)
+      await billing.settle(await shop.publish(20))
+      await billing.stop()
+      const url = (await restore()).url('billing')
+      await commands.next({ BILLING_URL: url })
+      await billing.deploy({ url, acceptsGaps: true })
+      await billing.received()
+      const lists = await commands.next()
+      for (const { eventId } of shop.written) expect(lists).toContain(eventId)
+      // The repair gets some events to copy, as it does while producers keep writing.
+      await leaveBacklog(production)
+      await commands.next()
+      await commands.next()
+      await billing.deploy()
     },
   },
   'If the backup is older than the first start': {
@@ -381,28 +363,14 @@ describe.each(Object.entries(recipes))(
         `gives each wanted event one effect, in order, on ${name}`,
         { timeout: 300_000 },
         async () => {
-          const route = await startRoute(name)
-          const server = forThisTest(await startPostgres())
-          const shop = await new ShopFixture(random).start(await server.createDatabase('shop'), route)
-          const url = await server.createDatabase('billing')
-          const billing = await new ConsumerFixture(shop, {
-            name: 'billing',
-            url,
-            route,
-            types: ['order.changed'],
-          }).deploy()
-          await shop.publish(10)
-          await billing.settle()
+          const production = await startProduction(name)
+          const { shop, billing } = production
           const commands = new PrintedRecipe(heading, () => ({
             DATABASE_URL: shop.url,
             BILLING_URL: billing.deployment.url,
           }))
-          async function backUp(): Promise<() => Promise<PostgresServer>> {
-            const backup = forThisTest(await takeBaseBackup(server))
-            return async () => forThisTest(await backup.restore())
-          }
 
-          await follow({ shop, billing, route, commands, backUp })
+          await follow({ ...production, commands })
 
           expect(commands.blocks, 'the commands that did not run').toEqual([])
           await shop.publish()

@@ -74,6 +74,6 @@ async function unseenBy(
   if (topics.size === 0) return unseen
   return [
     ...unseen,
-    `Even the oldest event of ${named('topic', [...topics])} in the outbox is missing, so the loss may have begun earlier. No later check can notice that. Compare the consumer's tables with the producer's tables for the time before.`,
+    `Even the oldest event of ${named('topic', [...topics])} that the outbox has for this consumer is missing, so the loss may have begun earlier. If the broker still has older events, the copies would overtake them. So BEFORE you repair, pause the consumer's topics in its inbox, start it, and let it read its backlog, unless you have already done that. No later check can notice that older events are missing or late, so also compare the consumer's tables with the producer's tables for the time before.`,
   ]
 }

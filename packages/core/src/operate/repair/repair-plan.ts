@@ -35,6 +35,9 @@ export function isCopyable(
   return outcome === 'missing' || (copiesHistory && (outcome === 'beforeStart' || outcome === 'unknown'))
 }
 
+/** An inbox can lack such an event whether or not it has lost the events around it. */
+const provesNothing: ReadonlySet<JudgedEvent['outcome']> = new Set(['unwanted', 'erased', 'unknown'])
+
 /** Decides which events a repair copies, and in which order. It gets the events of the outbox by rising id, and does no I/O. */
 export class RepairPlan {
   readonly #rules: PlanRules
@@ -65,7 +68,7 @@ export class RepairPlan {
   /** Returns the next events to copy. A delayed event comes where it would have been if it had been written when it was due. */
   next(page: readonly JudgedEvent[]): PlannedCopy[] {
     for (const { sent, outcome } of page)
-      if (sent.isPublished && sent.at < (this.#oldest.get(sent.topic)?.at ?? Infinity))
+      if (sent.isPublished && !provesNothing.has(outcome) && sent.at < (this.#oldest.get(sent.topic)?.at ?? Infinity))
         this.#oldest.set(sent.topic, { at: sent.at, isMissing: outcome === 'missing' })
     const missing = page.filter((each) => this.#isToCopy(each)).map(({ sent }) => sent)
     for (const { id, bytes, readyAt } of missing.filter(isDelayed)) this.#delayed.push({ id, bytes, readyAt })

@@ -127,7 +127,10 @@ export interface DeliveryReport {
    * Only the newest 10,000 held keys are checked.
    */
   readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'removed' | 'history', number>>
-  /** Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer starts. */
+  /**
+   * Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer handles any event. With
+   * `hasExpired`, first let the consumer read its backlog with paused topics, because the broker may have older events than the outbox.
+   */
   readonly needsRepair?: boolean
   /** Whether the inbox has the migration `inbox-0004`, which a repair needs. */
   readonly hasRecord?: boolean

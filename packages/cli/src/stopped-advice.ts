@@ -1,0 +1,48 @@
+import type { DeliveryReport } from '@inorder/core/watch'
+import type { Context } from './command.ts'
+import { inboxName } from './consumers.ts'
+import type { Inbox } from './places.ts'
+import type { WholeConsumer } from './whole-consumer.ts'
+
+/**
+ * Says when to start the stopped inboxes of a consumer that may need a repair. In two cases they must first read their backlog
+ * with paused topics: the broker may have events that the outbox has deleted, which must come before all copies, or several inboxes are
+ * stopped, and a repair of one inbox requires that all other inboxes have caught up.
+ */
+export function stepsAroundRepair(
+  { at }: Context,
+  { inboxes, report }: WholeConsumer & { readonly report: DeliveryReport },
+  stopped: readonly Inbox[],
+): { readonly before: string[]; readonly after: string[] } {
+  if (stopped.length === 0) return { before: [], after: [] }
+  const [isOne, isSharded] = [stopped.length === 1, inboxes.length > 1]
+  const names = stopped.map((inbox) => inboxName(inbox.consumer)).join(' and ')
+  if (isOne && report.hasExpired !== true) {
+    const otherwise =
+      ' Otherwise start it unless it is retired, and let it catch up first, because a wrong route would give its waiting events to a second inbox.'
+    const line = `${situation(names, isSharded, report)} repair it BEFORE you start it, so that no later event takes effect first.`
+    return { before: [isSharded ? line + otherwise : line], after: [] }
+  }
+  const forEachTopic = (verb: 'pause' | 'resume', flags: object): string[] =>
+    stopped.flatMap((inbox) => report.topics.map((topic) => `  ${at(inbox).command(verb, { topic, ...flags })}`))
+  const statuses = stopped.map((inbox) => `\`${at(inbox).command('status', {})}\``).join(' and ')
+  const before = [
+    isOne
+      ? `${situation(names, isSharded, report)} pause every topic that it reads BEFORE you start it, so that no later event takes effect first:`
+      : `${names} are stopped. Pause every topic that they read BEFORE you start them, so that no later event takes effect first:`,
+    ...forEachTopic('pause', { reason: 'repair' }),
+    `Then start ${isSharded ? 'each inbox that is not retired' : 'it'}, and let it read its backlog, until the line "at the broker" of ${statuses} has stayed at 0, or at its usual level, for two minutes. If that line stays "unknown", ask the broker itself.`,
+    report.hasExpired === true &&
+      "Do not repair earlier, because the broker may still have events that the outbox has deleted, and the copies would overtake them. If the broker has lost such events too, apply their changes yourself from the producer's tables, before you resume the topics. The recipe for a backup that is older than the outbox's events says how to find them.",
+  ].filter((line) => line !== false)
+  return { before, after: ['When the repair has succeeded, resume the topics:', ...forEachTopic('resume', {})] }
+}
+
+/** Says when a stopped inbox needs more than a start. The text ends in the middle of a sentence, which the caller completes with the first step. */
+function situation(name: string, isSharded: boolean, { counts, beforeHeld }: DeliveryReport): string {
+  const loss = 'its database was restored or the broker may have lost or deleted some of its messages'
+  if (isSharded) return `${name} is stopped. If ${loss},`
+  if (counts.missing + (beforeHeld?.absent ?? 0) + (beforeHeld?.behindHeld ?? 0) > 0)
+    return `${name} is stopped. You need to`
+  return `${name} is stopped, so its events may simply wait at the broker, and usually you only need to start it. But if ${loss}, and nobody has moved its group or read in its place,`
+}
