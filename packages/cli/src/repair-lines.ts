@@ -49,7 +49,7 @@ const reasons: Readonly<Record<NotCopied, string>> = {
   discarded: 'that an operator discarded.',
   erased: 'whose content is erased.',
   unwanted:
-    'for which the inbox knows no handler, or whose topic the consumer no longer reads. A restored inbox knows only the handlers from the time of its backup. If you have added a handler since, pause the topics in the inbox and start the consumer before you repair.',
+    'for which the inbox knows no handler, or whose topic the consumer no longer reads. A restored inbox knows only the handlers from the time of its backup. If you have added a handler since, follow the recipe for a backup that is older than a handler, in which the consumer must start with paused topics first.',
   behindUnpublished: 'behind an earlier event that the relay has yet to publish. Repair again when it has.',
 }
 

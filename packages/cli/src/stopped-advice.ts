@@ -20,7 +20,7 @@ export function stepsAroundRepair(
   if (isOne && report.hasExpired !== true) {
     const otherwise =
       ' Otherwise start it unless it is retired, and let it catch up first, because a wrong route would give its waiting events to a second inbox.'
-    const line = `${situation(names, isSharded, report)} repair it BEFORE you start it, so that no later event takes effect first.`
+    const line = `${firstStep('repair it', names, isSharded, report)}.`
     return { before: [isSharded ? line + otherwise : line], after: [] }
   }
   const forEachTopic = (verb: 'pause' | 'resume', flags: object): string[] =>
@@ -28,21 +28,22 @@ export function stepsAroundRepair(
   const statuses = stopped.map((inbox) => `\`${at(inbox).command('status', {})}\``).join(' and ')
   const before = [
     isOne
-      ? `${situation(names, isSharded, report)} pause every topic that it reads BEFORE you start it, so that no later event takes effect first:`
+      ? `${firstStep('pause every topic that it reads', names, isSharded, report)}:`
       : `${names} are stopped. Pause every topic that they read BEFORE you start them, so that no later event takes effect first:`,
     ...forEachTopic('pause', { reason: 'repair' }),
     `Then start ${isSharded ? 'each inbox that is not retired' : 'it'}, and let it read its backlog, until the line "at the broker" of ${statuses} has stayed at 0, or at its usual level, for two minutes. If that line stays "unknown", ask the broker itself.`,
     report.hasExpired === true &&
-      "Do not repair earlier, because the broker may still have events that the outbox has deleted, and the copies would overtake them. If the broker has lost such events too, apply their changes yourself from the producer's tables, before you resume the topics. The recipe for a backup that is older than the outbox's events says how to find them.",
+      "Do not repair earlier, because the broker may still have events that the outbox has deleted, and the copies would overtake them. If the broker has lost such events too, you have to apply their changes yourself before you resume the topics, as in the recipe for a backup that is older than the outbox's events.",
   ].filter((line) => line !== false)
   return { before, after: ['When the repair has succeeded, resume the topics:', ...forEachTopic('resume', {})] }
 }
 
-/** Says when a stopped inbox needs more than a start. The text ends in the middle of a sentence, which the caller completes with the first step. */
-function situation(name: string, isSharded: boolean, { counts, beforeHeld }: DeliveryReport): string {
+/** Says under which condition a stopped inbox needs `action` before its start. The text has no final punctuation. */
+function firstStep(action: string, name: string, isSharded: boolean, { counts, beforeHeld }: DeliveryReport): string {
+  const step = `${action} BEFORE you start it, so that no later event takes effect first`
   const loss = 'its database was restored or the broker may have lost or deleted some of its messages'
-  if (isSharded) return `${name} is stopped. If ${loss},`
+  if (isSharded) return `${name} is stopped. If ${loss}, ${step}`
   if (counts.missing + (beforeHeld?.absent ?? 0) + (beforeHeld?.behindHeld ?? 0) > 0)
-    return `${name} is stopped. You need to`
-  return `${name} is stopped, so its events may simply wait at the broker, and usually you only need to start it. But if ${loss}, and nobody has moved its group or read in its place,`
+    return `${name} is stopped. You need to ${step}`
+  return `${name} is stopped, so its events may simply wait at the broker, and usually you only need to start it. But if ${loss}, and nobody has moved its group or read in its place, ${step}`
 }

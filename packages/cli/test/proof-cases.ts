@@ -97,6 +97,18 @@ export const proofCases: Readonly<Record<string, Case>> = {
     counts: { handled: 1, unknown: 1 },
     says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
   },
+  'damage is reported, someone has moved the group since, and a later loss has left a late event': {
+    ...oneLost,
+    first: reads('orders', 'position'),
+    async last(ends) {
+      await ends.send('c1 c2')
+      await ends.deliver('c2')
+      await reportDamage(ends)
+    },
+    code: 1,
+    counts: { handled: 2, unknown: 1, missing: 1 },
+    says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
+  },
   'the consumer does not read a topic': {
     ...oneLost,
     first: inOutbox(`topic = 'mails' where id = 2`),
