@@ -4,6 +4,13 @@ import { inboxName } from './consumers.ts'
 import type { Inbox } from './places.ts'
 import type { WholeConsumer } from './whole-consumer.ts'
 
+/** The events that an old backup lacks can count as unknown, and the usual repair does not copy those. */
+export function stoppedAction({ needsRepair, counts: { unknown = 0 } }: DeliveryReport): string {
+  if (unknown === 0) return needsRepair === true ? 'The steps below say when to start it.' : 'Start the consumer.'
+  const otherwise = needsRepair === true ? 'the steps below say when to start it' : 'start the consumer'
+  return `If its database was restored and it should have the unknown events, follow the recipes for an old backup BEFORE you start it. Otherwise ${otherwise}.`
+}
+
 /**
  * Says when to start the stopped inboxes of a consumer that may need a repair. In two cases they must first read their backlog
  * with paused topics: the broker may have events that the outbox has deleted, which must come before all copies, or several inboxes are
@@ -31,11 +38,18 @@ export function stepsAroundRepair(
       ? `${firstStep('pause every topic that it reads', names, isSharded, report)}:`
       : `${names} are stopped. Pause every topic that they read BEFORE you start them, so that no later event takes effect first:`,
     ...forEachTopic('pause', { reason: 'repair' }),
+    'Only the compared topics are listed here, so treat any other topics in the same way.',
     `Then start ${isSharded ? 'each inbox that is not retired' : 'it'}, and let it read its backlog, until the line "at the broker" of ${statuses} has stayed at 0, or at its usual level, for two minutes. If that line stays "unknown", ask the broker itself.`,
     report.hasExpired === true &&
       "Do not repair earlier, because the broker may still have events that the outbox has deleted, and the copies would overtake them. If the broker has lost such events too, you have to apply their changes yourself before you resume the topics, as in the recipe for a backup that is older than the outbox's events.",
   ].filter((line) => line !== false)
-  return { before, after: ['When the repair has succeeded, resume the topics:', ...forEachTopic('resume', {})] }
+  return {
+    before,
+    after: [
+      'When you have finished the repair for each outbox that publishes to this consumer, resume the topics:',
+      ...forEachTopic('resume', {}),
+    ],
+  }
 }
 
 /** Says under which condition a stopped inbox needs `action` before its start. The text has no final punctuation. */

@@ -109,6 +109,15 @@ export const proofCases: Readonly<Record<string, Case>> = {
     counts: { handled: 2, unknown: 1, missing: 1 },
     says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
   },
+  'a stopped consumer has a report of damage and unknown events, and its topics are named': {
+    ...oneLost,
+    first: reads('orders', 'position'),
+    last: (ends) => reportDamage(ends).then(() => ends.replica.stop()),
+    flags: ['--topic', 'orders'],
+    code: 1,
+    counts: { handled: 1, unknown: 1 },
+    says: /^(?=.*dealt with all missing, waiting and unknown events)(?=.*old backup BEFORE you start it)/s,
+  },
   'the consumer does not read a topic': {
     ...oneLost,
     first: inOutbox(`topic = 'mails' where id = 2`),
