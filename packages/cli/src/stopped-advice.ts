@@ -24,12 +24,8 @@ export function stepsAroundRepair(
   if (stopped.length === 0) return { before: [], after: [] }
   const [isOne, isSharded] = [stopped.length === 1, inboxes.length > 1]
   const names = stopped.map((inbox) => inboxName(inbox.consumer)).join(' and ')
-  if (isOne && report.hasExpired !== true) {
-    const otherwise =
-      ' Otherwise start it unless it is retired, and let it catch up first, because a wrong route would give its waiting events to a second inbox.'
-    const line = `${firstStep('repair it', names, isSharded, report)}.`
-    return { before: [isSharded ? line + otherwise : line], after: [] }
-  }
+  if (isOne && report.hasExpired !== true)
+    return { before: [`${firstStep('repair it', names, isSharded, report)}.`], after: [] }
   const forEachTopic = (verb: 'pause' | 'resume', flags: object): string[] =>
     stopped.flatMap((inbox) => report.topics.map((topic) => `  ${at(inbox).command(verb, { topic, ...flags })}`))
   const statuses = stopped.map((inbox) => `\`${at(inbox).command('status', {})}\``).join(' and ')
@@ -46,7 +42,7 @@ export function stepsAroundRepair(
   return {
     before,
     after: [
-      'When you have finished the repair for each outbox that publishes to this consumer, resume the topics:',
+      'When the consumer has all events that it should get, from each of its outboxes, resume the topics:',
       ...forEachTopic('resume', {}),
     ],
   }
@@ -56,7 +52,8 @@ export function stepsAroundRepair(
 function firstStep(action: string, name: string, isSharded: boolean, { counts, beforeHeld }: DeliveryReport): string {
   const step = `${action} BEFORE you start it, so that no later event takes effect first`
   const loss = 'its database was restored or the broker may have lost or deleted some of its messages'
-  if (isSharded) return `${name} is stopped. If ${loss}, ${step}`
+  if (isSharded)
+    return `${name} is stopped. Unless it is retired, you usually start it and let it catch up first, because a repair with a wrong route would give its waiting events to a second inbox. But if ${loss}, ${step}`
   if (counts.missing + (beforeHeld?.absent ?? 0) + (beforeHeld?.behindHeld ?? 0) > 0)
     return `${name} is stopped. You need to ${step}`
   return `${name} is stopped, so its events may simply wait at the broker, and usually you only need to start it. But if ${loss}, and nobody has moved its group or read in its place, ${step}`
