@@ -77,7 +77,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await billing.settle(await shop.publish(20))
       await billing.stop()
       const url = (await restore()).url('billing')
-      await commands.next({ BILLING_URL: url })
+      expect(await commands.next({ BILLING_URL: url })).toContain('orders is paused')
       await billing.deploy({ url, acceptsGaps: true })
       await billing.received()
       const lists = await commands.next()
@@ -85,7 +85,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
       // The repair gets some events to copy, as it does while producers keep writing.
       await leaveBacklog(production)
       await commands.next()
-      await commands.next()
+      expect(await commands.next()).toContain('orders is resumed')
       await billing.deploy()
     },
   },
