@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { FailureKind, OutboxEvent, Publisher } from '@inorder/core'
 import { startFauxqs } from '@inorder/harness'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { sqsFifoPublisher, type SqsFifoPublisherOptions } from '../src/index.ts'
 import { type Fault, type SentEntry } from './sqs-proxy.ts'
 import { configFor, patience, publishAll, run } from './fixture.ts'
@@ -171,9 +171,13 @@ describe('sqsFifoPublisher with a service that fails', async () => {
     const { publisher } = await open({ concurrency: 20 })
     const warning = new AbortController()
     const warned = once(process, 'warning', { signal: warning.signal }).catch(() => undefined)
-    const large = Buffer.alloc(600_000, 'x')
-    const keys = Array.from({ length: 20 }, (_, number) => `large ${number}`)
-    await Promise.all(keys.map((key) => publishAll(publisher, run(1, { key, payload: large }))))
+    // 200 keys fill 20 batches. The proxy answers none until it has all of them, so all are in flight at once.
+    const after = vi.waitFor(() => expect(sqsProxy.batches).toHaveLength(20), 10_000)
+    failBatches(() => ({ after }))
+    await Promise.all([
+      after,
+      ...Array.from({ length: 200 }, (_, key) => publishAll(publisher, run(1, { key: `${key}` }))),
+    ])
     setImmediate(() => warning.abort())
     expect(await warned).toBeUndefined()
   })
