@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { FailureKind, OutboxEvent, Publisher } from '@inorder/core'
 import { startFauxqs } from '@inorder/harness'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { sqsFifoPublisher, type SqsFifoPublisherOptions } from '../src/index.ts'
 import { type Fault, type SentEntry } from './sqs-proxy.ts'
 import { configFor, patience, publishAll, run } from './fixture.ts'
@@ -172,7 +172,7 @@ describe('sqsFifoPublisher with a service that fails', async () => {
     const warning = new AbortController()
     const warned = once(process, 'warning', { signal: warning.signal }).catch(() => undefined)
     // 200 keys fill 20 batches. The proxy answers none until it has all of them, so all are in flight at once.
-    const after = vi.waitFor(() => expect(sqsProxy.batches).toHaveLength(20), 10_000)
+    const after = expect.poll(() => sqsProxy.batches, { timeout: 10_000 }).toHaveLength(20)
     failBatches(() => ({ after }))
     await Promise.all([
       after,
