@@ -8,43 +8,6 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
-  {
-    release: 'f9aab752',
-    guard: 'tests',
-    names: ['A=1\nB: 2', 'A=1\nB="2', Buffer.from('# für\nB=ü', 'latin1')].map(
-      (file) =>
-        `packages/cli/test/cli.test.ts: a configuration > in a .env file is refused with its wrong line: ${JSON.stringify(file)}`,
-    ),
-    kind: 'corrected wrong result',
-    reason: 'Applications can read these files, and the refused lines set no variable of Inorder.',
-  },
-  {
-    release: 'f9aab752',
-    guard: 'tests',
-    names: [
-      'packages/cli/test/verify-consumers.test.ts: verify with a consumer > says that events in flight are not judged, in its last line too',
-    ],
-    kind: 'wording',
-    reason: '"Nothing wrong so far" sounded like a result, although the events had not been judged.',
-    checkedBy: {
-      file: 'packages/cli/test/verify-consumers.test.ts',
-      title: 'says that events in flight are not judged, in its last line too',
-    },
-  },
-  {
-    release: 'f9aab752',
-    guard: 'tests',
-    names: ['A consumer has stopped', 'An event is missing'].map(
-      (incident) => `test/scenarios/whole-path/runbook.test.ts: the incident '${incident}' goes as the manual shows`,
-    ),
-    kind: 'wording',
-    reason:
-      'The advice for a stopped consumer begins with its condition, and the last line of `verify` names the topics that it left out.',
-    checkedBy: {
-      file: 'test/scenarios/whole-path/runbook.test.ts',
-      title: 'the incident $heading goes as the manual shows',
-    },
-  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {
