@@ -54,7 +54,7 @@ async function shop() {
 const [enqueueSql = '', triggerSql = ''] = publish.section('From SQL and other languages').blocks('sql')
 
 describe('a payment that is sent twice takes effect once', () => {
-  test.each(['Enqueue an event', 'Use a transaction that you already have', 'Enqueue an event only once'])(
+  test.each(['Enqueue an event', 'Use a transaction that you already have', 'If the request changes an existing row'])(
     'with the sample of "%s"',
     async (heading) => {
       const order = await shop()
@@ -89,11 +89,31 @@ describe('a payment that is sent twice takes effect once', () => {
 
 test('a request with an event id keeps its place before a concurrent change, and its retry does not undo that change', async () => {
   const order = await shop()
-  const pay = order.request('Enqueue an event only once')
+  const pay = order.request('If the request changes an existing row')
   const cancel = `update orders set status = 'cancelled'; select outbox.enqueue('orders', '7', '{}', 'order.cancelled')`
   await order.contest(pay, () => order.pool.query(cancel))
   await pay()
   expect([await order.status(), await order.consume()]).toEqual(['cancelled', ['order.paid', 'order.cancelled']])
+})
+
+test('a repeated request gets the order that it created, even after that order has changed, and other contents are refused', async () => {
+  const order = await shop()
+  const section = publish.section('If the request creates a row')
+  await order.pool.query(`delete from orders; ${section.blocks('sql').join('')}`)
+  const placeOrder = await run<(requestKey: string, contents: object) => Promise<number>>(
+    section.blocks('ts'),
+    { outbox: order.open({ events }) },
+    'placeOrder',
+  )
+  const [requestKey, ids] = [randomUUID(), new Array<number>()]
+  const place = async (items = ['book', 'pen']) => ids.push(await placeOrder(requestKey, { total: 10, items }))
+  await order.contest(place, place)
+  await order.pool.query(`update orders set status = 'paid', total = 9`)
+  await place()
+  await expect(place(['cup'])).rejects.toThrow('belongs to another order')
+  await order.consume(billing)
+  expect([ids, await order.orders()]).toEqual([[8, 8, 8], ['8 paid: book,pen']])
+  expect(await order.invoices()).toEqual([{ total: 10, paid_at: null }])
 })
 
 describe('the definitions and the handlers', () => {

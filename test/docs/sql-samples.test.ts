@@ -36,6 +36,14 @@ test('every SQL sample has a test', () => {
   expect(readdirSync(folder).filter((name) => !tests.includes(`'${name}'`))).toEqual([])
 })
 
+test('the column for the idempotency key can be added to a table with orders, and refuses a key that is taken', async () => {
+  const pool = await database()
+  await pool.query(`insert into orders values ('a', 'paid'), ('b', 'paid')`)
+  await run(pool, 'request-key.sql')
+  const sameKey = pool.query('update orders set request_key = (select gen_random_uuid())')
+  await expect(sameKey).rejects.toMatchObject({ code: '23505' })
+})
+
 test('the SQL function writes an event in the transaction of the caller', async () => {
   const pool = await database()
   await pool.query(placedOrderSql)

@@ -18,7 +18,7 @@ export const errorMeanings: Readonly<Record<OutboxErrorCode, { readonly happened
   },
   EVENT_ID_CONFLICT: {
     happened: 'Your event id belongs to an event with another topic, key or payload. Nothing was written.',
-    fix: "If the request is a repetition, its event exists already, so roll back, and keep changing values such as the current time out of the payload. Only a new event may get a new id. If the id comes from a broker and alone identifies the event, pass `{ onDuplicate: 'ignore' }`.",
+    fix: "If the request is a repetition, its event exists already, so roll back. A request that creates a row gets another generated id each time, so [store its idempotency key in a unique column](../manual/4-publish.md#if-the-request-creates-a-row) instead of `eventId`. For a request that changes an existing row, keep values such as the current time out of the payload. Only a new event may get a new id. If the id comes from a broker and alone identifies the event, pass `{ onDuplicate: 'ignore' }`.",
   },
   EVENT_CRASHED: {
     happened:

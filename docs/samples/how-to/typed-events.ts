@@ -39,6 +39,27 @@ try {
   connection.release()
 }
 
+export function placeOrder(requestKey: string, contents: { total: number; items: string[] }): Promise<number> {
+  return outbox.transaction(async (tx) => {
+    const json = JSON.stringify(contents)
+    const inserted = await tx.query(
+      `insert into orders (request_key, request_contents, total, status) values ($1, $2, $3, 'placed')
+       on conflict (request_key) do nothing returning id`,
+      [requestKey, json, contents.total],
+    )
+    const find = 'select id from orders where request_key = $1 and request_contents = $2'
+    const [order] = (await tx.query<{ id: number }>(find, [requestKey, json])).rows
+    if (!order) throw new Error(`The idempotency key ${requestKey} belongs to another order`)
+    // The first request has already written the lines and the event.
+    if (inserted.rows.length === 0) return order.id
+
+    for (const item of contents.items)
+      await tx.query('insert into lines (order_id, item) values ($1, $2)', [order.id, item])
+    await outbox.enqueue(tx, { type: 'order.placed', payload: { id: order.id, total: contents.total } })
+    return order.id
+  })
+}
+
 const repeated = new Error('This request has already taken effect')
 try {
   await outbox.transaction(async (tx) => {

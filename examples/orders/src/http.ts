@@ -76,7 +76,8 @@ export function createApi({ pool, outbox }: ApiParts): Hono {
   /** The lock on the row of the order is what keeps its events in the order of their commits. */
   function cancel(id: string): Promise<boolean> {
     return commit(async (tx) => {
-      const { rows } = await tx.query<{ status: string }>('select status from orders where id = $1 for update', [id])
+      const lock = 'select status from orders where id = $1 for no key update'
+      const { rows } = await tx.query<{ status: string }>(lock, [id])
       if (rows[0]?.status !== 'PAID') return rows.length > 0
       await tx.query(`update orders set status = 'CANCELLED' where id = $1`, [id])
       await outbox.enqueue(tx, { type: 'order.cancelled', payload: { orderId: id } })

@@ -30,6 +30,8 @@ await outbox.transaction(async (tx) => {
 await prisma.$transaction(
   async (tx) => {
     // The row first: its lock makes a second change of this order wait, so their events have an order.
+    // `update` would not take that lock for a nested write, which changes only the order's relations.
+    await tx.$executeRaw`select id from orders where id = ${id} for no key update`
     await tx.order.update({ where: { id }, data: { status: 'paid' } })
     await outbox.enqueue(tx, { topic, key: id, type: 'order.paid', payload: { id } })
   },
