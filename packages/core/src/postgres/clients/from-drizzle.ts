@@ -5,7 +5,7 @@ import { fromPg } from './from-pg.ts'
 import { guardPg } from './guard-pg.ts'
 import { guardPostgresJs } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
-import { lentSessions } from './lent-sessions.ts'
+import { lentSessions, noSessions } from './lent-sessions.ts'
 import { type Begin, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { isPgPool } from './pg-pool.ts'
@@ -72,7 +72,7 @@ export function fromDrizzle<D extends DrizzleDb>(
       return run(begin, { calls, work, guard, check, driver, isSealed: isOnPostgresJs, mayBeNested })
     },
     ...lentSessions(
-      connector ?? own,
+      connector ?? own ?? ('rollback' in db ? noSessions('fromDrizzle', 'the result of drizzle(…)') : undefined),
       'fromDrizzle(db) on this driver',
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),

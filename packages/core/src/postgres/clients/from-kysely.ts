@@ -1,3 +1,4 @@
+import { OutboxError } from '../../contract/errors.ts'
 import type { SqlClient, SqlConnector } from '../../contract/sql-client.ts'
 import { guardKysely as guard, kyselyQuery } from './guard-kysely.ts'
 import { guardedSession, refuseSwallowed } from './guarded-session.ts'
@@ -52,7 +53,7 @@ export function fromKysely<K extends KyselyDb>(
       return guardedSession(kyselyQuery(tx), calls)
     },
     transaction: (db, work) =>
-      libraryTransaction(beginner(db.transaction(), 'execute'), {
+      libraryTransaction(beginner(builderOf(db), 'execute'), {
         calls,
         work,
         guard,
@@ -61,6 +62,20 @@ export function fromKysely<K extends KyselyDb>(
         connector,
       }),
     ...lentSessions(connector, 'fromKysely(db)', 'fromKysely(db, fromPg(pool))'),
+  }
+}
+
+/** Kysely refuses to nest transactions, with an error that names no remedy. A wrapper of the application may allow it. */
+function builderOf(db: KyselyDb): object {
+  try {
+    return db.transaction()
+  } catch (cause) {
+    if (!db.isTransaction) throw cause
+    throw new OutboxError(
+      'OPTIONS_INVALID',
+      'This call begins a transaction, but was given a transaction of Kysely, in which that is not supported. Give it the Kysely instance.',
+      { cause },
+    )
   }
 }
 

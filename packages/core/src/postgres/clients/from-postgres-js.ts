@@ -2,7 +2,7 @@ import { refuseEnded } from '../connection/handle.ts'
 import type { SqlClient, SqlConnector, SqlSession } from '../../contract/sql-client.ts'
 import { guardPostgresJs as guard } from './guard-postgres-js.ts'
 import { guardedSession, refuseSwallowed, type TextQuery } from './guarded-session.ts'
-import { lentSessions } from './lent-sessions.ts'
+import { lentSessions, noSessions } from './lent-sessions.ts'
 import { beginner, libraryTransaction } from './library-transaction.ts'
 import { saysConnectionLost } from './lost-connection.ts'
 import { postgresJsTransaction } from './postgres-js-commit.ts'
@@ -64,9 +64,16 @@ export function fromPostgresJs<S extends PostgresJs>(
       return run(beginner(db, method), { calls, work, guard, check, isSealed: () => true })
     },
     ...(typeof postgres === 'function'
-      ? { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
+      ? ownSessions(sql, postgres)
       : lentSessions(postgres, 'fromPostgresJs(sql)', 'fromPostgresJs(sql, postgres)')),
   }
+}
+
+/** A transaction has no options, and without them postgres.js would connect to its default server. */
+function ownSessions(sql: PostgresJs, postgres: PostgresJsFactory): SqlConnector {
+  if ('savepoint' in sql && (sql as Partial<PostgresJs>).options === undefined)
+    return noSessions('fromPostgresJs', 'the result of postgres(…)')
+  return { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
 }
 
 function session(tx: PostgresJsTransaction): SqlSession {

@@ -20,6 +20,14 @@ export function notATransaction({ handle, open, db }: Calls, got: string): Outbo
   )
 }
 
+/** @returns OPTIONS_INVALID: the function `maker` has got a transaction in place of `wanted`, which has a pool. */
+export function givenATransaction(maker: string, wanted: string): OutboxError {
+  return new OutboxError(
+    'OPTIONS_INVALID',
+    `This call needs its own connection, but ${maker} was given a transaction. Give it ${wanted}.`,
+  )
+}
+
 /** @returns NOT_IN_TRANSACTION: none is open, or it has ended. */
 export function notInTransaction({ open, db }: Calls, cause?: unknown): OutboxError {
   const isOfLibrary = cause !== undefined && sqlState(cause) === undefined
