@@ -82,7 +82,7 @@ describe.skipIf(!available('rabbitmq'))('the requests on the page lead to a paid
   })
 })
 
-test('the test of the handlers passes', async () => {
+test('the tests of the handlers pass', async () => {
   const { how, stdout } = await (await start('handlers.test.ts')).end
-  expect([how, stdout]).toEqual([0, expect.stringContaining('pass 1')])
+  expect([how, stdout]).toEqual([0, expect.stringContaining('pass 2')])
 })

@@ -17,3 +17,15 @@ await test('a payment marks the invoice of its order as paid', async () => {
   const rows = await db.select().from(invoices)
   assert.deepEqual(rows, [{ orderId: 7, total: 10, paid: true }])
 })
+
+await test('the handlers write only through tx', async () => {
+  await db.delete(invoices)
+  await db.insert(invoices).values({ orderId: 7, total: 10 })
+  const before = await db.select().from(invoices)
+  const billing = { client, events, handlers }
+
+  await deliver(billing, { type: 'order.placed', payload: { id: 8, total: 10 } }, { rollBack: true })
+  await deliver(billing, { type: 'order.paid', payload: { id: 7 } }, { rollBack: true })
+
+  assert.deepEqual(await db.select().from(invoices), before)
+})

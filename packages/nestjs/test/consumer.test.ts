@@ -9,6 +9,7 @@ import {
   type StandardSchema,
 } from '@inorder/core'
 import { type Consumer, inBatches } from '@inorder/core/consumer'
+import { deliver } from '@inorder/core/testing'
 import { type MemoryBroker, memoryBroker, memoryPublisher, memoryReceiver } from '@inorder/relay-memory'
 import { type DynamicModule, type INestApplicationContext, Inject, Injectable, Scope } from '@nestjs/common'
 import pg from 'pg'
@@ -278,4 +279,20 @@ describe('a consumer', () => {
       /migrate must be true or false.*outboxes must be a list.*handlers is not an option.*name is required.*useFactory is required/,
     )
   })
+})
+
+test('deliver rolls back a transactional method if the injected outbox begins its transaction', async () => {
+  const pool = await shopPool()
+  const app = await startApplication([outboxModule(pool)], [OrderRows, Shop])
+  const handlers = { carts: () => app.get(Shop).place('order-1') }
+  const event = { topic: 'carts', key: 'order-1', payload: {} }
+
+  const outbox = app.get<InorderOutbox<pg.PoolClient>>(InorderOutbox)
+  const client = fromPg(pool)
+  client.transaction = (_db, work) => outbox.transaction(work)
+  await deliver({ client, handlers }, event, { rollBack: true })
+
+  expect(await committed(pool)).toEqual({ orders: [], events: [] })
+  await deliver({ client, handlers }, event)
+  expect(await committed(pool)).toEqual({ orders: ['order-1'], events: ['order-1'] })
 })

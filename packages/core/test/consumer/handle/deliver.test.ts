@@ -49,7 +49,7 @@ it.each<[string, (typeof handlers)['placed']]>([
   ['no customer', () => Promise.reject(new TypeError('no customer'))],
   ['no stock', () => Promise.reject(permanent(new Error('no stock')))],
   ['COMMIT', (_, { tx }) => tx.query('commit')],
-  ['handlerTimeoutMs', (_, { signal }) => once(signal, 'abort')],
+  ['handlerTimeoutMs. If your handlers compute, lower concurrency', (_, { signal }) => once(signal, 'abort')],
   ['read event.payload', (event) => readJson(event as never)],
   ['not JSON', () => readJson({ payload: Buffer.from('<a/>') })],
 ])('rolls back, and rejects with "%s"', async (text, fail) => {
@@ -59,9 +59,31 @@ it.each<[string, (typeof handlers)['placed']]>([
       await fail?.(event, context)
     },
   }
-  await expect(deliver({ client, events, handlers: failing, handlerTimeoutMs: 2000 }, placed)).rejects.toThrow(text)
+  const options = { client, events, handlers: failing, handlerTimeoutMs: 2000 }
+  await Promise.all([{}, { rollBack: true }].map((end) => expect(deliver(options, placed, end)).rejects.toThrow(text)))
   expect(await invoices()).toEqual([])
 })
+
+it('with rollBack, leaves only what a handler has written through the pool', async () => {
+  const mistaken: typeof handlers = {
+    async placed(event, context) {
+      await handlers.placed?.(event, context)
+      await pool.query(`insert into invoices values ('outside', 1)`)
+    },
+  }
+  await deliver({ client, events, handlers: mistaken }, placed, { rollBack: true })
+  expect(await invoices()).toEqual([{ key: 'outside', total: 1 }])
+})
+
+it.each([{ rollback: true }, { rollBack: 'yes' }, true])(
+  'refuses the third argument %j, and runs no handler',
+  async (end) => {
+    await expect(deliver({ client, events, handlers }, placed, end as never)).rejects.toMatchObject({
+      code: 'OPTIONS_INVALID',
+    })
+    expect(await invoices()).toEqual([])
+  },
+)
 
 it.each([
   ['would skip', { ...placed, type: 'deleted' }],

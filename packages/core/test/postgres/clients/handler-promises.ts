@@ -94,6 +94,20 @@ export function handlerPromises(
     expect(await orderIds(shop)).toEqual([1, 2])
   })
 
+  it('leaves only its writes outside tx when deliver rolls back', async () => {
+    await using shop = await openShop(open, 8)
+    const { library, outbox } = shop
+    const input = { topic: 'orders', key: 'a', payload: null }
+    async function orders(_: unknown, { tx }: { tx: unknown }): Promise<void> {
+      await library.insertOrder(tx, 1)
+      await outbox.enqueue(tx, input)
+      await shop.admin.query('insert into orders values (2)')
+    }
+    await deliver({ client: library.client, handlers: { orders } }, input, { rollBack: true })
+    expect(await orderIds(shop)).toEqual([2])
+    expect(await shop.take()).toEqual({ orders: 1, events: 0 })
+  })
+
   it('enqueues nothing later, although its connection is in the next transaction', async () => {
     await using shop = await openShop(open, 8)
     const handles: unknown[] = []
