@@ -90,6 +90,9 @@ catalogs:
     '@opentelemetry/sdk-metrics':
       specifier: 2.12.0
       version: 2.12.0
+    '@opentelemetry/sdk-trace':
+      specifier: 2.12.0
+      version: 2.12.0
     '@opentelemetry/sdk-trace-base':
       specifier: 2.12.0
       version: 2.12.0
@@ -530,13 +533,19 @@ importers:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.1
+      '@opentelemetry/context-async-hooks':
+        specifier: 'catalog:'
+        version: 2.12.0(@opentelemetry/api@1.9.1)
+      '@opentelemetry/core':
+        specifier: 'catalog:'
+        version: 2.12.0(@opentelemetry/api@1.9.1)
       '@opentelemetry/exporter-prometheus':
         specifier: 'catalog:'
         version: 0.223.0(@opentelemetry/api@1.9.1)
       '@opentelemetry/sdk-metrics':
         specifier: 'catalog:'
         version: 2.12.0(@opentelemetry/api@1.9.1)
-      '@opentelemetry/sdk-trace-node':
+      '@opentelemetry/sdk-trace':
         specifier: 'catalog:'
         version: 2.12.0(@opentelemetry/api@1.9.1)
       '@platformatic/kafka':
@@ -932,12 +941,6 @@ importers:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.1
-      '@opentelemetry/exporter-prometheus':
-        specifier: 'catalog:'
-        version: 0.223.0(@opentelemetry/api@1.9.1)
-      '@opentelemetry/sdk-metrics':
-        specifier: 'catalog:'
-        version: 2.12.0(@opentelemetry/api@1.9.1)
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5

@@ -6,7 +6,7 @@ const CLIENTS = {
   '@inorder/relay-sqs-fifo': ['@aws-sdk/client-sqs', '@aws-sdk/client-sns'],
   '@inorder/relay-rabbitmq': ['amqplib'],
   '@inorder/relay-redis-streams': ['ioredis'],
-  '@inorder/telemetry': ['@opentelemetry/api', '@opentelemetry/exporter-prometheus', '@opentelemetry/sdk-metrics'],
+  '@inorder/telemetry': ['@opentelemetry/api'],
   '@inorder/nestjs': ['@nestjs/common', '@nestjs/core'],
 }
 

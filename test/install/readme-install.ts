@@ -1,8 +1,16 @@
 import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { freshDatabase, type Program, runCommand, startCommand, startRedis } from '@inorder/harness'
+import {
+  freshDatabase,
+  type Program,
+  runCommand,
+  type Runtime,
+  runtimeProgram,
+  startCommand,
+  startRedis,
+} from '@inorder/harness'
 import { ownFiles } from '../../tools/text-checks.mjs'
 import { commitAll } from './commit-all.ts'
 
@@ -21,7 +29,8 @@ export interface EmptyProject extends AsyncDisposable {
   publish(program: string): Promise<unknown>
 }
 
-export async function openEmptyProject(): Promise<EmptyProject> {
+/** @param runtime is the Node.js, with its npm, that runs the commands. By default, that is the Node.js of the tests. */
+export async function openEmptyProject(runtime?: Runtime): Promise<EmptyProject> {
   const place = await mkdtemp(join(tmpdir(), 'inorder-install-'))
   const [origin, folder] = [join(place, 'origin.git'), join(place, 'my shop')]
   await mkdir(folder)
@@ -32,10 +41,10 @@ export async function openEmptyProject(): Promise<EmptyProject> {
   const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
     packageManager: string
   }
+  const path = (process.env.PATH ?? '').split(delimiter).filter((each) => !each.startsWith(root))
+  if (runtime !== undefined) path.unshift(dirname(await runtimeProgram(runtime)))
   const env = {
-    PATH: process.env.PATH?.split(delimiter)
-      .filter((each) => !each.startsWith(root))
-      .join(delimiter),
+    PATH: path.join(delimiter),
     NODE_PATH: undefined,
     INIT_CWD: undefined,
     npm_config_audit: 'false',

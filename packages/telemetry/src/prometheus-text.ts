@@ -1,15 +1,20 @@
-import type { MeterProvider } from '@opentelemetry/api'
-import { PrometheusSerializer } from '@opentelemetry/exporter-prometheus'
-import {
-  AggregationTemporality,
-  InstrumentType,
-  MeterProvider as SdkMeterProvider,
-  MetricReader,
-} from '@opentelemetry/sdk-metrics'
+// These metrics are collected without the SDK of OpenTelemetry. Each major version of that SDK demands its own version of
+// `@opentelemetry/api`, which a project can have only once, so our choice of an SDK would conflict with the project's choice. A range with
+// both majors does not help, because npm takes the newest version even if the project has the other one.
+
+import type {
+  BatchObservableCallback,
+  BatchObservableResult,
+  Meter,
+  MeterProvider,
+  MetricOptions,
+  Observable,
+} from '@opentelemetry/api'
+import { PrometheusMetric } from './prometheus-metric.ts'
 
 /** The metrics of this process for Prometheus. */
 export interface PrometheusText {
-  /** For `createTelemetry({ meterProvider })`. */
+  /** For `createTelemetry({ meterProvider })`. Its meter has only the methods that `instruments.ts` calls. */
   readonly meterProvider: MeterProvider
   /** The answer to `GET /metrics`, of the content type `prometheusContentType`. */
   text(): Promise<string>
@@ -18,44 +23,46 @@ export interface PrometheusText {
 
 export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8'
 
-/** The conventions have no unit in this name, and Prometheus needs one. */
-const operationDuration = 'messaging.client.operation.duration'
-
-/** Of one metric. The SDK's 2,000 would drop the label `outbox` from the 286th outbox on, which has seven states. */
-const mostSeries = 100_000
-
 export function createPrometheusText(): PrometheusText {
-  const reader = new PrometheusReader({ cardinalitySelector: () => mostSeries })
-  const meterProvider = new SdkMeterProvider({
-    readers: [reader],
-    views: [{ instrumentName: operationDuration, name: `${operationDuration}.seconds` }],
-  })
-  const serializer = new PrometheusSerializer(undefined, false, undefined, true, true)
-  return {
-    meterProvider,
-    async text() {
-      const { resourceMetrics, errors } = await reader.collect()
-      if (errors.length > 0) throw new AggregateError(errors, 'Some metrics could not be read')
-      return serializer.serialize(resourceMetrics)
+  const metrics = new Map<string, PrometheusMetric>()
+  const gauges = new Map<Observable, PrometheusMetric>()
+  const callbacks = new Set<BatchObservableCallback>()
+  let isClosed = false
+
+  function metricOf(name: string, options?: MetricOptions): PrometheusMetric {
+    const metric = metrics.get(name) ?? new PrometheusMetric(name, options?.advice?.explicitBucketBoundaries ?? [])
+    metrics.set(name, metric)
+    return metric
+  }
+
+  const meter: Partial<Meter> = {
+    createCounter: metricOf,
+    createHistogram: metricOf,
+    createObservableGauge(name) {
+      // Our gauges are observed only in batches, so a gauge needs nothing but an identity.
+      const gauge = {} as Observable
+      gauges.set(gauge, metricOf(name))
+      return gauge
     },
-    close: () => meterProvider.shutdown(),
-  }
-}
-
-/**
- * Reads on demand. For a cumulative gauge that is no longer observed, such as the backlog in a process that stopped
- * sampling, the SDK keeps returning the last value. With delta temporality it returns current values only.
- */
-class PrometheusReader extends MetricReader {
-  override selectAggregationTemporality(type: InstrumentType): AggregationTemporality {
-    return type === InstrumentType.OBSERVABLE_GAUGE ? AggregationTemporality.DELTA : AggregationTemporality.CUMULATIVE
+    addBatchObservableCallback: (callback) => void callbacks.add(callback),
+    removeBatchObservableCallback: (callback) => void callbacks.delete(callback),
   }
 
-  protected override onShutdown(): Promise<void> {
-    return Promise.resolve()
-  }
-
-  protected override onForceFlush(): Promise<void> {
-    return Promise.resolve()
+  return {
+    meterProvider: { getMeter: () => meter as Meter },
+    async text() {
+      if (isClosed) throw new Error('The metrics are closed. Read them before you call close().')
+      const observations: Parameters<BatchObservableResult['observe']>[] = []
+      for (const callback of callbacks)
+        await callback({ observe: (...observation) => void observations.push(observation) })
+      // A series that is no longer observed must disappear, or an alert would keep firing for a backlog that is gone.
+      for (const metric of gauges.values()) metric.clear()
+      for (const [gauge, value, labels] of observations) gauges.get(gauge)?.set(value, labels)
+      return [...metrics.values()].map((metric) => metric.text()).join('') || '# no registered metrics'
+    },
+    close() {
+      isClosed = true
+      return Promise.resolve()
+    },
   }
 }

@@ -1,4 +1,4 @@
-// The entry point `@inorder/telemetry/prometheus`. Only it needs the SDK and the exporter of OpenTelemetry.
+// This is the entry point `@inorder/telemetry/prometheus`.
 
 import { once } from 'node:events'
 import { createServer } from 'node:http'

@@ -4,7 +4,7 @@ import * as prometheus from '@inorder/telemetry/prometheus'
 import { messageOf } from '../message-of.ts'
 import type { Answer } from './http-routes.ts'
 
-/** The Prometheus metrics of a relay process. Load it only on demand: the SDK of OpenTelemetry takes time to load. */
+/** The Prometheus metrics of a relay process. Load it only on demand, because most commands need no telemetry. */
 export interface Metrics extends AsyncDisposable {
   /** The publisher, with the metrics of its calls. */
   publisher(inner: Publisher): Publisher
