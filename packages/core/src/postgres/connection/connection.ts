@@ -75,10 +75,17 @@ export async function withConnection<T>(
   }
 }
 
+class Silence extends Error {}
+
 /** The error of a wait that has reached its deadline. */
 export function silenceError(during: ErrorContext['during'], ms: number, afterOutage?: string): unknown {
   const what = during === 'login' ? 'no connection was opened or became free' : 'it did not answer'
-  return explainConnection(new Error(`${what} within ${String(ms)} ms`), { during, afterOutage })
+  return explainConnection(new Silence(`${what} within ${String(ms)} ms`), { during, afterOutage })
+}
+
+/** Whether this error comes from `silenceError`, and not from the server or the network. */
+export function isSilence(error: unknown): boolean {
+  return error instanceof Error && error.cause instanceof Silence
 }
 
 async function close(connection: SqlConnection): Promise<void> {

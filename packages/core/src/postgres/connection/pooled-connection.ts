@@ -33,6 +33,8 @@ export class PooledConnection implements Lent {
   /** Names of its prepared statements. */
   readonly prepared: Set<string> = new Set()
   usedAt = 0
+  /** When one of its statements last succeeded. */
+  answeredAt = 0
   readonly #options: PooledConnectionOptions
   readonly #ended = new AbortController()
   #connection: Connection | undefined
@@ -137,7 +139,9 @@ export class PooledConnection implements Lent {
     if (name !== undefined && this.#prepares) this.prepared.add(name)
     try {
       if (this.#connection === undefined) throw new TypeError('The connection is not ready.')
-      return await this.#connection.run(this.#prepares ? statement : unnamed, this.#timeoutMs)
+      const answer = await this.#connection.run(this.#prepares ? statement : unnamed, this.#timeoutMs)
+      this.answeredAt = performance.now()
+      return answer
     } catch (error) {
       if (sqlFault(error) === 'connection') await this.close(error)
       throw error
