@@ -21,6 +21,8 @@ export interface Key {
   /** The line that it was last in, and the topic of its first event then. */
   readonly route: Route | undefined
   readonly topic: string
+  /** The id of its newest live event, unless the key has since had to join a backlog. `live-lines.ts` has the rule. */
+  readonly liveId: string | undefined
   /** The uncounted attempts of its first event. */
   readonly unknown: UnknownTries | undefined
   /** The set of `places.ts` that it is in. Only that file changes it. */
@@ -38,6 +40,8 @@ export interface Route {
   readonly destination: string
   /** A topic with its own rate limit. It has its own line at each destination, so that it delays no other topic. */
   readonly topic?: string | undefined
+  /** This is the short line for live keys, which takes turns with the long line of the same destination and topic. */
+  readonly isLive?: true
 }
 
 /** Where the events behind the queue of a key come from. */
@@ -79,8 +83,8 @@ export function reasonOf({ turn, source }: Key): Reason | undefined {
 }
 
 /** Unique for each line. */
-export function reasonOfRoute({ destination, topic = '' }: Route): Reason {
-  return `destination ${String(topic.length)} ${topic}${destination}`
+export function reasonOfRoute({ destination, topic = '', isLive }: Route): Reason {
+  return `destination ${isLive ? 'live ' : ''}${String(topic.length)} ${topic}${destination}`
 }
 
 export function delayOf({ source }: Key): Delayed | undefined {

@@ -1,8 +1,10 @@
+import { createRandom } from '@inorder/harness'
 import { expect, it, vi } from 'vitest'
 import { firstLane, slotCount } from '../../../src/postgres/schema/lane.ts'
 import { Isolation } from '../../../src/relay/lease/isolation.ts'
 import { createSlotTable } from '../../../src/relay/lease/slot-table.ts'
 import { usualLimits } from '../../../src/relay/limits.ts'
+import type { Batch } from '../../../src/relay/schedule/in-flight.ts'
 import type { Key } from '../../../src/relay/schedule/key.ts'
 import type { Keys } from '../../../src/relay/schedule/keys.ts'
 import { createRateBudget } from '../../../src/relay/schedule/rate-budget.ts'
@@ -110,3 +112,40 @@ it('an unavailable destination costs nothing until its probe is due', () => {
   expect(startedLanes(scheduler, 101)).toEqual(dead.slice(0, 2).map(({ lane }) => lane))
   expect(asked).toHaveBeenCalledTimes(2)
 })
+
+it.each([1, 2, 3, 4, 5, 6])(
+  'a backlog shares its turns with a lasting flood of new keys, and finishes (seed %i)',
+  (seed) => {
+    const [random, backlog] = [createRandom(seed), 3000]
+    const scheduler = someScheduler()
+    const { keys } = scheduler
+    const calls: Batch[] = []
+    const done = { backlog: 0, live: 0 }
+    let lastId = 0
+    /** Each key has one event, whose id is also its lane. */
+    function poll(events: number, as: 'live' | 'backlog', now: number): void {
+      for (const lane of Array.from({ length: events }, () => String(++lastId)))
+        keys.arrived({ group: 0, scan: 'new', lane, waitsMs: null, row: eventRow(lane, { readAt: now }) }, now, as)
+      for (const key of keys.places.filled) keys.lineUp(key)
+    }
+    poll(backlog, 'backlog', 0)
+    for (let now = 0; done.backlog < backlog && now < 100_000; now += 20) {
+      // Three times as many keys arrive as the destination takes.
+      poll(random.below(31), 'live', now)
+      if (random.chance(0.01)) keys.shed('usual')
+      for (const key of random.chance(0.5) ? keys.due(now) : [])
+        keys.read(key, { lane: key.lane, rows: [eventRow(key.lane, { readAt: now })], waitsMs: null }, 2, now)
+      calls.push(...scheduler.next(now).batches)
+      keys.trim(now)
+      for (const batch of calls.splice(0, random.below(11))) {
+        scheduler.answered(batch, 1, now)
+        keys.answered(batch.key, undefined)
+        scheduler.release(batch, batch.rows)
+        done[Number(batch.key.lane) <= backlog ? 'backlog' : 'live'] += 1
+      }
+    }
+    expect(done.backlog).toBe(backlog)
+    expect(done.live).toBeGreaterThan(0.7 * backlog)
+    expect(done.live).toBeLessThan(1.3 * backlog)
+  },
+)
