@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Relay, RunResult } from '../../src/index.ts'
+import { runPg } from '../../src/postgres/clients/pg-statement.ts'
+import { KnownAnswers } from '../../src/postgres/connection/known-answers.sql.ts'
+import { namesOf } from '../../src/postgres/schema/names.ts'
+import { heartbeatStatement, readHeartbeat } from '../../src/relay/lease/slots.sql.ts'
 import { type OutboxFixture, outboxFixture } from '../support/outbox-fixture.ts'
 import { testPublisher } from '../support/test-publisher.ts'
 
@@ -36,6 +40,33 @@ describe('a relay without its broker', () => {
       expect.stringMatching(/has stepped aside.*wrong password/),
       expect.stringContaining('works again'),
     ])
+  })
+
+  it('learns from its heartbeat whether another relay has succeeded, and counts an older relay as busy', async () => {
+    await using fixture = await outboxFixture()
+    const other = await fixture.polling(options)
+    async function otherIdleMs(): Promise<number | null> {
+      const known = new KnownAnswers().to('heartbeat')
+      const lease = { group: 'default', relay: 'sick', leaseMs: 1, beatMs: 1, renewal: true, processId: undefined }
+      const statement = heartbeatStatement(namesOf('outbox'))({
+        ...lease,
+        known,
+        state: { trouble: { phase: 'failing' } },
+      })
+      const answer = readHeartbeat((await runPg(fixture.pool, statement)).rows, known)
+      return answer.isOtherWell ? answer.otherIdleMs : Number.NaN
+    }
+    await expect.poll(otherIdleMs).toBeNull()
+    await enqueueRound(fixture, 1)
+    await expect.poll(otherIdleMs).toBeGreaterThan(options.leaseMs)
+    const { rows } = await fixture.pool.query<{ state: object }>(`select state - 'idleMs' state from outbox.relays`)
+    await other.stop()
+    await fixture.pool.query(
+      `insert into outbox.relays (id, relay_group, host, pid, version, expires_at, renewals, state)
+       values ('older', 'default', 'host', 1, '0.5.0', now() + interval '1 hour', 1, $1)`,
+      [rows[0]?.state],
+    )
+    expect(await otherIdleMs()).toBe(0)
   })
 
   it('that has never connected takes no keys, unless it is the last relay', async () => {

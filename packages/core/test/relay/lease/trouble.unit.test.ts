@@ -78,6 +78,24 @@ describe('a relay next to a relay that is well', () => {
     expect(phases(untilAside, ...periods)).toBe(`failing 0, aside 10, ${later}`)
   })
 
+  const afterSuccess = (otherIdleMs: number): TroubleNews => ({
+    kind: 'heartbeat',
+    hasOthers: true,
+    isOtherWell: true,
+    otherIdleMs,
+  })
+
+  it('steps aside only after six leases if the other relay has been idle since its first failure', () => {
+    expect(phases([1, ...twoKeys(), afterSuccess(1)], [60, ...twoKeys(), afterSuccess(Infinity)])).toBe(
+      'failing 0, aside 60',
+    )
+  })
+
+  it('steps aside earlier if it keeps failing after a single success of the other relay', () => {
+    const failing = [20, ...twoKeys(), afterSuccess(Infinity)] as const
+    expect(phases(failing, [1, afterSuccess(0)], failing)).toBe('failing 0, aside 26')
+  })
+
   it('does not count the failures of a time without heartbeats', () => {
     expect(phases([1, heartbeat()], [30, ...twoKeys()], [5, ...twoKeys(), heartbeat()])).toBe('failing 1')
   })
@@ -138,6 +156,72 @@ describe.each(Array.from({ length: 12 }, (_, seed) => [2 + (seed % 3), seed]))(
     it('move no slot if all fall sick and recover within three seconds of each other', () => {
       const { relays } = simulate(seed, size, (relay, now) => (now + 1000 * relay) % 200_000 > 100_000)
       expect(relays.flatMap(({ turns }) => turns)).toEqual([])
+    })
+  },
+)
+
+interface QuietRelay {
+  trouble: Trouble
+  succeededAt: number
+  /** The other relays see only what its last heartbeat has stored. */
+  stored: { readonly isWell: boolean; readonly succeededAt: number }
+  beatAt: number
+  /** Each call ends at its time, with its outcome. */
+  calls: { readonly lane: string; readonly attempt: number; readonly endsAt: number; readonly fails: boolean }[]
+}
+
+interface SparseTraffic {
+  readonly perMinute: number
+  /** How long a call takes if it fails. */
+  readonly failureMs: number
+  readonly isSick: (relay: number, now: number) => boolean
+}
+
+/** Plays 10 minutes of three relays, whose events arrive at random, each with a new key. Returns the first relay that steps aside. */
+function firstAside(seed: number, { perMinute, failureMs, isSick }: SparseTraffic): number | undefined {
+  const [random, stepMs] = [createRandom(seed), 250]
+  const idle = { trouble: noTrouble, succeededAt: -Infinity, stored: { isWell: true, succeededAt: -Infinity } }
+  const relays = [0, 1, 2].map((): QuietRelay => ({ ...idle, beatAt: random.below(3000), calls: [] }))
+  for (let now = 0; now < 600_000; now += stepMs)
+    for (const [index, relay] of relays.entries()) {
+      function call(lane: string, attempt: number, at: number): void {
+        const fails = isSick(index, at)
+        relay.calls.push({ lane, attempt, fails, endsAt: at + (fails ? failureMs : 0) })
+      }
+      if (random.chance((perMinute * stepMs) / 60_000 / relays.length)) call(String(now), 1, now)
+      const ended = relay.calls.filter(({ endsAt }) => endsAt <= now)
+      relay.calls = relay.calls.filter(({ endsAt }) => endsAt > now)
+      for (const { lane, attempt, fails } of ended) {
+        relay.trouble = nextTrouble(relay.trouble, fails ? failure(lane) : success, now, leaseMs)
+        // This is the default backoff, which doubles from a second up to a minute, and of which a random part is left out.
+        if (fails) call(lane, attempt + 1, now + Math.min(60_000, 500 * 2 ** attempt) * (1 - random.next() / 2))
+        else relay.succeededAt = now
+      }
+      if (now < relay.beatAt) continue
+      const well = relays.filter((other) => other !== relay && other.stored.isWell)
+      const otherIdleMs = now - Math.max(...well.map(({ stored }) => stored.succeededAt))
+      relay.stored = { isWell: relay.trouble.phase === 'well', succeededAt: relay.succeededAt }
+      const news = { kind: 'heartbeat', hasOthers: true, isOtherWell: well.length > 0, otherIdleMs } as const
+      relay.trouble = nextTrouble(relay.trouble, news, now, leaseMs)
+      relay.beatAt = now + leaseMs / 3
+      if (relay.trouble.phase === 'aside') return index
+    }
+  return undefined
+}
+
+describe.each([6, 12, 30].flatMap((perMinute) => [0, 5500].map((failureMs) => ({ perMinute, failureMs }))))(
+  'three relays with $perMinute events a minute, whose failures take $failureMs ms',
+  (traffic) => {
+    const play = (isSick: SparseTraffic['isSick']): (number | undefined)[] =>
+      Array.from({ length: 200 }, (_, seed) => firstAside(seed, { ...traffic, isSick }))
+
+    it('blame a relay in at most 4 of 200 shared outages of 40 seconds', () => {
+      const blamed = play((_, now) => now >= 60_000 && now < 100_000).filter((relay) => relay !== undefined)
+      expect(blamed.length).toBeLessThanOrEqual(4)
+    })
+
+    it('send a relay aside that is sick alone', () => {
+      expect(new Set(play((relay) => relay === 1))).toEqual(new Set([1]))
     })
   },
 )
