@@ -3,6 +3,8 @@ import { type Benchmark, type BenchmarkContext, type BenchmarkResult, wanted } f
 import { buildPackages, otherCheckout, repository } from './build-packages.ts'
 import { type Figure, rounded, shareTarget } from './figure.ts'
 import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
+import { measureFarKafka } from './pipeline/far-kafka.ts'
+import { measureImports } from './pipeline/import.ts'
 import type { Measured } from './pipeline/orders.ts'
 import { measureRestart } from './pipeline/restart.ts'
 import { entriesOf, type Part, playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
@@ -63,7 +65,8 @@ export const pipeline: Benchmark = {
     otherCheckout(context)
     buildPackages(context)
     const [whole, shares] = [await measurePaths(context), await measureShares(context)]
-    const results = [whole, shares, await measureMemoryAndRestarts(context)]
+    const results = [whole, shares, await measureMemoryAndRestarts(context), await measureImports(context)]
+    if (wanted(context.only, 'far kafka')) results.push(await measureFarKafka(context))
     return {
       tables: results.flatMap(({ tables }) => tables).filter(({ rows }) => rows.length > 0),
       figures: results.flatMap(({ figures }) => figures),

@@ -9,6 +9,8 @@ interface TinyRun {
   readonly rows: number
   /** Many parts take a fixed time at any size, so the longer benchmarks play only these parts. */
   readonly only?: string
+  /** The result must have these figures, because `--only` silently ignores a name that matches no part. */
+  readonly reports?: readonly string[]
   readonly needs?: readonly (ServerName | 'citus')[]
 }
 
@@ -16,7 +18,8 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   production: { rows: 20, only: 'drizzle burst 200 B,5 KB drizzle,relay,drain 5 KB', needs: ['redis', 'pgbouncer'] },
   pipeline: {
     rows: 100,
-    only: 'effect redis 5 KB,relay redis 200 B,20 KB relay,writer',
+    only: 'effect redis 5 KB,relay redis 200 B,20 KB relay,writer,import,far kafka',
+    reports: ['import relay, Inorder, passed', 'import consumer, Inorder, passed', 'far kafka, Inorder, ratio'],
     needs: ['redis', 'kafka', 'rabbitmq', 'elasticmq'],
   },
   operate: { rows: 200 },
@@ -36,7 +39,7 @@ test('every benchmark that the command lists has a tiny run', async () => {
   expect(new Set(listed)).toEqual(new Set(Object.keys(tinyRuns)))
 })
 
-for (const [name, { rows, only, needs = [] }] of Object.entries(tinyRuns)) {
+for (const [name, { rows, only, reports = [], needs = [] }] of Object.entries(tinyRuns)) {
   const hasServers = needs.every((server) => (server === 'citus' ? citusAvailable() : available(server, { own: true })))
 
   test.skipIf(!hasServers)(`the benchmark ${name} measures, and finds nothing broken`, { timeout }, async () => {
@@ -50,5 +53,6 @@ for (const [name, { rows, only, needs = [] }] of Object.entries(tinyRuns)) {
     const { broken, figures } = lastJson(end)
     expect(broken).toEqual([])
     expect(figures).not.toEqual({})
+    for (const figure of reports) expect(figures).toHaveProperty([figure], expect.any(Number))
   })
 }

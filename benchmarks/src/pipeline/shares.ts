@@ -121,14 +121,19 @@ async function drain(
     if (rowCount !== 0) broken.push(`${name}: ${String(rowCount)} events are not marked as published`)
   }
   await server.drop(url)
-  const steps: Step[] = []
-  for await (const arrival of (await broker.reader([destination])).read(AbortSignal.timeout(600_000)))
-    if ('event' in arrival) steps.push(stepOf(arrival.event.payload))
+  const steps = await readSteps(broker, destination)
   // A producer of kafkajs asks for the metadata of every topic that it has used, and fails if one of them is gone. The hand-written
   // relay keeps its producer for all rounds.
   if (broker.address.kind !== 'kafka') await broker.remove(destination)
   broken.push(...faultsOf(name, steps, events, 'may repeat'))
   return result
+}
+
+export async function readSteps(broker: Broker, destination: string): Promise<Step[]> {
+  const steps: Step[] = []
+  for await (const arrival of (await broker.reader([destination])).read(AbortSignal.timeout(600_000)))
+    if ('event' in arrival) steps.push(stepOf(arrival.event.payload))
+  return steps
 }
 
 async function fillOutbox({ url }: Contender, part: Part): Promise<void> {

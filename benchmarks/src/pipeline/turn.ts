@@ -58,11 +58,21 @@ export async function measured(
 const patienceMs = 600_000
 
 export async function until(what: string, isDone: () => boolean | Promise<boolean>, everyMs = 5): Promise<void> {
-  const deadline = performance.now() + patienceMs
+  if (!(await happensWithin(patienceMs, isDone, everyMs))) throw new Error(`Waited ${patienceMs} ms for ${what}.`)
+}
+
+/** Returns false at the deadline, so that the caller can go on and report which events are missing. */
+export async function happensWithin(
+  ms: number,
+  isDone: () => boolean | Promise<boolean>,
+  everyMs = 20,
+): Promise<boolean> {
+  const deadline = performance.now() + ms
   while (!(await isDone())) {
-    if (performance.now() > deadline) throw new Error(`Waited ${patienceMs} ms for ${what}.`)
+    if (performance.now() > deadline) return false
     await pause(everyMs)
   }
+  return true
 }
 
 /** No turn pays for a login. */
