@@ -34,6 +34,7 @@ const faults: Record<string, (billing: Billing, key: string, retry: Promise<unkn
   'times out after its write': (billing, key, retry) => billing.charge(key).then(() => retry),
   'times out before it calls the service': (billing, key, retry) => retry.then(() => billing.charge(key)),
   'times out inside the service': (billing, key, retry) => billing.charge(key, retry),
+  'fails beside a running call': (billing, key, retry) => billing.charge(key, retry),
   'never ends': (billing, key) => billing.charge(key).then(() => new Promise(() => undefined)),
 }
 const retries = new EventEmitter()
@@ -46,7 +47,7 @@ function handle(billing: Billing, key: string): Promise<unknown> {
   if (firstAttempts.has(key)) return billing.charge(key)
   const attempt = fault(billing, key, once(retries, key))
   firstAttempts.set(key, key.startsWith('never ends') ? Promise.resolve() : attempt)
-  return attempt
+  return key.startsWith('fails beside') ? Promise.all([attempt, Promise.reject(new Error('No mail'))]) : attempt
 }
 
 const broker = memoryBroker()

@@ -9,6 +9,7 @@ const faults = [
   'times out after its write',
   'times out before it calls the service',
   'times out inside the service',
+  'fails beside a running call',
   'never ends',
 ]
 const keysOf = (fault: string): string[] => [1, 2, 3, 4].map((number) => `${fault} ${number}`)

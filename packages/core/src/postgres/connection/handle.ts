@@ -12,11 +12,8 @@ export interface Watched {
   onStatement?: (() => void) | undefined
   /** The consumer sets this for the transaction of a handler, whose cursors it closes after `handlerTimeoutMs`. */
   hasDeadline?: true
-  /**
-   * The consumer sets this when it gives up on a handler, and it resolves once that handler has ended. If the handler finds its
-   * transaction in async context, it must find the ended transaction there until then. Otherwise it would write through the pool.
-   */
-  lateHandler?: Promise<unknown>
+  /** The consumer sets this when a handler has failed or timed out. Code of that handler may still be running. */
+  hasFailedHandler?: true
   cursors?: Set<OpenCursor> | undefined
 }
 

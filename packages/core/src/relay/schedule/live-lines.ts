@@ -1,6 +1,5 @@
 // Keys wait in the order of their arrival, so a live event would wait for a whole import. Therefore the newest keys of a long line wait in a
-// second line, the live line. Lines take turns, so the backlog keeps every second turn, however many new keys arrive. A separate line also
-// keeps its order when keys are parked or read again, which would send a key that had only been moved forward behind the backlog again.
+// second line, the live line. Lines take turns, so the backlog keeps every second turn, however many new keys arrive.
 //
 // An event is live unless a poll has read it as a part of a backlog. An import that arrives in small parts looks live too, so the live line
 // stays short: when it is full, the keys with the oldest events join the end of the long line.

@@ -36,24 +36,30 @@ function sequelizeOf(tx: unknown): Sequelize {
   return (tx as { readonly sequelize: Sequelize }).sequelize
 }
 
-it('Sequelize with useCLS: a handler that has timed out cannot write through the pool', async () => {
-  const context = new AsyncLocalStorage<Map<string, unknown>>()
-  Sequelize.useCLS({
-    bind: (work: () => unknown) => AsyncLocalStorage.bind(work),
-    run: (work: () => unknown) => context.run(new Map(context.getStore()), work),
-    get: (key: string) => context.getStore()?.get(key),
-    set: (key: string, value: unknown) => context.getStore()?.set(key, value),
-  })
-  onTestFinished(() => void Reflect.deleteProperty(Sequelize, '_cls'))
-  const sequelize = new Sequelize(await freshDatabase('create table orders (id int)'), { logging: false })
-  onTestFinished(() => sequelize.close())
-  await sequelize.authenticate()
-  const timedOut = gate()
-  let write: Promise<unknown> | undefined
-  const orders = () => (write = timedOut.opened.then(() => sequelize.query('insert into orders values (1)')))
-  const options = { client: fromSequelize(sequelize), handlers: { orders }, handlerTimeoutMs: 2000 }
-  await expect(deliver(options, { topic: 'orders', key: 1, payload: null })).rejects.toThrow()
-  timedOut.open()
-  await expect(write).rejects.toThrow('rollback has been called')
-  expect(await sequelize.query('table orders', { type: 'SELECT' })).toEqual([])
-})
+it.each(['timed out', 'failed'])(
+  'Sequelize with useCLS: a handler that has %s cannot write through the pool',
+  async (how) => {
+    const context = new AsyncLocalStorage<Map<string, unknown>>()
+    Sequelize.useCLS({
+      bind: (work: () => unknown) => AsyncLocalStorage.bind(work),
+      run: (work: () => unknown) => context.run(new Map(context.getStore()), work),
+      get: (key: string) => context.getStore()?.get(key),
+      set: (key: string, value: unknown) => context.getStore()?.set(key, value),
+    })
+    onTestFinished(() => void Reflect.deleteProperty(Sequelize, '_cls'))
+    const sequelize = new Sequelize(await freshDatabase('create table orders (id int)'), { logging: false })
+    onTestFinished(() => sequelize.close())
+    await sequelize.authenticate()
+    const ended = gate()
+    let write: Promise<unknown> | undefined
+    function orders(): Promise<unknown> {
+      write = ended.opened.then(() => sequelize.query('insert into orders values (1)'))
+      return how === 'failed' ? Promise.reject(new Error('no stock')) : write
+    }
+    const options = { client: fromSequelize(sequelize), handlers: { orders }, handlerTimeoutMs: 2000 }
+    await expect(deliver(options, { topic: 'orders', key: 1, payload: null })).rejects.toThrow()
+    ended.open()
+    await expect(write).rejects.toThrow('rollback has been called')
+    expect(await sequelize.query('table orders', { type: 'SELECT' })).toEqual([])
+  },
+)

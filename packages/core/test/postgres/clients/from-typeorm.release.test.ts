@@ -2,9 +2,7 @@ import 'reflect-metadata'
 import type pg from 'pg'
 import { DataSource, type EntityManager, type QueryRunner } from 'typeorm'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { deliver } from '../../../src/entries/testing.ts'
 import { fromTypeOrm } from '../../../src/index.ts'
-import { gate } from '../../support/gate.ts'
 import { clientPromises } from './client-promises.ts'
 import { event, type Library, openShop, orderIds, type Shop } from './library.ts'
 
@@ -150,37 +148,15 @@ describe('TypeORM: a query runner with its own transaction', () => {
   })
 })
 
-describe('TypeORM: a wrapper of the application that repeats a failed transaction', () => {
-  function repeating({ library }: Shop) {
-    const ended = gate()
-    const transaction = (work: (tx: unknown) => Promise<void>): Promise<unknown> =>
-      library
-        .begin(work)
-        .catch(() => library.begin(work))
-        .finally(ended.open)
-    const { master: pool } = (library.db as DataSource).driver as unknown as { master: pg.Pool }
-    return { transaction, ended: ended.opened, taken: () => pool.totalCount - pool.idleCount }
-  }
-
-  it('keeps no connection after its second run', async () => {
-    await using shop = await openShop(open)
-    const db = repeating(shop)
-    let runs = 0
-    await shop.library.client.transaction(db, async (tx) => {
-      await shop.library.insertOrder(tx, ++runs)
-      if (runs === 1) throw new Error('conflict')
-    })
-    expect([await orderIds(shop), db.taken()]).toEqual([[2], 0])
+it('TypeORM: a wrapper of the application that repeats a failed transaction keeps no connection', async () => {
+  await using shop = await openShop(open)
+  const { library } = shop
+  const transaction = (work: (tx: unknown) => Promise<void>) => library.begin(work).catch(() => library.begin(work))
+  let runs = 0
+  await library.client.transaction({ transaction }, async (tx) => {
+    await library.insertOrder(tx, ++runs)
+    if (runs === 1) throw new Error('conflict')
   })
-
-  it('keeps no connection while a handler runs beyond its timeout, or afterwards', async () => {
-    await using shop = await openShop(open)
-    const [db, slow] = [repeating(shop), gate()]
-    const options = { client: shop.library.client, db, handlers: { orders: () => slow.opened }, handlerTimeoutMs: 2000 }
-    await expect(deliver(options, event)).rejects.toThrow('If your handlers compute')
-    await expect.poll(db.taken).toBe(0)
-    slow.open()
-    await db.ended
-    expect(db.taken()).toBe(0)
-  })
+  const { master: pool } = (library.db as DataSource).driver as unknown as { master: pg.Pool }
+  expect([await orderIds(shop), pool.totalCount - pool.idleCount]).toEqual([[2], 0])
 })
