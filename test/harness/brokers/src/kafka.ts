@@ -35,12 +35,15 @@ export async function kafkaCluster(open: Disposal): Promise<StartedBroker> {
   }
 }
 
-/** A topic has three partitions, with a replica on each node. An acknowledged event is on a majority of the nodes. */
+/**
+ * Each node leads three partitions of a topic, so that their batches share requests. A partition has a replica on each node, and
+ * an acknowledged event is on a majority of the nodes.
+ */
 function accessTo(brokers: string[]): Omit<StartedBroker, 'server' | 'proxy' | 'faults'> {
   const retry = { retries: 10, initialRetryTime: 50 }
   const client = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING, retry })
   const configEntries = [{ name: 'min.insync.replicas', value: String(Math.ceil(brokers.length / 2)) }]
-  const layout = { numPartitions: 3, replicationFactor: brokers.length, configEntries }
+  const layout = { numPartitions: 3 * brokers.length, replicationFactor: brokers.length, configEntries }
   return {
     address: { kind: 'kafka', brokers },
     variables: { KAFKA_BROKERS: brokers.join() },
