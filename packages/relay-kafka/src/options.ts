@@ -56,8 +56,8 @@ export interface PublisherOptions<Config> {
    */
   readonly maxEventBytes?: number
   /**
-   * The most bytes in one record batch. Keep it below the topic's `max.message.bytes`. An event that is larger than this is
-   * sent alone. Default: 1,000,000.
+   * The most bytes in one record batch, and in a request that several partitions share. Keep it below the topic's
+   * `max.message.bytes`. An event that is larger than this is sent alone. Default: 1,000,000.
    */
   readonly maxBatchBytes?: number
   /**

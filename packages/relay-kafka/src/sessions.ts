@@ -9,6 +9,7 @@ export interface Sessions {
   readonly connect: (signal: AbortSignal) => Promise<void>
   /** The current session. Waits while one is being opened, which is short. */
   readonly usable: (signal: AbortSignal) => Promise<Session | undefined>
+  readonly isCurrent: (session: Session) => boolean
   /** Sends nothing more on a session. Batches in flight may finish, unless it must end immediately. */
   readonly retire: (session: Session, reason: unknown, end: 'when idle' | 'immediately') => void
   /** Reports the end of a batch. A retired session ends with its last one. */
@@ -62,6 +63,7 @@ export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sess
     retire,
     connect: kept.connect,
     usable: kept.afterAttempt,
+    isCurrent: (session) => kept.current === session,
     release(session) {
       session.inFlight -= 1
       if (kept.current !== session) retire(session, kept.problem, 'when idle')

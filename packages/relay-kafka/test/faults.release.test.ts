@@ -79,7 +79,7 @@ describe('kafkaPublisher', () => {
       const results = await Promise.all(overlapping)
       expect(results.every(({ acknowledged }) => acknowledged === 1)).toBe(true)
       expect((await idsIn(topic)).sort()).toEqual(events.map(({ eventId }) => eventId).sort())
-      expect(tap.produced()).toBeGreaterThan(3)
+      expect(tap.targets().flat().length).toBeGreaterThan(3)
       expect(tap.mostAtOnce()).toBe(1)
     },
   )
