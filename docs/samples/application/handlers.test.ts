@@ -7,7 +7,7 @@ import { handlers } from './handlers.ts'
 
 after(() => pool.end())
 
-await test('a payment marks the invoice of its order as paid', async () => {
+test('a payment marks the invoice of its order as paid', async () => {
   await db.delete(invoices)
   const billing = { client, events, handlers }
 
@@ -18,7 +18,7 @@ await test('a payment marks the invoice of its order as paid', async () => {
   assert.deepEqual(rows, [{ orderId: 7, total: 10, paid: true }])
 })
 
-await test('the handlers write only through tx', async () => {
+test('the handlers write only through tx', async () => {
   await db.delete(invoices)
   await db.insert(invoices).values({ orderId: 7, total: 10 })
   const before = await db.select().from(invoices)
