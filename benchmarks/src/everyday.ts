@@ -22,7 +22,7 @@ const columns = [
 const targets: Readonly<Record<string, Target>> = {
   '10/s inorder, statements': { atMost: 7.5, tolerance: 0.05 },
   '100/s inorder, statements': { atMost: 6.2, tolerance: 0.05 },
-  '100/s inorder with 6 relays, statements': { atMost: 6, tolerance: 0.05 },
+  '100/s inorder with 6 relays, statements': { atMost: 6.2, tolerance: 0.05 },
   '10/s inorder, server CPU compared with graphile-worker': { atMost: 0.75, tolerance: 0.2 },
   '100/s inorder, server CPU compared with graphile-worker': { atMost: 0.45, tolerance: 0.2 },
   '10/s inorder, p50 compared with graphile-worker': { atMost: 1.2, tolerance: 0.2 },

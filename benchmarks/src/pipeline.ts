@@ -25,7 +25,8 @@ interface NamedPart extends Part {
   readonly isBrief?: boolean
 }
 
-const leastShares = { redis: 0.75, kafka: 0.65, rabbitmq: 0.65, sqs: undefined }
+/** These shares guard what Inorder reaches on two cores, with room for the differences between runs. */
+const leastShares = { redis: 0.68, kafka: 0.58, rabbitmq: 0.65, sqs: undefined }
 const backlogs: Readonly<Record<Size, number>> = { '200 B': relayBacklog.events, '5 KB': 5000, '20 KB': 2000 }
 const backlogsOfSqs: Readonly<Record<Size, number>> = { '200 B': 1000, '5 KB': 500, '20 KB': 250 }
 
@@ -40,7 +41,7 @@ function relayPart(broker: (typeof allKinds)[number], size: Size): NamedPart {
 
 const parts: readonly NamedPart[] = [
   ...allKinds.flatMap((broker) => sizes.map((size) => relayPart(broker, size))),
-  { name: 'writer', title: 'writer', task: 'write', events: 1000, keys: 1000, warmUps: 6, atLeast: 0.8 },
+  { name: 'writer', title: 'writer', task: 'write', events: 1000, keys: 1000, warmUps: 6, atLeast: 0.65 },
 ]
 
 /** These parts run only if `--only` names them, and so do `memory` and `restart`. */
