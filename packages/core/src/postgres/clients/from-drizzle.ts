@@ -72,7 +72,9 @@ export function fromDrizzle<D extends DrizzleDb>(
       return run(begin, { calls, work, guard, check, driver, isSealed: isOnPostgresJs, mayBeNested })
     },
     ...lentSessions(
-      connector ?? own ?? ('rollback' in db ? noSessions('fromDrizzle', 'the result of drizzle(…)') : undefined),
+      connector ??
+        own ??
+        ('rollback' in Object(db) ? noSessions('fromDrizzle', 'the result of drizzle(…)') : undefined),
       'fromDrizzle(db) on this driver',
       'fromDrizzle(db, fromPg(pool)) or fromDrizzle(db, fromPostgresJs(sql, postgres))',
     ),

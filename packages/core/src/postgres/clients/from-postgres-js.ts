@@ -71,7 +71,7 @@ export function fromPostgresJs<S extends PostgresJs>(
 
 /** A transaction has no options, and without them postgres.js would connect to its default server. */
 function ownSessions(sql: PostgresJs, postgres: PostgresJsFactory): SqlConnector {
-  if ('savepoint' in sql && (sql as Partial<PostgresJs>).options === undefined)
+  if ('savepoint' in Object(sql) && (sql as Partial<PostgresJs>).options === undefined)
     return noSessions('fromPostgresJs', 'the result of postgres(…)')
   return { pool: sql, connect: () => connectPostgresJs(postgres, sql.options) }
 }
