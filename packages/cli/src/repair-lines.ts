@@ -21,7 +21,19 @@ export function showPreview(
     if (preview.routing !== undefined) output.line(routeLine(consumer, preview.routing))
   }
   for (const line of previewLines(consumer, preview, from)) output.line(line)
+  const { givenUp = 0, givenUpKeys = [] } = preview
+  if (output.json || givenUp === 0) return
+  output.line(
+    `Giving up: ${events(givenUp)} will count as discarded, and will never take effect in ${consumer}. This cannot be undone. The table lists up to 100 of their keys.`,
+  )
+  output.rows(givenUpKeys, keyColumns, '')
+  output.line('')
 }
+
+const keyColumns: readonly Column<NonNullable<RepairReport['givenUpKeys']>[number]>[] = [
+  { title: 'topic', of: ({ topic }) => topic },
+  { title: 'key', of: ({ key }) => short(key, 80) },
+]
 
 function routeLine(consumer: string, routing: RoutingReport): string {
   return routing.confirmed === 0
@@ -49,7 +61,7 @@ const reasons: Readonly<Record<NotCopied, string>> = {
   discarded: 'that an operator discarded.',
   erased: 'whose content is erased.',
   unwanted:
-    'for which the inbox knows no handler, or whose topic the consumer no longer reads. A restored inbox knows only the handlers from the time of its backup. If you have added a handler since, follow the recipe for a backup that is older than a handler, in which the consumer must start with paused topics first.',
+    'for which the inbox knows no handler, or whose topic the consumer no longer reads. A restored inbox knows only the handlers from the time of its backup. So after a restore, run verify before you start the consumer, and do what its last lines say.',
   behindUnpublished: 'behind an earlier event that the relay has yet to publish. Repair again when it has.',
 }
 

@@ -95,7 +95,7 @@ export const proofCases: Readonly<Record<string, Case>> = {
     last: reportDamage,
     code: 1,
     counts: { handled: 1, unknown: 1 },
-    says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
+    says: /^(?!.*inorder discard).*Keep this report.*--give-up unknown/s,
   },
   'damage is reported, someone has moved the group since, and a later loss has left a late event': {
     ...oneLost,
@@ -107,7 +107,7 @@ export const proofCases: Readonly<Record<string, Case>> = {
     },
     code: 1,
     counts: { handled: 2, unknown: 1, missing: 1 },
-    says: /^(?!.*inorder discard).*may be among the unknown events\. Keep this report/s,
+    says: /^(?!.*inorder discard).*Keep this report.*--give-up unknown/s,
   },
   'a stopped consumer has a report of damage and unknown events, and its topics are named': {
     ...oneLost,
@@ -116,7 +116,7 @@ export const proofCases: Readonly<Record<string, Case>> = {
     flags: ['--topic', 'orders'],
     code: 1,
     counts: { handled: 1, unknown: 1 },
-    says: /^(?=.*dealt with all missing, waiting and unknown events)(?=.*old backup BEFORE you start it)/s,
+    says: /Keep this report.*\nFirst pause .*\nThen start billing/s,
   },
   'the consumer does not read a topic': {
     ...oneLost,
@@ -157,6 +157,6 @@ export const proofCases: Readonly<Record<string, Case>> = {
     code: 0,
     counts: { handled: 1, unknown: 1 },
     report: { needsRepair: false, isComplete: false },
-    says: /restored.* --published-from \S+Z --type placed /,
+    says: /A repair copies them only with --published-from/,
   },
 }

@@ -33,9 +33,7 @@ describe('the advice of verify', () => {
   })
 
   it.each<[string, string, string[], object?]>([
-    ['only one topic', 'a1', ['--topic', 'orders']],
     ['only one type', 'a1', ['--type', 'placed']],
-    ['only one type, of which an event is missing', 'a1 a2', ['--type', 'placed']],
     ['only a period', 'a1', ['--published-from', '2020-01-01']],
     ['only one of the outboxes of a topic', 'a1', [], { topic: 'orders' }],
     [
@@ -53,19 +51,20 @@ describe('the advice of verify', () => {
     const { code, stdout } = await ends.verify(...flags)
     expect(code).toBe(1)
     expect(stdout).not.toContain('inorder discard')
-    expect(stdout).toMatch(/Keep this report until you have verified every outbox.*\b1 handled/s)
+    expect(stdout).toMatch(/\b1 handled.*Keep this report until you have verified every outbox/s)
   })
 
   it.each([
     ['no event', 'a1 b1', 'b1'],
     ['only a late event', 'a1 b1 b2', 'b2'],
     ['a newer event', 'a1 b1 b2', 'b1'],
-  ])('says that a report of damage may be about expired events if %s is missing', async (_, sent, delivered) => {
+  ])('says that a report of damage may be about expired events if %s was missing', async (_, sent, delivered) => {
     const ends = await bothEnds()
     await ends.send(sent)
     await ends.deliver(delivered)
     await reportDamage(ends)
     await ends.shop.pool.query('delete from outbox.events where id = 1')
+    await ends.shop.cli('repair', '--consumer', `billing=${ends.billing.url}`, '--yes')
     expect((await ends.verify()).stdout).toMatch(/keep this report until you have compared the tables of billing/)
   })
 
@@ -75,7 +74,7 @@ describe('the advice of verify', () => {
     await deliver('a1')
     await replica.stop()
     await shop.pool.query('delete from outbox.events where id < 3')
-    expect(commandsOf(await verify()).map(([name]) => name)).toEqual(['pause', 'repair', 'resume'])
+    expect(commandsOf(await verify()).map(([name]) => name)).toEqual(['pause'])
   })
 
   it('advises no discard of a held event if it has left out a configured outbox', async () => {
@@ -94,17 +93,16 @@ describe('the advice of verify', () => {
     expect(await verify('--outbox', 's1')).toMatch(/^(?!.*discard it too).*inorder requeue/s)
   })
 
-  it('keeps the filters, hides the password, and comes before the start of a stopped consumer', async () => {
-    const { shop, billing, replica, send, deliver } = await bothEnds()
+  it('keeps the filters and hides the password', async () => {
+    const { shop, billing, send, deliver } = await bothEnds()
     await send('b1')
     await deliver('b1')
-    await replica.stop()
     await send('a1')
     const env = { DATABASE_URL: shop.url, INORDER_CONSUMERS: `billing=${billing.url}?password=hush` }
-    const report = await inorder(['verify', '--type', 'placed', '--published-from', '2020-01-01'], { env })
-    expect(report.stdout).toMatch(
-      /usually you only need to start it.*BEFORE you start.* --type placed --missing-since 2020-/s,
-    )
+    const report = await inorder(['verify', '--grace', '0', '--type', 'placed', '--published-from', '2020-01-01'], {
+      env,
+    })
+    expect(report.stdout).toMatch(/ --type placed --missing-since 2020-/)
     expect(report.stdout).not.toMatch(/hush|PGPASSWORD/)
     expect((await inorder(['repair', '--consumer', 'billing', '--dry-run'], { env })).stdout).toContain('copy 1 event')
     expect((await inorder([...commandsOf(report).flat(), '--yes'], { env })).stdout).toContain('1 event copied')
@@ -144,9 +142,11 @@ describe('the advice of verify', () => {
     await billing.pool.query(
       `drop table inbox_billing.record; delete from inbox_billing.migrations where name = 'inbox-0004'`,
     )
-    const commands = commandsOf(await verify())
-    expect(commands.map(([name]) => name)).toEqual(['migrate', 'repair'])
-    for (const words of commands) await inorder([...words, '--yes'])
+    for (const step of ['migrate', 'repair']) {
+      const commands = commandsOf(await verify())
+      expect(commands.map(([name]) => name)).toEqual([step])
+      await inorder([...commands.flat(), '--yes'])
+    }
     expect(await billing.rows()).toHaveProperty('b1')
   })
 

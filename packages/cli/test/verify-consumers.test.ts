@@ -91,7 +91,7 @@ describe('verify with a consumer', () => {
     )
     const repaired = await obey(stdout, /inorder (repair .*)/)
     expect(await billing.effects()).toEqual(['a2', 'b1'])
-    expect(await obey(repaired, /`inorder (verify .*)`\.\n$/)).toMatch(/^billing: verified: /m)
+    expect(repaired).toMatch(/`inorder repair --give-up late .*`\.\n$/)
     const onlyLate = (await verify()).stdout
     expect(onlyLate).not.toContain('--only-in-order')
     await obey(onlyLate, /`inorder (repair .*)`/)

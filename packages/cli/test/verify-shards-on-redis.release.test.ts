@@ -103,7 +103,7 @@ it.skipIf(!available('redis', { own: true }))(
       const byKey = (await billing[region].effects()).sort((a, b) => parseInt(a) - parseInt(b))
       expect(byKey).toEqual(own.flatMap((key) => [`${key}.1`, `${key}.2`, `${key}.3`]))
     }
-    for (const [, dismissal = ''] of (await cli('verify --grace 0')).stdout.matchAll(/`inorder (discard .*?)`/g))
+    for (const [, dismissal = ''] of (await cli('verify --grace 0')).stdout.matchAll(/inorder (discard [^`\n]*)/g))
       expect((await cli(`${dismissal} --yes`)).code).toBe(0)
     expect((await cli('verify --grace 0')).stdout).toMatch(/billing: verified: 90 events .* 90 handled\n$/)
   },

@@ -269,7 +269,7 @@ it('advises nothing that would double the events of a key that has moved between
   expect.soft((await cli('verify --grace 0 --outbox s1')).stdout).not.toContain('replay')
   await replicas[0]?.stop()
   const { stdout } = await cli('verify --grace 0')
-  expect.soft(stdout).toMatch(/billing\/eu is stopped.*let it catch up first/)
+  expect.soft(stdout).toMatch(/A retired inbox must be neither paused nor started.*Then start billing\/eu,/s)
   expect(stdout).not.toMatch(/does no harm|Start the consumer after/)
 })
 
@@ -305,4 +305,30 @@ it('neither verifies nor copies the events that another inbox may have purged', 
 it('the doctor adds up the replicas of all listed databases that share a server', async () => {
   const { cli } = await delivered('a1', 'b1')
   expect((await cli('doctor --all --no-broker')).stdout.match(/can take 32 connections \(2 pools/g)).toHaveLength(4)
+})
+
+it('gives an event up only in the inbox that a right route names', async () => {
+  const { cli, billing, writeRoute } = await delivered('a1 a2', 'b1 b3 c1', 'a1 b1 c1 b2 b3 a2')
+  const discards = () =>
+    Promise.all(
+      Object.values(billing).map(
+        async ({ pool }) => (await pool.query('table inbox_billing.processed_events')).rowCount,
+      ),
+    )
+  writeRoute('wrong.mjs', "() => 'eu'")
+  writeRoute('route.mjs', byKey)
+  const giveUp = 'repair --give-up late --consumer billing --yes'
+  for (const route of ['', ' --route wrong.mjs']) expect((await cli(giveUp + route)).code).toBe(1)
+  expect(await discards()).toEqual([0, 0])
+  expect([(await cli(`${giveUp} --route route.mjs`)).code, await discards()]).toEqual([0, [0, 1]])
+})
+
+it('does not give up unknown events that may belong to another inbox', async () => {
+  const { cli, billing, env, replicas } = await delivered('a1 a2 a3', 'b1 b2', 'a1 b1 a2 b2 a3 b3')
+  for (const replica of replicas) await replica.stop()
+  for (const { pool } of Object.values(billing)) await pool.query('update inbox_billing.deployments set since = now()')
+  const giveUp = 'repair --give-up unknown --consumer billing --yes'
+  expect((await cli(giveUp)).stderr).toContain('not told the inbox of 1 missing event')
+  env['INORDER_CONSUMERS'] = `billing=${billing.eu.url}`
+  expect((await cli(giveUp)).stderr).toMatch(/another inbox of billing.*3 separate gaps/)
 })

@@ -4,3 +4,4 @@
 
 export { beforeDiscard, beforeReplay } from '../operate/actions/preview-warnings.ts'
 export { concludeKey, keyLimitsAt, severityOfStop, splitLastError } from '../operate/why/key-conclusion.ts'
+export { repairPauseReason } from '../postgres/schema/vocabulary.ts'

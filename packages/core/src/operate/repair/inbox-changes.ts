@@ -4,16 +4,17 @@ import { noop } from '../../kit/waits.ts'
 import { type AuditEntry, recordStatement } from '../actions/audit.sql.ts'
 import { requeue } from '../actions/event-actions.ts'
 import { type OperatorParts, withSession } from '../session.ts'
-import { readSent, sentByIdStatement, type SentRow } from '../verify/deliveries.sql.ts'
+import { readSent, sentByEventIdStatement, sentByIdStatement, type SentRow } from '../verify/deliveries.sql.ts'
 import type { Comparison } from '../verify/comparison.ts'
 import { askEnd, type End } from '../verify/read-ends.ts'
 import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
 import { lockStoresStatement } from '../../consumer/receive/late/place-late-events.sql.ts'
 import { type LateEvidence, placeRows, storeLateEvents } from '../../consumer/receive/late/place-late-events.ts'
-import { storeEventsStatement } from '../../consumer/receive/store-and-drop-duplicates.sql.ts'
+import { readStored, storeEventsStatement } from '../../consumer/receive/store-and-drop-duplicates.sql.ts'
+import { discardStoredStatement } from './give-up.sql.ts'
 import { precedesInOutbox } from './producer-order.ts'
 import { OvertakenError, refuseOvertaken } from './refuse-overtaken.ts'
-import { contentsStatement, readContents, sentByEventIdStatement } from './read-outbox.sql.ts'
+import { contentsStatement, emptyCopyOf, readContents } from './read-outbox.sql.ts'
 
 /** Keeps a repair from copying events that a running consumer has overtaken since the comparison began. */
 interface OrderGuard {
@@ -21,7 +22,7 @@ interface OrderGuard {
   readonly onLeftOut: (sent: SentRow) => void
 }
 
-/** Makes the changes of a repair in the inbox. Each method takes row ids of the outbox, and leaves every key in order. */
+/** Makes the changes of a repair in the inbox. Its methods take row ids of the outbox, and leave every key in order. */
 export class InboxChanges {
   readonly #outbox: End
   readonly #inbox: OperatorParts
@@ -55,6 +56,22 @@ export class InboxChanges {
         else rest.push(sent.id)
       return rest.length === 0 ? 0 : this.copy(rest, guard)
     }
+  }
+
+  /**
+   * Records absent events as discarded, and resolves with their number. They are stored and deleted in one transaction, so no handler
+   * sees them, and replicas of every release drop their duplicates. An event that has just arrived is not stored again, and so stays.
+   */
+  giveUp(events: readonly SentRow[]): Promise<number> {
+    const { names } = this.#inbox
+    return withSession(this.#inbox, (session) =>
+      session.transaction(async (tx) => {
+        await tx.run(lockStoresStatement(names))
+        const { lateIds } = readStored((await tx.run(storeEventsStatement(names)(events.map(emptyCopyOf)))).rows)
+        await tx.run(discardStoredStatement(names, this.#entry, lateIds))
+        return lateIds.length
+      }),
+    )
   }
 
   /** Moves events that the inbox has already before the later events of their keys. */

@@ -4,10 +4,10 @@ import { plural } from '../../kit/wording.ts'
 import type { InboxEntry } from '../verify/unlisted.ts'
 import { KeyCounts } from './key-counts.ts'
 import type { RepairReport } from './repair-options.ts'
-import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
+import { isRepairable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
 
 /** What a repair knows about the consumer before it reads an outbox. */
-export interface ConsumerLayout extends Pick<PlanRules, 'copiesHistory'> {
+export interface ConsumerLayout extends Pick<PlanRules, 'copiesHistory' | 'givesUpUnknown'> {
   readonly isCompared: (kind: EventKind) => boolean
   /** The names of the streams, topics or queues that the given inboxes read. */
   readonly sources: readonly string[]
@@ -89,7 +89,7 @@ export class LeftOutInbox {
       pattern.openGap = undefined
       // A later event shows that the first key of a gap belongs here. But among shards, that key may have moved here since.
       if (sent.hash !== null && !this.#layout.hasRoute) pattern.gaps -= pattern.gapsByKey.take(sent.hash)
-    } else if (isCopyable(outcome, this.#layout) && this.#layout.isCompared(sent)) addMissing(pattern, sent)
+    } else if (isRepairable(outcome, this.#layout) && this.#layout.isCompared(sent)) addMissing(pattern, sent)
   }
 
   /** Lists the signs that it has found for a topic of which the repair would copy events. */

@@ -9,10 +9,10 @@ import { newestReceivedStatement } from './other-inboxes.sql.ts'
 import type { Routing } from './routing.ts'
 
 /** The count in a heartbeat can be this old, because the next count is due after one interval, and may take another interval. */
-const countAgeMs = 2 * countEveryMs
+export const countAgeMs: number = 2 * countEveryMs
 /** A repair waits this long for a heartbeat whose count is new enough. By default a replica sends a heartbeat every 5 seconds. */
-const longestWaitMs = countAgeMs + 20_000
-const askEveryMs = 1000
+export const longestWaitMs: number = countAgeMs + 20_000
+export const askEveryMs = 1000
 
 interface InboxDoubt {
   readonly sentence: string
@@ -22,7 +22,7 @@ interface InboxDoubt {
 const advice = {
   // A consumer that has lost events would handle the later events of their keys first. A pause lets it receive without handling.
   start:
-    'Unless a stopped inbox is retired, pause its topics, start it, and repair again when it has caught up. Then resume the topics.',
+    'Unless a stopped inbox is retired, follow the steps of verify, which pause its topics, start it, and say when to repair.',
   wait: 'Repair again when every inbox has caught up.',
   recheck: 'If you have already repaired that inbox and verified it, dismiss its report.',
 }

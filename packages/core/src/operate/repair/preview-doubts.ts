@@ -3,6 +3,7 @@ import type { AllInboxes } from '../verify/all-inboxes.ts'
 import type { ShardEnd } from '../verify/shards.ts'
 import type { UnlistedSearch } from '../verify/unlisted.ts'
 import { checkOutboxes } from './doubtful-outbox.ts'
+import { type GivenUpEvents, signOfBacklog } from './give-up.ts'
 import { isConfirmedBy } from './left-out-inbox.ts'
 import { signInOtherInboxes } from './other-inboxes.ts'
 import type { RepairedOutbox } from './repair-from-outbox.ts'
@@ -16,13 +17,15 @@ interface FinishedComparison {
   readonly repaired: readonly RepairedOutbox[]
   readonly all: AllInboxes
   readonly routing: Routing
+  /** The topics of which the repair would copy events, or give them up. */
   readonly copiedTopics: ReadonlySet<string>
+  readonly givenUp: GivenUpEvents
   readonly from: Date | undefined
   readonly trustInboxes: boolean
   readonly signal: AbortSignal | undefined
 }
 
-type Doubts = Pick<RepairReport, 'unlisted' | 'signOfOtherInbox' | 'unseen'>
+type Doubts = Pick<RepairReport, 'unlisted' | 'signOfOtherInbox' | 'signOfBacklog' | 'unseen'>
 
 /**
  * Reads each inbox once, and looks for reasons why a repair could be wrong or incomplete. `onProgress` gets the number of inboxes
@@ -49,9 +52,11 @@ export async function findDoubts(comparison: FinishedComparison, onProgress: (do
     // The operator must see both kinds of sign at once, because `trustInboxes` overrules both.
     const found = copiedTopics.size === 0 ? [] : [ofLeftOut, await signInOtherInboxes(ends, routing)]
     const signs = found.filter((sign) => sign !== undefined)
+    const ofBacklog = await signOfBacklog(comparison.givenUp, comparison.outboxes, signal)
     onProgress(inboxes.length)
     return {
       unlisted,
+      ...(ofBacklog !== undefined && { signOfBacklog: ofBacklog }),
       ...(signs.length > 0 && !trustInboxes && { signOfOtherInbox: signs.join(' ') }),
       unseen: [...(trustInboxes ? signs : []), ...unseen, ...(await unseenBy(all, repaired, from))],
     }
@@ -74,6 +79,6 @@ async function unseenBy(
   if (topics.size === 0) return unseen
   return [
     ...unseen,
-    `Even the oldest event of ${named('topic', [...topics])} that the outbox has for this consumer is missing, so the loss may have begun earlier. If the broker still has older events, the copies would overtake them. So BEFORE you repair, pause the consumer's topics in its inbox, start it, and let it read its backlog, unless you have already done that. No later check can notice that older events are missing or late, so also compare the consumer's tables with the producer's tables for the time before.`,
+    `Even the oldest event of ${named('topic', [...topics])} that the outbox has for this consumer is missing, so the loss may have begun earlier. If the broker still has older events, the copies would overtake them, so first follow the steps of verify for a stopped consumer, which let it read its backlog. No later check can notice that older events are missing or late, so also compare the consumer's tables with the producer's tables for the time before.`,
   ]
 }

@@ -30,12 +30,6 @@ export function readCandidateEvents(rows: readonly Row[]): CandidateEvent[] {
   )
 }
 
-/** Lists the events with the event ids $1, for `readSent`. Index: the unique index on `event_id`. Locks: none. */
-export function sentByEventIdStatement(names: Names, eventIds: readonly string[]): Statement {
-  const text = `select ${sentColumns} from ${names.table('events')} e where e.event_id = any(array(select unnest($1::uuid[])))`
-  return { text, values: [eventIds] }
-}
-
 /** Reads the events $1 with their content, in the order of the list, unless they have just been erased. Index: primary key. Locks: none. */
 export function contentsStatement(names: Names, ids: readonly string[]): Statement {
   const text = `select e.payload, e.content_type, e.headers, ${sentColumns}
@@ -47,27 +41,17 @@ where (${isErasedSql}) is not true order by given.position`
 
 /** Returns each event together with the row that the inbox would have stored for its message. */
 export function readContents(rows: readonly Row[]): { sent: SentRow; copy: ReceivedEvent }[] {
-  const inIsoForm = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
   return readSent(rows.map((row) => row.slice(3))).map((sent, index) => {
     const [payload, contentType, headers] = rows[index] as [Uint8Array | null, string, string]
-    const { id: outboxId, eventId, topic, key, type } = sent
-    // With `offeredAt`, the inbox holds an event that it has received, handled and purged since we found it missing.
-    const [createdAt, offeredAt] = [inIsoForm(sent.createdAt), inIsoForm(sent.at)]
-    return {
-      sent,
-      copy: {
-        eventId,
-        topic,
-        key,
-        type,
-        payload,
-        contentType,
-        headers,
-        createdAt,
-        offeredAt,
-        outboxId,
-        cameBy: 'repair',
-      },
-    }
+    return { sent, copy: { ...emptyCopyOf(sent), payload, contentType, headers } }
   })
+}
+
+/** Returns that row without the event's content. */
+export function emptyCopyOf({ id: outboxId, eventId, topic, key, type, createdAt, at }: SentRow): ReceivedEvent {
+  const inIsoForm = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
+  // With `offeredAt`, the inbox holds an event that it has received, handled and purged since we found it missing.
+  const times = { createdAt: inIsoForm(createdAt), offeredAt: inIsoForm(at) }
+  const content = { payload: null, contentType: 'application/json', headers: '{}' }
+  return { eventId, topic, key, type, ...content, ...times, outboxId, cameBy: 'repair' }
 }

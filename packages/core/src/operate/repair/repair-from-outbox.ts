@@ -6,6 +6,7 @@ import { askEnd } from '../verify/read-ends.ts'
 import type { ShardEnd } from '../verify/shards.ts'
 import type { KeptOutbox } from '../verify/unlisted.ts'
 import { splitBySize } from '../../consumer/receive/message-size.ts'
+import type { GivenUpEvents, GiveUpKind } from './give-up.ts'
 import { heldKeysStatement, readHeldKeys } from './held-events.sql.ts'
 import { HeldEvents } from './held-events.ts'
 import { InboxChanges } from './inbox-changes.ts'
@@ -14,7 +15,7 @@ import { OvertakenEvents } from './overtaken-events.ts'
 import { type CandidateEvent, extentStatement, nextEventsStatement, readCandidateEvents } from './read-outbox.sql.ts'
 import { type JudgedEvent, type PlannedCopy, type PlanRules, RepairPlan } from './repair-plan.ts'
 import type { RepairTotals } from './repair-totals.ts'
-import type { Routing } from './routing.ts'
+import type { Routing, SelectionRules } from './routing.ts'
 
 /** A payload is in memory about ten times on its way from one database to the other, so batches are small. */
 const batchBytes = 1024 * 1024
@@ -37,6 +38,7 @@ interface RepairRun {
   readonly all: AllInboxes
   readonly routing: Routing
   readonly totals: RepairTotals
+  readonly givenUp: GivenUpEvents
   readonly entry: AuditEntry
   readonly from: Date | undefined
   readonly dryRun: boolean
@@ -64,15 +66,12 @@ export async function repairFromOutbox(
   const rules = {
     beganAt,
     copiesHistory: layout.copiesHistory,
+    givesUpUnknown: layout.givesUpUnknown === true,
     isSelected: (sent: CandidateEvent) => all.isCompared(sent) && sent.at >= fromMicros,
   }
   const overtaken = new OvertakenEvents()
-  function leavesOut(sent: CandidateEvent): boolean {
-    if (overtaken.has(sent)) totals.addLeftOut(sent)
-    return overtaken.has(sent)
-  }
   const targets: RepairTarget[] = []
-  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, { ...rules, leavesOut }, run))
+  for (const inbox of all.inboxes) targets.push(await openTarget(outbox, inbox, { ...rules, overtaken }, run))
   const firstShare = run.onlyInOrder ? 0.5 : 0
   if (run.onlyInOrder) await findOvertaken(extent, run, overtaken, (share) => onPage(share * firstShare))
   const keptFrom = new Map<string, number>()
@@ -95,8 +94,8 @@ export async function repairFromOutbox(
     end: outbox,
     keptFrom: (topic) => keptFrom.get(topic) ?? Infinity,
     missingTheirOldest: targets.flatMap(({ plan }) => plan.topicsMissingTheirOldest()),
-    signsByInbox: targets.map(({ plan, leftOut }) => {
-      const topics = new Set(plan.totals().kinds.map(({ topic }) => topic))
+    signsByInbox: targets.map(({ plan, leftOut, givenUpTopics }) => {
+      const topics = new Set([...plan.totals().kinds.map(({ topic }) => topic), ...givenUpTopics])
       return [...topics].flatMap((topic) => leftOut?.signsFor(topic, outbox.label) ?? [])
     }),
   }
@@ -120,6 +119,7 @@ async function findOvertaken(
 interface RepairTarget {
   readonly plan: RepairPlan
   readonly leftOut: LeftOutInbox | undefined
+  readonly givenUpTopics: ReadonlySet<string>
   readonly take: (page: readonly JudgedEvent[]) => Promise<void>
   readonly finish: () => Promise<void>
 }
@@ -127,18 +127,31 @@ interface RepairTarget {
 async function openTarget(
   outbox: ShardEnd,
   comparison: ComparedInbox,
-  rules: Omit<PlanRules, 'held'>,
-  { layout, totals, entry, dryRun, onlyInOrder, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
+  { overtaken, ...rules }: SelectionRules & { readonly overtaken: OvertakenEvents },
+  { layout, totals, givenUp, entry, dryRun, onlyInOrder, seeksOtherInbox, statementTimeoutMs, signal }: RepairRun,
 ): Promise<RepairTarget> {
   const { end: inbox } = comparison
   const held = new HeldEvents(readHeldKeys(await askEnd(inbox, heldKeysStatement(inbox.names))))
-  const plan = new RepairPlan({ ...rules, held })
+  const plan = new RepairPlan({ ...rules, held, leavesOut, givesUp: (sent) => givesUp('unknown', sent) })
+  const [toGiveUp, givenUpTopics] = [[] as CandidateEvent[], new Set<string>()]
   const leftOut = seeksOtherInbox ? new LeftOutInbox(layout, inbox.label) : undefined
   const changes = new InboxChanges(outbox, { ...inbox, statementTimeoutMs }, comparison, entry)
   // A handler that is running now has marked its event already, but the comparison will not see that before its commit.
   const since = new Date(readClock(await askEnd(inbox, clockStatement)).getTime() - statementTimeoutMs)
   const guard = onlyInOrder ? { since, onLeftOut: totals.addLeftOut.bind(totals) } : undefined
   const isAborted = (): boolean => signal?.aborted === true
+
+  function givesUp(kind: GiveUpKind, sent: CandidateEvent): boolean {
+    if (!givenUp.take(inbox, kind, sent, overtaken.isLost(sent))) return false
+    toGiveUp.push(sent)
+    givenUpTopics.add(sent.topic)
+    return true
+  }
+
+  function leavesOut(sent: CandidateEvent): boolean {
+    if (overtaken.has(sent) && !givesUp('late', sent)) totals.addLeftOut(sent)
+    return overtaken.has(sent)
+  }
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {
     for (const batch of splitBySize(copies, sentRows, ({ bytes }) => bytes, batchBytes))
@@ -151,9 +164,11 @@ async function openTarget(
             )
   }
 
-  function take(page: readonly JudgedEvent[]): Promise<void> {
+  async function take(page: readonly JudgedEvent[]): Promise<void> {
     for (const event of page) leftOut?.add(event)
-    return copy(plan.next(page))
+    await copy(plan.next(page))
+    const events = toGiveUp.splice(0)
+    if (events.length > 0 && !isAborted()) givenUp.count += dryRun ? events.length : await changes.giveUp(events)
   }
 
   async function finish(): Promise<void> {
@@ -165,7 +180,7 @@ async function openTarget(
       if (!isAborted()) totals.requeued += dryRun ? ids.length : await changes.requeue(ids)
     totals.addPlan(plan, outbox.label, inbox.label)
   }
-  return { plan, leftOut, take, finish }
+  return { plan, leftOut, givenUpTopics, take, finish }
 }
 
 /** Reads the outbox from the oldest event to the newest. `share` is the part that has been read. */

@@ -1,5 +1,5 @@
 import type { EventKind } from '../../contract/handler-set.ts'
-import { flagOption, functionOption, type TableOf } from '../../kit/option-table.ts'
+import { choiceOption, flagOption, functionOption, listOption, type TableOf } from '../../kit/option-table.ts'
 import { verbTable } from '../actions/action-options.ts'
 import { operatorTable } from '../operator.ts'
 import { verifyTable } from '../verify/verify.ts'
@@ -30,6 +30,12 @@ export interface RepairOptions {
    * order, because a handler that stores the latest state would overwrite newer data with such a late event. Default: `false`.
    */
   readonly onlyInOrder?: boolean
+  /**
+   * Records absent events as discarded, if you have decided that the consumer does without them. `late` means the events that
+   * `onlyInOrder` leaves out, and `unknown` means the events of which nothing proves that the consumer was meant to get them. This
+   * cannot be undone. It implies `onlyInOrder`, so the repair still copies the other missing events. Default: none.
+   */
+  readonly giveUp?: readonly ('late' | 'unknown')[]
   /**
    * A repair refuses to copy events of a topic if the inbox has events of that topic which never were in this outbox, because that
    * suggests the wrong database. Set this if several producers write the topic, or if the outbox was restored. Default: `false`.
@@ -67,6 +73,7 @@ export const repairTable: TableOf<RepairOptions, 'reason'> = {
   missingSince: verifyTable.publishedFrom,
   publishedFrom: verifyTable.publishedFrom,
   onlyInOrder: { ...flagOption(), default: false },
+  giveUp: listOption(choiceOption('late', 'unknown')),
   trustOutbox: { ...flagOption(), default: false },
   trustInboxes: { ...flagOption(), default: false },
   dryRun: { ...flagOption(), default: false },
@@ -139,10 +146,18 @@ export interface RepairReport {
   readonly kinds: readonly RepairedKind[]
   /** Copies that take effect out of order, because a later event of their key has taken effect already. */
   readonly overtaken: number
-  /** The missing events that `onlyInOrder` has left out. It is absent without that option. */
+  /** The missing events that `onlyInOrder` has left out, and that were not given up. It is absent without that option. */
   readonly leftOut?: number
   /** A `publishedFrom` with which `verifyConsumer` leaves out those events too, in ms since 1970. It is absent without such events. */
   readonly afterLeftOutMs?: number
+  /** The events that `giveUp` has recorded as discarded. This field and the next are absent without that option. */
+  readonly givenUp?: number
+  /** The first 100 keys of those events. */
+  readonly givenUpKeys?: readonly { readonly topic: string; readonly key: string | null }[]
+  /** When the newest of those events was published, in ms since 1970. A repair gives up no newer event than its dry run did. */
+  readonly givenUpUntilMs?: number
+  /** Why the events to give up may still arrive. Only a dry run reports it, and the repair then changes nothing. */
+  readonly signOfBacklog?: string
   /** Copies from before the consumer began, or from a time of which its inbox has no record. */
   readonly history: number
   /** Copies whose key has an earlier event that was left out by a filter, or as `beforeStart`, `unknown` or `erased`. */

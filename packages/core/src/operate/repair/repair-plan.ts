@@ -17,10 +17,14 @@ export interface PlanRules {
   /** When the repair began, in microseconds by the clock of the outbox. Events that were published later are left to the broker. */
   readonly beganAt: number
   readonly copiesHistory: boolean
+  /** Such a repair needs the inbox of an unknown event too, although it does not copy that event. */
+  readonly givesUpUnknown?: boolean
   /** Whether the filters select an event. The other events of a topic are never copied, but they still matter for the order. */
   readonly isSelected: (sent: CandidateEvent) => boolean
   /** Returns true for an event that must not be copied because it would take effect late, and counts that event. */
   readonly leavesOut: (sent: CandidateEvent) => boolean
+  /** Returns true for an unknown event that the repair gives up. */
+  readonly givesUp: (sent: CandidateEvent) => boolean
   readonly held: HeldEvents
 }
 
@@ -28,11 +32,16 @@ export interface JudgedEvent extends JudgedDelivery {
   readonly sent: CandidateEvent
 }
 
-export function isCopyable(
-  outcome: JudgedEvent['outcome'],
-  { copiesHistory }: Pick<PlanRules, 'copiesHistory'>,
-): boolean {
+function isCopyable(outcome: JudgedEvent['outcome'], { copiesHistory }: Pick<PlanRules, 'copiesHistory'>): boolean {
   return outcome === 'missing' || (copiesHistory && (outcome === 'beforeStart' || outcome === 'unknown'))
+}
+
+/** Whether a repair may write an absent event into an inbox, as a copy or as a discard. It must then be sure of that inbox. */
+export function isRepairable(
+  outcome: JudgedEvent['outcome'],
+  rules: Pick<PlanRules, 'copiesHistory' | 'givesUpUnknown'>,
+): boolean {
+  return isCopyable(outcome, rules) || (outcome === 'unknown' && rules.givesUpUnknown === true)
 }
 
 /** An inbox can lack such an event whether or not it has lost the events around it. */
@@ -127,6 +136,7 @@ export class RepairPlan {
       return false
     }
     const reason = this.#reasonToLeave(event)
+    if (reason === 'unknown' && this.#rules.givesUp(sent)) return false
     if (reason !== undefined) {
       this.#notCopied[reason] += 1
       if (hash !== null && ['beforeStart', 'unknown', 'erased'].includes(reason)) this.#gaps.add(hash)

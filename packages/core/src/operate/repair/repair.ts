@@ -17,6 +17,7 @@ import { type AllInboxes, openAllInboxes } from '../verify/all-inboxes.ts'
 import { endsOf, onKeptConnections, type ShardEnd, type ShardEnds } from '../verify/shards.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import { refuseDoubtfulOutbox } from './doubtful-outbox.ts'
+import { GivenUpEvents, refuseEventsOnTheirWay, requireDeployments } from './give-up.ts'
 import { type ConsumerLayout, refuseLeftOutInbox } from './left-out-inbox.ts'
 import { findDoubts } from './preview-doubts.ts'
 import { type OutboxExtent, readExtent, type RepairedOutbox, repairFromOutbox } from './repair-from-outbox.ts'
@@ -70,10 +71,11 @@ export async function repairShards(path: WatchedPath, options: RepairShardsOptio
 function connectAndRepair(
   caller: string,
   { outboxes, inboxes }: ShardEnds,
-  options: RepairShardsOptions,
+  given: RepairShardsOptions,
 ): Promise<RepairReport> {
-  if (options.missingSince !== undefined && options.publishedFrom !== undefined)
-    refuseProblems(caller, [{ path: 'missingSince', message: 'cannot be combined with publishedFrom' }])
+  refuseContradictions(caller, given)
+  const givesUp = given.giveUp !== undefined
+  const options = givesUp ? { ...given, onlyInOrder: true } : given
   const { statementTimeoutMs, dryRun } = fillDefaults(options, repairShardsTable)
   const limited = (end: ShardEnd): ShardEnd => ({ ...end, statementTimeoutMs })
   // Even in one database there are two connections, because the outbox is read during transactions in the inbox.
@@ -83,12 +85,23 @@ function connectAndRepair(
         outboxes: outboxes.map(keepOutbox).map(limited),
         inboxes: inboxes.map(keepInbox).map(limited),
       }
-      await requireRepairable(ends, { dryRun })
+      await requireRepairable(ends, { dryRun, givesUp })
       const extents = await readExtents(caller, ends, options)
       const opened = { ends, extents, all: await openAllInboxes(ends, options) }
+      requireDeployments(opened.all, options)
       return dryRun ? repair(opened, options) : previewAndRepair(opened, options)
     }),
   )
+}
+
+function refuseContradictions(caller: string, options: RepairOptions): void {
+  const { missingSince, publishedFrom, giveUp, onlyInOrder } = options
+  const refuse = (path: string, message: string): void => refuseProblems(caller, [{ path, message }])
+  if (missingSince !== undefined && publishedFrom !== undefined)
+    refuse('missingSince', 'cannot be combined with publishedFrom')
+  if (giveUp?.includes('unknown') === true && publishedFrom !== undefined)
+    refuse('giveUp', 'cannot have "unknown" together with publishedFrom, which copies the unknown events')
+  if (giveUp !== undefined && onlyInOrder === false) refuse('onlyInOrder', 'cannot be false together with giveUp')
 }
 
 interface OpenedRepair {
@@ -126,20 +139,26 @@ async function previewAndRepair(opened: OpenedRepair, options: RepairShardsOptio
   if (!trustOutbox) refuseDoubtfulOutbox(preview)
   refuseDoubtfulRouting(preview.routing)
   if (!trustInboxes) refuseLeftOutInbox(preview)
+  refuseEventsOnTheirWay(preview)
   const report = await repair(opened, {
     ...options,
+    preview,
     onProgress: ({ share, copied }) => onProgress?.({ share: previewShare + share * (1 - previewShare), copied }),
   })
   // Only a dry run works out what a repair cannot see.
   return { ...report, unseen: preview.unseen }
 }
 
-function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairShardsOptions): ConsumerLayout {
+function layoutOf(
+  { ends, all }: OpenedRepair,
+  { route, publishedFrom, giveUp = [] }: RepairShardsOptions,
+): ConsumerLayout {
   const histories = all.inboxes.map(({ history }) => history)
   const sources = histories.flatMap((history) => currentDeployments(history)).flatMap((each) => each.sources ?? [])
   return {
     isCompared: all.isCompared,
     copiesHistory: publishedFrom !== undefined,
+    givesUpUnknown: giveUp.includes('unknown'),
     sources: [...new Set(sources.map(({ name }) => name))],
     receivedTopics: histories.flatMap(({ arrivals }) => arrivals.filter(isEvent).map(({ topic }) => topic)),
     hasSeveralOutboxes: ends.outboxes.length > 1,
@@ -148,10 +167,10 @@ function layoutOf({ ends, all }: OpenedRepair, { route, publishedFrom }: RepairS
 }
 
 function auditEntryOf(options: RepairShardsOptions): AuditEntry {
-  const { actor, topics, types, missingSince, publishedFrom, fromOutboxes, reason } = options
+  const { actor, topics, types, missingSince, publishedFrom, fromOutboxes, giveUp, reason } = options
   const flags = (['onlyInOrder', 'trustOutbox', 'trustInboxes'] as const).filter((name) => options[name] === true)
   const chosen = Object.fromEntries(flags.map((name) => [name, true]))
-  const filter = JSON.stringify({ topics, types, missingSince, publishedFrom, fromOutboxes, ...chosen, reason })
+  const filter = JSON.stringify({ topics, types, missingSince, publishedFrom, fromOutboxes, ...chosen, giveUp, reason })
   return { action: randomUUID(), actor, verb: 'repair', filter }
 }
 
@@ -164,11 +183,12 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
   )
   const entry = auditEntryOf(options)
   const from = options.publishedFrom ?? options.missingSince
-  const [routing, totals] = [new Routing(ends.inboxes, route), new RepairTotals()]
+  const [routing, totals, givenUp] = [new Routing(ends.inboxes, route), new RepairTotals(), new GivenUpEvents(options)]
   const run = {
     all,
     routing,
     totals,
+    givenUp,
     entry,
     from,
     layout: layoutOf(opened, options),
@@ -187,8 +207,8 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     repaired.push(await repairFromOutbox(extent, run, (share) => progress(index + share)))
 
   const found = totals.report()
-  const copiedTopics = new Set(found.kinds.map(({ topic }) => topic))
-  const comparison = { outboxes: ends.outboxes, repaired, all, routing, copiedTopics, from, trustInboxes, signal }
+  const copiedTopics = new Set([...found.kinds.map(({ topic }) => topic), ...givenUp.topics])
+  const comparison = { ...run, outboxes: ends.outboxes, repaired, copiedTopics, trustInboxes }
   const doubts = dryRun ? await findDoubts(comparison, (done) => progress(extents.length + done)) : { unseen: [] }
   return {
     action: entry.action,
@@ -196,6 +216,7 @@ async function repair(opened: OpenedRepair, options: RepairShardsOptions): Promi
     finished: signal?.aborted !== true,
     ...found,
     ...(onlyInOrder && totals.leftOut()),
+    ...givenUp.report(),
     ...doubts,
     ...(routing.isNeeded && { routing: routing.report() }),
   }

@@ -8,12 +8,17 @@ import { recordStep } from '../../postgres/schema/inbox-record.sql.ts'
 import { readSchemaState, schemaStateStatement } from '../../postgres/schema/schemas.sql.ts'
 import { type Access, grantSql, obstaclesStatement, readObstacles } from '../../relay/start/schema-access.sql.ts'
 
-/** A repair stores events like a consumer, and requeues them like an operator. */
-const accesses: readonly Access[] = [
+interface RepairMode {
+  readonly dryRun: boolean
+  readonly givesUp: boolean
+}
+
+/** A repair stores events like a consumer, and requeues or discards them like an operator. */
+const accessesOf = ({ givesUp }: RepairMode): readonly Access[] => [
   ...(['migrations', 'relays', 'slots', 'group_topics', 'processed_events'] as const).map(
     (table): Access => ({ table, privileges: ['SELECT'] }),
   ),
-  { table: 'events', privileges: ['SELECT', 'INSERT', 'UPDATE'] },
+  { table: 'events', privileges: ['SELECT', 'INSERT', 'UPDATE', ...(givesUp ? (['DELETE'] as const) : [])] },
   { table: 'settings', privileges: ['SELECT', 'UPDATE'] },
   { table: 'audit', privileges: ['SELECT', 'INSERT'] },
 ]
@@ -23,25 +28,25 @@ const accesses: readonly Access[] = [
  *
  * @throws OutboxError OPTIONS_INVALID, SCHEMA_MISSING, SCHEMA_BEHIND, SCHEMA_DENIED
  */
-export async function requireRepairable(
-  { outboxes, inboxes }: ShardEnds,
-  mode: { readonly dryRun: boolean },
-): Promise<void> {
+export async function requireRepairable({ outboxes, inboxes }: ShardEnds, mode: RepairMode): Promise<void> {
   await askEach('outbox', outboxes, (outbox) =>
     withReading(outbox, outbox, (session) => startProof(session, outbox.names)),
   )
   await askEach('inbox', inboxes, (inbox) => requireInbox(inbox, mode))
 }
 
-async function requireInbox(inbox: End, { dryRun }: { readonly dryRun: boolean }): Promise<void> {
+async function requireInbox(inbox: End, mode: RepairMode): Promise<void> {
   const { names } = inbox
-  const obstacles = readObstacles(names, await askEnd(inbox, obstaclesStatement(names, accesses)))
+  const obstacles = readObstacles(names, await askEnd(inbox, obstaclesStatement(names, accessesOf(mode))))
   const lacking = obstacles.filter(({ denied }) => denied.length > 0)
-  const blocking = lacking.find(({ denied }) => !dryRun || denied.includes('SELECT'))
+  const blocking = lacking.find(({ denied }) => !mode.dryRun || denied.includes('SELECT'))
+  const lead = mode.givesUp
+    ? 'As'
+    : 'If you cannot get them, a replay in the outbox sends the events again, but to every consumer. Otherwise, as'
   if (blocking !== undefined)
     throw new OutboxError(
       'SCHEMA_DENIED',
-      `The role ${blocking.role} lacks permissions that a repair needs, so nothing was changed. If you cannot get them, a replay in the outbox sends the events again, but to every consumer. Otherwise, as the owner of the inbox, run: ${grantSql(names, lacking)}`,
+      `The role ${blocking.role} lacks permissions that a repair needs, so nothing was changed. ${lead} the owner of the inbox, run: ${grantSql(names, lacking)}`,
     )
   const state = readSchemaState(await askEnd(inbox, schemaStateStatement(names, [recordStep])))
   if (state?.isInbox !== true)

@@ -9,13 +9,13 @@ import type { ShardEnd } from '../verify/shards.ts'
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import type { CandidateEvent } from './read-outbox.sql.ts'
 import type { EventToRoute, RoutingReport } from './repair-options.ts'
-import { isCopyable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
+import { isRepairable, type JudgedEvent, type PlanRules } from './repair-plan.ts'
 
 interface JointEvent extends JointDelivery {
   readonly sent: CandidateEvent
 }
 
-type SelectionRules = Omit<PlanRules, 'held' | 'leavesOut'>
+export type SelectionRules = Omit<PlanRules, 'held' | 'leavesOut' | 'givesUp'>
 
 /**
  * Decides which inbox each event belongs to. It does no I/O.
@@ -143,7 +143,7 @@ export class Routing {
 }
 
 function needsInbox({ sent, outcome }: JudgedEvent, rules: SelectionRules): boolean {
-  return rules.isSelected(sent) && sent.at <= rules.beganAt && isCopyable(outcome, rules)
+  return rules.isSelected(sent) && sent.at <= rules.beganAt && isRepairable(outcome, rules)
 }
 
 const describe = (outbox: string, { eventId, topic, key }: CandidateEvent): string =>

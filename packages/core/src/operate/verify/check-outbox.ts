@@ -1,5 +1,6 @@
 import type { AllInboxes } from './all-inboxes.ts'
 import { readSent, type SentRow, sentRows, sentStatement } from './deliveries.sql.ts'
+import { wasUnreceived } from './expectation.ts'
 import { judgeOvertakings } from './find-disorders.ts'
 import { HeldKeys, isAwaited } from './held-keys.ts'
 import type { JointDelivery } from './joint-delivery.ts'
@@ -64,7 +65,8 @@ async function findOutcomes(check: OutboxCheck, splits: SplitKeys): Promise<Orde
     const mayWait = lack === undefined && tally.counts.handled < reach && sieve.earliestLater(sent) === Infinity
     tally.add(outcome === 'missing' && mayWait ? 'waiting' : outcome, delivery)
     if (outcome === 'handled') sieve.add(sent, received.at)
-    if (outcome === 'missing') sieve.add(sent, Infinity)
+    if (isAbsent(delivery)) sieve.add(sent, Infinity)
+    if (isUnbound(delivery, check)) tally.unboundTopics.add(sent.topic)
     if (lack !== undefined) tally.beforeHeld[lack] += 1
     if (isAwaited(delivery)) tally.awaited += 1
     if (inboxes.length > 1) splits.add(delivery)
@@ -73,6 +75,11 @@ async function findOutcomes(check: OutboxCheck, splits: SplitKeys): Promise<Orde
   return sieve
 }
 
+const isAbsent = ({ outcome }: JointDelivery): boolean => outcome === 'missing' || outcome === 'unknown'
+
+const isUnbound = ({ outcome, sent }: JointDelivery, { inboxes }: OutboxCheck): boolean =>
+  outcome === 'unknown' && inboxes.some(({ history, isOfTopics }) => isOfTopics(sent) && wasUnreceived(history, sent))
+
 /** Notes the disorders of some keys, and their overtaken events. Each inbox has its own order, because it has its own clock. */
 async function checkOrder(check: OutboxCheck, marks: readonly number[]): Promise<void> {
   const { outbox, inboxes, tally } = check
@@ -80,7 +87,7 @@ async function checkOrder(check: OutboxCheck, marks: readonly number[]): Promise
   await compare(check, { phase: 'order', marks }, async (page) => {
     const inversions = page.flatMap((late) => {
       const { outcome, holder = 0 } = late
-      if (outcome === 'missing' && orders.some((order) => order.hasLater(late.sent))) tally.addOvertaken(late.sent)
+      if (isAbsent(late) && orders.some((order) => order.hasLater(late.sent))) tally.addOvertaken(late)
       const earlier = outcome === 'handled' ? (orders[holder] as KeyOrder).add(late) : []
       return earlier.length === 0 ? [] : { late, earlier }
     })

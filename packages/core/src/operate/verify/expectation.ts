@@ -2,7 +2,14 @@ import { canHandle, type EventKind, handlerIn } from '../../contract/handler-set
 import { isEvent } from '../../postgres/schema/rows.sql.ts'
 import { lateMs } from '../health/problem.ts'
 import type { Arrivals, InboxRecord, KnownSource } from '../inspect/record.sql.ts'
-import { currentDeployments, mistypedHandler, ranDuring, type TimeRange, unusedHandlers } from '../inspect/record.ts'
+import {
+  currentDeployments,
+  deploymentsFor,
+  mistypedHandler,
+  ranDuring,
+  type TimeRange,
+  unusedHandlers,
+} from '../inspect/record.ts'
 import type { SentRow } from './deliveries.sql.ts'
 
 // A repair copies the events that are missing, and so runs handlers for them. Therefore an absent event is `missing` only if the record of
@@ -55,6 +62,22 @@ export function isUnreceived(record: InboxRecord, kind: EventKind): boolean {
   return (
     isBlindSpot(record, kind, 'record') &&
     unusedHandlers(record).some((name) => name === kind.type || name === kind.topic)
+  )
+}
+
+/**
+ * Whether a handler was already waiting in vain when this absent event was published. This keeps the alarm of `isUnreceived` after someone
+ * has added the binding. A deployment gets a moment to create its bindings, because its first heartbeat can come before them.
+ */
+export function wasUnreceived(record: InboxRecord, sent: SentRow): boolean {
+  const [earliest, latest] = firstSent(sent)
+  const isAlike = ({ topic, type }: EventKind): boolean => topic === sent.topic || (type !== null && type === sent.type)
+  return (
+    deploymentsFor(record, sent).some(
+      (each) => ranDuring(each, [earliest, earliest]) && each.since <= latest - 1000 * lateMs,
+    ) &&
+    !record.arrivals.some((each) => isAlike(each) && each.isCopied !== true && each.firstAt < earliest) &&
+    historyOfTopic(record, sent.topic).sources.some(({ name, readFrom }) => name !== sent.topic && readFrom <= earliest)
   )
 }
 

@@ -57,7 +57,8 @@ export interface DeliveryFinding extends EventKind {
 export interface DeliveryReport {
   /**
    * False if an event is missing, waiting, unpublished, unhandled or out of order, or if nothing was proved. Also while the inbox has a
-   * held or failed event, a doubtful skip, or a report of damage, while another database reads in its group, and if there are `unreceivedTopics`.
+   * held or failed event, a doubtful skip, or a report of damage, while another database reads in its group, and if there are
+   * `unreceivedTopics` or `unboundTopics`.
    */
   readonly ok: boolean
   /** The events of `topics`. */
@@ -106,6 +107,15 @@ export interface DeliveryReport {
    * lack a binding. With the option `topics`, this list is always empty.
    */
   readonly unreceivedTopics?: readonly string[]
+  /**
+   * Topics with `unknown` events that were published while their handler was deployed and had never received an event. The consumer's
+   * queue probably lacked a binding then. A topic stays in this list until a repair copies those events or gives them up.
+   */
+  readonly unboundTopics?: readonly string[]
+  /** Topics that the consumer receives and has a handler for, but that the option `topics` leaves out. */
+  readonly omittedTopics?: readonly string[]
+  /** How many `unknown` events could only take effect after a later event of their key. */
+  readonly overtakenUnknown?: number
   /** Up to `maxProblems` of the events that are counted as `unknown`, the oldest first. */
   readonly unknownEvents?: readonly Omit<DeliveryFinding, 'kind'>[]
   /**
@@ -128,8 +138,8 @@ export interface DeliveryReport {
    */
   readonly beforeHeld?: Readonly<Record<'absent' | 'behindHeld' | 'skipped' | 'removed' | 'history', number>>
   /**
-   * Whether `repairConsumer` should run next. If the consumer is stopped, it should run before the consumer handles any event. With
-   * `hasExpired`, first let the consumer read its backlog with paused topics, because the broker may have older events than the outbox.
+   * Whether `repairConsumer` should run. If the consumer is stopped, first let it read its backlog with paused topics, because the
+   * broker may have older events than the outbox.
    */
   readonly needsRepair?: boolean
   /** Whether the inbox has the migration `inbox-0004`, which a repair needs. */
@@ -158,5 +168,13 @@ export interface ShardsReport extends DeliveryReport {
   /** The compared outboxes, in the order in which they were given. */
   readonly outboxes: readonly { readonly label: string; readonly events: number; readonly missing: number }[]
   /** The inboxes, in the order in which they were given. */
-  readonly inboxes: readonly (Required<Pick<DeliveryReport, 'problems' | 'hasRecord'>> & { readonly label: string })[]
+  readonly inboxes: readonly (Required<Pick<DeliveryReport, 'problems' | 'hasRecord'>> & {
+    readonly label: string
+    /** It is present while a topic is paused in this inbox. */
+    readonly pause?: {
+      readonly topics: readonly { readonly topic: string; readonly reason: string | null }[]
+      /** Whether the consumer has been receiving for `graceMs` since the last pause began, and gets no event from before it any more. */
+      readonly hasReadBacklog: boolean
+    }
+  })[]
 }

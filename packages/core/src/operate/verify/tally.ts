@@ -42,6 +42,7 @@ export class DeliveryTally {
   readonly beforeHeld: Record<Lack, number> = { absent: 0, behindHeld: 0, skipped: 0, removed: 0, history: 0 }
   /** How many published events the inboxes should still get. */
   awaited = 0
+  readonly unboundTopics: Set<string> = new Set()
   readonly maxProblems: number
   readonly #inboxLabels: readonly string[]
   readonly #outboxes: TalliedOutbox[] = []
@@ -55,6 +56,7 @@ export class DeliveryTally {
   #unknownFrom = Infinity
   #events = 0
   #overtaken = 0
+  #overtakenUnknown = 0
   #lastOvertakenAt = 0
   #from = Infinity
   #doubtfulSkips = 0
@@ -94,10 +96,13 @@ export class DeliveryTally {
     this.note(outcome, sent)
   }
 
-  /** Counts a missing event of whose key a later event has taken effect. */
-  addOvertaken({ at }: SentRow): void {
-    this.#overtaken += 1
-    this.#lastOvertakenAt = Math.max(this.#lastOvertakenAt, at)
+  /** Counts a missing or unknown event of whose key a later event has taken effect. */
+  addOvertaken({ sent, outcome }: JointDelivery): void {
+    if (outcome === 'unknown') this.#overtakenUnknown += 1
+    else {
+      this.#overtaken += 1
+      this.#lastOvertakenAt = Math.max(this.#lastOvertakenAt, sent.at)
+    }
   }
 
   addSplitKeys({ count, examples }: SplitKeys): void {
@@ -155,6 +160,8 @@ export class DeliveryTally {
     | 'beforeHeld'
     | 'doubtfulSkips'
     | 'overtaken'
+    | 'overtakenUnknown'
+    | 'unboundTopics'
     | 'afterOvertakenMs'
   > {
     const { missing, unknown } = this.counts
@@ -174,6 +181,8 @@ export class DeliveryTally {
       doubtfulSkips: this.#doubtfulSkips,
       beforeHeld: this.beforeHeld,
       overtaken: this.#overtaken,
+      overtakenUnknown: this.#overtakenUnknown,
+      unboundTopics: [...this.unboundTopics].sort(),
       ...(this.#overtaken > 0 && { afterOvertakenMs: Math.floor(this.#lastOvertakenAt / 1000) + 1 }),
       replayIds: Array.from({ length: this.#outboxes.length > 1 ? 0 : Math.min(missing, mostReplayed) }, (_, index) =>
         String(this.#missing[(missing - 1 - index) % mostReplayed]),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Arrivals, Deployment, KnownSource } from '../../../src/operate/inspect/record.sql.ts'
 import type { ReceivedRow, SentRow } from '../../../src/operate/verify/deliveries.sql.ts'
-import type { InboxHistory } from '../../../src/operate/verify/expectation.ts'
+import { type InboxHistory, wasUnreceived } from '../../../src/operate/verify/expectation.ts'
 import { outcomeOf } from '../../../src/operate/verify/outcome.ts'
 import type { ComparedOutcome } from '../../../src/operate/verify/report.ts'
 
@@ -203,5 +203,28 @@ describe('an event that the inbox does not have', () => {
     const history = { since: 0, hasEarlierPast: false, lastEarlierId: '0', ...empty, ...known }
     const received = { state: 'absent' } as ReceivedRow
     expect(outcomeOf({ sent, received }, { history, purges: [], dueAt: Infinity })).toBe(expected)
+  })
+})
+
+describe('the alarm for an event from before the binding of its topic', () => {
+  const carts = (at: number, more: Partial<Arrivals> = {}) => arrived(at, { topic: 'carts', type: 'paid', ...more })
+
+  it.for<[boolean, string, Deployment, Arrivals[], null?]>([
+    [true, 'its handler was already waiting', deployed('paid', 'billing', 50), []],
+    [
+      true,
+      'that handler has the name of the topic',
+      deployed('carts', 'billing', 50),
+      [arrived(20, { type: null })],
+      null,
+    ],
+    [true, 'only a repair had brought such events', deployed('paid', 'billing', 50), [carts(60, { isCopied: true })]],
+    [false, 'its handler came later', deployed('paid', 'billing', 140), []],
+    [false, 'the replica with its handler was just binding its queue', deployed('paid', 'billing', 99), []],
+    [false, 'its handler served another topic', deployed('paid', 'billing', 50), [arrived(60, { type: 'paid' })]],
+  ])('is %s if %s', ([expected, , deployment, earlier, type = 'paid']) => {
+    const sent = { topic: 'carts', type, readyAt: 100 * second, at: 100 * second } as SentRow
+    const history = { ...onQueue(arrived(20), ...earlier, carts(150)), deployments: [deployment] } as InboxHistory
+    expect(wasUnreceived(history, sent)).toBe(expected)
   })
 })

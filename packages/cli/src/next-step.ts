@@ -1,0 +1,72 @@
+// One order of steps recovers a consumer, whatever has happened to it. The only state of that procedure is a pause in the inbox, so
+// each run of `verify` finds the next step anew. The functions of this file are pure.
+import { repairPauseReason } from '@inorder/core/internal'
+import type { ShardsReport } from '@inorder/core/watch'
+
+export type NextStep =
+  | 'pause and start'
+  | 'migrate'
+  | 'wait'
+  | 'name the topics'
+  | 'decide about unknown events'
+  | 'repair'
+  | 'decide about late events'
+  | 'compare the rest'
+  | 'resume'
+  | 'dismiss the damage'
+
+type InboxReport = ShardsReport['inboxes'][number]
+
+export const hasCause = ({ problems }: Pick<InboxReport, 'problems'>, wanted: 'no-relay' | 'damage'): boolean =>
+  problems.some(({ cause }) => cause === wanted)
+
+export const isPausedIn = ({ pause }: InboxReport, topic: string): boolean =>
+  pause?.topics.some((each) => each.topic === topic) === true
+
+export const pausedForRepair = ({ pause }: InboxReport): string[] =>
+  pause?.topics.flatMap(({ topic, reason }) => (reason === repairPauseReason ? topic : [])) ?? []
+
+/** Returns undefined if the procedure has no further step. The first row that applies decides. */
+export function nextStep(report: ShardsReport, omitsOutbox: boolean): NextStep | undefined {
+  const { ok, counts, overtaken, needsRepair = false, inboxes, unreceivedTopics = [], omittedTopics = [] } = report
+  const hasUnknown = (counts.unknown ?? 0) > 0
+  const mayLack = needsRepair || (!ok && hasUnknown)
+  // A pause keeps its first reason. So an operator's own pauses serve the procedure too, although it never ends them.
+  const isWhollyPaused = (inbox: InboxReport): boolean => report.topics.every((topic) => isPausedIn(inbox, topic))
+  const paused = inboxes.filter((inbox) => pausedForRepair(inbox).length > 0 || (mayLack && isWhollyPaused(inbox)))
+  const [isPaused, canResume] = [paused.length > 0, paused.flatMap(pausedForRepair).length > 0]
+  const canDismiss = hasCause(report, 'damage') && counts.waiting === 0
+  const rows: readonly (readonly [NextStep, boolean])[] = [
+    ['pause and start', isPaused ? paused.some((inbox) => hasCause(inbox, 'no-relay')) : needsPause(report)],
+    ['migrate', (isPaused || mayLack) && report.hasRecord === false],
+    ['wait', paused.some(({ pause }) => pause?.hasReadBacklog !== true)],
+    ['name the topics', isPaused && unreceivedTopics.length > 0],
+    // After a repair the unknown events would lie in many gaps, which looks like the share of another inbox.
+    ['decide about unknown events', isPaused && hasUnknown],
+    ['repair', (needsRepair || isPaused) && canRepairInOrder(report)],
+    ['name the topics', unreceivedTopics.length > 0],
+    ['decide about unknown events', !ok && hasUnknown],
+    ['decide about late events', overtaken > 0 && !canResume],
+    ['compare the rest', (canResume || canDismiss) && (omitsOutbox || omittedTopics.length > 0)],
+    // A pause cannot help a late event, so the decision about those events is shown with this step, and does not delay it.
+    ['resume', canResume],
+    ['dismiss the damage', canDismiss],
+  ]
+  return rows.find(([, applies]) => applies)?.[0]
+}
+
+/** Whether the operator is about to let newer events in, by a start or with a binding, while older events may be lacking. */
+function needsPause(report: ShardsReport): boolean {
+  const { needsRepair, counts, otherTopics, silentTopics, findings } = report
+  // A restored inbox knows neither the handlers nor the topics that came after its backup, so any absent event may be lost.
+  if (hasCause(report, 'no-relay'))
+    return needsRepair === true || (counts.unknown ?? 0) + counts.unwanted + counts.inFlight + otherTopics.length > 0
+  return silentTopics.some((topic) => !findings.some((each) => each.topic === topic && each.kind === 'unhandled'))
+}
+
+/** Whether a repair with --only-in-order has an event to copy or to move. */
+function canRepairInOrder({ counts, overtaken, beforeHeld }: ShardsReport): boolean {
+  // An event that a held event lacks is repaired even while it is in flight. But it can also be one of the late events.
+  const lackedByHeld = overtaken > 0 ? 0 : (beforeHeld?.absent ?? 0)
+  return counts.missing - overtaken + counts.waiting + lackedByHeld + (beforeHeld?.behindHeld ?? 0) > 0
+}
