@@ -47,9 +47,7 @@ export class ConsumerFixture {
 
   /** Replaces all replicas with one new replica. Later deployments keep the changes. */
   async deploy(changes: Partial<Deployment> = {}): Promise<this> {
-    await this.stop()
-    this.deployment = { ...this.deployment, ...changes }
-    if (changes.url !== undefined) this.#pool = poolFor(changes.url)
+    await this.stop(changes)
     await this.#pool.query(
       `create table if not exists invoice_lines (position serial, event_id uuid, key text, number int);
        create table if not exists order_states (key text primary key, number int)`,
@@ -84,8 +82,11 @@ export class ConsumerFixture {
     return replica
   }
 
-  async stop(): Promise<void> {
+  /** The changes apply from the next deployment on. */
+  async stop(changes: Partial<Deployment> = {}): Promise<void> {
     await Promise.all(this.#replicas.splice(0).map((replica) => replica.stop()))
+    this.deployment = { ...this.deployment, ...changes }
+    if (changes.url !== undefined) this.#pool = poolFor(changes.url)
   }
 
   /** What the running replicas have received and handled, including duplicates. */
@@ -153,7 +154,7 @@ export class ConsumerFixture {
   }
 }
 
-function numbersByOrder(steps: readonly Step[]): Record<string, string> {
+export function numbersByOrder(steps: readonly Step[]): Record<string, string> {
   const orders: Record<string, string> = {}
   for (const { key, number } of steps) orders[key] = `${orders[key] ?? 'steps'} ${number}`
   return orders

@@ -39,8 +39,7 @@ export async function followAdvice(shop: ShopFixture, consumer: ConsumerFixture)
 /** Two pieces of advice are sentences and not commands: to deploy a handler, and to copy the history. */
 function firstAdvice(text: string, { deployment: { name, types = allTypes } }: ConsumerFixture): string | undefined {
   if (types !== allTypes && /deploy[^.]* handler/i.test(text)) return 'deploy'
-  const [, historyFrom] =
-    /Later events of their keys are held[^]*?a repair with --published-from (\S+Z)/.exec(text) ?? []
+  const [, historyFrom] = /Later events of their keys are held[^]*? --published-from (\S+Z)/.exec(text) ?? []
   if (historyFrom !== undefined) return `repair --consumer ${name} --published-from ${historyFrom}`
   const [, command] = /^ +inorder ((?:repair|replay|requeue|discard) .*)/m.exec(text) ?? []
   return command

@@ -85,12 +85,12 @@ export async function playLatestState(route: Route, random: Random): Promise<voi
   for (const incident of incidents.map(deal(random, incidents))) await incident()
 }
 
-/** Runs the first command that `verify` prints, and chooses to leave late events out. */
+const verify = 'verify --consumer billing --grace 0'
+
+/** Runs the first command that `verify` prints, and chooses to give late events up. */
 class Operator {
   readonly #shop: ShopFixture
   readonly #billing: ConsumerFixture
-  /** The command with which the operator verifies. A repair that leaves events out prints the next one. */
-  #verify = 'verify --consumer billing'
 
   constructor(shop: ShopFixture, billing: ConsumerFixture) {
     this.#shop = shop
@@ -107,9 +107,9 @@ class Operator {
     const inOrder = lost.filter((step) => !late.includes(step))
     expect(effects.filter((step) => has(billing.unwanted, step))).toEqual([])
 
-    const report = objects(await this.#run(`${this.#verify} --grace 0 --json`))[0] as unknown as DeliveryReport
+    const report = objects(await this.#run(`${verify} --json`))[0] as unknown as DeliveryReport
     expect([report.counts.missing, report.overtaken]).toEqual([lost.length, late.length])
-    const { code, stdout } = await this.#run(`${this.#verify} --grace 0`)
+    const { code, stdout } = await this.#run(verify)
     const command = /^ +inorder (.*)$/m.exec(stdout)?.[1]
     expect([code, command !== undefined], stdout).toEqual([Number(lost.length > 0), inOrder.length > 0])
     // A repair that nobody has advised must not copy anything either.
@@ -125,9 +125,10 @@ class Operator {
     })
 
     billing.unwanted.push(...late)
-    this.#verify = /`inorder (verify .*)`\.\n$/.exec(repair.stdout)?.[1] ?? this.#verify
+    const giveUp = /`inorder (repair --give-up .*)`/.exec(repair.stdout)?.[1]
+    if (giveUp !== undefined) expect((await this.#run(`${giveUp} --yes`)).code).toBe(0)
     await this.#run('discard --type inorder.damage --consumer billing --yes')
-    expect(await this.#run(`${this.#verify} --grace 0`)).toMatchObject({ code: 0 })
+    expect(await this.#run(verify)).toMatchObject({ code: 0 })
     return { lost: lost.length, copied: copied.length }
   }
 

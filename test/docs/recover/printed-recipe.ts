@@ -4,11 +4,6 @@ import { eventually, poolFor } from '../../chaos/damage/shop-fixture.ts'
 import { type PrintedPage, printedPage, shownOutput } from '../printed-page.ts'
 
 export const recipesPage = printedPage('docs/topics/recipes.md')
-const incidentsPage = printedPage('docs/manual/8-when-something-is-wrong.md')
-
-function sectionOf(heading: string): PrintedPage {
-  return (incidentsPage.text.includes(`# ${heading}\n`) ? incidentsPage : recipesPage).section(heading)
-}
 
 type Variables = Readonly<Record<string, string>>
 
@@ -19,7 +14,7 @@ export class PrintedRecipe {
   readonly #variables: () => Variables
 
   constructor(heading: string, variables: () => Variables) {
-    this.blocks = sectionOf(heading).steps()
+    this.blocks = recipesPage.section(heading).steps()
     this.#variables = variables
   }
 
@@ -45,10 +40,7 @@ export class PrintedRecipe {
   }
 }
 
-async function runBlock(block: string, variables: Variables): Promise<{ code: number; output: string }> {
-  // The manual names the consumer's database in this variable, and the recipes in each command.
-  const listed = block.includes('_URL') ? {} : { INORDER_CONSUMERS: `billing=${String(variables.BILLING_URL)}` }
-  const env = { ...variables, ...listed }
+async function runBlock(block: string, env: Variables): Promise<{ code: number; output: string }> {
   const result = { code: 0, output: '' }
   for (const line of block.replaceAll('\\\n', '').trim().split('\n')) {
     const [program, target = '', ...rest] = wordsOf(line, env)

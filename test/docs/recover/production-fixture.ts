@@ -19,7 +19,7 @@ export interface Production {
 export const random = createRandom(1)
 
 export const startRoute = async (name: BrokerName): Promise<Route> =>
-  fanOut(forThisTest(await startBroker(name, { destinations: ['orders'], durable: false })))
+  fanOut(forThisTest(await startBroker(name, { destinations: ['orders', 'carts'], durable: false })))
 
 export async function startProduction(broker: BrokerName): Promise<Production> {
   const route = await startRoute(broker)
@@ -71,8 +71,18 @@ export async function takeCanaryBack({ shop, billing }: Production): Promise<Ste
 }
 
 /** Creates a backlog in the inbox, as a slow consumer would have it. */
-export async function pauseInbox(verb: 'pause' | 'resume', url: string, topic = 'orders'): Promise<void> {
+export async function pauseInbox(verb: 'pause' | 'resume', url: string): Promise<void> {
   const reason = verb === 'pause' ? ['--reason', 'backlog'] : []
-  const ended = await inorder([verb, ...reason, '--topic', topic, '--schema', 'inbox_billing', '--url', url, '--yes'])
+  const ended = await inorder([
+    verb,
+    ...reason,
+    '--topic',
+    'orders',
+    '--schema',
+    'inbox_billing',
+    '--url',
+    url,
+    '--yes',
+  ])
   expect(ended).toMatchObject({ code: 0 })
 }

@@ -1,7 +1,6 @@
 import { freshDatabase } from '@inorder/harness'
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
-import { inorder } from '../../../packages/cli/test/terminal.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
@@ -21,8 +20,6 @@ import {
 } from './production-fixture.ts'
 
 interface Recipe {
-  /** The heading in the guide, if this is a second case of a recipe. Default: the name of the case. */
-  readonly heading?: string
   /** Redis stands for the brokers with positions, and SNS with SQS for the brokers with queues. Default: Redis. */
   readonly brokers?: readonly BrokerName[]
   /** Whether the guide says that `verify` still has findings afterwards. */
@@ -32,16 +29,6 @@ interface Recipe {
 }
 
 const recipes: Readonly<Record<string, Recipe>> = {
-  'Copy the missing events': {
-    async follow(production) {
-      const { billing, commands } = production
-      await loseMessages(production)
-      await commands.next()
-      await commands.next()
-      await billing.settle()
-      expect(await commands.next()).toContain('billing: verified')
-    },
-  },
   "If you cannot reach the consumer's database": {
     brokers: ['sns'],
     async follow(production) {
@@ -52,100 +39,14 @@ const recipes: Readonly<Record<string, Recipe>> = {
       await production.commands.next()
     },
   },
-  "Restore the consumer's database": {
-    brokers: ['redis', 'kafka', 'rabbitmq-classic', 'sns'],
+  'Apply changes whose events have expired': {
     async follow(production) {
-      const { shop, billing, commands, backUp } = production
-      const restore = await backUp()
-      await shop.publish(20)
-      await billing.settle()
-      await leaveBacklog(production)
-      const url = (await restore()).url('billing')
-      await commands.next({ BILLING_URL: url })
-      await billing.deploy({ url, acceptsGaps: true })
-      await billing.settle()
-      expect(await commands.next()).toContain('billing: verified')
-    },
-  },
-  "If the backup is older than the outbox's events": {
-    brokers: ['redis', 'kafka'],
-    async follow(production) {
-      const { shop, billing, commands, backUp } = production
-      const restore = await backUp()
-      await shop.publish(20)
+      const { shop, billing, commands } = production
       await expireEvents(production)
-      await billing.settle(await shop.publish(20))
-      await billing.stop()
-      const url = (await restore()).url('billing')
-      expect(await commands.next({ BILLING_URL: url })).toContain('orders is paused')
-      await billing.deploy({ url, acceptsGaps: true })
-      await billing.received()
+      await leaveBacklog(production)
       const lists = await commands.next()
       for (const { eventId } of shop.written) expect(lists).toContain(eventId)
-      // The repair gets some events to copy, as it does while producers keep writing.
-      await leaveBacklog(production)
-      await commands.next()
-      expect(await commands.next()).toContain('orders is resumed')
       await billing.deploy()
-    },
-  },
-  'If the backup is older than the first start': {
-    brokers: ['redis', 'sns'],
-    async follow(production) {
-      const { billing, commands } = production
-      await leaveBacklog(production)
-      const url = await freshDatabase()
-      await inorder(['migrate', 'up', '--schema', 'inbox_billing', '--url', url, '--yes'])
-      await commands.next({ BILLING_URL: url, HANDLED_SINCE: '2020-01-01' })
-      await billing.deploy({ url, acceptsGaps: true })
-    },
-  },
-  'If the backup is older than a handler': {
-    brokers: ['redis', 'rabbitmq-classic', 'sns'],
-    async follow(production) {
-      const { shop, billing, commands, backUp } = production
-      const restore = await backUp()
-      billing.unwanted.push(...(await shop.publish(0, 'order.refunded')))
-      await billing.settle()
-      const WANTED_SINCE = new Date().toISOString()
-      await billing.deploy({ types: allTypes })
-      await shop.publish(20, 'order.refunded')
-      await shop.publish()
-      await billing.settle()
-      await leaveBacklog(production)
-      const url = (await restore()).url('billing')
-      await commands.next({ BILLING_URL: url })
-      await billing.deploy({ url, acceptsGaps: true })
-      const variables = { WANTED_SINCE, TOPIC: 'orders' }
-      await commands.next(variables)
-      // The consumer stops reading between the repairs. After the resume, a copied refund would overtake a step that only the broker has.
-      const unread = [...(await leaveBacklog(production)), ...(await shop.publish(0, 'order.refunded'))]
-      await commands.next(variables)
-      await billing.received(unread)
-      await commands.next()
-      await billing.deploy()
-    },
-  },
-  'If the backup is older than a handler and its topic': {
-    heading: 'If the backup is older than a handler',
-    brokers: ['redis', 'rabbitmq-classic', 'sns'],
-    async follow(production) {
-      const { shop, billing, commands, backUp } = production
-      const restore = await backUp()
-      const WANTED_SINCE = new Date().toISOString()
-      await billing.deploy({ types: allTypes, topics: ['orders', 'carts'] })
-      shop.topic = 'carts'
-      await billing.settle(await shop.publish(20, 'order.refunded', ['cart-1', 'cart-2']))
-      shop.topic = 'orders'
-      await leaveBacklog(production)
-      const url = (await restore()).url('billing')
-      await commands.next({ BILLING_URL: url })
-      await pauseInbox('pause', url, 'carts')
-      await billing.deploy({ url, acceptsGaps: true })
-      await commands.next({ WANTED_SINCE, TOPIC: 'carts' })
-      await commands.next()
-      await commands.next()
-      await pauseInbox('resume', url, 'carts')
     },
   },
   "Restore the producer's database": {
@@ -349,14 +250,13 @@ const recipes: Readonly<Record<string, Recipe>> = {
 }
 
 test('every command on the page of recipes belongs to a tested recipe', () => {
-  const headings = Object.keys(recipes).filter((heading) => recipesPage.text.includes(`# ${heading}\n`))
-  const tested = headings.flatMap((heading) => recipesPage.section(heading).blocks('sh'))
+  const tested = Object.keys(recipes).flatMap((heading) => recipesPage.section(heading).blocks('sh'))
   expect(recipesPage.text.match(/```sh/g)).toHaveLength(tested.length)
 })
 
 describe.each(Object.entries(recipes))(
   'the recipe "%s"',
-  (title, { heading = title, brokers = ['redis'] as const, leavesFindings, follow }) => {
+  (heading, { brokers = ['redis'] as const, leavesFindings, follow }) => {
     // One recipe moves from its broker to Redis.
     for (const name of brokers)
       test.skipIf(!canStartBroker(name) || !canStartBroker('redis'))(

@@ -5,7 +5,7 @@ import { printedPage, shownOutput } from '../../docs/printed-page.ts'
 import { deployBug } from './incidents.ts'
 import { eventually, openPath, type PathFixture } from './path-fixture.ts'
 
-// test/docs/recover runs the steps of this page that copy events and restore a consumer.
+// test/docs/recover follows this page's rule for missing events and restores to its end.
 const page = printedPage('docs/manual/8-when-something-is-wrong.md')
 
 interface PrintedIncident {

@@ -1,0 +1,102 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
+import { expect, test } from 'vitest'
+import { numbersByOrder } from '../../chaos/damage/consumer-fixture.ts'
+import { poolFor, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { IncidentFixture } from './incident-fixture.ts'
+import type { Incident } from './incidents.ts'
+
+const patienceMs = 120_000
+
+/** Follows the rule of the manual. The operator knows what the handlers need, but neither the cause nor the state of the broker. */
+class Operator {
+  transcript = ''
+  readonly #system: IncidentFixture
+  /** The conditions of a choice that are true here, in the order of the operator's preference. */
+  readonly #truths: readonly string[]
+
+  constructor(system: IncidentFixture, { wantsUnknown = true }: Incident) {
+    this.#system = system
+    const ofUnknown = wantsUnknown ? 'should have had them' : 'should not get them'
+    this.#truths = [ofUnknown, 'store the latest state', 'tables are right']
+  }
+
+  async recover(): Promise<void> {
+    const verify = `verify --consumer billing --grace 3000 --topic ${this.#system.topics.join(' ')}`
+    for (const deadline = Date.now() + patienceMs; Date.now() < deadline; ) {
+      const { code, stdout } = await this.#run(verify)
+      const [result = '', ...step] = stdout
+        .slice(stdout.search(/^billing: /m))
+        .trim()
+        .split('\n')
+      if (code === 0 && step.length === 0 && !result.includes('verify again')) return
+      for (const line of step) await this.#obey(line)
+      await this.#choose(step)
+      await sleep(1000 * Number(/verify again in (\d+) s/.exec(stdout)?.[1] ?? 1))
+    }
+    throw new Error('The advice of verify has not come to an end.')
+  }
+
+  async #obey(line: string): Promise<void> {
+    const file = /Write the file (\S+)/.exec(line)?.[1]
+    if (file !== undefined) this.#system.writeRoute(file)
+    if (line.startsWith('  inorder ')) await this.#change(line)
+    if (!/^Then (start|add) /.test(line)) return
+    await this.#system.deploy()
+    await this.#system.keepBusy()
+  }
+
+  async #choose(step: readonly string[]): Promise<void> {
+    const [choice] = this.#truths.flatMap((truth) => step.filter((line) => line.includes(truth)))
+    if (choice !== undefined) await this.#change(choice.split('`')[1] ?? '')
+  }
+
+  async #change(printed: string): Promise<void> {
+    const { code } = await this.#run(`${printed.replace(/^ *inorder /, '')} --yes`)
+    expect(code, `the exit code of ${printed}`).toBe(0)
+  }
+
+  async #run(command: string): ReturnType<IncidentFixture['run']> {
+    const ended = await this.#system.run(command)
+    const text = `\n$ inorder ${command}\n${ended.stdout}${ended.stderr}`
+    if (!this.transcript.endsWith(text)) this.transcript += text
+    return ended
+  }
+}
+
+/** Lists the steps that no procedure can apply in order any more. Call it before the operator begins. */
+async function beyondHelp(system: IncidentFixture, { ends }: Incident): Promise<Step[]> {
+  if (ends === undefined) return []
+  const { shop } = system.production
+  const effects = await system.effects()
+  const absent = shop.written.filter((step) => !effects.some(({ eventId }) => eventId === step.eventId))
+  if (ends === 'latest')
+    return absent.filter((step) => effects.some(({ key, number }) => key === step.key && number > step.number))
+  const { rows } = await poolFor(shop.url).query<{ id: string }>('select event_id id from outbox.events')
+  return absent.filter(({ eventId }) => !rows.some(({ id }) => id === eventId))
+}
+
+/** Registers the test of one incident. Its judge reads the consumer's business table. */
+export function testIncident(name: string, incident: Incident, broker: BrokerName): void {
+  const title = `the steps of verify recover a consumer on ${broker} if ${name}`
+  test.skipIf(!canStartBroker(broker))(title, { timeout: 300_000 }, async () => {
+    const system = await IncidentFixture.start(broker)
+    await incident.prepare?.(system)
+    await system.expire()
+    await system.handle()
+    await incident.cause(system)
+    const lost = await beyondHelp(system, incident)
+    expect(lost.length > 0, 'some events are beyond help').toBe(incident.ends !== undefined)
+    await system.keepBusy()
+
+    const operator = new Operator(system, incident)
+    await operator.recover().finally(() => console.log(operator.transcript))
+
+    // A forgotten pause, binding or start would keep these events from their effect.
+    for (const topic of system.topics) await system.handle(topic, { count: 5 })
+    const absent = new Set([...lost, ...system.billing.unwanted])
+    const wanted = system.shops.flatMap(({ written }) => written).filter((step) => !absent.has(step))
+    expect(numbersByOrder(await system.effects())).toEqual(numbersByOrder(wanted))
+    if (incident.ends === 'told') expect(operator.transcript).toContain('the loss may have begun earlier')
+  })
+}
