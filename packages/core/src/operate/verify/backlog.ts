@@ -36,12 +36,11 @@ export async function hasReadBacklog(question: BacklogQuestion): Promise<boolean
   return ofBacklog.size === 0
 }
 
-/** Returns since when the consumer has been receiving without a break, in ms since 1970, or Infinity if it is not receiving. */
+/**
+ * Returns since when the consumer has been receiving without a break, in ms since 1970, or Infinity if it is not receiving. The first
+ * heartbeat of a replica comes before its connection, so a receiver counts as working until the verdict reports its fault.
+ */
 function receivingSince({ verdict, relays }: Overview): number {
   if (verdict.problems.some(leavesAtBroker)) return Infinity
-  return Math.min(
-    ...relays.map(({ state: { receiver, atMs = Infinity } }) =>
-      receiver?.status === 'receiving' ? atMs - receiver.forMs : Infinity,
-    ),
-  )
+  return Math.min(...relays.map(({ startedAtMs, state }) => (state.atMs ?? startedAtMs) - (state.receiver?.forMs ?? 0)))
 }
