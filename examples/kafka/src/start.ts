@@ -5,7 +5,9 @@ import { setting } from './settings.ts'
 
 const interrupt = (): never => process.exit(143)
 process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
-const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
+// The relay starts first because it creates the topic. Otherwise the consumer would warn that the topic is missing.
+await import('./relay.ts')
+const [{ orders }] = await Promise.all([import('./write.ts'), import('./consume.ts')])
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
 pool.on('error', (error) => console.error(error.message))
