@@ -47,10 +47,18 @@ function readOptions(): ExampleRun & { name: string } {
   }
 }
 
+/** Returns the messages of an error and of its causes, each on its own line. */
+function explain(error: Error): string {
+  // Maven prints its errors to the standard output, which the message of a failed `execFile` leaves out.
+  const output = 'stdout' in error && typeof error.stdout === 'string' ? error.stdout : ''
+  const cause = error.cause instanceof Error ? explain(error.cause) : ''
+  return [error.message.trimEnd(), output.trimEnd(), cause].filter((text) => text !== '').join('\n')
+}
+
 const { name, ...run } = readOptions()
 try {
   process.exitCode = await runExample(exampleFolder(name), run)
 } catch (error) {
-  console.error(error instanceof Error ? error.message : error)
+  console.error(error instanceof Error ? explain(error) : error)
   process.exitCode = 1
 }

@@ -1,7 +1,10 @@
 import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
 import { borrowRedis, type Program, startProgram } from '@inorder/harness'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { exampleNames, exampleFolder, variablesOf } from '../../../tools/example/example-folder.ts'
 import { canStart } from '../../../tools/example/servers.ts'
 import { freshDatabases } from './start-example.ts'
@@ -26,6 +29,18 @@ describe('npm run example', () => {
     expect(stderr).toMatch(/^Kafka cannot be started without java and mvn on the PATH\. .*\n {2}.* install .*maven\n$/)
   })
 
+  test("shows Maven's error if Kafka cannot be downloaded", async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'inorder-maven-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const failing = '#!/bin/sh\necho "[ERROR] Could not resolve dependencies"\nexit 1\n'
+    for (const name of ['java', 'mvn']) writeFileSync(join(folder, name), failing, { mode: 0o755 })
+    const PATH = [folder, process.env.PATH].join(delimiter)
+    program = startProgram('tools/example.ts', ['kafka'], { ...process.env, PATH, XDG_CACHE_HOME: folder })
+    const { how, stderr } = await program.end
+    expect(how).toBe(1)
+    expect(stderr).toMatch(/could not be fetched\.\n.*\n\[ERROR\] Could not resolve dependencies\n$/)
+  })
+
   for (const name of ['redis-streams', 'sqs-fifo', 'rabbitmq', 'kafka'])
     test.skipIf(!canStart(variablesOf(exampleFolder(name))))(
       `runs ${name} without a connection to any server that the shell names`,
@@ -46,6 +61,7 @@ describe('npm run example', () => {
         const { how, stdout, stderr } = await program.end
         expect({ how, connections }, stderr).toEqual({ how: 0, connections: 0 })
         expect(stdout).toContain('Billing booked invoice, payment and refund of 10 orders')
+        expect(stderr).not.toContain('TimeoutNegativeWarning')
       },
     )
 
