@@ -85,7 +85,9 @@ it('an interrupted give-up leaves no empty event behind, and two further runs at
   await ends.send('a1')
   await ends.deliver('a1')
   const [preview, halt] = [await repair(ends, { dryRun: true }), new AbortController()]
-  const onProgress: RepairOptions['onProgress'] = ({ share }) => void (share > 0.5 && halt.abort())
+  const onProgress: RepairOptions['onProgress'] = ({ share }) => {
+    if (share > 0.5) halt.abort()
+  }
   expect(await repair(ends, { preview, onProgress, signal: halt.signal })).toMatchObject({
     finished: false,
     givenUp: 1000,

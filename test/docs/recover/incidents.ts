@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freshDatabase } from '@inorder/harness'
 import type { BrokerName } from '@inorder/harness-brokers'
-import { lateMs } from '../../../packages/core/src/operate/health/problem.ts'
 import { allTypes } from '../../chaos/damage/consumer-fixture.ts'
 import { poolFor } from '../../chaos/damage/shop-fixture.ts'
 import type { IncidentFixture } from './incident-fixture.ts'
@@ -56,8 +55,8 @@ const startOtherConsumer = (system: IncidentFixture): Promise<unknown> => system
 async function forgetBinding(system: IncidentFixture): Promise<void> {
   system.topics = ['orders', 'carts']
   await system.billing.deploy({ types: allTypes })
-  // A deployment has this much time to bind its queue.
-  await sleep(lateMs)
+  // A deployment has 3 seconds to bind its queue, in which an absent event raises no alarm.
+  await sleep(3000)
   await system.publish('carts')
   await system.publish('carts')
 }
