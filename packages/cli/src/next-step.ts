@@ -55,13 +55,19 @@ export function nextStep(report: ShardsReport, omitsOutbox: boolean): NextStep |
   return rows.find(([, applies]) => applies)?.[0]
 }
 
-/** Whether the operator is about to let newer events in, by a start or with a binding, while older events may be lacking. */
+/** Whether a start, a binding or a repair is about to let newer events in, while older events may be lacking. */
 function needsPause(report: ShardsReport): boolean {
-  const { needsRepair, counts, otherTopics, silentTopics, findings } = report
+  const { needsRepair = false, counts, otherTopics } = report
+  const { unknown = 0, unwanted, inFlight } = counts
   // A restored inbox knows neither the handlers nor the topics that came after its backup, so any absent event may be lost.
-  if (hasCause(report, 'no-relay'))
-    return needsRepair === true || (counts.unknown ?? 0) + counts.unwanted + counts.inFlight + otherTopics.length > 0
-  return silentTopics.some((topic) => !findings.some((each) => each.topic === topic && each.kind === 'unhandled'))
+  if (hasCause(report, 'no-relay')) return needsRepair || unknown + unwanted + inFlight + otherTopics.length > 0
+  // Missing and unknown events need separate repairs, and the copies of either repair could overtake those of the other.
+  return undeliveredTopics(report).length > 0 || (needsRepair && unknown > 0 && canRepairInOrder(report))
+}
+
+/** Lists the topics with missing events of which the broker has delivered nothing, as when a binding is missing. */
+export function undeliveredTopics({ silentTopics, findings }: ShardsReport): string[] {
+  return silentTopics.filter((topic) => !findings.some((each) => each.topic === topic && each.kind === 'unhandled'))
 }
 
 /** Whether a repair with --only-in-order has an event to copy or to move. */

@@ -94,3 +94,12 @@ it('verify dismisses a report of damage if its list of topics is complete', asyn
   await ends.deliver('b1')
   expect(await stepOf(ends, '--topic', 'orders')).not.toContain('discard')
 })
+
+it('verify still asks for a binding if only a repair has brought events of the topic', async () => {
+  const ends = await running()
+  await ends.send('b1', { topic: `'carts'` })
+  await inInbox(ends, 'repair --topic carts --yes')
+  await ends.replica.drain()
+  await ends.send('b2', { topic: `'carts'` })
+  expect(await stepOf(ends, '--topic', 'orders', 'carts')).toMatch(/add any binding.* for the topic carts/)
+})

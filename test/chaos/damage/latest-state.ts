@@ -87,7 +87,7 @@ export async function playLatestState(route: Route, random: Random): Promise<voi
 
 const verify = 'verify --consumer billing --grace 0'
 
-/** Runs the first command that `verify` prints, and chooses to give late events up. */
+/** Runs the first command that `verify` prints, and chooses to give late and unknown events up. */
 class Operator {
   readonly #shop: ShopFixture
   readonly #billing: ConsumerFixture
@@ -127,6 +127,8 @@ class Operator {
     billing.unwanted.push(...late)
     const giveUp = /`inorder (repair --give-up .*)`/.exec(repair.stdout)?.[1]
     if (giveUp !== undefined) expect((await this.#run(`${giveUp} --yes`)).code).toBe(0)
+    if ((report.counts.unknown ?? 0) > 0)
+      expect(await this.#run('repair --give-up unknown --consumer billing --yes')).toMatchObject({ code: 0 })
     await this.#run('discard --type inorder.damage --consumer billing --yes')
     expect(await this.#run(verify)).toMatchObject({ code: 0 })
     return { lost: lost.length, copied: copied.length }

@@ -43,6 +43,12 @@ async function stopForLong(system: IncidentFixture): Promise<void> {
 const restoreOldBackup = (system: IncidentFixture): Promise<void> =>
   system.restoreAfter(() => system.handle().then(() => system.expire()))
 
+const restoreBeforeHandler = (system: IncidentFixture): Promise<void> =>
+  system.restoreAfter(async () => {
+    await system.billing.deploy({ types: allTypes })
+    await system.handle('orders', { type: 'order.refunded' })
+  })
+
 async function addTopic(system: IncidentFixture): Promise<void> {
   system.topics = ['orders', 'carts']
   await system.billing.deploy({ types: allTypes, topics: system.topics })
@@ -142,13 +148,11 @@ export const incidents = {
       await system.billing.stop({ route: { ...route, receiver } })
     },
   },
-  'the backup is older than a handler': {
-    on: ['redis', rabbit],
-    cause: (system) =>
-      system.restoreAfter(async () => {
-        await system.billing.deploy({ types: allTypes })
-        await system.handle('orders', { type: 'order.refunded' })
-      }),
+  'the backup is older than a handler': { on: ['redis', rabbit], cause: restoreBeforeHandler },
+  'it has run on after the restore of a backup that is older than a handler': {
+    on: [rabbit],
+    ends: 'latest',
+    cause: (system) => restoreBeforeHandler(system).then(() => runOn(system)),
   },
   'the backup is older than a topic': {
     on: ['redis', 'sns'],

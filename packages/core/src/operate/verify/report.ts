@@ -78,7 +78,7 @@ export interface DeliveryReport {
   readonly otherTopics: readonly string[]
   /** Topics of the options of which the outbox has no event. */
   readonly emptyTopics: readonly string[]
-  /** Topics with missing events and no handled one. The receiver may not read them. */
+  /** Topics with missing events and no handled one, apart from the copies of a repair. The receiver may not read them. */
   readonly silentTopics: readonly string[]
   /** Up to `maxProblems` events of each kind, except `handled`, `inFlight`, `unwanted` and `purged`. The oldest first. */
   readonly findings: readonly DeliveryFinding[]

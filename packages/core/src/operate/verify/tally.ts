@@ -78,11 +78,13 @@ export class DeliveryTally {
     return (topic) => outbox.keptFrom.get(topic) ?? outbox.from
   }
 
-  add(outcome: ComparedOutcome, { sent, effects, skipDoubt }: JointDelivery): void {
+  add(outcome: ComparedOutcome, { sent, received, effects, skipDoubt }: JointDelivery): void {
     this.#addToOutbox(outcome, sent)
     this.#events += 1
     this.#from = Math.min(this.#from, sent.at)
-    this.#topics.set(sent.topic, (this.#topics.get(sent.topic) ?? new Set<ComparedOutcome>()).add(outcome))
+    const outcomes = this.#topics.get(sent.topic) ?? new Set<ComparedOutcome>()
+    // The copy of a repair does not show that the broker delivers its topic.
+    this.#topics.set(sent.topic, received.isRepaired ? outcomes : outcomes.add(outcome))
     if (skipDoubt !== undefined) this.#doubtfulSkips += 1
     if (effects.length > 1) {
       this.#doubled += 1
