@@ -12,7 +12,25 @@ permissions:
 jobs:
   everything:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 120
+    # Each part of tools/release-run/parts.ts is a job, so that a failed part can be repeated alone.
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          - packages
+          - docs
+          - guides
+          - installs
+          - core
+          - adapters
+          - rest
+          - versions
+          - model
+          - campaigns
+          - orders-system
+          - mutants
+          - released
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,7 +45,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
-      - run: .ci/run nightly
+      - run: .ci/run nightly ${{ matrix.part }}
 
   # With Valkey in the place of Redis, which on these systems is too old for WAITAOF.
   valkey:

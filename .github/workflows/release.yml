@@ -50,7 +50,25 @@ jobs:
     needs: version
     if: needs.version.outputs.due == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 120
+    # Each part of tools/release-run/parts.ts is a job, so that a failed part can be repeated alone.
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          - packages
+          - docs
+          - guides
+          - installs
+          - core
+          - adapters
+          - rest
+          - versions
+          - model
+          - campaigns
+          - orders-system
+          - mutants
+          - released
     permissions:
       contents: read
     steps:
@@ -66,8 +84,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
+      # Publishing does not wait for the workflow CI, so the job of a short part repeats its checks and tests.
       - run: .ci/run
-      - run: .ci/run nightly
+        if: matrix.part == 'packages'
+      - run: .ci/run nightly ${{ matrix.part }}
 
   release:
     needs: everything

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { createLinter } from 'actionlint'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { parts } from '../../tools/release-run/parts.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const folder = join(root, '.github', 'workflows')
@@ -87,5 +88,16 @@ test('the only job that can publish runs only after the release run has passed',
   const publishing = jobs.filter((job) => /npm run release|"environment":"release"/.test(JSON.stringify(job)))
   // A condition such as `always()` would start the job after a failed or skipped run.
   expect(publishing.map((job) => [job.needs, job.if])).toEqual([['everything', undefined]])
-  expect(workflow('release.yml').jobs.everything?.steps).toContainEqual({ run: '.ci/run nightly' })
+})
+
+test.each(['nightly.yml', 'release.yml'])('%s runs every part of the release run in its own job', (name) => {
+  const job = workflow(name).jobs.everything
+  expect(job).toHaveProperty('strategy', { 'fail-fast': false, matrix: { part: Object.keys(parts) } })
+  expect(job?.steps).toContainEqual({ run: `.ci/run nightly \${{ matrix.part }}` })
+})
+
+test('one job of a release also runs what every change must pass', () => {
+  const steps = workflow('release.yml').jobs.everything?.steps
+  expect(steps).toContainEqual({ run: '.ci/run', if: "matrix.part == 'packages'" })
+  expect(parts).toHaveProperty('packages')
 })

@@ -30,8 +30,8 @@ describe.skipIf(!available('promtool'))('the configuration on the page about mon
 })
 
 test.skipIf(!available('promtool'))('Prometheus accepts the queries of the dashboard and of the guides', async () => {
-  const pages = ['logs-metrics-traces', 'scale']
-    .map((name) => readFileSync(`${docs}topics/${name}.md`, 'utf8'))
+  const pages = ['logs-metrics-traces.md', 'scale.md']
+    .map((name) => readFileSync(`${docs}topics/${name}`, 'utf8'))
     .join('\n')
   const inGuides = pages.match(/^\w+.*\(outbox_.*\)$/gm) ?? []
   expect(inGuides.length).toBeGreaterThan(3)

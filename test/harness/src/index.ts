@@ -34,7 +34,6 @@ export {
   givenUrl,
   howToInstall,
   lacking,
-  missingServers,
   type ServerName,
 } from './require-server.ts'
 export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'

@@ -123,11 +123,6 @@ export function howToInstall(server: ServerName): string | undefined {
     : `${lacks}. On Debian or Ubuntu, run:\n  sudo ${howToGet}`
 }
 
-/** The servers that cannot be started here. */
-export function missingServers(): ServerName[] {
-  return (Object.keys(SOURCES) as ServerName[]).filter((server) => !isInstalled(server))
-}
-
 function isInstalled(server: ServerName): boolean {
   if (server === 'postgres') return nativeFolder(18) !== undefined
   if (server === 'postgres-14') return nativeFolder(14) !== undefined
