@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
+import { outdatedVersions } from './outdated-versions.mjs'
 import { buildPackages, packFolder, publicPackages } from './pack-packages.mjs'
 import { root } from './run-tool.mjs'
 
@@ -50,6 +51,17 @@ function requireProvenance(manifests) {
     )
 }
 
+/** After `changeset version` alone, the packages would print the previous version, and accept the previous core. */
+function requireOneVersion() {
+  const list = outdatedVersions().map(({ path }) => `  ${path}\n`)
+  if (list.length > 0)
+    refuse(
+      `Nothing was published, because these files name another version than packages/core/package.json:\n${list.join('')}` +
+        'Run this command, and commit its changes:\n  npm run bump',
+    )
+}
+
+requireOneVersion()
 const packages = publicPackages().map((folder) => ({
   folder,
   manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')),
