@@ -21,8 +21,7 @@ jobs:
       contents: write
       pull-requests: write
     outputs:
-      # While changesets are waiting, main is ahead of its version, and nothing is published.
-      due: ${{ steps.tag.outputs.found == '' && steps.changesets.outputs.hasChangesets == 'false' }}
+      due: ${{ steps.decision.outputs.due }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -31,13 +30,24 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      - name: Look for the tag of the present version
-        id: tag
+      # This step comes before the action, which uses the changesets up. test/install/rehearsal.ts runs its script.
+      - name: Decide whether a release is due
+        id: decision
         run: |
           version=$(node --print "require('./packages/core/package.json').version")
-          echo "found=$(git tag --list "@inorder/core@$version")" >> "$GITHUB_OUTPUT"
+          due=false
+          if [ -z "$(git tag --list '@inorder/core@*')" ]; then
+            echo "No version has a tag yet. Publish the first version by hand, as docs/contributing/releases.md describes."
+          elif [ -n "$(git tag --list "@inorder/core@$version")" ]; then
+            echo "Version $version is already released."
+          elif [ -n "$(find .changeset -name '*.md' ! -name README.md)" ]; then
+            echo "::warning::Version $version is not published, because changesets are waiting. If they are all empty, delete them."
+          else
+            echo "Version $version is due."
+            due=true
+          fi
+          echo "due=$due" >> "$GITHUB_OUTPUT"
       - uses: changesets/action@v1
-        id: changesets
         with:
           version: npm run bump
           title: Release

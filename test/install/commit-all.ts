@@ -7,7 +7,7 @@ export async function commitAll(cwd: string): Promise<void> {
     ['config', 'user.name', 'A test'],
     ['config', 'user.email', 'test@localhost'],
     ['add', '--all'],
-    ['commit', '--quiet', '--message=Add all files'],
+    ['commit', '--quiet', '--allow-empty', '--message=Add all files'],
   ])
     await runCommand('git', args, { cwd })
 }

@@ -5,14 +5,14 @@ import { available, freePort, freshDatabase, lastJson, startRedis } from '@inord
 import { transform } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { printedPage } from '../docs/printed-page.ts'
-import { type EmptyProject, openEmptyProject, pressCtrlC } from './readme-install.ts'
+import { type EmptyProject, installBlock, openEmptyProject, pressCtrlC } from './readme-install.ts'
 
 const timeout = 600_000
 const canRun = available('redis', { own: true }) && available('micromamba')
 const guide = printedPage('docs/topics/logs-metrics-traces.md')
 const [sdk3 = '', sdk2 = ''] = guide.section('Traces').blocks('sh')
 const installsIn = (text: string): string[] => text.match(/^npm install .+/gm) ?? []
-const readme = installsIn(printedPage('README.md').text).join('\n')
+const readme = installsIn(installBlock('git clone')).join('\n')
 const withoutLockFile = 'rm -r node_modules package-lock.json && npm install'
 const traceNode = 'npm install @opentelemetry/sdk-trace-node'
 

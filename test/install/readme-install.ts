@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
@@ -15,6 +16,15 @@ import { ownFiles } from '../../tools/text-checks.mjs'
 import { commitAll } from './commit-all.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
+
+/** Returns the code block that begins with these words. The first publish moves a block from the README to packages.md. */
+export function installBlock(begin: string, repository: string = root): string {
+  const found = ['README.md', 'docs/reference/packages.md']
+    .flatMap((page) => readFileSync(join(repository, page), 'utf8').split(/^```\w*\n/m))
+    .find((part) => part.startsWith(begin))
+  if (found === undefined) throw new Error(`No code block of README.md or packages.md begins with "${begin}".`)
+  return found
+}
 
 /** An empty folder outside the checkout, and a repository whose branch `main` has the working tree. */
 export interface EmptyProject extends AsyncDisposable {
@@ -36,8 +46,6 @@ export async function openEmptyProject(runtime?: Runtime): Promise<EmptyProject>
   await mkdir(folder)
   for (const file of ownFiles(root)) await cp(join(root, file), join(origin, file))
   await commitAll(origin)
-  const pages = ['README.md', 'docs/reference/packages.md'].map((page) => readFile(join(root, page), 'utf8'))
-  const readme = (await Promise.all(pages)).join('\n').replaceAll('REPOSITORY_URL', pathToFileURL(origin).href)
   const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
     packageManager: string
   }
@@ -52,11 +60,7 @@ export async function openEmptyProject(runtime?: Runtime): Promise<EmptyProject>
   const running = new Set<Program>()
   return {
     folder,
-    block(begin) {
-      const found = readme.split(/^```\w*\n/m).find((part) => part.startsWith(begin))
-      if (found === undefined) throw new Error(`No code block of README.md or packages.md begins with "${begin}".`)
-      return found
-    },
+    block: (begin) => installBlock(begin).replaceAll('REPOSITORY_URL', pathToFileURL(origin).href),
     type: (commands) =>
       runCommand('sh', ['-ec', `pnpm() { npx --yes ${packageManager} "$@"; }\n${commands}`], { cwd: folder, env }),
     start(command, cwd, variables) {

@@ -1,7 +1,10 @@
 // A complete release, on a private registry: the steps of a maintainer, and then those of a user.
-import { deepStrictEqual } from 'node:assert/strict'
+import { deepStrictEqual, rejects, strictEqual } from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
 import { type ProgramEnd, startPostgres, startRedis, startVerdaccio } from '@inorder/harness'
+import { moveRecipe, printedCommands } from './first-publish.ts'
+import { installBlock } from './readme-install.ts'
+import { isReleaseDue } from './release-decision.ts'
 import { copyRepository, type RepositoryCopy } from './repository-copy.ts'
 import { type Addresses, openShop, type Shop } from './shop.ts'
 import { createSteps, type Steps } from './steps.ts'
@@ -24,42 +27,88 @@ async function rehearse(steps: Steps): Promise<void> {
     redisUrl: `${redis.url}/${databases++}`,
   })
 
-  const first = await publish(steps, repository, 'first')
-  await steps.take('install core and relay-redis-streams in an empty folder', () => install(shop, first))
+  const first = await publishFirst(steps, repository)
+  await steps.take("follow the README's new install command in an empty folder", async () => {
+    await moveRecipe(repository.folder)
+    await shop.run('sh', ['-ec', installBlock('npm install @inorder/', repository.folder)])
+    return expectVersion(shop, first)
+  })
+  await steps.take('add TypeScript to the project', () => install(shop, first))
   await useAsProgram(steps, shop, addresses)
 
   const upgraded = await addresses()
   await steps.take(`leave events behind on ${first}`, () => leaveBehind(shop, upgraded))
-  await repository.addChangeset()
-  const next = await publish(steps, repository, 'next')
+  const next = await publishNext(steps, repository)
   if (next === first) throw new Error(`A changeset did not change the version ${first}.`)
   await steps.take(`upgrade to ${next}`, () => install(shop, next))
   await steps.take(`continue with ${next}`, () => goOn(shop, upgraded))
 }
 
-async function publish(steps: Steps, repository: RepositoryCopy, title: 'first' | 'next'): Promise<string> {
-  let { version } = await repository.version()
-  await steps.take(`give the ${title} version its number`, async () => {
-    await repository.bump()
-    const after = await repository.version()
-    if (!after.peers.startsWith(`workspace:>=${after.version} `))
-      throw new Error(`The adapters of ${after.version} accept core ${after.peers}.`)
-    // If changesets raised the peer ranges, a minor version of core would be a major version of all packages.
-    if (after.version.split('.')[0] !== version.split('.')[0]) throw new Error(`${version} became ${after.version}.`)
-    version = after.version
-    return version
+/** Follows steps 2 to 4 of "The first publish". */
+async function publishFirst(steps: Steps, repository: RepositoryCopy): Promise<string> {
+  await steps.take('push for the first time', () => push(repository, 'no release is due'))
+  await steps.take('name the repository, and give the first version its number', async () => {
+    await repository.type(printedCommands('pkg set'))
+    return bump(repository)
   })
-  await steps.take(`build, pack and publish the ${title} version`, async () => {
-    const count = (await repository.release()).length
-    if (count === 0) throw new Error('No package was tagged.')
-    return `${count} packages`
+  await steps.take('push the first version', () => push(repository, 'no release is due'))
+  await steps.take('build, pack and publish the first version', () => publish(repository))
+  return (await repository.version()).version
+}
+
+/** Releases again, after two detours: a version that was set with the wrong command, and a fix before the version is published. */
+async function publishNext(steps: Steps, repository: RepositoryCopy): Promise<string> {
+  await repository.addChangeset()
+  await steps.take('push a changeset', () => push(repository, 'no release is due'))
+  await steps.take('try to publish after changeset version alone', async () => {
+    await repository.type('changeset version')
+    const refusal = /cli\/src\/version\.ts\n.*relay-kafka\/package\.json\n.*npm run bump/s
+    await rejects(repository.release(), refusal, 'The release must list the outdated files, and name npm run bump.')
+    return 'refused'
   })
+  await steps.take('run the command that the refusal names', () => bump(repository))
+  await steps.take('push that version', () => push(repository, 'a release is due'))
+  await repository.addChangeset()
+  await steps.take('push a fix with a changeset', () => push(repository, 'no release is due'))
+  await steps.take('give the next version its number', () => bump(repository))
+  await steps.take('push the next version', () => push(repository, 'a release is due'))
+  await steps.take('build, pack and publish the next version', () => publish(repository))
+  await steps.take('push again after the release', () => push(repository, 'no release is due'))
+  return (await repository.version()).version
+}
+
+async function push(repository: RepositoryCopy, expected: 'a release is due' | 'no release is due'): Promise<string> {
+  await repository.push()
+  const decision = (await isReleaseDue(repository.origin)) ? 'a release is due' : 'no release is due'
+  if (decision !== expected) throw new Error(`The workflow wrongly decided that ${decision}.`)
+  return decision
+}
+
+async function bump(repository: RepositoryCopy): Promise<string> {
+  const before = await repository.version()
+  await repository.bump()
+  const { version, peers } = await repository.version()
+  if (!peers.startsWith(`workspace:>=${version} `)) throw new Error(`The adapters of ${version} accept core ${peers}.`)
+  // If changesets raised the peer ranges, a minor version of core would be a major version of all packages.
+  if (version.split('.')[0] !== before.version.split('.')[0]) throw new Error(`${before.version} became ${version}.`)
   return version
+}
+
+async function publish(repository: RepositoryCopy): Promise<string> {
+  const count = (await repository.release()).length
+  if (count === 0) throw new Error('No package was tagged.')
+  strictEqual(await repository.type('npm view @inorder/cli repository.directory'), 'packages/cli\n')
+  return `${count} packages`
 }
 
 async function install(shop: Shop, version: string): Promise<string> {
   await shop.install(version)
-  return version
+  return expectVersion(shop, version)
+}
+
+async function expectVersion(shop: Shop, version: string): Promise<string> {
+  strictEqual(await shop.run('node_modules/.bin/inorder', ['--version']), `${version}\n`)
+  return `inorder --version prints ${version}`
 }
 
 async function writeFirstEvents(shop: Shop, program: string, addresses: Addresses): Promise<string> {

@@ -1,8 +1,9 @@
-import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
-import { runCommand } from '@inorder/harness'
+import { createServerFolder, runCommand } from '@inorder/harness'
 import { copyWorkingTree } from '../mutants/working-copy.ts'
 import { commitAll } from './commit-all.ts'
+import { printedCommands } from './first-publish.ts'
 
 interface Manifest {
   readonly name: string
@@ -13,6 +14,13 @@ interface Manifest {
 
 /** The repository in a separate folder, from which a version is published as by the release workflow. */
 export interface RepositoryCopy extends AsyncDisposable {
+  readonly folder: string
+  /** This folder stands in for GitHub. It has a checkout of `main`, and only the commits and tags that were pushed. */
+  readonly origin: string
+  /** Runs commands in the copy, and resolves with their output. */
+  type(commands: string): Promise<string>
+  /** Commits all changes, and pushes them without tags. */
+  push(): Promise<void>
   /** The version of all public packages, and their peer range of core. @throws Error when they differ. */
   version(): Promise<{ readonly version: string; readonly peers: string }>
   /** Adds a changeset for the next version. */
@@ -31,9 +39,21 @@ export async function copyRepository(root: string, npmrc: string): Promise<Repos
   // The copy links the installed packages, so it must not install them again after a bump has changed the lock file.
   await writeFile(join(folder, 'tools/bootstrap.mjs'), '')
   const path = [join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter)
-  const run = (args: readonly string[]): Promise<string> =>
-    runCommand('npm', args, { cwd: folder, env: { PATH: path } })
+  const type = (commands: string): Promise<string> =>
+    runCommand('sh', ['-ec', commands], { cwd: folder, env: { PATH: path } })
+  const origin = createServerFolder('origin').path
+  await type(`git init --initial-branch=main '${origin}'
+git -C '${origin}' config receive.denyCurrentBranch updateInstead
+git init --initial-branch=main
+git remote add origin '${origin}'`)
   return {
+    folder,
+    origin,
+    type,
+    async push() {
+      await commitAll(folder)
+      await type('git push --no-follow-tags origin main')
+    },
     async version() {
       const manifests = (await manifestsIn(folder)).filter((manifest) => manifest.private !== true)
       return {
@@ -45,17 +65,18 @@ export async function copyRepository(root: string, npmrc: string): Promise<Repos
       await writeFile(join(folder, '.changeset', 'rehearsal.md'), '---\n"@inorder/core": minor\n---\n\nA rehearsal.\n')
     },
     async bump() {
-      await run(['run', 'bump'])
+      await type('npm run bump')
       // This fails if the lock file no longer agrees with the manifests.
-      const check = ['install', '--frozen-lockfile', '--lockfile-only', '--trust-lockfile', '--offline']
-      await runCommand('pnpm', check, { cwd: folder, env: { PATH: path } })
+      await type('pnpm install --frozen-lockfile --lockfile-only --trust-lockfile --offline')
     },
     async release() {
-      await commitAll(folder)
-      await run(['run', 'release', '--', '--first'])
-      return (await runCommand('git', ['tag', '--points-at=HEAD'], { cwd: folder })).match(/\S+/g) ?? []
+      await type(printedCommands('npm run release'))
+      return (await runCommand('git', ['tag', '--points-at=HEAD'], { cwd: origin })).match(/\S+/g) ?? []
     },
-    [Symbol.asyncDispose]: () => copy[Symbol.asyncDispose](),
+    async [Symbol.asyncDispose]() {
+      await copy[Symbol.asyncDispose]()
+      await rm(origin, { recursive: true, force: true })
+    },
   }
 }
 

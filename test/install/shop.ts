@@ -22,7 +22,7 @@ export interface Shop extends AsyncDisposable {
   run(program: string, args: readonly string[], addresses?: Addresses): Promise<string>
 }
 
-const ours = ['@inorder/core', '@inorder/relay-redis-streams']
+const ours = ['@inorder/core', '@inorder/cli', '@inorder/relay-redis-streams']
 /**
  * The packages that each README tells users to install, and the types that a TypeScript program for Node needs anyway.
  */
