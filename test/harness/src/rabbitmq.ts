@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
 import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { firstAnswer } from './first-answer.ts'
@@ -87,7 +89,11 @@ export async function startRabbitMq(options: RabbitMqOptions = {}): Promise<Rabb
         user,
         env: envIn(folder, port),
       }),
-      answers: (_, port) => mustGreet(port),
+      async answers(_, port) {
+        await mustGreet(port)
+        // RabbitMQ opens its port for TLS only after its plain port.
+        if (tlsPort !== undefined) await mustListen(tlsPort)
+      },
     })
     const stopServer = server.stop.bind(server)
     const stop = async (): Promise<void> => {
@@ -199,4 +205,9 @@ function writeConfiguration(folder: string, { settings = {}, plugins = [] }: Rab
 async function mustGreet(port: number): Promise<void> {
   const answer = await firstAnswer(port, Buffer.from('AMQP\0\0\u0009\u0001', 'latin1'), ANSWER_TIMEOUT_MS)
   if (answer[0] !== 1) throw new Error('Not the greeting of AMQP.')
+}
+
+async function mustListen(port: number): Promise<void> {
+  const socket = connect(port, '127.0.0.1')
+  await once(socket, 'connect', { signal: AbortSignal.timeout(ANSWER_TIMEOUT_MS) }).finally(() => socket.destroy())
 }
