@@ -43,8 +43,10 @@ const inBoth = (query: (schema: string) => string): string =>
   `select (${query('outbox')}) + (${query(`inbox_${consumerName}`)})`
 const epochsSql = inBoth((schema) => `select sum(epoch) from ${schema}.slots`)
 const deadLettersSql = inBoth((schema) => `select count(*) from ${schema}.events where status in ('held', 'failed')`)
+/** This also counts the slots without an owner, because with 85 slots for each process, the last slot is still about to move. */
 const unwellSql = inBoth(
-  (schema) => `select 3 - count(*) from ${schema}.relays r where expires_at > now() and state->'trouble' is null
+  (schema) => `select 3 - count(*) + (select count(*) from ${schema}.slots where owner is null)
+    from ${schema}.relays r where expires_at > now() and state->'trouble' is null
     and coalesce(state#>>'{receiver,status}', 'receiving') = 'receiving' and (select count(*) from ${schema}.slots where owner = r.id) in (85, 86)`,
 )
 const lastIdSql = 'select coalesce(max(id), 0) from outbox.events'
