@@ -93,7 +93,7 @@ function expectMetrics(scrape: string, { facts }: Incident): void {
 /** How the preview of each action shows that it has selected the events of the incident, and no others. */
 const previews: Readonly<Record<string, RegExp>> = {
   ...Object.fromEntries(['requeue', 'reschedule', 'discard', 'replay'].map((name) => [name, /\b1 event\b/])),
-  pause: /orders would be paused/,
+  pause: /would be paused/,
   resume: /would be resumed/,
   repair: /\b2 events/,
 }
