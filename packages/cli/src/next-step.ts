@@ -61,7 +61,8 @@ function needsPause(report: ShardsReport): boolean {
   const { unknown = 0, unwanted, inFlight } = counts
   // A restored inbox knows neither the handlers nor the topics that came after its backup, so any absent event may be lost.
   if (hasCause(report, 'no-relay')) return needsRepair || unknown + unwanted + inFlight + otherTopics.length > 0
-  // Missing and unknown events need separate repairs, and the copies of either repair could overtake those of the other.
+  // Missing events and unknown events need separate repairs. Without a pause, the events that the first repair copies could
+  // overtake earlier events that the second repair copies.
   return undeliveredTopics(report).length > 0 || (needsRepair && unknown > 0 && canRepairInOrder(report))
 }
 

@@ -1,13 +1,11 @@
 import { OutboxError } from '../../contract/errors.ts'
-import { sleep } from '../../kit/waits.ts'
-import { overview } from '../health/overview.ts'
 import { leavesAtBroker } from '../health/problem.ts'
 import type { AllInboxes } from '../verify/all-inboxes.ts'
 import { hasReadBacklog } from '../verify/backlog.ts'
 import type { SentRow } from '../verify/deliveries.sql.ts'
 import type { ShardEnd } from '../verify/shards.ts'
-import { askEveryMs, countAgeMs, longestWaitMs } from './other-inboxes.ts'
 import type { RepairOptions, RepairReport } from './repair-options.ts'
+import { countAgeMs, watchInbox } from './watch-inbox.ts'
 
 export type GiveUpKind = NonNullable<RepairOptions['giveUp']>[number]
 
@@ -76,17 +74,12 @@ async function signInInbox(
   outboxes: readonly ShardEnd[],
   untilMs: number,
 ): Promise<string | undefined> {
-  const { statementTimeoutMs, signal = new AbortController().signal } = inbox
-  const options = { published: false, ...(statementTimeoutMs !== undefined && { statementTimeoutMs }) }
-  for (const deadline = performance.now() + longestWaitMs; performance.now() < deadline; ) {
-    const state = await overview(inbox, options)
+  const { verdict } = await watchInbox(inbox, async (state) => {
     const fault = state.verdict.problems.find(leavesAtBroker)
-    if (fault !== undefined) return fault.sentence
-    if (await hasReadBacklog({ inbox, state, outboxes, untilMs, quietMs: countAgeMs })) return undefined
-    await sleep(askEveryMs, signal)
-    signal.throwIfAborted()
-  }
-  return 'The consumer has not finished reading its backlog.'
+    if (fault !== undefined) return fault
+    return (await hasReadBacklog({ inbox, state, outboxes, untilMs, quietMs: countAgeMs })) ? undefined : 'undecided'
+  })
+  return verdict === 'undecided' ? 'The consumer has not finished reading its backlog.' : verdict?.sentence
 }
 
 /** Takes the report of a dry run. The inbox would drop a given-up event when it arrives. */

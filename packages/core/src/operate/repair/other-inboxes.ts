@@ -1,18 +1,11 @@
-import { sleep } from '../../kit/waits.ts'
 import { plural } from '../../kit/wording.ts'
-import { type Overview, overview } from '../health/overview.ts'
+import type { Overview } from '../health/overview.ts'
 import { leavesAtBroker } from '../health/problem.ts'
 import { askEnd } from '../verify/read-ends.ts'
 import type { ShardEnd } from '../verify/shards.ts'
-import { countEveryMs } from '../../consumer/receive/receiving.ts'
 import { newestReceivedStatement } from './other-inboxes.sql.ts'
 import type { Routing } from './routing.ts'
-
-/** The count in a heartbeat can be this old, because the next count is due after one interval, and may take another interval. */
-export const countAgeMs: number = 2 * countEveryMs
-/** A repair waits this long for a heartbeat whose count is new enough. By default a replica sends a heartbeat every 5 seconds. */
-export const longestWaitMs: number = countAgeMs + 20_000
-export const askEveryMs = 1000
+import { countAgeMs, watchInbox } from './watch-inbox.ts'
 
 interface InboxDoubt {
   readonly sentence: string
@@ -61,21 +54,14 @@ async function awaitEvidence(
   inbox: ShardEnd,
   publishedAtMs: number,
 ): Promise<{ readonly doubt: InboxDoubt | undefined; readonly state: Overview }> {
-  const { label = '', statementTimeoutMs, signal = new AbortController().signal } = inbox
-  const deadline = performance.now() + longestWaitMs
-  const options = { published: false, ...(statementTimeoutMs !== undefined && { statementTimeoutMs }) }
-  for (;;) {
-    const state = await overview(inbox, options)
+  const { label = '' } = inbox
+  const { verdict, state } = await watchInbox(inbox, async (current) => {
     const newestReceivedMs = Number((await askEnd(inbox, newestReceivedStatement(inbox.names)))[0]?.[0]) / 1000
-    const doubt = whyBehind(label, state, publishedAtMs, newestReceivedMs)
-    if (doubt !== 'undecided') return { doubt, state }
-    if (performance.now() > deadline)
-      return {
-        doubt: { sentence: `The inbox ${label} has no recent count of its messages at the broker.`, advice: 'wait' },
-        state,
-      }
-    await sleep(askEveryMs, signal)
-  }
+    return whyBehind(label, current, publishedAtMs, newestReceivedMs)
+  })
+  if (verdict !== 'undecided') return { doubt: verdict, state }
+  const sentence = `The inbox ${label} has no recent count of its messages at the broker.`
+  return { doubt: { sentence, advice: 'wait' }, state }
 }
 
 /** Returns undefined if the inbox has read everything that the broker had for it at `publishedAtMs`. Pure. */

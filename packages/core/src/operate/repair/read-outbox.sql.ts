@@ -47,7 +47,7 @@ export function readContents(rows: readonly Row[]): { sent: SentRow; copy: Recei
   })
 }
 
-/** Returns that row without the event's content. */
+/** Returns the inbox's row for an event of the outbox, without the event's payload and headers. */
 export function emptyCopyOf({ id: outboxId, eventId, topic, key, type, createdAt, at }: SentRow): ReceivedEvent {
   const inIsoForm = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
   // With `offeredAt`, the inbox holds an event that it has received, handled and purged since we found it missing.

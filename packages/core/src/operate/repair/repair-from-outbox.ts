@@ -149,8 +149,9 @@ async function openTarget(
   }
 
   function leavesOut(sent: CandidateEvent): boolean {
-    if (overtaken.has(sent) && !givesUp('late', sent)) totals.addLeftOut(sent)
-    return overtaken.has(sent)
+    if (!overtaken.has(sent)) return false
+    if (!givesUp('late', sent)) totals.addLeftOut(sent)
+    return true
   }
 
   async function copy(copies: readonly PlannedCopy[]): Promise<void> {

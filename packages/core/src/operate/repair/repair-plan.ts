@@ -17,7 +17,7 @@ export interface PlanRules {
   /** When the repair began, in microseconds by the clock of the outbox. Events that were published later are left to the broker. */
   readonly beganAt: number
   readonly copiesHistory: boolean
-  /** Such a repair needs the inbox of an unknown event too, although it does not copy that event. */
+  /** A repair that gives up unknown events must find the inbox of each of them, although it does not copy them. */
   readonly givesUpUnknown?: boolean
   /** Whether the filters select an event. The other events of a topic are never copied, but they still matter for the order. */
   readonly isSelected: (sent: CandidateEvent) => boolean

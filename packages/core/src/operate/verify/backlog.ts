@@ -28,6 +28,7 @@ export async function hasReadBacklog(question: BacklogQuestion): Promise<boolean
   const rows = await askEnd(inbox, latestArrivalsStatement(inbox.names, untilMs, Math.max(untilMs, quietSinceMs)))
   const [{ hasLater, earlierIds }] = readFacts<LatestArrivals>(rows) as [LatestArrivals]
   if ((state.atBroker ?? 0) > 0 && !hasLater) return false
+  if (earlierIds.length === 0) return true
   // A delayed event is old when it arrives, and only its outbox knows that it has not waited at the broker.
   const ofBacklog = new Set(earlierIds)
   for (const outbox of outboxes)
