@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
 /** Reads the answer of a statement that returns a single number. */
@@ -14,7 +15,7 @@ export function readNumber(rows: readonly Row[]): number {
  */
 export function countBacklogStatement(names: Names, limit: number): Statement {
   return {
-    text: `select count(*) from (select from ${names.table('events')} where status in ('pending', 'held') order by lane, id limit $1::int) backlog`,
+    text: `select count(*), ${onPrimarySql} from (select from ${names.table('events')} where status in ('pending', 'held') order by lane, id limit $1::int) backlog`,
     values: [limit],
   }
 }
@@ -32,5 +33,8 @@ on conflict (consumer, event_id) do update set processed_at = p.processed_at ret
 
 /** Lists the id that each live replica announces at the broker, or null for an older replica. No parameters. Locks: none. */
 export function memberIdsStatement(names: Names): Statement {
-  return { text: `select state ->> 'memberId' from ${names.table('relays')} where expires_at > now()`, values: [] }
+  return {
+    text: `select state ->> 'memberId', ${onPrimarySql} from ${names.table('relays')} where expires_at > now()`,
+    values: [],
+  }
 }

@@ -3,6 +3,7 @@ import { wireNames } from '../../contract/event.ts'
 import { asBuffer } from '../../kit/adapter/raw-message.ts'
 import type { SignalEvent } from '../../contract/signals.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
 import { forgottenError, isErasedSql, isEventSql } from '../../postgres/schema/rows.sql.ts'
 import type { CameBy } from '../../postgres/schema/inbox-record.sql.ts'
 import { type Names, quoteLiteral, statementName } from '../../postgres/schema/names.ts'
@@ -168,7 +169,7 @@ function listsOf(events: readonly ReceivedEvent[], properties: readonly (keyof R
  * Parameters: $1 to $4 one list for each property, $5 the hashes of the payloads. Index: that of the event ids. Locks: none.
  */
 export function otherPayloadsStatement(names: Names, events: readonly ReceivedEvent[]): Statement {
-  const text = `select position - 1, (e.id is null)::int from (select *, ${secondIdSql} second_id
+  const text = `select position - 1, (e.id is null)::int, ${onPrimarySql} from (select *, ${secondIdSql} second_id
     from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[]) with ordinality listed(event_id, topic, key, type, hash, position)) given
   left join lateral (select * from ${names.table('events')} where event_id = any(array[given.event_id, given.second_id]) offset 0) e
     on (e.topic, e.key, e.type) is not distinct from (given.topic, given.key, given.type)

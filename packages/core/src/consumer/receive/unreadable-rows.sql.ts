@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
 import { hasKnownIdSql, isEventSql, isUnreadableSql, mayBeReadAgainSql } from '../../postgres/schema/rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 
@@ -10,7 +11,7 @@ import type { Names } from '../../postgres/schema/names.ts'
 export function countOnlyUnreadableStatement(names: Names, limit: number): Statement {
   const has = (table: string): string => `exists (select from ${table} where ${isEventSql})`
   const text = `select case when ${has(`${names.quotedSchema}.purged_topics`)} or ${has(names.table('events'))} then -1
-  else (select count(*) from (select from ${names.table('events')} where ${isUnreadableSql} limit $1::int) kept) end`
+  else (select count(*) from (select from ${names.table('events')} where ${isUnreadableSql} limit $1::int) kept) end, ${onPrimarySql}`
   return { text, values: [limit] }
 }
 
@@ -32,7 +33,7 @@ export function newUnreadableStatement(names: Names, last: UnreadableLook | unde
   const rows = `select id, coalesce(octet_length(payload), 0) bytes from ${names.table('events')} where ${mayBeReadAgainSql}
     and (xid >= pg_snapshot_xmax($1::text::pg_snapshot) or xid = any(array(select pg_snapshot_xip($1::text::pg_snapshot))))`
   const text = `select jsonb_build_object('snapshot', pg_current_snapshot()::text, 'at', now(),
-  'found', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'bytes', bytes) order by id), '[]')) from (
+  'found', coalesce(jsonb_agg(jsonb_build_object('id', id::text, 'bytes', bytes) order by id), '[]')), ${onPrimarySql} from (
   ${rows} and (status = 'pending') is true
   union all ${rows} and status in ('failed', 'held') and failed_at >= $2::text::timestamptz - interval '1 min') unreadable`
   return { text, values: [last?.snapshot ?? '1:1:', last?.at ?? '-infinity'] }
@@ -53,7 +54,7 @@ export interface UnreadableRow {
 
 /** Reads the rows $1, unless they are erased or cut. Index: primary key. Locks: none. */
 export function unreadableRowsStatement(names: Names, ids: readonly string[]): Statement {
-  const text = `select id, payload, headers ->> 'problem', ${hasKnownIdSql}::int from ${names.table('events')}
+  const text = `select id, payload, headers ->> 'problem', ${hasKnownIdSql}::int, ${onPrimarySql} from ${names.table('events')}
 where id = any($1::bigint[]) and octet_length(payload) > 0 and content_type = 'application/json' order by id`
   return { text, values: [ids] }
 }

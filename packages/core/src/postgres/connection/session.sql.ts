@@ -68,3 +68,9 @@ export function readServerState(rows: readonly Row[]): ServerState {
     place: `"${database as string}"${at}`,
   }
 }
+
+/**
+ * A last column for a read that must see the latest commits. Nobody needs its value. The function is volatile, so Pgpool-II sends
+ * the statement to the primary, and not to a standby that lags.
+ */
+export const onPrimarySql = 'pg_is_in_recovery()'

@@ -1,4 +1,5 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { onPrimarySql } from '../../postgres/connection/session.sql.ts'
 import { isErasedSql } from '../../postgres/schema/rows.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 
@@ -120,7 +121,7 @@ export function readWaits(value: Row[number] | undefined, { topic }: EventRow): 
  * table.
  */
 export function loadPayloadsStatement(names: Names): (ids: readonly string[]) => Statement {
-  const text = `select event_id, payload from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))`
+  const text = `select event_id, payload, ${onPrimarySql} from ${names.table('events')} where id = any(array(select unnest($1::bigint[])))`
   const name = statementName('load', text)
   return (ids) => ({ name, text, values: [ids] })
 }

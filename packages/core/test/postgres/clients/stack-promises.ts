@@ -33,6 +33,8 @@ create table public.accounts as select owner, key, '' history
 
 interface Stack {
   readonly needs?: ServerName
+  /** The option `listen` of the relay and the consumer, if `hosting.md` asks for it. */
+  readonly listen?: false
   /** Creates the tables, and returns the URL for the application and the direct URL for the judge. */
   start(open: Disposal): Promise<{ url: string; direct: string }>
 }
@@ -57,6 +59,7 @@ const stacks = {
   },
   'behind Pgpool-II with a lagging standby': {
     needs: 'pgpool',
+    listen: false,
     async start(open) {
       const primary = open.use(await startPostgres())
       const direct = await primary.createDatabase('shop')
@@ -64,7 +67,9 @@ const stacks = {
       await owner.query(tablesSql).finally(() => owner.end())
       const link = open.use(await startProxy(primary.port))
       const standby = open.use(await startStandby(primary, { via: link.port }))
-      link.delayMs = 300
+      // The standby never catches up, so the test fails if an event depends on a read there.
+      link.freeze()
+      open.defer(() => link.thaw())
       return withPort(direct, open.use(await startPgpool({ primary: primary.port, standby: standby.port })).port)
     },
   },
@@ -95,6 +100,7 @@ async function append(library: Library, tx: unknown, owner: string, key: string,
  */
 export function stackPromise(name: string, stackName: StackName, openLibrary: OpenLibrary): void {
   const stack: Stack = stacks[stackName]
+  const { listen = true } = stack
   it.skipIf(stack.needs !== undefined && !available(stack.needs))(
     `${name} ${stackName}: every resolved call has committed, and each effect happens once and in order`,
     async () => {
@@ -116,6 +122,7 @@ export function stackPromise(name: string, stackName: StackName, openLibrary: Op
         client: billing.client,
         db: billing.db,
         receiver,
+        listen,
         handlers: {
           orders: (event, { tx }) => append(billing, tx, 'handler', event.key ?? '', Number(readJson(event))),
         },
@@ -127,7 +134,7 @@ export function stackPromise(name: string, stackName: StackName, openLibrary: Op
       })
       await open
         .use(createOutbox({ client: relaying.client }))
-        .relay({ publisher })
+        .relay({ publisher, listen })
         .start()
 
       const outbox = open.use(createOutbox({ client: shop.client }))

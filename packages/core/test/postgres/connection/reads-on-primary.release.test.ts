@@ -1,0 +1,51 @@
+import { available, createDisposal, startPgpool, startPostgres, startProxy, startStandby } from '@inorder/harness'
+import pg from 'pg'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { countBacklogStatement, memberIdsStatement } from '../../../src/consumer/receive/inbox-state.sql.ts'
+import { otherPayloadsStatement } from '../../../src/consumer/receive/store-and-drop-duplicates.sql.ts'
+import {
+  countOnlyUnreadableStatement,
+  newUnreadableStatement,
+  unreadableRowsStatement,
+} from '../../../src/consumer/receive/unreadable-rows.sql.ts'
+import { namesOf } from '../../../src/postgres/schema/names.ts'
+import { loadPayloadsStatement } from '../../../src/relay/read/event-row.sql.ts'
+import { consumerSql } from '../../support/consumer-fixture.ts'
+
+const names = namesOf('inbox_billing')
+
+describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has not received the tables', () => {
+  const open = createDisposal()
+  let pool: pg.Pool
+
+  beforeAll(async () => {
+    const primary = open.use(await startPostgres())
+    const url = await primary.createDatabase('shop')
+    const link = open.use(await startProxy(primary.port))
+    const standby = open.use(await startStandby(primary, { via: link.port }))
+    link.freeze()
+    open.defer(() => link.thaw())
+    const owner = new pg.Pool({ connectionString: url })
+    await owner.query(consumerSql).finally(() => owner.end())
+    const { port } = open.use(await startPgpool({ primary: primary.port, standby: standby.port }))
+    pool = new pg.Pool({ connectionString: Object.assign(new URL(url), { port: String(port) }).href })
+    open.defer(() => pool.end())
+  })
+  afterAll(() => open.run())
+
+  it('an ordinary read fails, because it reaches the standby', async () => {
+    await expect(pool.query(`select id from ${names.table('events')}`)).rejects.toThrow('does not exist')
+  })
+
+  it.each([
+    ['large payloads', loadPayloadsStatement(names)(['1'])],
+    ['the payloads of duplicates', otherPayloadsStatement(names, [])],
+    ['the size of the backlog', countBacklogStatement(names, 1)],
+    ['the live replicas', memberIdsStatement(names)],
+    ['the number of unreadable messages', countOnlyUnreadableStatement(names, 1)],
+    ['new unreadable messages', newUnreadableStatement(names, undefined)],
+    ['the content of unreadable messages', unreadableRowsStatement(names, ['1'])],
+  ])('the statement that reads %s runs on the primary', async (_, { text, values }) => {
+    await expect(pool.query(text, [...values])).resolves.toMatchObject({ command: 'SELECT' })
+  })
+})
