@@ -69,7 +69,6 @@ const stacks = {
       const standby = open.use(await startStandby(primary, { via: link.port }))
       // The standby never catches up, so the test fails if an event depends on a read there.
       link.freeze()
-      open.defer(() => link.thaw())
       return withPort(direct, open.use(await startPgpool({ primary: primary.port, standby: standby.port })).port)
     },
   },

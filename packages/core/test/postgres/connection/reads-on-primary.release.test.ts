@@ -24,7 +24,6 @@ describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has
     const link = open.use(await startProxy(primary.port))
     const standby = open.use(await startStandby(primary, { via: link.port }))
     link.freeze()
-    open.defer(() => link.thaw())
     const owner = new pg.Pool({ connectionString: url })
     await owner.query(consumerSql).finally(() => owner.end())
     const { port } = open.use(await startPgpool({ primary: primary.port, standby: standby.port }))
