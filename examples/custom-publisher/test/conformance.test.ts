@@ -87,7 +87,8 @@ describe('the adapter for NATS', async () => {
     await expect.poll(() => stored, { timeout: 10_000 }).toHaveLength(1)
     await manager.consumers.delete('lost', 'billing')
     expect.soft(Math.abs(Number(stored[0]?.storedAt) - time.getTime())).toBeLessThanOrEqual(1)
-    expect(await ended).toMatch(/consumer (not found|deleted)/)
+    // If the deletion overtakes the receiver's acknowledgement, NATS answers with 503, which means that nobody responds.
+    expect(await ended).toMatch(/consumer (not found|deleted)|NatsError: 503/)
   }, 30_000)
 
   test('reads only messages that exist, and fails when its connection ends', async () => {
