@@ -50,7 +50,9 @@ export const commandLines: Readonly<Record<'onEmpty' | 'onFilled', readonly stri
     ...['status', 'blocked', 'failed list', 'why 1', 'migrate status', 'replay --skipped --dry-run'].map(
       (line) => `${line} --schema inbox_billing`,
     ),
-    ...['--dry-run', '--only-in-order --dry-run', '--yes'].map((flag) => `repair --consumer billing ${flag}`),
+    ...['--dry-run', '--only-in-order --dry-run', '--give-up late unknown --dry-run', '--yes'].map(
+      (flag) => `repair --consumer billing ${flag}`,
+    ),
     'resume --topic bills --yes',
     'resume --topic orders --yes',
     ...['failed requeue 5 --dry-run', 'failed discard 5 --dry-run', 'failed recover none --dry-run'],
