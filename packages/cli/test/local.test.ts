@@ -34,6 +34,14 @@ describe('init', () => {
     expect(readFileSync(join(cwd, 'inorder.config.ts'), 'utf8')).toContain('publisher: () => kafkaPublisher(')
   })
 
+  test.each(['kafka', 'sqs-fifo', 'rabbitmq', 'redis-streams'])(
+    'gives %s no reader that could empty a queue, and no shards that a receiver would miss',
+    async (broker) => {
+      expect(await inorder(['init', '--broker', broker], { cwd })).toMatchObject({ code: 0 })
+      expect(readFileSync(join(cwd, 'inorder.config.ts'), 'utf8')).not.toMatch(/reader|shards/i)
+    },
+  )
+
   test.each(['inorder.config.ts', 'inorder.config.mjs'])('never overwrites %s', async (name) => {
     writeFileSync(join(cwd, name), 'export default {}')
     expect(await inorder(['init', '--broker', 'kafka'], { cwd })).toEqual({

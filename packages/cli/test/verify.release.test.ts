@@ -70,7 +70,7 @@ test.each<[string, string | undefined, number, RegExp]>([
     'a reader that removes messages',
     reader('', true),
     2,
-    /can only read by removing messages\. Read and remove them\? Cannot ask without a terminal/,
+    /^No consumer will get .* Read and remove them\? Cannot ask without a terminal: only for a test queue .* --yes\.$/m,
   ],
   ['an unreachable broker', reader('throw new Error("connect ECONNREFUSED 127.0.0.1:1")'), 1, /^connect ECONNREFUSED/],
 ])('%s is reported in one line', async (_, source, code, message) => {

@@ -30,7 +30,7 @@ export const preconditionFailed = 406
 
 /** RabbitMQ accepted the message and had no queue for it. */
 function unroutable(destination: string): Failure {
-  const what = `No queue is bound for ${destination}. Bind one, or set mandatory: false if RabbitMQ may drop such messages`
+  const what = `No queue is bound for ${destination}. Bind one. If your queue is already bound, give the publisher that queue's exchange, in the option exchange or in INORDER_BROKER_EXCHANGE`
   return { kind: 'unavailable', destination, cause: new Error(what) }
 }
 

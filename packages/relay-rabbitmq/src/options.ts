@@ -40,9 +40,10 @@ export interface RabbitMqPublisherOptions {
    */
   readonly exchange: string | ((event: OutboxEvent) => string)
   /**
-   * A function that returns the routing key for an event, with up to 255 bytes. It must return the same routing key for
-   * events that have to stay in order. Use only a few different routing keys, because the relay treats each as a separate
-   * destination. Default: the event's topic.
+   * A function that returns the routing key for an event, with up to 255 bytes. Events that have to stay in order must reach
+   * the same queue. If you route by type, and no queue is bound for some type, let `mandatory` return false for that type, or its
+   * events block their keys. Use only a few different routing keys, because the relay treats each as a separate destination.
+   * Default: the event's topic.
    */
   readonly routingKey?: (event: OutboxEvent) => string
   /**

@@ -26,7 +26,7 @@ const mostUsed = 1000
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const publisher = rabbitMqPublisher({ url: 'amqp://localhost', exchange: 'orders' })
+ * const publisher = rabbitMqPublisher({ url: 'amqp://localhost', exchange: 'shop' })
  */
 export function rabbitMqPublisher(options: RabbitMqPublisherOptions): Publisher {
   const settings: Settings = settingsOf(options)

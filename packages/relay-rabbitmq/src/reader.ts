@@ -77,7 +77,7 @@ async function mustBeReadable(settings: ReaderSettings, queue: string, signal: A
     }
     if (consumerCount > 0) {
       const what = `consumers would receive some of its messages, and it has ${consumerCount}`
-      throw new Error(`${what}. Stop them, or bind an additional queue and read that one`)
+      throw new Error(`${what}. Bind an additional queue that no consumer needs, and read that queue`)
     }
     // Only a stream accepts an offset, and then needs a limit, which is omitted here. So no queue delivers a message.
     await ask(session, channel.consume(queue, noop, { arguments: { 'x-stream-offset': 'first' } }))

@@ -122,7 +122,7 @@ export function readerPromises({ server, observer, connected, idsIn }: Bench): v
       )
       await channel.cancel(consumerTag)
       expect(words[0]).toContain('The queue consumed at amqp://127.0.0.1')
-      expect(words[0]).toContain('it has 1. Stop them')
+      expect(words[0]).toContain('it has 1. Bind an additional queue')
       expect(words[1]).toContain('The queue stream at amqp://127.0.0.1')
       expect(words[2]).toContain("no queue 'nowhere'")
       expect(words.join()).not.toContain('guest')

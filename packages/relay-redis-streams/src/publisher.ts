@@ -47,7 +47,7 @@ const callsAtOnce = 2
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const publisher = redisStreamsPublisher({ url: 'redis://localhost:6379', shards: 8 })
+ * const publisher = redisStreamsPublisher({ url: 'redis://localhost:6379' })
  */
 export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<RedisStreamsOptions>): Publisher {
   const settings: Settings = settingsOf(options)

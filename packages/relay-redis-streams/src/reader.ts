@@ -50,7 +50,7 @@ export const redisReaderTable: TableOf<RedisStreamsReaderOptions> = {
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const reader = redisStreamsReader({ url: 'redis://localhost:6379', streams: ['orders'], shards: 8 })
+ * const reader = redisStreamsReader({ url: 'redis://localhost:6379', streams: ['orders'] })
  */
 export function redisStreamsReader(
   options: RedisStreamsReaderOptions | WithUrl<RedisStreamsReaderOptions>,

@@ -22,16 +22,17 @@ const putBackMs = 10_000
  * earlier ones are deleted. Every message is deleted, including those of other producers, once its page of up to ten
  * was received. A reader that stops within a page leaves that page in the queue.
  *
- * Messages that consumers have deleted cannot be read, so read before they start or from a separate queue. Needs
+ * No consumer gets the messages that it has read, so give it only queues that no consumer needs. It needs
  * `sqs:ReceiveMessage`, `sqs:DeleteMessage`, `sqs:ChangeMessageVisibility`, `sqs:GetQueueAttributes` and, for queues
  * given by name, `sqs:GetQueueUrl`.
  *
- * `read` rejects when a consumer holds messages of a queue, because no other reader gets those.
+ * Before it deletes anything, `read` rejects if SQS reports messages in flight in any of the queues. Do not rely on that
+ * refusal: the count is approximate, and an idle or stopped consumer has no messages in flight.
  *
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const reader = sqsFifoReader({ config: { region: 'eu-central-1' }, queues: ['orders.fifo'] })
+ * const reader = sqsFifoReader({ config: { region: 'eu-central-1' }, queues: ['orders-proof.fifo'] })
  */
 export function sqsFifoReader(options: SqsFifoReaderOptions): DestinationReader {
   const open = readerClientOf(options)
@@ -39,7 +40,10 @@ export function sqsFifoReader(options: SqsFifoReaderOptions): DestinationReader 
   async function* read(signal: AbortSignal): AsyncGenerator<Arrival, void> {
     const { client, end } = open()
     try {
-      for (const queue of new Set(options.queues)) yield* readQueue(client, queue, signal)
+      const queues = new Set(options.queues)
+      // A refusal of the last queue must come before the first queue is emptied.
+      for (const queue of queues) await openQueue(client, queue, signal)
+      for (const queue of queues) yield* readQueue(client, queue, signal)
     } finally {
       end()
     }
@@ -48,23 +52,37 @@ export function sqsFifoReader(options: SqsFifoReaderOptions): DestinationReader 
   return { name: 'sqs-fifo', empties: true, read }
 }
 
-async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal): AsyncGenerator<Arrival, void> {
-  const told = <Answer>(answer: Promise<Answer>): Promise<Answer> => answer.catch((error: unknown) => refuse(error))
-  const refuse = async (cause: unknown): Promise<never> => {
+/** Returns a function that throws its cause with the name and the address of the queue. */
+function refusalOf(client: SQSClient, queue: string, signal: AbortSignal): (cause: unknown) => Promise<never> {
+  return async (cause) => {
     signal.throwIfAborted()
     throw new Error(
       `The queue ${queue} at ${await addressOf(client)} cannot be read: ${String(failureOf(cause, queue).cause)}`,
       { cause },
     )
   }
+}
 
+/** Finds a queue and counts its messages. It rejects if a consumer is working on some of them. */
+async function openQueue(client: SQSClient, queue: string, signal: AbortSignal): Promise<QueueCounts & { page: Page }> {
+  const refuse = refusalOf(client, queue, signal)
   signal.throwIfAborted()
-  const url = await told(lookUpUrl(client, queue, signal))
-  const page: Page = { client, url, signal }
+  const page = { client, signal, url: await lookUpUrl(client, queue, signal).catch(refuse) }
+  const counts = await countsOf(page).catch(refuse)
+  return counts.held > 0 ? refuse(inUse(counts.held)) : { ...counts, page }
+}
+
+function inUse(held: number): Error {
+  const what = `${held} of its messages are in flight at a consumer, and reading would delete that consumer's events`
+  return new Error(`${what}. Give the reader a queue that no consumer needs`)
+}
+
+async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal): AsyncGenerator<Arrival, void> {
+  const refuse = refusalOf(client, queue, signal)
+  const { page, waiting, delayed } = await openQueue(client, queue, signal)
   // The SDK knows the clock of the service from a header in whole seconds.
   const { systemClockOffset: skew } = client.config
   const startedAt = Date.now() + (Math.abs(skew) < 2000 ? 0 : skew)
-  const { waiting, delayed } = await told(countsOf(page))
   /** How many messages it returned, and when the last one. */
   const given = { messages: 0, lastAt: 0 }
   let old = 0
@@ -76,10 +94,10 @@ async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal)
       const missing = `it delivered ${old} of about ${waiting + delayed} messages`
       await refuse(`${missing}, and then only newer ones. Stop its publishers, and read again`)
     }
-    const messages = await told(receivePage(page, { visibilityS, waitS }))
+    const messages = await receivePage(page, { visibilityS, waitS }).catch(refuse)
     if (messages.length === 0) {
       empty += 1
-      if (await told(isEmpty(page, empty, given))) return
+      if (await isEmpty(page, empty, given).catch(refuse)) return
       continue
     }
     empty = 0
@@ -98,7 +116,7 @@ async function* readQueue(client: SQSClient, queue: string, signal: AbortSignal)
     } finally {
       if (!taken) await putBack({ ...page, signal: AbortSignal.timeout(putBackMs) }, messages)
     }
-    await told(remove(page, messages))
+    await remove(page, messages).catch(refuse)
   }
 }
 
@@ -140,10 +158,7 @@ async function isEmpty(
   const left = waiting + held + delayed
   if (left === 0) return true
   if (left <= given.messages && Date.now() - given.lastAt < staleCountsMs) return false
-  if (held > 0) {
-    const fix = 'Stop its consumers, wait until the visibility timeout has expired, and read again'
-    throw new Error(`${held} of its messages are in flight at a consumer and block their groups. ${fix}`)
-  }
+  if (held > 0) throw inUse(held)
   if (times < patience) return false
   throw new Error(`it reports ${waiting} messages and ${delayed} delayed ones, but delivers none. Read again`)
 }

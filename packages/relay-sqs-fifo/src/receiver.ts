@@ -34,8 +34,7 @@ const expiredCodes: ReadonlySet<string> = new Set(['ReceiptHandleIsInvalid', 'In
  * @throws OutboxError OPTIONS_INVALID, naming every option that is wrong.
  *
  * @example
- * const queueUrl = 'https://sqs.eu-central-1.amazonaws.com/123456789012/billing.fifo'
- * const receiver = sqsFifoReceiver({ config: { region: 'eu-central-1' }, queueUrl })
+ * const receiver = sqsFifoReceiver({ config: { region: 'eu-central-1' }, queue: 'orders.fifo' })
  */
 export function sqsFifoReceiver(options: SqsFifoReceiverOptions | SqsFifoQueueOptions): Receiver {
   const settings = receiverSettingsOf(options)

@@ -149,10 +149,13 @@ describe('sqsFifoPublisher with a faulty queue or endpoint', async () => {
     const { publisher, queue } = await open()
     await publishAll(publisher, run(3, { topic: queue }))
     let late = 3
-    sqsProxy.fault = (operation) =>
-      operation === 'GetQueueAttributes' && late-- > 0
+    let hasReceived = false
+    sqsProxy.fault = (operation) => {
+      hasReceived ||= operation === 'ReceiveMessage'
+      return operation === 'GetQueueAttributes' && hasReceived && late-- > 0
         ? { reply: { Attributes: { ApproximateNumberOfMessagesNotVisible: '3' } } }
         : undefined
+    }
     onTestFinished(() => {
       sqsProxy.fault = () => undefined
     })

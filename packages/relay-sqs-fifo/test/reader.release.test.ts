@@ -132,12 +132,33 @@ describe.each(emulators)('on %s', (_, start) => {
       const taken = await direct.client.send(new ReceiveMessageCommand({ QueueUrl, MaxNumberOfMessages: 1 }))
       const reader = sqsFifoReader({ config, queues: [queue] })
       await expect(readAll(reader, signal)).rejects.toThrow(
-        /queue read-\d+\.fifo .*1 of its messages .*Stop its consumers/s,
+        /queue read-\d+\.fifo .*1 of its messages .*a queue that no consumer needs/s,
       )
 
       const [{ ReceiptHandle } = {}] = taken.Messages ?? []
       await direct.client.send(new DeleteMessageCommand({ QueueUrl, ReceiptHandle }))
       expect(await readAll(reader, signal)).toHaveLength(1)
+    })
+
+    test.each([
+      ['has a message at a consumer', undefined, /1 of its messages are in flight/],
+      ['does not exist', 'missing.fifo', /QueueDoesNotExist/],
+    ])('deletes nothing from any queue if its last queue %s', async (_state, last, refusal) => {
+      const [idle, busy] = [await newQueue(), await newQueue()]
+      const publisher = sqsFifoPublisher({ config, queue: ({ topic }) => topic })
+      await publisher.connect(signal)
+      for (const topic of [idle, busy])
+        for (const key of ['a', 'b']) await publishAll(publisher, run(1, { topic, key }))
+      await publisher.close()
+      const QueueUrl = await urlOf(busy)
+      const taken = await direct.client.send(new ReceiveMessageCommand({ QueueUrl, MaxNumberOfMessages: 1 }))
+
+      const refused = readAll(sqsFifoReader({ config, queues: [idle, last ?? busy] }), AbortSignal.timeout(10_000))
+      await expect(refused).rejects.toThrow(refusal)
+
+      const [{ ReceiptHandle } = {}] = taken.Messages ?? []
+      await direct.client.send(new DeleteMessageCommand({ QueueUrl, ReceiptHandle }))
+      expect(await readAll(sqsFifoReader({ config, queues: [idle, busy] }), signal)).toHaveLength(3)
     })
 
     test('names the queue and the address of a missing queue', async () => {

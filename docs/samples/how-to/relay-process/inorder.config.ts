@@ -1,5 +1,5 @@
 import { defineConfig } from '@inorder/cli'
-import { redisStreamsPublisher, redisStreamsReader } from '@inorder/relay-redis-streams'
+import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 
 // The connection string of the database comes from --url, INORDER_DATABASE_URL or DATABASE_URL.
 export default defineConfig({
@@ -10,6 +10,4 @@ export default defineConfig({
   },
   // The port on which the relay serves /livez, /readyz and /metrics.
   http: { port: 8080 },
-  // "inorder verify" reads events back from the broker with this reader. List your own topics, queues or streams.
-  reader: () => redisStreamsReader({ url: process.env.REDIS_URL ?? 'redis://localhost:6379', streams: ['orders'] }),
 })

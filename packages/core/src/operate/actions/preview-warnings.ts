@@ -21,5 +21,5 @@ export function beforeDiscard({
 export function beforeReplay({ isInbox }: { readonly isInbox: boolean }): string {
   return isInbox
     ? 'The handlers run again, so the effects of these events repeat.'
-    : 'A replay reaches every consumer of the topic. An inbox that has never had these events applies them, even if it began later or another inbox has handled them. If it has already handled later events of their keys, they can overwrite newer data. The command repair reaches only one consumer, and can keep the order.'
+    : 'A replay reaches every consumer of the topic. A client that does not store event ids applies these events a second time. An inbox that has never had these events applies them, even if it began later or another inbox has handled them. If it has already handled later events of their keys, they can overwrite newer data. The command repair reaches only one consumer, and can keep the order.'
 }

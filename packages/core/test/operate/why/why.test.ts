@@ -26,7 +26,7 @@ describe('why', () => {
     expect(await answerOf(fixture, id)).toEqual([
       'published',
       expect.stringMatching(/^It was published at 20.*Z, after 2 failures\.$/),
-      expect.stringContaining('verify'),
+      expect.stringContaining('`verify` with --consumer'),
     ])
   })
 
