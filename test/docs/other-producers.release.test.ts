@@ -16,7 +16,7 @@ test.skipIf(!available('kafka'))(
       )
     await pay('old')
     onTestFinished(() => void vi.unstubAllEnvs())
-    vi.stubEnv('KAFKA_BROKER', broker.variables.KAFKA_BROKERS)
+    vi.stubEnv('KAFKA_BROKERS', broker.variables.KAFKA_BROKERS)
     vi.stubEnv('DATABASE_URL', await freshDatabase('create table receipts (order_id text, payment jsonb)'))
     const { pool, billing } = await import('../../docs/samples/how-to/other-producers.ts')
     onTestFinished(() => pool.end())

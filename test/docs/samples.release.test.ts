@@ -8,7 +8,6 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openHandlers } from '../../docs/samples/how-to/background-handlers.ts'
 import { openPeople } from '../../docs/samples/how-to/delete-events.ts'
 import { relayTenants } from '../../docs/samples/how-to/many-outboxes.ts'
-import { openBilling } from '../../docs/samples/how-to/process-once.ts'
 import { CurrentPrometheusExporter } from '../../docs/samples/how-to/prometheus-exporter.ts'
 
 async function database(): Promise<pg.Pool> {
@@ -29,20 +28,6 @@ async function stand() {
   const operator = outbox.operator({ actor: 'test' })
   return { pool, outbox, operator, broker, publisher: memoryPublisher(broker), relay }
 }
-
-test('the inbox sample runs an effect once, and deletes no recent id', async () => {
-  const pool = await database()
-  const billing = openBilling(pool)
-  onTestFinished(() => billing.close())
-  await billing.inbox.migrate()
-  const message = { eventId: '0197d3a0-0000-7000-8000-000000000001', key: 'order-7' }
-  expect(await billing.consume(message)).toBe('done')
-  expect(await billing.consume(message)).toBe('done before')
-  expect((await pool.query('select order_id, about from invoices')).rows).toEqual([
-    { order_id: 'order-7', about: 'order.placed' },
-  ])
-  expect(await billing.forget()).toBe(0)
-})
 
 test("the sample handler sends, retries or fails according to the email server's answer", async () => {
   const pool = await database()

@@ -6,7 +6,7 @@ import pg from 'pg'
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 20 })
 pool.on('error', (error) => console.error(error.message))
 
-const bootstrapBrokers = [process.env.KAFKA_BROKER ?? 'localhost:9092']
+const bootstrapBrokers = (process.env.KAFKA_BROKERS ?? 'localhost:9092').split(',').map((broker) => broker.trim())
 export const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),

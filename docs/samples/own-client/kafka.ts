@@ -1,0 +1,12 @@
+import { decodeRecord } from '@inorder/relay-kafka'
+import { Kafka } from 'kafkajs'
+import { apply } from './apply.ts'
+
+const brokers = (process.env.KAFKA_BROKERS ?? 'localhost:9092').split(',').map((broker) => broker.trim())
+const consumer = new Kafka({ brokers }).consumer({ groupId: 'billing', allowAutoTopicCreation: false })
+consumer.on(consumer.events.CRASH, () => process.exit(1))
+await consumer.connect()
+// Without `fromBeginning`, a new group would miss all events from before its first start.
+await consumer.subscribe({ topic: 'orders', fromBeginning: true })
+// kafkajs commits a record's offset only after this function has resolved.
+await consumer.run({ eachMessage: ({ message }) => apply(decodeRecord(message)) })
