@@ -15,7 +15,7 @@ import {
 } from '@inorder/harness'
 import { type Broker, startBroker } from '@inorder/harness-brokers'
 import pg from 'pg'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 
 const root = join(import.meta.dirname, '../../..')
 export const patiently = { timeout: 90_000, interval: 50 }
@@ -96,7 +96,7 @@ export async function openShop(name: BrokerName, open: Disposal) {
   if (name !== 'sqs-fifo') edit('adapter-page.ts', /localhost(:\d+)?/, `127.0.0.1:${broker.server.port}`)
   expect(await inorder('migrate', 'up', '--yes').end).toMatchObject({ how: 0 })
   const relay = inorder('relay', 'run')
-  await expect.poll(relay.printed, patiently).toContain('256 slots')
+  await vi.waitFor(() => expect(relay.printed()).toContain('256 slots'), patiently)
 
   const outbox = createOutbox({ client: fromPg(orders) })
   open.defer(() => outbox.close())
