@@ -64,7 +64,7 @@ export const repeatedProjects: readonly Project[] = [
     name: 'release-versions-redis-6',
     // These files have the outages and the main paths. The other files need a cluster, or counts that only Redis 7 has.
     include: [
-      'packages/relay-redis-streams/test/{refusals,server-states,waiting,lost-connection,connection.release,consumers,reader}.test.ts',
+      'packages/relay-redis-streams/test/{refusals,full-server,server-states,waiting,lost-connection,connection.release,consumers,reader}.test.ts',
       'test/scenarios/brokers/redis-outage.test.ts',
     ],
     exclude: [],

@@ -16,6 +16,7 @@ import { coalesce, firstAbort, orAbort, publishInOrder, publishMany, type Submit
 import type { WithUrl } from './address.ts'
 import { clusterServers } from './cluster.ts'
 import { failureOf, findingsOf, replyCode } from './failure.ts'
+import { makeRoom } from './make-room.ts'
 import type { Node } from './node.ts'
 import { type RedisStreamsOptions, type Settings, settingsOf } from './options.ts'
 import { appendArguments, entryFields, streamOf } from './record.ts'
@@ -39,6 +40,8 @@ const bytesOfAnother = 1024
 const fixedArguments = 7
 /** Calls of the script in flight to one stream. The second is sent while Redis works on the first. */
 const callsAtOnce = 2
+/** A full server refuses the appends to all its streams, and each refusal would otherwise trim all of them again. */
+const trimPauseMs = 1000
 
 /**
  * A publisher that appends to Redis Streams. An acknowledgement means that the entry is in the memory of the primary,
@@ -53,6 +56,7 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
   const settings: Settings = settingsOf(options)
   const { cluster } = settings.where
   const lanes = new Map<string, Submit<Piece, RunResult>>()
+  const trimmedAt = new WeakMap<Session, number>()
   const argumentsOfEvent = 1 + entryFields.length + (options.cloudEvents === undefined ? 0 : cloudEventHeaders.length)
   const room = mostArguments - fixedArguments
   // A batch has one argument of its own.
@@ -129,6 +133,7 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
       const { wait } = settings
       const some = appended.some(([ids]) => ids.length > 0)
       const short = wait === undefined || !some ? undefined : await shortfall(session, wait)
+      if (appended.some(([, refusal = '']) => replyCode(refusal) === 'OOM')) await trimFullServer(node, session)
       // An operator may have raised the limit, and then requeued the event.
       if (pieces.some(({ events }, index) => events !== runs[index]))
         session.maxBulkBytes = (await readMaxBulkBytes(session.redis)) ?? session.maxBulkBytes
@@ -160,6 +165,18 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
     }
   }
 
+  /** Trims every known stream of the server, because the stream that fills it may not be the stream that was refused. */
+  async function trimFullServer(node: Node, session: Session): Promise<void> {
+    const now = performance.now()
+    if (settings.trim === undefined || now < (trimmedAt.get(session) ?? -Infinity) + trimPauseMs) return
+    trimmedAt.set(session, now)
+    await makeRoom(session.redis, streamsAt(node), settings.trim)
+  }
+
+  function streamsAt(node: Node): string[] {
+    return [...lanes.keys()].filter((stream) => servers.nodeOf(stream) === node)
+  }
+
   function outage(stream: string, cause: unknown): RunResult {
     return stopped(0, { kind: 'unavailable', ...(servers.several ? { destination: stream } : {}), cause })
   }
@@ -168,6 +185,9 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
   function refused(node: Node, session: Session, error: Error, stream: string, scope: 'script' | 'entry'): Failure {
     if (replyCode(error.message) === 'READONLY') node.retire(session, error)
     const failure = failureOf(error, stream, scope)
+    // While the whole broker is unavailable, a relay stops reading its backlog. It would then never reach the events of the
+    // stream that fills Redis, and that stream would never be trimmed.
+    if (settings.trim !== undefined && replyCode(error.message) === 'OOM') return { ...failure, destination: stream }
     // Another node of a cluster may accept events that this one refuses.
     return servers.several ? { ...failure, destination: stream } : failure
   }
@@ -214,9 +234,8 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
       maxEventBytes: settings.maxEventBytes,
       cluster: servers.several,
     })
-    const trimmed = settings.trim === undefined ? [] : [...lanes.keys()]
-    for (const stream of trimmed)
-      if (servers.nodeOf(stream) === node) found.push(...(await trimmedUnread(session.redis, stream)))
+    const trimmed = settings.trim === undefined ? [] : streamsAt(node)
+    for (const stream of trimmed) found.push(...(await trimmedUnread(session.redis, stream)))
     return found
   }
 

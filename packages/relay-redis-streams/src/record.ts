@@ -212,7 +212,8 @@ function shardOf(base: string, shards: number, shard: number): string {
   return shards === 1 ? base : `{${base}:${String(shard)}}`
 }
 
-function trimArguments(trim: Trim | undefined): string[] {
+/** The strategy, the operator and the threshold, as the script takes them. */
+export function trimArguments(trim: Trim | undefined): string[] {
   if (trim === undefined) return ['', '', '']
   if ('olderThanMs' in trim) return ['MINID', '~', String(trim.olderThanMs)]
   return ['MAXLEN', trim.approximate === false ? '=' : '~', String(trim.maxLength)]

@@ -38,6 +38,26 @@ describe.skipIf(!available('redis', { own: true }))('an unavailable Redis', () =
     for (const [key, ids] of written) expect(firsts(arrived, key)).toEqual(ids)
   })
 
+  test.each([2, 20_000])(
+    'that is full is trimmed, although %i events of a small stream surround the event of the large one',
+    async (count) => {
+      const server = await redis()
+      const observer = client(server)
+      for (let n = 1; n <= 40; n++) await observer.xadd('imports', `${n}-0`, 'payload', Buffer.alloc(500_000))
+      await observer.config('SET', 'maxmemory', '15mb')
+      const shop = await redisFixture()
+      const orders = Array.from({ length: count }, (_, n) => ({ topic: 'orders', key: `key-${n}`, payload: n }))
+      await shop.enqueue(...orders.toSpliced(count / 2, 0, { topic: 'imports', key: 'key-1', payload: 1 }))
+      await relaying(shop, { connection: server.url, trim: { olderThanMs: 3_600_000 } })
+      await expect.poll(() => published(shop), waiting).toBe(count + 1)
+      expect([await observer.xlen('orders'), await observer.xlen('imports'), await attempts(shop)]).toEqual([
+        count,
+        1,
+        0,
+      ])
+    },
+  )
+
   test('stream with another type under its name blocks only that topic', async () => {
     const server = await redis()
     const observer = client(server)
