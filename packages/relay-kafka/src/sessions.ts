@@ -10,10 +10,13 @@ export interface Sessions {
   /** The current session. Waits while one is being opened, which is short. */
   readonly usable: (signal: AbortSignal) => Promise<Session | undefined>
   readonly isCurrent: (session: Session) => boolean
-  /** Sends nothing more on a session. Batches in flight may finish, unless it must end immediately. */
+  /** Sends nothing more on a session. Work in flight may finish, unless it must end immediately. */
   readonly retire: (session: Session, reason: unknown, end: 'when idle' | 'immediately') => void
-  /** Reports the end of a batch. A retired session ends with its last one. */
-  readonly release: (session: Session) => void
+  /**
+   * Runs work that needs the connections of a session. A retired session ends with its last work. Every request must run in
+   * here, or the failure of another topic would close its connection, which looks like an outage of the broker.
+   */
+  readonly use: <T>(session: Session, work: () => Promise<T>) => Promise<T>
   readonly close: () => Promise<void>
 }
 
@@ -64,9 +67,14 @@ export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sess
     connect: kept.connect,
     usable: kept.afterAttempt,
     isCurrent: (session) => kept.current === session,
-    release(session) {
-      session.inFlight -= 1
-      if (kept.current !== session) retire(session, kept.problem, 'when idle')
+    async use(session, work) {
+      session.inFlight += 1
+      try {
+        return await work()
+      } finally {
+        session.inFlight -= 1
+        if (kept.current !== session) retire(session, kept.problem, 'when idle')
+      }
     },
     async close() {
       await kept.close()
