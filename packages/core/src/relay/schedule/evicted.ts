@@ -39,17 +39,30 @@ const partKept = 0.9
 /** Evicted keys are retried after this time, even if the delayed ones in memory never succeed. */
 const delayedAgainMs = 60_000
 
-export function createEvicted(places: Pick<Places, 'parked' | 'stuck'>, limit: number): Evicted {
+export function createEvicted(places: Pick<Places, 'parked' | 'parkedChanges' | 'stuck'>, limit: number): Evicted {
   /** The slots of each reason, oldest first, with the time at which each is searched at the latest. */
   const slotsOf = new Map<Reason | 'unread', Map<number, number>>()
   const incomplete = new Set<number>()
   let search: SlotSearch | undefined
+  // Every round asks what is due and what is surplus. Both questions go through all reasons, which took 2 ms and 17 ms beside
+  // 10,000 and 30,000 unavailable destinations. So the answer "nothing" is kept until the parked keys change.
+  let nothingDue: { readonly changes: number; readonly until: number } | undefined
+  let noSurplus: { readonly changes: number } | undefined
 
+  const isCrowded = (): boolean => places.stuck >= limit / 2
   const isFullFor = (reason: Reason | 'unread'): boolean =>
-    reason !== 'unread' && slotsOf.has(reason) && places.parked.has(reason) && places.stuck >= limit / 2
+    reason !== 'unread' && slotsOf.has(reason) && places.parked.has(reason) && isCrowded()
 
-  const firstDue = (now: number): [Reason | 'unread', Map<number, number>] | undefined =>
-    [...slotsOf].find(([reason, slots]) => !isFullFor(reason) || now >= (slots.values().next().value ?? 0))
+  function firstDue(now: number): [Reason | 'unread', Map<number, number>] | undefined {
+    if (nothingDue?.changes === places.parkedChanges && now < nothingDue.until && isCrowded()) return undefined
+    let until = Infinity
+    for (const [reason, slots] of slotsOf) {
+      until = Math.min(until, slots.values().next().value ?? 0)
+      if (!isFullFor(reason) || now >= until) return [reason, slots]
+    }
+    nothingDue = { changes: places.parkedChanges, until }
+    return undefined
+  }
 
   function clear(slot: number): void {
     if (search?.slot === slot) search = undefined
@@ -65,10 +78,15 @@ export function createEvicted(places: Pick<Places, 'parked' | 'stuck'>, limit: n
       if (slots.has(slot)) return
       slotsOf.set(reason, slots.set(slot, reason.startsWith('delayed') ? now + delayedAgainMs : Infinity))
       incomplete.add(slot)
+      nothingDue = undefined
     },
     surplus() {
-      if (places.stuck <= limit) return []
+      if (places.stuck <= limit || noSurplus?.changes === places.parkedChanges) return []
       const sizes = [...places.parked.values()].map(({ size }) => size)
+      if (sizes.every((size) => size <= fewestKept)) {
+        noSurplus = { changes: places.parkedChanges }
+        return []
+      }
       const woken = sizes.reduce((rest, size) => rest - size, places.stuck)
       const kept = Math.max(fewestKept, equalShare(sizes, limit * partKept - woken))
       return [...places.parked].flatMap(([reason, keys]) => [...keys].slice(kept).map((key) => [key, reason] as const))

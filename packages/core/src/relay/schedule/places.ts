@@ -27,12 +27,16 @@ export interface Places {
   readonly lines: ReadonlyMap<Reason, Line>
   /** The lines in the order of their turns, without those that rest. */
   readonly active: ReadonlySet<Line>
+  /** The live lines have their own set, because every round trims them, and thousands of other lines may rest. */
+  readonly liveLines: ReadonlySet<Line>
   /** Whether any key waits for an uncounted retry. */
   readonly hasDelayed: boolean
   /** Whether any line has keys without events. */
   readonly hasParkedLine: boolean
   /** Keys without events in memory, by what they wait for. No set is empty. */
   readonly parked: ReadonlyMap<Reason, ReadonlySet<Key>>
+  /** Grows whenever a key enters or leaves `parked`, so that a search without a result need not be repeated until then. */
+  readonly parkedChanges: number
   /** Parked and woken keys. */
   readonly stuck: number
   /** Keys that got events and are in no line yet. */
@@ -73,10 +77,12 @@ type OwnLine = Line & Record<'loaded' | 'prefetching' | 'parked', Place>
 export function createPlaces(onDue: () => void): Places {
   const lines = new Map<Reason, OwnLine>()
   const active = new Set<Line>()
+  const liveLines = new Set<Line>()
   const parked = new Map<Reason, Place>()
   const [busy, filled, toRead, woken] = [new Set<Key>(), new Set<Key>(), new Set<Key>(), new Set<Key>()]
   const timed = new Map<Key, number>()
   let parkedKeys = 0
+  let parkedChanges = 0
   let delayedKeys = 0
   let nextAt = Infinity
 
@@ -95,6 +101,7 @@ export function createPlaces(onDue: () => void): Places {
     }
     lines.set(name, line)
     active.add(line)
+    if (route.isLive) liveLines.add(line)
     return line
   }
 
@@ -121,6 +128,7 @@ export function createPlaces(onDue: () => void): Places {
     place.delete(key)
     if (reason !== undefined) {
       parkedKeys -= 1
+      parkedChanges += 1
       if (reason.startsWith('delayed')) delayedKeys -= 1
       timed.delete(key)
       if (place.size === 0) parked.delete(reason)
@@ -131,11 +139,13 @@ export function createPlaces(onDue: () => void): Places {
     if (line.loaded.size + line.prefetching.size + line.parked.size > 0) return
     lines.delete(line.name)
     active.delete(line)
+    liveLines.delete(line)
   }
 
   function park(key: Key, place: Place, reason: Reason): void {
     parked.set(reason, place)
     parkedKeys += 1
+    parkedChanges += 1
     if (reason.startsWith('delayed')) delayedKeys += 1
     const until = 'until' in key.source ? key.source.until : Infinity
     if (until < Infinity) timed.set(key, until)
@@ -155,11 +165,15 @@ export function createPlaces(onDue: () => void): Places {
     toRead,
     woken,
     active,
+    liveLines,
     get hasDelayed() {
       return delayedKeys > 0
     },
     get hasParkedLine() {
       return lines.size > active.size || [...active].some((line) => line.parked.size > 0)
+    },
+    get parkedChanges() {
+      return parkedChanges
     },
     get stuck() {
       return parkedKeys + woken.size

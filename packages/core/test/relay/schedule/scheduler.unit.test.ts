@@ -113,6 +113,64 @@ it('an unavailable destination costs nothing until its probe is due', () => {
   expect(asked).toHaveBeenCalledTimes(2)
 })
 
+/** Counts how often the lines of unavailable destinations, and their sets of keys, are read while one healthy event passes. */
+function readsOfRestingLines(destinations: number, keysOfEach: number, limit: number): number {
+  const scheduler = someScheduler({ limits: { ...usualLimits, keys: limit } })
+  const { keys, breakers } = scheduler
+  const [stuck, cause] = [destinations * keysOfEach, new Error('refused')]
+  for (let n = 1; n <= stuck; n++) {
+    const topic = `customer-${n % destinations}`
+    breakers.unavailable(topic, 0, cause)
+    keys.park(keyWith(keys, [eventRow(String(n), { topic })], String(n)))
+  }
+  function round(now: number): readonly Batch[] {
+    keys.due(now)
+    const { batches } = scheduler.next(now)
+    keys.trim(now)
+    expect(keys.evicted.isDue(now)).toBe(false)
+    return batches
+  }
+  // The first round evicts keys, and the second finds that no more can be evicted.
+  round(0)
+  round(0)
+  expect([keys.places.lines.size, keys.places.active.size]).toEqual([destinations, 0])
+
+  const lookups = vi.spyOn(keys.places.parked, 'has')
+  let reads = 0
+  function countReads(target: object, name: string): void {
+    const value: unknown = Reflect.get(target, name)
+    Object.defineProperty(target, name, {
+      get() {
+        reads += 1
+        return value
+      },
+    })
+  }
+  for (const line of keys.places.lines.values()) {
+    countReads(line.parked, 'size')
+    for (const name of new Set([...Object.keys(line), 'isLive'])) countReads(line, name)
+  }
+
+  const healthy = keyWith(keys, [eventRow(String(stuck + 1))], firstLane(7))
+  for (const batch of round(1)) {
+    scheduler.acknowledged(batch.destination, 1)
+    scheduler.answered(batch, 1, 2)
+    scheduler.ended(batch, { acknowledged: 1 }, { entries: [] }, 2)
+    scheduler.release(batch, batch.rows)
+  }
+  round(3)
+  expect(keys.has(healthy.lane)).toBe(false)
+  return reads + lookups.mock.calls.length
+}
+
+it.each([
+  ['fit into memory', 1, 5],
+  ['are partly evicted', 3, 2.5],
+  ['exceed the limit, but are too few to evict', 1, 0.5],
+])('a healthy event reads none of 100 or 10,000 resting lines whose keys %s', (_, keysOfEach, roomOfEach) => {
+  expect([100, 10_000].map((lines) => readsOfRestingLines(lines, keysOfEach, lines * roomOfEach))).toEqual([0, 0])
+})
+
 it.each([1, 2, 3, 4, 5, 6])(
   'a backlog shares its turns with a lasting flood of new keys, and finishes (seed %i)',
   (seed) => {
