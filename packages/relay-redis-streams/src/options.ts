@@ -47,7 +47,7 @@ export interface RedisStreamsOptions {
    */
   readonly shards?: number
   /**
-   * Removes old entries whenever the publisher appends to a stream, as in `{ maxLength: 1_000_000 }` or
+   * Removes old entries whenever the publisher appends to a stream or finds Redis full, as in `{ maxLength: 1_000_000 }` or
    * `{ olderThanMs: 86_400_000 }`. This also removes entries that no consumer has read. To remove only entries that were
    * read, use the receiver's `trimRead`. Default: nothing is removed.
    */

@@ -185,9 +185,6 @@ export function redisStreamsPublisher(options: RedisStreamsOptions | WithUrl<Red
   function refused(node: Node, session: Session, error: Error, stream: string, scope: 'script' | 'entry'): Failure {
     if (replyCode(error.message) === 'READONLY') node.retire(session, error)
     const failure = failureOf(error, stream, scope)
-    // While the whole broker is unavailable, a relay stops reading its backlog. It would then never reach the events of the
-    // stream that fills Redis, and that stream would never be trimmed.
-    if (settings.trim !== undefined && replyCode(error.message) === 'OOM') return { ...failure, destination: stream }
     // Another node of a cluster may accept events that this one refuses.
     return servers.several ? { ...failure, destination: stream } : failure
   }

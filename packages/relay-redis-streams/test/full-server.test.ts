@@ -100,3 +100,11 @@ test('with waitReplicas, a full server and its replica are trimmed, and get each
   expect(await publish(publisher, events)).toMatchObject({ acknowledged: 3 })
   expect(await onReplica.eventIds('orders')).toEqual(idsOf(events))
 })
+
+test('a full server that trim cannot free counts as an outage of the whole broker, so that a health check fails', async () => {
+  const publisher = await connected({ trim: { maxLength: 1_000_000 } })
+  await addOldEntries('orders')
+  await limitMemory()
+  const { failure } = await publish(publisher, run(1))
+  expect([failure?.kind, failure?.destination]).toEqual(['unavailable', undefined])
+})

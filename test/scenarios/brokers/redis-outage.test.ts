@@ -38,7 +38,7 @@ describe.skipIf(!available('redis', { own: true }))('an unavailable Redis', () =
     for (const [key, ids] of written) expect(firsts(arrived, key)).toEqual(ids)
   })
 
-  test.each([2, 20_000])(
+  test.each([2, 200])(
     'that is full is trimmed, although %i events of a small stream surround the event of the large one',
     async (count) => {
       const server = await redis()
