@@ -30,7 +30,7 @@ export const pausedForRepair = ({ pause }: InboxReport): string[] =>
 export function nextStep(report: ShardsReport, omitsOutbox: boolean): NextStep | undefined {
   const { ok, counts, overtaken, needsRepair = false, inboxes, unreceivedTopics = [], omittedTopics = [] } = report
   const hasUnknown = (counts.unknown ?? 0) > 0
-  const mayLack = needsRepair || (!ok && hasUnknown)
+  const mayLack = needsRepair || counts.waiting > 0 || (!ok && hasUnknown)
   // A pause keeps its first reason. So an operator's own pauses serve the procedure too, although it never ends them.
   const isWhollyPaused = (inbox: InboxReport): boolean => report.topics.every((topic) => isPausedIn(inbox, topic))
   const paused = inboxes.filter((inbox) => pausedForRepair(inbox).length > 0 || (mayLack && isWhollyPaused(inbox)))
@@ -55,15 +55,21 @@ export function nextStep(report: ShardsReport, omitsOutbox: boolean): NextStep |
   return rows.find(([, applies]) => applies)?.[0]
 }
 
-/** Whether a start, a binding or a repair is about to let newer events in, while older events may be lacking. */
+/** Whether a start, a binding, a repair or the end of a backlog is about to let newer events in, while older events may be lacking. */
 function needsPause(report: ShardsReport): boolean {
   const { needsRepair = false, counts, otherTopics } = report
   const { unknown = 0, unwanted, inFlight } = counts
   // A restored inbox knows neither the handlers nor the topics that came after its backup, so any absent event may be lost.
   if (hasCause(report, 'no-relay')) return needsRepair || unknown + unwanted + inFlight + otherTopics.length > 0
+  if (mayOnlyBeBehind(report)) return true
   // Missing events and unknown events need separate repairs. Without a pause, the events that the first repair copies could
   // overtake earlier events that the second repair copies.
   return undeliveredTopics(report).length > 0 || (needsRepair && unknown > 0 && canRepairInOrder(report))
+}
+
+/** Whether events seem to wait at the broker for a running consumer. Only a person can know whether the broker has lost them. */
+export function mayOnlyBeBehind(report: ShardsReport): boolean {
+  return report.counts.waiting > 0 && report.needsRepair !== true && !hasCause(report, 'no-relay')
 }
 
 /** Lists the topics with missing events of which the broker has delivered nothing, as when a binding is missing. */

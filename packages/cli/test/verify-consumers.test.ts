@@ -71,7 +71,7 @@ describe('verify with a consumer', () => {
     await send('a1 b1')
     await deliver('a1')
     expect((await verify('--grace', '600000')).stdout).toMatch(
-      /billing: not judged yet, so verify again in 600 s: .*\n$/,
+      /billing: the last 600 s are not judged, and no older event is missing: (?!.*again).*\n$/,
     )
   })
 

@@ -17,6 +17,7 @@ export interface Deployment {
   readonly queue?: string
   readonly group?: string
   readonly startAt?: 'now'
+  readonly maxBacklog?: number
   /** Whether a handler applies a step although the step before it is missing. */
   readonly acceptsGaps?: boolean
   /** Whether a handler also overwrites its order's row in the table `order_states`, whatever step that row has. */
@@ -58,7 +59,7 @@ export class ConsumerFixture {
 
   /** Resolves when the new replica receives messages and owns keys. */
   async addReplica(types: readonly string[] = allTypes): Promise<Consumer> {
-    const { name, url, route, topics = ['orders'], queue = name, group, startAt } = this.deployment
+    const { name, url, route, topics = ['orders'], queue = name, group, startAt, maxBacklog } = this.deployment
     const replica = createConsumer({
       name,
       client: fromPg(poolFor(url)),
@@ -66,6 +67,7 @@ export class ConsumerFixture {
       handlers: Object.fromEntries(types.map((type) => [type, this.#apply])),
       ...(group !== undefined && { group }),
       ...(startAt !== undefined && { startAt }),
+      ...(maxBacklog !== undefined && { maxBacklog }),
       // A step without its predecessor is held within a second, and a busy machine holds no other step.
       maxAttempts: 2,
       backoffMinMs: 100,

@@ -11,6 +11,9 @@ import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { eventually, poolFor, ShopFixture, type Step } from '../../chaos/damage/shop-fixture.ts'
 import { type Production, random, startProduction } from './production-fixture.ts'
 
+/** The operator's value of `--grace`. */
+export const graceMs = 3000
+
 /** The topic `carts` has only refunds, so that it needs a handler of its own. */
 const typeOf = (topic: string): string => (topic === 'orders' ? 'order.changed' : 'order.refunded')
 
@@ -23,6 +26,8 @@ export class IncidentFixture {
   readonly inboxes: ConsumerFixture[]
   /** The topics that the consumer should get, which its daily job lists. */
   topics = ['orders']
+  /** Ends whatever keeps a running consumer from receiving. The operator does that after the first step of `verify`. */
+  removeObstacle: (() => unknown) | undefined
   readonly #cwd = mkdtempSync(join(tmpdir(), 'inorder-incident-'))
 
   private constructor(production: Production) {

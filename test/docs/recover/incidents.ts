@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { freshDatabase } from '@inorder/harness'
-import type { BrokerName } from '@inorder/harness-brokers'
+import { freshDatabase, startProxy } from '@inorder/harness'
+import { type BrokerName, receiverFor } from '@inorder/harness-brokers'
+import { expect, onTestFinished } from 'vitest'
 import { allTypes } from '../../chaos/damage/consumer-fixture.ts'
-import { poolFor } from '../../chaos/damage/shop-fixture.ts'
-import type { IncidentFixture } from './incident-fixture.ts'
+import { eventually, forThisTest, poolFor } from '../../chaos/damage/shop-fixture.ts'
+import { graceMs, type IncidentFixture } from './incident-fixture.ts'
 
 export interface Incident {
   readonly on: readonly BrokerName[]
@@ -14,6 +15,8 @@ export interface Incident {
   readonly ends?: 'latest' | 'told'
   /** What the operator answers if `verify` asks about unknown events. Default: true. */
   readonly wantsUnknown?: boolean
+  /** Whether the operator knows that the broker has lost nothing, and must therefore get by without a change. */
+  readonly isOnlyBehind?: boolean
   /** This happens before the outbox's first events expire. */
   readonly prepare?: (system: IncidentFixture) => Promise<unknown>
   readonly cause: (system: IncidentFixture) => Promise<unknown>
@@ -67,7 +70,53 @@ async function forgetBinding(system: IncidentFixture): Promise<void> {
   await system.publish('carts')
 }
 
+/** Cuts the running consumer off from Redis. */
+async function cutOff(system: IncidentFixture): Promise<void> {
+  const { route } = system.production
+  if (route.address.kind !== 'redis') throw new Error('This incident needs Redis.')
+  const proxy = forThisTest(await startProxy(Number(new URL(route.address.url).port)))
+  const address = { ...route.address, url: `redis://127.0.0.1:${proxy.port}` }
+  await system.billing.deploy({ route: { ...route, receiver: (topics) => receiverFor(address, topics) } })
+  proxy.refuse(true)
+  proxy.reset()
+  system.removeObstacle = () => proxy.refuse(false)
+  await eventually(async () => expect((await system.run('status')).stdout).toContain('cannot receive'))
+}
+
+/** Lets the handlers wait for a lock, until the inbox is so full that the consumer stops receiving. */
+async function fillInbox(system: IncidentFixture): Promise<void> {
+  await system.billing.deploy({ maxBacklog: 5 })
+  const locker = await poolFor(system.billing.deployment.url).connect()
+  onTestFinished(() => locker.release(true))
+  await locker.query('begin; lock invoice_lines in share mode')
+  system.removeObstacle = () => locker.query('rollback')
+  await eventually(async () => {
+    await system.publish()
+    expect((await system.run('status')).stdout).toContain('maxBacklog')
+  })
+}
+
+/** Leaves messages at the broker until `verify` judges their events. */
+async function pileUp(system: IncidentFixture): Promise<void> {
+  await system.publish()
+  await system.publish()
+  await sleep(graceMs)
+}
+
+const loseBehind = (obstacle: typeof cutOff) => async (system: IncidentFixture) => {
+  await obstacle(system)
+  await pileUp(system)
+  await system.emptyBroker()
+}
+
 export const incidents = {
+  'the broker has lost its backlog while it was cut off': { on: ['redis'], cause: loseBehind(cutOff) },
+  'the broker has lost its backlog while its inbox was full': { on: ['redis'], cause: loseBehind(fillInbox) },
+  'it is only behind': {
+    on: ['redis'],
+    isOnlyBehind: true,
+    cause: (system) => fillInbox(system).then(() => pileUp(system)),
+  },
   'the consumer was only stopped': { on: [rabbit], cause: (system) => system.stop().then(() => system.publish()) },
   'its database was restored': { on: allBrokers, cause: (system) => system.restoreAfter() },
   'its database was restored, and the broker has deleted the gap': {

@@ -2,36 +2,45 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { expect, test } from 'vitest'
 import { numbersByOrder } from '../../chaos/damage/consumer-fixture.ts'
-import { poolFor, type Step } from '../../chaos/damage/shop-fixture.ts'
-import { IncidentFixture } from './incident-fixture.ts'
+import { eventually, poolFor, type Step } from '../../chaos/damage/shop-fixture.ts'
+import { graceMs, IncidentFixture } from './incident-fixture.ts'
 import type { Incident } from './incidents.ts'
 
 const patienceMs = 120_000
 
-/** Follows the rule of the manual. The operator knows what the handlers need, but neither the cause nor the state of the broker. */
+/** Follows the rule of the manual. The operator knows what the handlers need and whether anything may be lost, but not the cause. */
 class Operator {
   transcript = ''
   readonly #system: IncidentFixture
   /** The conditions of a choice that are true here, in the order of the operator's preference. */
   readonly #truths: readonly string[]
+  #suspectsLoss: boolean
 
-  constructor(system: IncidentFixture, { wantsUnknown = true }: Incident) {
+  constructor(system: IncidentFixture, { wantsUnknown = true, isOnlyBehind = false }: Incident) {
+    this.#suspectsLoss = !isOnlyBehind
     this.#system = system
     const ofUnknown = wantsUnknown ? 'should have had them' : 'should not get them'
     this.#truths = [ofUnknown, 'store the latest state', 'tables are right']
   }
 
   async recover(): Promise<void> {
-    const verify = `verify --consumer billing --grace 3000 --topic ${this.#system.topics.join(' ')}`
+    const verify = `verify --consumer billing --grace ${graceMs} --topic ${this.#system.topics.join(' ')}`
+    const judgedAt = Date.now() + graceMs
     for (const deadline = Date.now() + patienceMs; Date.now() < deadline; ) {
+      // As the manual says, a run proves nothing about a loss that is younger than the grace.
+      const coversLoss = Date.now() > judgedAt
       const { code, stdout } = await this.#run(verify)
-      const [result = '', ...step] = stdout
+      const [, ...step] = stdout
         .slice(stdout.search(/^billing: /m))
         .trim()
         .split('\n')
-      if (code === 0 && step.length === 0 && !result.includes('verify again')) return
-      for (const line of step) await this.#obey(line)
+      if (code === 0 && step.length === 0 && coversLoss) return
+      if (step.length > 0) expect(stdout).not.toMatch(/unknown events are not lost|Verify again later/)
+      const letsItCatchUp = !this.#suspectsLoss && stdout.includes('If billing is only behind, let it catch up.')
+      if (!letsItCatchUp) for (const line of step) await this.#obey(line)
       await this.#choose(step)
+      await this.#system.removeObstacle?.()
+      this.#system.removeObstacle = undefined
       await sleep(1000 * Number(/verify again in (\d+) s/.exec(stdout)?.[1] ?? 1))
     }
     throw new Error('The advice of verify has not come to an end.')
@@ -54,6 +63,7 @@ class Operator {
   async #change(printed: string): Promise<void> {
     const { code } = await this.#run(`${printed.replace(/^ *inorder /, '')} --yes`)
     expect(code, `the exit code of ${printed}`).toBe(0)
+    if (printed.includes('inorder resume')) this.#suspectsLoss = false
   }
 
   async #run(command: string): ReturnType<IncidentFixture['run']> {
@@ -96,7 +106,13 @@ export function testIncident(name: string, incident: Incident, broker: BrokerNam
     for (const topic of system.topics) await system.handle(topic, { count: 5 })
     const absent = new Set([...lost, ...system.billing.unwanted])
     const wanted = system.shops.flatMap(({ written }) => written).filter((step) => !absent.has(step))
+    // The procedure can end while the newest events are still in flight.
+    await eventually(async () => expect((await system.effects()).length).toBeGreaterThanOrEqual(wanted.length))
     expect(numbersByOrder(await system.effects())).toEqual(numbersByOrder(wanted))
+    if (incident.isOnlyBehind === true) {
+      expect(operator.transcript).toContain('only behind')
+      expect(operator.transcript).not.toContain('--yes')
+    }
     if (incident.ends === 'told') expect(operator.transcript).toContain('the loss may have begun earlier')
   })
 }
