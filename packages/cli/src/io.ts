@@ -10,6 +10,15 @@ export interface Io {
   readonly interactive: boolean
   /** Aborts on an interrupt: a running change ends after its batch. */
   readonly signal: AbortSignal
+  /** Aborts when stdout takes nothing any more, for example because its reader has left. */
+  readonly unread?: AbortSignal
+  /** Says that the command has no results. The process then neither waits for its output nor fails because of it. */
+  readonly treatOutputAsLog?: () => void
+}
+
+/** Returns the signal that ends a command which would print forever. All other commands outlive their reader. */
+export function endOfWatching({ signal, unread }: Io): AbortSignal {
+  return unread === undefined ? signal : AbortSignal.any([signal, unread])
 }
 
 export interface Stream {

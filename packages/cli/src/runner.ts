@@ -27,6 +27,7 @@ export function createRunner(io: Io, words: readonly string[], ended: (code: num
       const use = database === undefined ? 'looking' : uses[database]
       const flags = command.opts<{ consumer?: string[]; outbox?: string[] }>()
       const settings = settingsContext(localContext(io, words, command))
+      if (use === 'relay' && !settings.options.dryRun) io.treatOutputAsLog?.()
       await withPlaces(settings, { use, consumerUse, outboxCount, flags }, async (places) => {
         const shared = { ...settings, places, shell: createShell(settings, places) }
         const context = { ...contextAt(shared, places.main), shell: shared.shell }

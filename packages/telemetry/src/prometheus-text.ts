@@ -58,7 +58,7 @@ export function createPrometheusText(): PrometheusText {
       // A series that is no longer observed must disappear, or an alert would keep firing for a backlog that is gone.
       for (const metric of gauges.values()) metric.clear()
       for (const [gauge, value, labels] of observations) gauges.get(gauge)?.set(value, labels)
-      return [...metrics.values()].map((metric) => metric.text()).join('') || '# no registered metrics'
+      return [...metrics.values()].map((metric) => metric.text()).join('') || '# no registered metrics\n'
     },
     close() {
       isClosed = true

@@ -44,7 +44,8 @@ const labelSets = [
 
 async function scrapesOf(prometheus: PrometheusText): Promise<string[][]> {
   const meter = meterOf(prometheus.meterProvider)
-  const scrapes = [await prometheus.text()]
+  // The SDK leaves out the final line break while there is no series.
+  const scrapes = [(await prometheus.text()).trimEnd()]
   for (const value of [0, 0.25, 1, -1, 11, 1e21, Infinity]) {
     const ends = labelSets.flatMap((labels) => measure(meter, value, labels))
     scrapes.push(await prometheus.text())
@@ -76,4 +77,8 @@ it('a metric has at most 100,000 series, and its last series counts the rest', a
     100_000,
     'outbox_inbox_duplicates_total{otel_metric_overflow="true"} 3',
   ])
+})
+
+it('ends with a line break even without any series, as promtool demands', async () => {
+  expect(await createPrometheusText().text()).toBe('# no registered metrics\n')
 })
