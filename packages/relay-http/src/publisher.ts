@@ -203,8 +203,11 @@ export function httpPublisher(options: HttpPublisherOptions): Publisher {
     },
 
     async check() {
-      if (current !== undefined) return { ok: true, findings: [] }
-      return { ok: false, findings: [{ severity: 'error', what: 'Not connected', fix: 'Call connect first' }] }
+      if (current === undefined)
+        return { ok: false, findings: [{ severity: 'error', what: 'Not connected', fix: 'Call connect first' }] }
+      const what = 'No endpoint was checked, because only a delivery shows whether an endpoint accepts events'
+      const fix = 'Enqueue an event, and let the command status show whether it is delivered'
+      return { ok: true, findings: [{ severity: 'warning', what, fix }] }
     },
 
     async close() {

@@ -101,3 +101,11 @@ describe('an event', () => {
     expect(publisher.validate?.(event())).toBeUndefined()
   })
 })
+
+it('the check says that it has looked at no endpoint', async () => {
+  const publisher = httpPublisher({ endpoint })
+  await publisher.connect(new AbortController().signal)
+  const what = expect.stringContaining('No endpoint was checked') as string
+  expect(await publisher.check()).toMatchObject({ ok: true, findings: [{ severity: 'warning', what }] })
+  await publisher.close()
+})

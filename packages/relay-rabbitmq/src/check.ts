@@ -37,6 +37,8 @@ async function findInServer(session: Session, settings: Settings, used: readonly
   session.forget()
   const exchanges = new Set([...settings.exchanges, ...used.map(({ exchange }) => exchange)])
   const queues = new Set(used.filter(({ exchange }) => exchange === '').map(({ routingKey }) => routingKey))
+  // The default exchange always exists, so its lookup proves nothing.
+  if (queues.size === 0 && [...exchanges].every((name) => name === '')) findings.push(nothingChecked(exchanges))
   const looks = [
     ...[...exchanges].map((name) => ({
       look: () => session.checkExchange(name),
@@ -68,6 +70,17 @@ async function findInServer(session: Session, settings: Settings, used: readonly
       error(`This user may not publish to ${where}: ${message}`, 'Grant the user the write permission on the exchange'),
     )
   return findings
+}
+
+function nothingChecked(exchanges: ReadonlySet<string>): Finding {
+  const fix = exchanges.has('')
+    ? 'The publisher uses the default exchange. If your queues are bound to another exchange, name it in the option exchange, or in INORDER_BROKER_EXCHANGE'
+    : "List your exchanges in the publisher's option exchanges, or in INORDER_BROKER_EXCHANGES"
+  return {
+    severity: 'warning',
+    what: 'No exchange or queue was checked',
+    fix: `${fix} if variables configure the relay`,
+  }
 }
 
 function findInOptions(session: Session, settings: Settings): Finding[] {

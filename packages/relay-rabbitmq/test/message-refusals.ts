@@ -16,6 +16,15 @@ export function messageRefusals(
     (await server.ctl(...command)).trim().split('\n').slice(1)
 
   describe('a message that RabbitMQ refuses, without a loss for others:', () => {
+    test.each([
+      ['the default exchange', '', /INORDER_BROKER_EXCHANGE\b/],
+      ['a function for the exchange', () => 'shop', /INORDER_BROKER_EXCHANGES/],
+    ])('a new publisher with %s says that it has checked nothing', async (_, exchange, variable) => {
+      const { ok, findings } = await (await connected({ exchange })).check()
+      expect([ok, findings]).toMatchObject([true, [{ severity: 'warning', what: 'No exchange or queue was checked' }]])
+      expect(findings[0]?.fix).toMatch(variable)
+    })
+
     test('a missing exchange is named and retried, and others continue', async () => {
       await observer.createQueue('shop.orders')
       await channel.assertExchange('shop', 'topic')

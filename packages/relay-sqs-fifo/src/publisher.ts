@@ -183,7 +183,12 @@ export function createPublisher(service: Service, settings: Settings, open: () =
     }
     const findings: Finding[] = []
     const { signal } = connection.closing
-    for (const destination of new Set([...settings.destinations, ...connection.lanes.keys()])) {
+    const destinations = new Set([...settings.destinations, ...connection.lanes.keys()])
+    if (destinations.size === 0) {
+      const fix = `List your ${noun}s in the publisher's option ${noun}s, or in INORDER_BROKER_${noun.toUpperCase()}S if variables configure the relay`
+      findings.push({ severity: 'warning', what: `No ${noun} was checked`, fix })
+    }
+    for (const destination of destinations) {
       try {
         const target = await targetOf(connection, destination, signal)
         const attributes = await connection.client.attributes(target, signal)

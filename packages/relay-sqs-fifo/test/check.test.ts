@@ -45,6 +45,14 @@ describe('check of sqsFifoPublisher', async () => {
     expect(ok).toBe(true)
   })
 
+  test('says that it has checked no queue if a function chooses the queue, and names the option', async () => {
+    const fix = expect.stringMatching(/option queues.*INORDER_BROKER_QUEUES/) as string
+    expect(await checkOf({}, { queue: ({ topic }) => `${topic}.fifo` })).toEqual({
+      ok: true,
+      findings: [{ severity: 'warning', what: 'No queue was checked', fix }],
+    })
+  })
+
   const safe: [string, Record<string, string>][] = [
     ['an ordinary queue', {}],
     // Each message has a globally unique id, whatever the queue does with bodies and groups.

@@ -172,6 +172,10 @@ describe.each<[ServerName | 'fauxqs', (folder: string) => Promise<Broker>]>([
     const doctor = await startInorder(['doctor', '--json'], folder, onTestFinished, env).end
     expect(doctor.stdout).toContain('"id":"publisher"')
     expect(doctor.stdout).not.toContain('Cannot reach')
+    // Only the variables for Kafka and SNS name no destination.
+    const saysUnchecked = /No topic was checked.*INORDER_BROKER_TOPICS/.test(doctor.stdout)
+    expect(saysUnchecked, doctor.stdout).toBe(name === 'kafka' || name === 'fauxqs')
+    if (name === 'rabbitmq') expect(doctor.stdout).toContain('does not cover queues behind an exchange')
     const pending = async (): Promise<unknown[]> =>
       (await pool.query<object>(`select topic from outbox.events where status <> 'published'`)).rows
     await expect.poll(pending).toEqual([{ topic: 'mails' }])

@@ -14,7 +14,7 @@ async function askPublisher(publisher: Publisher, timeoutMs: number): Promise<Ch
     await orAbort(publisher.connect(late), late)
     const { findings } = await orAbort(publisher.check(), late)
     if (findings.length === 0) {
-      const what = `The broker of ${name} keeps acknowledged events, in order.`
+      const what = `The publisher ${name} found no problem in what it has read. That does not cover queues behind an exchange or a subscription, or destinations that its options do not name.`
       return [{ id: 'publisher', severity: 'ok', what, evidence: { publisher: name } }]
     }
     return findings.map(({ severity, what, fix }) => ({

@@ -40,8 +40,9 @@ export interface DiagnoseLimits {
   /** An open transaction is also reported when this many newer transactions have begun. Default: 100,000. */
   readonly transactions?: number
   /**
-   * How many dead rows a table may have before it is reported. The default is ten times the number at which autovacuum
-   * should start. Default: 200,000.
+   * How many dead rows a table may have before it is reported, besides those that a working autovacuum leaves on purpose. Those
+   * are 4 % of the table's rows, plus the share in its `autovacuum_vacuum_scale_factor`. The default is ten times the number at
+   * which autovacuum should start on the table of events. Default: 200,000.
    */
   readonly deadRows?: number
   /**

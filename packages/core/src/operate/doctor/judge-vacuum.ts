@@ -3,6 +3,12 @@ import type { Names, TableName } from '../../postgres/schema/names.ts'
 import type { VacuumState } from './vacuum.sql.ts'
 import { type Found, sql } from './finding.ts'
 
+/**
+ * Vacuum leaves the pointers to dead rows until 2 % of a table's pages have some, and ANALYZE counts those pointers as dead rows.
+ * This share is twice as high, because that count is an estimate.
+ */
+const shareLeftByVacuum = 0.04
+
 /** Whether vacuum removes dead rows, and how many there are. */
 export function judgeVacuum(names: Names, tables: readonly VacuumState[], deadRows: number): Found[] {
   const [any] = tables
@@ -23,7 +29,7 @@ export function judgeVacuum(names: Names, tables: readonly VacuumState[], deadRo
 function judgeTable(names: Names, state: VacuumState, most: number): Found[] {
   const table = state.table as TableName
   const found: Found[] = []
-  const { deadRows, vacuumedMs, options } = state
+  const { deadRows, rows, scaleFactor, vacuumedMs, options } = state
   if (options.some((option) => /^autovacuum_enabled=(off|false|no|0)$/.test(option))) {
     const what = `Autovacuum is off for the table ${table}: its dead rows accumulate.`
     found.push({
@@ -43,7 +49,7 @@ function judgeTable(names: Names, state: VacuumState, most: number): Found[] {
       fix: sql(keepPagesSql(names)),
     })
   }
-  if (deadRows > most) {
+  if (deadRows > most + rows * (scaleFactor + shareLeftByVacuum)) {
     const last = vacuumedMs === null ? 'no vacuum is recorded' : `its last vacuum was ${minutes(vacuumedMs)} min ago`
     const what = `The table ${table} has ${deadRows} dead rows, and ${last}. If a vacuum does not help, see the check "horizon".`
     found.push({

@@ -5,6 +5,10 @@ import type { Names } from '../../postgres/schema/names.ts'
 export interface VacuumState {
   readonly table: string
   readonly deadRows: number
+  /** The estimated number of rows. */
+  readonly rows: number
+  /** The share of those rows that must be dead before autovacuum starts, from the table's options or else from the server's settings. */
+  readonly scaleFactor: number
   /** Age of the last vacuum in ms. Null if there was none since the statistics began. */
   readonly vacuumedMs: number | null
   /** Options of the table, as `name=value`. */
@@ -18,7 +22,9 @@ export function vacuumStateStatement(names: Names): Statement {
   return {
     text: `select c.relname, coalesce(s.n_dead_tup, 0),
   extract(epoch from clock_timestamp() - greatest(s.last_vacuum, s.last_autovacuum))::float8 * 1000, to_jsonb(coalesce(c.reloptions, '{}')),
-  current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on'
+  current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on', greatest(c.reltuples, s.n_live_tup, 0),
+  coalesce((select option_value from pg_options_to_table(c.reloptions) where option_name = 'autovacuum_vacuum_scale_factor'),
+    current_setting('autovacuum_vacuum_scale_factor'))
 from pg_class c left join pg_stat_all_tables s on s.relid = c.oid
 where c.relkind = 'r' and c.relnamespace = (select oid from pg_namespace where nspname = $1) order by c.relname`,
     values: [names.schema],
@@ -26,9 +32,11 @@ where c.relkind = 'r' and c.relnamespace = (select oid from pg_namespace where n
 }
 
 export function readVacuumStates(rows: readonly Row[]): VacuumState[] {
-  return rows.map(([table, dead, vacuumed, options, autovacuum]) => ({
+  return rows.map(([table, dead, vacuumed, options, autovacuum, size, scaleFactor]) => ({
     table: table as string,
     deadRows: Number(dead),
+    rows: Number(size),
+    scaleFactor: Number(scaleFactor),
     vacuumedMs: vacuumed === null || vacuumed === undefined ? null : Number(vacuumed),
     options: JSON.parse(options as string) as string[],
     autovacuum: autovacuum === 't',

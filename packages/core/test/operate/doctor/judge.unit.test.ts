@@ -124,7 +124,15 @@ it('a schema version is missing, behind, current or ahead, and behind is reporte
 })
 
 it('a server without vacuum is reported once, however many tables it has', () => {
-  const table = { table: 'events', deadRows: 0, vacuumedMs: null, options: ['vacuum_truncate=off'], autovacuum: false }
+  const table = {
+    table: 'events',
+    deadRows: 0,
+    rows: 0,
+    scaleFactor: 0,
+    vacuumedMs: null,
+    options: ['vacuum_truncate=off'],
+    autovacuum: false,
+  }
   expect(judgeVacuum(names, [table, { ...table, table: 'slots' }], 1)).toMatchObject([
     {
       severity: 'warning',

@@ -154,6 +154,22 @@ describe('the doctor reports, with the fix:', () => {
     ])
   })
 
+  it.each([
+    ['events', "(topic, payload) select 'orders', '{}'", 'id', 150],
+    ['processed_events', '(consumer, event_id) select n, gen_random_uuid()', 'consumer::int', 1900],
+  ])('dead rows of %s, but only if autovacuum should have removed them', async (table, rows, number, tolerated) => {
+    await using fixture = await doctorFixture(server)
+    await fixture.owner(`insert into outbox.${table} ${rows} from generate_series(1, 10000) n`)
+    async function afterDeleting(count: number): Promise<CheckFinding[]> {
+      await fixture.owner(`delete from outbox.${table} where ${number} <= ${count}; select pg_stat_force_next_flush()`)
+      return (await fixture.look('vacuum', { limits: { deadRows: 100 } })).filter(
+        ({ evidence }) => 'deadRows' in evidence,
+      )
+    }
+    expect(await afterDeleting(tolerated)).toEqual([])
+    expect(await afterDeleting(5 * tolerated)).toMatchObject([{ severity: 'warning', evidence: { table } }])
+  })
+
   it('dead rows that no vacuum removes', async () => {
     await using fixture = await doctorFixture(server)
     await fixture.owner(
