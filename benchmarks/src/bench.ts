@@ -1,7 +1,7 @@
 import { currentCommit, forgetShellServers } from '@inorder/harness'
 import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
-import type { Benchmark, BenchmarkOptions, BenchmarkResult } from './benchmark.ts'
+import { type Benchmark, type BenchmarkOptions, type BenchmarkResult, wanted } from './benchmark.ts'
 import { citus } from './citus.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
@@ -52,7 +52,7 @@ const command = new Command('npm run bench --')
   )
   .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
   .option('--only <parts>', 'run only parts whose names start with one of these, comma separated', (text) =>
-    text.split(','),
+    text.split(',').map((part) => part.trim()),
   )
   .option('--json', 'print the figures as one JSON object in the last line', false)
   .option('--save', 'write the result into benchmarks/results', false)
@@ -68,6 +68,15 @@ if (benchmark === undefined) {
   process.exit(2)
 }
 
+const settings = { ...options, seconds: options.seconds ?? benchmark.seconds ?? 20 }
+const parts = benchmark.parts?.(settings) ?? []
+const unknown = options.only?.find((given) => given === '' || !parts.some((part) => wanted([given], part)))
+if (unknown !== undefined) {
+  const next = parts.length === 0 ? 'Leave out --only.' : `Choose from these parts:\n  ${parts.join('\n  ')}`
+  console.error(`--only "${unknown}" names no part of the benchmark ${name}. ${next}`)
+  process.exit(2)
+}
+
 const began = performance.now()
 function say(line: string): void {
   console.error(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`)
@@ -75,7 +84,7 @@ function say(line: string): void {
 
 forgetShellServers()
 const commit = options.save ? currentCommit() : undefined
-const result = await benchmark.run({ ...options, seconds: options.seconds ?? benchmark.seconds ?? 20, say })
+const result = await benchmark.run({ ...settings, say })
 process.exitCode = await report(benchmark, result, options)
 
 async function report({ name: bench }: Benchmark, given: BenchmarkResult, { json, save }: Given): Promise<number> {

@@ -37,6 +37,7 @@ export const everyday: Benchmark = {
   about:
     'what 10 and 100 events a second cost the server, compared with other libraries, and the costs of an insert and of idling',
   seconds: 10,
+  parts: () => ['insert', 'idle', ...loadsOf(0).map(([name]) => name)],
   async run(context) {
     const loads = loadsOf(context.rows ?? 3_000_000).filter(([name]) => wanted(context.only, name))
     const parts: BenchmarkResult[] = []

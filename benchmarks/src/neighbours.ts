@@ -9,6 +9,7 @@ import type { Table } from './table.ts'
 export const neighbours: Benchmark = {
   name: 'neighbours',
   about: 'latency of a healthy topic, and heap, next to a dead topic, slow destinations and paused keys',
+  parts: ({ rows = fullSize }) => neighboursOf(rows).map(({ name }) => name),
   async run(context) {
     await using server = await startBenchmarkServer()
     const chosen = neighboursOf(context.rows ?? fullSize).filter(({ name }) => wanted(context.only, name))

@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import { runTool } from '../../tools/run-tool.mjs'
-import type { Benchmark, BenchmarkContext } from './benchmark.ts'
+import { type Benchmark, wanted } from './benchmark.ts'
 import { contenders } from './peers/contenders.ts'
 import { drain } from './peers/phases/drain.ts'
 import { latency } from './peers/phases/latency.ts'
 import { wall } from './peers/phases/wall.ts'
 import { writerCost } from './peers/phases/writer-cost.ts'
-import type { PhaseResult } from './peers/phase.ts'
+import type { Phase, PhaseResult } from './peers/phase.ts'
 import { startBenchmarkServer } from './server.ts'
 import type { Table } from './table.ts'
 
@@ -15,6 +15,7 @@ const phases = [drain, latency, wall, writerCost]
 export const peers: Benchmark = {
   name: 'peers',
   about: 'Inorder compared with pg-boss, graphile-worker and pg-transactional-outbox, on the same server',
+  parts: () => phases.flatMap(partsOf),
   async run(context) {
     context.say('building @inorder/core')
     const problem = await runTool('turbo', [
@@ -27,7 +28,7 @@ export const peers: Benchmark = {
     if (problem !== '') throw new Error(problem)
     await using server = await startBenchmarkServer({ max_connections: '150' })
     const results: PhaseResult[] = []
-    for (const phase of phases.filter(({ name }) => wantedPhase(context, name)))
+    for (const phase of phases.filter((each) => partsOf(each).some((part) => wanted(context.only, part))))
       results.push(await phase.run(server, context).catch((error: unknown) => unfinished(phase.name, error)))
     return {
       tables: [...results.flatMap(({ tables }) => tables), settingsTable()],
@@ -42,9 +43,8 @@ export const peers: Benchmark = {
   },
 }
 
-/** `only` has names of phases, each optionally followed by the beginning of a load: `drain 1000`. */
-function wantedPhase({ only }: BenchmarkContext, name: string): boolean {
-  return only === undefined || only.some((part) => part === name || part.startsWith(`${name} `))
+function partsOf({ name, parts = [name] }: Phase): readonly string[] {
+  return parts
 }
 
 /** Reports a phase that threw, so that the results of the other phases are kept. */

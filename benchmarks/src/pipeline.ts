@@ -4,11 +4,11 @@ import { buildPackages, otherCheckout, repository } from './build-packages.ts'
 import { type Figure, rounded, shareTarget } from './figure.ts'
 import { measureWholePath, steadyPerSecond } from './pipeline/commit-to-effect.ts'
 import { measureFarKafka } from './pipeline/far-kafka.ts'
-import { measureImports } from './pipeline/import.ts'
+import { imports, measureImports } from './pipeline/import.ts'
 import type { Measured } from './pipeline/orders.ts'
 import { measureRestart } from './pipeline/restart.ts'
 import { entriesOf, type Part, playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
-import { type Size, sizes, smallSize, wantedAtSize } from './pipeline/sizes.ts'
+import { type Size, sizes, smallSize, namesAtSize, wantedAtSize } from './pipeline/sizes.ts'
 import { startBenchmarkServer } from './server.ts'
 import { mean, meanRatio } from './statistics.ts'
 
@@ -52,6 +52,12 @@ const partsOnRequest = allKinds.map((broker): NamedPart => {
   return { name: `one key ${broker}`, title, task: 'relay', broker, events, keys: 1, warmUps: 2 }
 })
 
+const paths = kinds.flatMap((kind) => sizes.map((size) => ({ kind, size })))
+const memoryParts = [
+  ...allKinds.map((broker) => relayPart(broker, smallSize)),
+  { name: 'consumer', task: 'consume', broker: 'redis', events: 10_000, keys: 100 } as const,
+]
+
 /** Only a target needs a small error, so the parts without a target can be brief, which keeps a full run short. */
 function briefly(context: BenchmarkContext): BenchmarkContext {
   return { ...context, seconds: context.seconds / 4 }
@@ -61,6 +67,14 @@ export const pipeline: Benchmark = {
   name: 'pipeline',
   about: 'rate and latency through each broker, and relay and writer compared with hand-written code',
   seconds: 60,
+  parts: () => [
+    ...paths.flatMap(({ kind, size }) => namesAtSize(`effect ${kind}`, size)),
+    ...[...parts, ...partsOnRequest].flatMap(({ name, size }) => (size ? namesAtSize(name, size) : name)),
+    ...memoryParts.map(({ name }) => `memory ${name}`),
+    ...allKinds.map((kind) => `restart ${kind}`),
+    ...imports.map(({ part }) => part),
+    'far kafka',
+  ],
   async run(context) {
     // A wrong folder in `--also` should fail before the first measurement.
     otherCheckout(context)
@@ -79,7 +93,6 @@ export const pipeline: Benchmark = {
 
 async function measurePaths(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const [rows, figures, broken]: [string[][], Figure[], string[]] = [[], [], []]
-  const paths = kinds.flatMap((kind) => sizes.map((size) => ({ kind, size })))
   for (const { kind, size } of paths.filter((path) => wantedAtSize(context.only, `effect ${path.kind}`, path.size))) {
     const path = `${brokerPlans[kind].title}, ${size}`
     const name = `commit to effect through ${path}`
@@ -130,10 +143,7 @@ async function measureShares(context: BenchmarkContext): Promise<BenchmarkResult
 async function measureMemoryAndRestarts(context: BenchmarkContext): Promise<Omit<BenchmarkResult, 'environment'>> {
   const { only = [], repetitions } = context
   const [figures, broken]: [Figure[], string[]] = [[], []]
-  for (const { name, ...usual } of [
-    ...allKinds.map((broker) => relayPart(broker, smallSize)),
-    { name: 'consumer', task: 'consume', broker: 'redis', events: 10_000, keys: 100 } as const,
-  ]) {
+  for (const { name, ...usual } of memoryParts) {
     if (!wanted(only, `memory ${name}`)) continue
     await using server = await startBenchmarkServer(quietServer)
     async function megabytesWith(events: number): Promise<number> {

@@ -3,7 +3,7 @@ import { type Benchmark, type BenchmarkContext, wanted } from './benchmark.ts'
 import { buildPackages, repository } from './build-packages.ts'
 import { rounded } from './figure.ts'
 import { entriesOf, playRounds, quietServer, relayBacklog } from './pipeline/shares.ts'
-import { type Size, sizes, smallSize, wantedAtSize } from './pipeline/sizes.ts'
+import { type Size, sizes, smallSize, namesAtSize, wantedAtSize } from './pipeline/sizes.ts'
 import { drainEvents, leastShareWithTelemetry, loadsOf, setups } from './production/plan.ts'
 import { rateRow, type Row, type Section, sectionOf, sectionsOf } from './production/report.ts'
 import { playSetup, type Series } from './production/rounds.ts'
@@ -14,6 +14,13 @@ export const production: Benchmark = {
   name: 'production',
   about: 'rate, latency and cost with a network, telemetry, an ORM and a pooler, compared with hand-written code',
   seconds: 5,
+  parts: ({ seconds }) => [
+    ...setups.flatMap((setup) =>
+      loadsOf(seconds).flatMap(({ name, size = smallSize }) => namesAtSize(`${setup} ${name}`, size)),
+    ),
+    'relay',
+    ...sizes.flatMap((size) => namesAtSize('drain', size)),
+  ],
   async run(context) {
     buildPackages(context)
     const [all, broken]: [Series[], string[]] = [[], []]

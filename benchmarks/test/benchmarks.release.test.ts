@@ -9,7 +9,7 @@ interface TinyRun {
   readonly rows: number
   /** Many parts take a fixed time at any size, so the longer benchmarks play only these parts. */
   readonly only?: string
-  /** The result must have these figures, because `--only` silently ignores a name that matches no part. */
+  /** The result must have these figures. */
   readonly reports?: readonly string[]
   readonly needs?: readonly (ServerName | 'citus')[]
 }
@@ -37,6 +37,18 @@ test('every benchmark that the command lists has a tiny run', async () => {
   const { stderr } = await startProgram(bench, []).end
   const listed = [...stderr.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name)
   expect(new Set(listed)).toEqual(new Set(Object.keys(tinyRuns)))
+})
+
+test.each([
+  ['pipeline', 'writer,relay reddis', 'relay reddis'],
+  ['peers', 'drain 7 keys', 'drain 7 keys'],
+  ['operate', 'requeue', 'requeue'],
+])('the benchmark %s refuses --only "%s" before it measures', async (name, only, unknown) => {
+  const program = startProgram(bench, [name, '--only', only])
+  onTestFinished(() => void program.process.kill())
+  const { how, stdout, stderr } = await program.end
+  expect([how, stdout]).toEqual([2, ''])
+  expect(stderr).toContain(`--only "${unknown}" names no part`)
 })
 
 for (const [name, { rows, only, reports = [], needs = [] }] of Object.entries(tinyRuns)) {

@@ -6,6 +6,8 @@ import type { Contender } from './contender.ts'
 /** One comparison of the libraries. Only promises that Inorder breaks fail the run; those of others are shown in the table. */
 export interface Phase {
   readonly name: string
+  /** The names that `--only` can select, if the phase has several loads. */
+  readonly parts?: readonly string[]
   run(server: BenchmarkServer, context: BenchmarkContext): Promise<PhaseResult>
 }
 

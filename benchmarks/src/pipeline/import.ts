@@ -10,7 +10,7 @@ import { entriesOf, quietServer } from './shares.ts'
 const program = new URL('import-process.ts', import.meta.url)
 
 /** The relay's target is higher, because no event can overtake the 2,500 events that are already in flight to its destination. */
-const imports = [
+export const imports = [
   { part: 'import relay', events: 20_000, atMost: 4000 },
   { part: 'import consumer', events: 10_000, atMost: 1000 },
 ] as const

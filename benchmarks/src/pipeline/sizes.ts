@@ -8,6 +8,10 @@ export const smallSize = '200 B'
 export const bytesOf: Readonly<Record<Size, number>> = { '200 B': 200, '5 KB': 5000, '20 KB': 20_000 }
 
 /** `--only` may name the size last or first, so that "relay redis" selects one broker, and "5 KB relay" selects one size. */
+export function namesAtSize(part: string, size: Size): string[] {
+  return [`${part} ${size}`, `${size} ${part}`]
+}
+
 export function wantedAtSize(only: readonly string[] | undefined, part: string, size: Size): boolean {
-  return wanted(only, `${part} ${size}`) || wanted(only, `${size} ${part}`)
+  return namesAtSize(part, size).some((name) => wanted(only, name))
 }

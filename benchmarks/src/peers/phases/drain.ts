@@ -46,11 +46,12 @@ interface Measured {
 
 export const drain: Phase = {
   name: 'drain',
+  parts: loads.map(({ name }) => `drain ${name}`),
   async run(server, context) {
     const events = context.rows ?? defaultEvents
     const results: PhaseResult[] = []
     for (const { name, keys, isWarm } of loads)
-      if (context.only?.includes('drain') !== false || wanted(context.only, `drain ${name}`))
+      if (wanted(context.only, `drain ${name}`))
         results.push(await drainAll(server, { events, keys: Math.min(keys, events), isWarm }, context))
     return {
       tables: results.flatMap(({ tables }) => tables),
