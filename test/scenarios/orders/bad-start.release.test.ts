@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
-import { available, borrowRedis } from '@inorder/harness'
+import { available, borrowRedis, startProgram } from '@inorder/harness'
+import { canStartBroker, startBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
 import { exampleFolder } from '../../../tools/example/example-folder.ts'
 import { type ExampleEnd, freshDatabases, startExample } from '../examples/start-example.ts'
@@ -59,3 +60,15 @@ describe('the orders system reports in one line why it cannot start, and leaves 
     expectOneLine(end, new RegExp(`^The port ${port} is taken\\. Set PORT to a free one\\.$`))
   })
 })
+
+// Only Node.js 23 and later print this warning, and the release run uses Node.js 24.
+test.skipIf(!canStartBroker('kafka'))(
+  'the orders system sets up Kafka without a warning about a timer',
+  { timeout: 4 * mostMs },
+  async () => {
+    await using kafka = await startBroker('kafka')
+    const env = { ...(await freshDatabases(folder)), ...kafka.variables }
+    const end = await startProgram(`${folder}/src/set-up.ts`, ['--broker', 'kafka'], env).end
+    expect(end).toMatchObject({ how: 0, stderr: '' })
+  },
+)

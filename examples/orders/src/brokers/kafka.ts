@@ -14,9 +14,12 @@ export function kafkaBroker(): Broker {
     publisher: () => kafkaPublisher({ config }),
     receiver: () => kafkaReceiver({ config, topic }),
     async setUp() {
+      // A publisher that connects turns off a faulty timer of kafkajs, for which Node.js 23 and later print a TimeoutNegativeWarning.
+      const publisher = kafkaPublisher({ config })
+      await firstUse('KAFKA_BROKERS', publisher.connect(AbortSignal.timeout(30_000))).finally(() => publisher.close())
       const admin = kafka.admin({ retry: { retries: 1 } })
       try {
-        await firstUse('KAFKA_BROKERS', admin.connect())
+        await admin.connect()
         const { brokers } = await admin.describeCluster()
         const replicas = Math.min(3, brokers.length)
         const settings = {
