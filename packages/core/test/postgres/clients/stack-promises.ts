@@ -7,10 +7,6 @@ import {
   freshDatabase,
   type ServerName,
   startPgBouncer,
-  startPgpool,
-  startPostgres,
-  startProxy,
-  startStandby,
 } from '@inorder/harness'
 import { expect, it } from 'vitest'
 import { createConsumer } from '../../../src/entries/consumer.ts'
@@ -18,6 +14,7 @@ import { createInbox, createOutbox, readJson } from '../../../src/index.ts'
 import { consumerSql, handReceiver } from '../../support/consumer-fixture.ts'
 import { outboxSql } from '../../support/fresh-outbox.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
+import { startLaggingPgpool } from '../../support/lagging-pgpool.ts'
 import { type Library, type OpenLibrary, patientPool } from './library.ts'
 
 const keys = ['a', 'b', 'c', 'd', 'e', 'f']
@@ -60,17 +57,7 @@ const stacks = {
   'behind Pgpool-II with a lagging standby': {
     needs: 'pgpool',
     listen: false,
-    async start(open) {
-      const primary = open.use(await startPostgres())
-      const direct = await primary.createDatabase('shop')
-      const owner = patientPool(direct, 1)
-      await owner.query(tablesSql).finally(() => owner.end())
-      const link = open.use(await startProxy(primary.port))
-      const standby = open.use(await startStandby(primary, { via: link.port }))
-      // The standby never catches up, so the test fails if an event depends on a read there.
-      link.freeze()
-      return withPort(direct, open.use(await startPgpool({ primary: primary.port, standby: standby.port })).port)
-    },
+    start: (open) => startLaggingPgpool(open, { onBoth: tablesSql }),
   },
 } satisfies Record<string, Stack>
 

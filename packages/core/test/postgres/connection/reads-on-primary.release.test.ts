@@ -1,4 +1,4 @@
-import { available, createDisposal, startPgpool, startPostgres, startProxy, startStandby } from '@inorder/harness'
+import { available, createDisposal } from '@inorder/harness'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { countBacklogStatement, memberIdsStatement } from '../../../src/consumer/receive/inbox-state.sql.ts'
@@ -11,6 +11,7 @@ import {
 import { namesOf } from '../../../src/postgres/schema/names.ts'
 import { loadPayloadsStatement } from '../../../src/relay/read/event-row.sql.ts'
 import { consumerSql } from '../../support/consumer-fixture.ts'
+import { startLaggingPgpool } from '../../support/lagging-pgpool.ts'
 
 const names = namesOf('inbox_billing')
 
@@ -19,15 +20,7 @@ describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has
   let pool: pg.Pool
 
   beforeAll(async () => {
-    const primary = open.use(await startPostgres())
-    const url = await primary.createDatabase('shop')
-    const link = open.use(await startProxy(primary.port))
-    const standby = open.use(await startStandby(primary, { via: link.port }))
-    link.freeze()
-    const owner = new pg.Pool({ connectionString: url })
-    await owner.query(consumerSql).finally(() => owner.end())
-    const { port } = open.use(await startPgpool({ primary: primary.port, standby: standby.port }))
-    pool = new pg.Pool({ connectionString: Object.assign(new URL(url), { port: String(port) }).href })
+    pool = new pg.Pool({ connectionString: await startLaggingPgpool(open, { onPrimary: consumerSql }) })
     open.defer(() => pool.end())
   })
   afterAll(() => open.run())
