@@ -17,8 +17,10 @@ export type NextStep =
 
 type InboxReport = ShardsReport['inboxes'][number]
 
-export const hasCause = ({ problems }: Pick<InboxReport, 'problems'>, wanted: 'no-relay' | 'damage'): boolean =>
-  problems.some(({ cause }) => cause === wanted)
+export const hasCause = (
+  { problems }: Pick<InboxReport, 'problems'>,
+  ...wanted: InboxReport['problems'][number]['cause'][]
+): boolean => problems.some(({ cause }) => wanted.includes(cause))
 
 export const isPausedIn = ({ pause }: InboxReport, topic: string): boolean =>
   pause?.topics.some((each) => each.topic === topic) === true
@@ -30,7 +32,7 @@ export const pausedForRepair = ({ pause }: InboxReport): string[] =>
 export function nextStep(report: ShardsReport, omitsOutbox: boolean): NextStep | undefined {
   const { ok, counts, overtaken, needsRepair = false, inboxes, unreceivedTopics = [], omittedTopics = [] } = report
   const hasUnknown = (counts.unknown ?? 0) > 0
-  const mayLack = needsRepair || counts.waiting > 0 || (!ok && hasUnknown)
+  const mayLack = needsRepair || mayOnlyBeBehind(report) || (!ok && hasUnknown)
   // A pause keeps its first reason. So an operator's own pauses serve the procedure too, although it never ends them.
   const isWhollyPaused = (inbox: InboxReport): boolean => report.topics.every((topic) => isPausedIn(inbox, topic))
   const paused = inboxes.filter((inbox) => pausedForRepair(inbox).length > 0 || (mayLack && isWhollyPaused(inbox)))
@@ -69,7 +71,10 @@ function needsPause(report: ShardsReport): boolean {
 
 /** Whether events seem to wait at the broker for a running consumer. Only a person can know whether the broker has lost them. */
 export function mayOnlyBeBehind(report: ShardsReport): boolean {
-  return report.counts.waiting > 0 && report.needsRepair !== true && !hasCause(report, 'no-relay')
+  const { waiting, inFlight } = report.counts
+  // A consumer that is cut off can reconnect at any moment, so its newest events cannot wait for the end of the grace.
+  const atRisk = waiting + (hasCause(report, 'not-receiving', 'stalled') ? inFlight : 0)
+  return atRisk > 0 && report.needsRepair !== true && !hasCause(report, 'no-relay')
 }
 
 /** Lists the topics with missing events of which the broker has delivered nothing, as when a binding is missing. */

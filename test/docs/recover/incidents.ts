@@ -112,6 +112,13 @@ const loseBehind = (obstacle: typeof cutOff) => async (system: IncidentFixture) 
 export const incidents = {
   'the broker has lost its backlog while it was cut off': { on: ['redis'], cause: loseBehind(cutOff) },
   'the broker has lost its backlog while its inbox was full': { on: ['redis'], cause: loseBehind(fillInbox) },
+  'the broker has lost its newest messages while it was cut off': {
+    on: ['redis'],
+    cause: (system) =>
+      cutOff(system)
+        .then(() => system.publish())
+        .then(() => system.emptyBroker()),
+  },
   'it is only behind': {
     on: ['redis'],
     isOnlyBehind: true,
