@@ -8,6 +8,27 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
+  {
+    release: '961128e0',
+    guard: 'tests',
+    names: ['packages/cli/test/golden/doctor.txt: wording'],
+    kind: 'wording',
+    checkedBy: { file: 'packages/cli/test/golden.test.ts', title: 'keeps its wording' },
+    reason: 'The doctor said that relays can reach their brokers, even if no relay was running.',
+  },
+  {
+    release: '961128e0',
+    guard: 'tests',
+    names: [
+      'packages/cli/test/verify-consumers.test.ts: verify with a consumer > says that events in flight are not judged, in its last line too',
+    ],
+    kind: 'wording',
+    checkedBy: {
+      file: 'packages/cli/test/verify-consumers.test.ts',
+      title: 'says that events in flight are not judged, in its last line too',
+    },
+    reason: 'The last line says what was not judged, and does not ask for another run.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {
