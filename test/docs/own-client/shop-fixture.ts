@@ -1,4 +1,5 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { SQS } from '@aws-sdk/client-sqs'
@@ -50,7 +51,7 @@ export async function openShop(name: BrokerName, open: Disposal) {
   const variables = { ...broker.variables, ...(await prepare(name, broker)) }
 
   const folder = mkdtempSync(join(tmpdir(), 'inorder-own-client-'))
-  open.defer(() => rmSync(folder, { recursive: true }))
+  open.defer(() => rm(folder, { recursive: true }))
   cpSync(join(root, 'docs/samples/own-client'), folder, { recursive: true })
   cpSync(join(root, `docs/samples/brokers/${name}.ts`), join(folder, 'adapter-page.ts'))
   symlinkSync(join(root, 'docs/node_modules'), join(folder, 'node_modules'))
@@ -69,7 +70,10 @@ export async function openShop(name: BrokerName, open: Disposal) {
     const { pid = 0 } = program.process
     guardProcess(pid, 'SIGKILL')
     program.process.once('exit', () => releaseProcess(pid))
-    open.defer(() => program.process.kill('SIGKILL'))
+    open.defer(() => {
+      program.process.kill('SIGKILL')
+      return program.end
+    })
     return program
   }
   function connect(connectionString: string): pg.Pool {

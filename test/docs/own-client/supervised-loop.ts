@@ -7,7 +7,7 @@ export interface SupervisedLoop {
   /** Kills the process, and the supervisor starts another. */
   crash(): Promise<unknown>
   /** Ends the process with SIGTERM, as a deployment does. */
-  stop(): Promise<unknown>
+  stop(): Promise<void>
 }
 
 /** Runs the page's loop until the test ends, and starts it again after each exit. */
@@ -34,7 +34,7 @@ export function supervise(shop: Shop): SupervisedLoop {
     },
   }
   onTestFailed(() => console.error(loop.printed()))
-  onTestFinished(async () => void (await loop.stop()))
+  onTestFinished(() => loop.stop())
   return loop
 }
 

@@ -8,12 +8,15 @@ interface Tables {
   readonly onPrimary?: string
 }
 
-/** Returns the URL of a database behind Pgpool-II. Its standby never catches up, so a test fails if it depends on a read there. */
-export async function startLaggingPgpool(open: Disposal, { onBoth = '', onPrimary = '' }: Tables): Promise<string> {
+/** Starts a database behind Pgpool-II. Its standby never catches up, so a test fails if it depends on a read there. */
+export async function startLaggingPgpool(
+  open: Disposal,
+  { onBoth = '', onPrimary = '' }: Tables,
+): Promise<{ url: string; direct: string }> {
   const primary = open.use(await startPostgres())
-  const url = await primary.createDatabase('shop')
+  const direct = await primary.createDatabase('shop')
   async function run(sql: string): Promise<void> {
-    const owner = new pg.Pool({ connectionString: url })
+    const owner = new pg.Pool({ connectionString: direct })
     await owner.query(sql).finally(() => owner.end())
   }
   await run(onBoth)
@@ -22,5 +25,5 @@ export async function startLaggingPgpool(open: Disposal, { onBoth = '', onPrimar
   link.freeze()
   await run(onPrimary)
   const { port } = open.use(await startPgpool({ primary: primary.port, standby: standby.port }))
-  return Object.assign(new URL(url), { port: String(port) }).href
+  return { direct, url: Object.assign(new URL(direct), { port: String(port) }).href }
 }

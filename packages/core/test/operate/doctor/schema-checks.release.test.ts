@@ -159,6 +159,8 @@ describe('the doctor reports, with the fix:', () => {
     ['processed_events', '(consumer, event_id) select n, gen_random_uuid()', 'consumer::int', 1900],
   ])('dead rows of %s, but only if autovacuum should have removed them', async (table, rows, number, tolerated) => {
     await using fixture = await doctorFixture(server)
+    // The migration leaves dead rows of its own.
+    await fixture.owner('select pg_stat_force_next_flush()', 'vacuum outbox.events')
     await fixture.owner(`insert into outbox.${table} ${rows} from generate_series(1, 10000) n`)
     async function afterDeleting(count: number): Promise<CheckFinding[]> {
       await fixture.owner(`delete from outbox.${table} where ${number} <= ${count}; select pg_stat_force_next_flush()`)

@@ -20,7 +20,8 @@ describe.skipIf(!available('pgpool'))('behind Pgpool-II, with a standby that has
   let pool: pg.Pool
 
   beforeAll(async () => {
-    pool = new pg.Pool({ connectionString: await startLaggingPgpool(open, { onPrimary: consumerSql }) })
+    const { url } = await startLaggingPgpool(open, { onPrimary: consumerSql })
+    pool = new pg.Pool({ connectionString: url })
     open.defer(() => pool.end())
   })
   afterAll(() => open.run())
