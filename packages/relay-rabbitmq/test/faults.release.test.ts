@@ -193,7 +193,7 @@ describe('faults of RabbitMQ', async () => {
 
   describe('check', () => {
     test('warns of unsafe options', async () => {
-      const options = { mandatory: false, fence: 'none' as const, maxRunInFlight: 5 }
+      const options = { exchange: 'amq.topic', mandatory: false, fence: 'none' as const, maxRunInFlight: 5 }
       const publisher = await connected({ url: `${url}?heartbeat=0`, ...options })
       const { ok, findings } = await publisher.check()
       expect(ok).toBe(true)

@@ -79,7 +79,7 @@ describe('a setting that RabbitMQ refuses', async () => {
     await publishUntilAcknowledged(publisher, events)
     expect(await observer.eventIds('over-tls')).toEqual(idsOf(events))
     expect(await publisher.check()).toEqual({ ok: true, findings: [] })
-    const careless = await connected({ url: tls, socket: { rejectUnauthorized: false } })
+    const careless = await connected({ url: tls, exchange: 'amq.topic', socket: { rejectUnauthorized: false } })
     expect((await careless.check()).findings).toMatchObject([
       { severity: 'warning', fix: 'Set ca in the option socket instead' },
     ])
