@@ -1,5 +1,5 @@
-import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Socket } from 'node:net'
+import { watchSockets } from './wire-tap.ts'
 
 /** Delays Kafka's answers on one connection, while the other connections of the same client work. */
 export interface HeldAnswers extends Disposable {
@@ -25,17 +25,9 @@ export function holdAnswers(port: number): HeldAnswers {
     }
   }
 
-  function onSocket(message: unknown): void {
-    const { socket } = message as { readonly socket: Socket }
-    socket.once('connect', () => {
-      if (socket.remotePort === port) watch(socket)
-    })
-  }
-  subscribe('net.client.socket', onSocket)
-
   return {
     holdNext: (topic) => new Promise((resolve) => (wanted = { topic, resolve })),
     isHeldSocketClosed: () => held?.closed === true,
-    [Symbol.dispose]: () => void unsubscribe('net.client.socket', onSocket),
+    [Symbol.dispose]: watchSockets(port, watch),
   }
 }
