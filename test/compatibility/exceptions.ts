@@ -29,6 +29,17 @@ export const exceptions: readonly Exception[] = [
     },
     reason: 'The last line says what was not judged, and does not ask for another run.',
   },
+  {
+    release: '961128e0',
+    guard: 'tests',
+    names: [
+      'packages/dashboard/test/shards.test.ts: a dashboard of three outboxes and a consumer with two inboxes > names the shard in the command of ~outbox~us/event?id=1',
+    ],
+    kind: 'wording',
+    checkedBy: { file: 'packages/dashboard/test/shards.test.ts', title: 'names the shard in the command of %s' },
+    reason:
+      'The advice for a published event has no `verify` without a consumer, because a reader may empty its queue.',
+  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {

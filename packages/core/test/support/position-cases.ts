@@ -154,7 +154,7 @@ const cases: Cases = {
     await Promise.all([restore(), source.deleteMessages()])
     await source.send('a3')
     await inbox.runTo('a1 a3')
-    expect(await inbox.held()).toEqual([expect.stringContaining('inorder verify')])
+    expect(await inbox.held()).toEqual([expect.stringContaining('`verify` and its flag --consumer')])
   },
 
   async 'what a replica without positions has stored is no gap, even after it was purged and deleted'({
