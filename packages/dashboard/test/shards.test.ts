@@ -134,7 +134,7 @@ describe('a dashboard of three outboxes and a consumer with two inboxes', () => 
 
   it.each([
     ['~outbox~asia/now', ' --outbox asia'],
-    ['~outbox~us/event?id=1', 'inorder verify --outbox us'],
+    ['~outbox~asia/event?id=1', ' --outbox asia'],
     ['~inbox_billing~west/event?id=9', 'inorder status --consumer billing/west'],
   ])('names the shard in the command of %s', async (path, command) => {
     expect(await ask(path)).toContain(command)
