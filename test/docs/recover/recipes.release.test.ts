@@ -110,6 +110,10 @@ const recipes: Readonly<Record<string, Recipe>> = {
   'If the handler will not come back': {
     async follow(production) {
       production.billing.unwanted.push(...(await takeCanaryBack(production)))
+      // Until its next heartbeat, the remaining replica still reports that events wait for the canary's handler.
+      const reports = "select from inbox_billing.relays where jsonb_array_length(state->'unavailable') > 0"
+      const pool = poolFor(production.billing.deployment.url)
+      await eventually(async () => expect((await pool.query(reports)).rowCount).toBe(0))
       await production.commands.next()
     },
   },
