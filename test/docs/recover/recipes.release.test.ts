@@ -5,7 +5,7 @@ import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.t
 import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
-import { poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
+import { eventually, poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
 import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
 import {
   expireEvents,
