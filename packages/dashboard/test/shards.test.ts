@@ -1,5 +1,5 @@
 import { createOutbox, fromPg, type Relay } from '@inorder/core'
-import { freePort, freshDatabase } from '@inorder/harness'
+import { freePort, freshDatabase, until } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '../../relay-memory/src/index.ts'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -32,6 +32,9 @@ async function startOutbox(label: string): Promise<void> {
   const relay = outbox.relay({ publisher: memoryPublisher(memoryBroker()) })
   running.push(relay)
   await relay.start()
+  // The first heartbeat can come before the publisher has connected, and the verdict is unknown until the next heartbeat.
+  const ready = "select from outbox.relays where state->>'publisher' = 'ready'"
+  await until(async () => expect((await poolOf(label).query(ready)).rowCount).toBe(1), { timeoutMs: 20_000 })
 }
 
 async function startInbox(label: string): Promise<Replica> {
