@@ -32,9 +32,6 @@ async function startOutbox(label: string): Promise<void> {
   const relay = outbox.relay({ publisher: memoryPublisher(memoryBroker()) })
   running.push(relay)
   await relay.start()
-  // The first heartbeat can come before the publisher has connected, and the verdict is unknown until the next heartbeat.
-  const ready = "select from outbox.relays where state->>'publisher' = 'ready'"
-  await until(async () => expect((await poolOf(label).query(ready)).rowCount).toBe(1), { timeoutMs: 20_000 })
 }
 
 async function startInbox(label: string): Promise<Replica> {
@@ -73,6 +70,8 @@ beforeAll(async () => {
     `insert into outbox.events (topic, key, status, attempts, failed_at, last_error) values ('orders', 'h', 'held', 1, now(), 'too large')`,
   )
   pools.set('dead', new pg.Pool({ connectionString: `postgres://jane:hunter2@127.0.0.1:${await freePort()}/shop` }))
+  // A first heartbeat can come before its relay or replica has connected, and the verdict is unknown until the next heartbeat.
+  await until(async () => expect(await ask('now')).not.toContain('connecting'), { timeoutMs: 20_000, everyMs: 200 })
 })
 afterAll(async () => {
   for (const each of running) await each[Symbol.asyncDispose]()
