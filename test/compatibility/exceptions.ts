@@ -8,38 +8,6 @@ export const exceptions: readonly Exception[] = [
     kind: 'corrected wrong result',
     reason: 'Its own `erase` already failed with the documented grants, which lacked UPDATE on `failures`.',
   },
-  {
-    release: '961128e0',
-    guard: 'tests',
-    names: ['packages/cli/test/golden/doctor.txt: wording'],
-    kind: 'wording',
-    checkedBy: { file: 'packages/cli/test/golden.test.ts', title: 'keeps its wording' },
-    reason: 'The doctor said that relays can reach their brokers, even if no relay was running.',
-  },
-  {
-    release: '961128e0',
-    guard: 'tests',
-    names: [
-      'packages/cli/test/verify-consumers.test.ts: verify with a consumer > says that events in flight are not judged, in its last line too',
-    ],
-    kind: 'wording',
-    checkedBy: {
-      file: 'packages/cli/test/verify-consumers.test.ts',
-      title: 'says that events in flight are not judged, in its last line too',
-    },
-    reason: 'The last line says what was not judged, and does not ask for another run.',
-  },
-  {
-    release: '961128e0',
-    guard: 'tests',
-    names: [
-      'packages/dashboard/test/shards.test.ts: a dashboard of three outboxes and a consumer with two inboxes > names the shard in the command of ~outbox~us/event?id=1',
-    ],
-    kind: 'wording',
-    checkedBy: { file: 'packages/dashboard/test/shards.test.ts', title: 'names the shard in the command of %s' },
-    reason:
-      'The advice for a published event has no `verify` without a consumer, because a reader may empty its queue.',
-  },
 ]
 
 export function exceptionsOf(commit: string, guard: Guard): Exception[] {
