@@ -1,3 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { createRandom } from '@inorder/harness'
+
 /** Writes by the clock. A writer that waited for its last commit would take fewer samples when the server is slow. */
 export function atRate(perSecond: number, write: (n: number) => Promise<void>): AsyncDisposable {
   const began = performance.now()
@@ -16,4 +19,23 @@ export function atRate(perSecond: number, write: (n: number) => Promise<void>): 
       await Promise.all(writes)
     },
   }
+}
+
+/** Every variant gets the same random times. A slow commit delays only the next event of its own key. */
+export async function writeSteadily<Payload extends { readonly key: number }>(
+  payloads: readonly Payload[],
+  commit: (payload: Payload) => Promise<unknown>,
+  rate: number,
+): Promise<void> {
+  const random = createRandom(1)
+  const [began, lengthMs] = [performance.now(), (payloads.length * 1000) / rate]
+  const times = payloads.map(() => began + random.next() * lengthMs).toSorted((one, other) => one - other)
+  const lastOfKey = new Map<number, Promise<unknown>>()
+  for (const [index, payload] of payloads.entries()) {
+    const earlyMs = (times[index] ?? 0) - performance.now()
+    if (earlyMs > 0) await pause(earlyMs)
+    const committed = Promise.resolve(lastOfKey.get(payload.key)).then(() => commit(payload))
+    lastOfKey.set(payload.key, committed)
+  }
+  await Promise.all(lastOfKey.values())
 }

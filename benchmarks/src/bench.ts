@@ -3,6 +3,7 @@ import { Command, InvalidArgumentError } from 'commander'
 import pc from 'picocolors'
 import { type Benchmark, type BenchmarkOptions, type BenchmarkResult, wanted } from './benchmark.ts'
 import { citus } from './citus.ts'
+import { debezium } from './debezium.ts'
 import { everyday } from './everyday.ts'
 import { describe, judge } from './figure.ts'
 import { neighbours } from './neighbours.ts'
@@ -26,6 +27,7 @@ const benchmarks: readonly Benchmark[] = [
   verify,
   repair,
   peers,
+  debezium,
   everyday,
   neighbours,
   webhooks,
@@ -33,7 +35,8 @@ const benchmarks: readonly Benchmark[] = [
 ]
 const colours = pc.createColors(process.stdout.isTTY && process.env.NO_COLOR === undefined)
 
-interface Given extends Omit<BenchmarkOptions, 'seconds'> {
+interface Given extends Omit<BenchmarkOptions, 'seconds' | 'repetitions'> {
+  readonly repetitions: number | undefined
   readonly seconds: number | undefined
   readonly json: boolean
   readonly save: boolean
@@ -43,11 +46,14 @@ const command = new Command('npm run bench --')
   .argument('[name]', benchmarks.map(({ name }) => name).join(', '))
   .option('--rows <n>', 'size of the benchmark; each has its own default', whole)
   .option('--keys <n>', 'keys of the events of pipeline, and of the part drain of production', whole)
-  .option('--also <folder>', 'another built checkout, which plays in the same rounds of production or pipeline')
-  .option('--repetitions <n>', 'how often to measure each variant', whole, 3)
+  .option(
+    '--also <folder>',
+    'another built checkout, which plays in the same rounds of production, pipeline or debezium',
+  )
+  .option('--repetitions <n>', 'how often to measure each variant; 3, or 2 for debezium', whole)
   .option(
     '--seconds <n>',
-    'length of each timed phase; 20, or 5 for production, 10 for everyday, 40 for webhooks and 60 for pipeline',
+    'length of each timed phase; 20, or 5 for production, 10 for everyday, 15 for debezium, 40 for webhooks and 60 for pipeline',
     whole,
   )
   .option('--deadline-seconds <n>', 'time limit for a new relay to read past a backlog', whole, 90)
@@ -68,7 +74,11 @@ if (benchmark === undefined) {
   process.exit(2)
 }
 
-const settings = { ...options, seconds: options.seconds ?? benchmark.seconds ?? 20 }
+const settings = {
+  ...options,
+  seconds: options.seconds ?? benchmark.seconds ?? 20,
+  repetitions: options.repetitions ?? benchmark.repetitions ?? 3,
+}
 const parts = benchmark.parts?.(settings) ?? []
 const unknown = options.only?.find((given) => given === '' || !parts.some((part) => wanted([given], part)))
 if (unknown !== undefined) {

@@ -9,6 +9,8 @@ export interface Benchmark {
   readonly about: string
   /** Its default for `--seconds`, in place of 20. */
   readonly seconds?: number
+  /** Its default for `--repetitions`, in place of 3. */
+  readonly repetitions?: number
   /** Lists the names that `--only` can select. A benchmark without this list always runs as a whole. */
   parts?(options: BenchmarkOptions): readonly string[]
   run(context: BenchmarkContext): Promise<BenchmarkResult>

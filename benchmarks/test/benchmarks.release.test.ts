@@ -27,6 +27,15 @@ const tinyRuns: Readonly<Record<string, TinyRun>> = {
   // The first repair must still be copying when the benchmark kills it.
   repair: { rows: 10_000 },
   peers: { rows: 200, only: 'drain 100 keys,drain warm' },
+  debezium: {
+    rows: 200,
+    only: 'inorder,debezium tuned',
+    reports: ['inorder kafkajs', 'inorder platformatic', 'debezium tuned'].flatMap((name) => [
+      `${name}, 10 a second: median latency in ms`,
+      `${name}, Oversize event: later events that arrived, in percent`,
+    ]),
+    needs: ['kafka'],
+  },
   everyday: { rows: 1000, only: 'insert,idle,10/s' },
   neighbours: { rows: 1000, only: 'slow small,paused' },
   webhooks: { rows: 30 },

@@ -50,6 +50,14 @@ export function processCpuSeconds(pid: number): Promise<number> {
   )
 }
 
+/** CPU seconds of all threads of a running process. The scheduler's figure above covers only the main thread. NaN except on Linux. */
+export function allThreadsCpuSeconds(pid: number): Promise<number> {
+  return ticksOf(pid).then(
+    ({ own }) => own / ticksPerSecond,
+    () => Number.NaN,
+  )
+}
+
 async function ticksOf(pid: number): Promise<{ own: number; endedChildren: number }> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
   // After the name in brackets: utime, stime, cutime and cstime are the 12th to the 15th.

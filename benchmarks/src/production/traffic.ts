@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises'
 import { createRandom } from '@inorder/harness'
+import { writeSteadily } from '../at-rate.ts'
 import type { Step } from '../pipeline/orders.ts'
 import { payloadsOf } from '../pipeline/payloads.ts'
 import { inSpan } from '../pipeline/telemetry-sdk.ts'
@@ -32,19 +32,4 @@ async function writeBurst(payloads: readonly Step[], commit: Commit): Promise<vo
       for (const payload of payloads) if (payload.key % writers === writer) await commit(payload)
     }),
   )
-}
-
-/** Every variant gets the same random times. A slow commit delays only the next event of its own key. */
-async function writeSteadily(payloads: readonly Step[], commit: Commit, rate: number): Promise<void> {
-  const random = createRandom(1)
-  const [began, lengthMs] = [performance.now(), (payloads.length * 1000) / rate]
-  const times = payloads.map(() => began + random.next() * lengthMs).toSorted((one, other) => one - other)
-  const lastOfKey = new Map<number, Promise<unknown>>()
-  for (const [index, payload] of payloads.entries()) {
-    const earlyMs = (times[index] ?? 0) - performance.now()
-    if (earlyMs > 0) await pause(earlyMs)
-    const committed = Promise.resolve(lastOfKey.get(payload.key)).then(() => commit(payload))
-    lastOfKey.set(payload.key, committed)
-  }
-  await Promise.all(lastOfKey.values())
 }

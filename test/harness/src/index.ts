@@ -1,13 +1,14 @@
 export { type Child, startChild } from './child-process.ts'
 export { citusAvailable, type CitusCluster, type CitusNode, startCitus } from './citus.ts'
 export { currentCommit } from './current-commit.ts'
+export { type DebeziumOptions, debeziumVersions, fetchDebezium, startDebezium } from './debezium.ts'
 export { createDisposal, type Disposal } from './disposal.ts'
 export { type ElasticMqServer, startElasticMq } from './elasticmq.ts'
 export { extractCommit, extractReleasedCore, type ReleasedCore } from './extract-commit.ts'
 export { type FauxqsServer, startFauxqs } from './fauxqs.ts'
 export { freePort } from './free-port.ts'
 export { freshDatabase } from './fresh-database.ts'
-export { type KafkaOptions, type KafkaServer, startKafka, startKafkaCluster } from './kafka.ts'
+export { type KafkaOptions, type KafkaServer, startKafka, startKafkaCluster, withKafkaClient } from './kafka.ts'
 export { createKafkaTopics } from './kafka-topics.ts'
 export { type NatsServer, startNats } from './nats.ts'
 export { type NginxOptions, startNginx } from './nginx.ts'
@@ -36,7 +37,15 @@ export {
   lacking,
   type ServerName,
 } from './require-server.ts'
-export { lastJson, type Program, type ProgramEnd, runCommand, startCommand, startProgram } from './run-program.ts'
+export {
+  lastJson,
+  type Program,
+  type ProgramEnd,
+  runCommand,
+  startCommand,
+  startGuarded,
+  startProgram,
+} from './run-program.ts'
 export { createServerFolder } from './server-folder.ts'
 export { forgetShellServers } from './shell-servers.ts'
 export { type StandbyOptions, type StandbyServer, startStandby, takeBaseBackup } from './standby.ts'

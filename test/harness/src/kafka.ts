@@ -78,6 +78,11 @@ export async function startKafkaCluster(nodes: number, options: KafkaOptions = {
   return started.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))
 }
 
+/** Returns the command that runs a Java source file with Kafka's own client. */
+export async function withKafkaClient(sourceFile: string): Promise<string[]> {
+  return [javaProgram(), '-Xmx256m', ...quickJava, '-cp', await javaClassPath(kafkaLibrary), sourceFile]
+}
+
 interface Member {
   readonly id: number
   readonly controller: number
@@ -128,7 +133,7 @@ function propertiesOf(
 ): string {
   const listeners = [`PLAINTEXT://127.0.0.1:${port}`, ...(secured?.addresses ?? [])]
   const advertised = [`PLAINTEXT://127.0.0.1:${advertisedPort}`, ...(secured?.addresses ?? [])]
-  const all: Record<string, string> = {
+  return propertiesText({
     'process.roles': 'broker,controller',
     'node.id': String(id),
     'controller.quorum.voters': voters.map((voter, index) => `${index + 1}@127.0.0.1:${voter}`).join(','),
@@ -153,13 +158,16 @@ function propertiesOf(
     'log.cleaner.dedupe.buffer.size': String(4 * 1024 * 1024),
     ...secured?.settingsIn(folder),
     ...settings,
-  }
+  })
+}
+
+export function propertiesText(all: Readonly<Record<string, string>>): string {
   return Object.entries(all)
     .map(([name, value]) => `${name}=${value}\n`)
     .join('')
 }
 
-const logging = `<Configuration status="warn"><Appenders><Console name="out"><PatternLayout pattern="%d %p %c %m%n"/></Console></Appenders>
+export const logging = `<Configuration status="warn"><Appenders><Console name="out"><PatternLayout pattern="%d %p %c %m%n"/></Console></Appenders>
 <Loggers><Root level="warn"><AppenderRef ref="out"/></Root></Loggers></Configuration>
 `
 

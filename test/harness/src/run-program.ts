@@ -1,6 +1,7 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { exec } from 'tinyexec'
+import { guardProcess, releaseProcess } from './watchdog.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 
@@ -43,6 +44,17 @@ export function startCommand(
     stream?.setEncoding('utf8').on('data', (text: string) => (printed += text))
   const end = running.then(({ exitCode, ...output }) => ({ how: child.signalCode ?? exitCode ?? 'unknown', ...output }))
   return { process: child, end: Promise.resolve(end), printed: () => printed }
+}
+
+/** Starts a program as `startCommand` does, and has it killed if this process ends first. Use it for a program that never ends by itself. */
+export function startGuarded(...given: Parameters<typeof startCommand>): Program {
+  const program = startCommand(...given)
+  const { pid } = program.process
+  if (pid !== undefined) {
+    guardProcess(pid, 'SIGKILL')
+    program.process.once('exit', () => releaseProcess(pid))
+  }
+  return program
 }
 
 /**
