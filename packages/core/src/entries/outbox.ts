@@ -135,7 +135,7 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   function enqueue(
     tx: Tx,
     input: EventInput | readonly EventInput[],
-    given: EnqueueOptions = {},
+    given?: EnqueueOptions,
   ): Promise<Enqueued | Enqueued[]> {
     const enqueued: Promise<Enqueued | Enqueued[]> = write(tx, input, given).catch((error: unknown) => {
       // The caller of the transaction gets the error from its end. It must not appear a second time as unhandled.
@@ -148,9 +148,9 @@ export function createOutbox<Tx, Db, Given extends Tx = Tx, Schemas extends Even
   async function write(
     tx: Tx,
     input: EventInput | readonly EventInput[],
-    given: EnqueueOptions,
+    given: EnqueueOptions | undefined,
   ): Promise<Enqueued | Enqueued[]> {
-    checkEnqueueOptions(given)
+    if (given !== undefined) checkEnqueueOptions(given)
     // Before any await: the client may be able to send the statement before the caller's next one.
     const session = client.session(tx)
     const inputs: readonly EventInput[] = Array.isArray(input) ? input : [input as EventInput]

@@ -31,6 +31,15 @@ export function within<T>(work: T | PromiseLike<T>, ms: number): Promise<{ reado
   }).finally(() => clearTimeout(timer))
 }
 
+/** Calls `check` every `ms` until `work` has settled, or until `check` returns false. */
+export function checkWhilePending(work: Promise<unknown>, ms: number, check: () => boolean): void {
+  const timer = setInterval(() => {
+    if (!check()) stop()
+  }, ms)
+  const stop = (): void => clearInterval(timer)
+  work.then(stop, stop)
+}
+
 export interface Deadline {
   readonly ms: number
   /** The message of the error at the deadline. Default: "no answer within … ms". */

@@ -71,17 +71,31 @@ returning id, event_id, pg_backend_pid()`
  */
 function insertOneStatement(names: Names, event: NewEvent): Statement {
   const { eventId, topic, key, type, payload, contentType, headers, ordering } = event
-  const ordered = ordering !== null
   const hex = payload && Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength).toString('hex')
+  const values = [eventId, topic, key, type, hex, contentType, headers]
+  if (ordering !== null) values.push(ordering)
+  const { directName, text } = insertOneForm(names, event)
+  return { directName, text, values }
+}
+
+interface Form {
+  readonly directName: string
+  readonly text: string
+}
+
+/** The four forms of that insert are kept for each outbox, because naming one needs a SHA-256 hash of its text. */
+const formsOf = new WeakMap<Names, Form[]>()
+
+function insertOneForm(names: Names, event: NewEvent): Form {
+  const ordered = event.ordering !== null
+  const [forms = [], index] = [formsOf.get(names), Number(ordered) + 2 * Number(event.chosenId)]
+  if (forms[index] !== undefined) return forms[index]
   const text = `insert into ${names.table('events')} (event_id, topic, key, type, payload, content_type, headers${ordered ? ', ordering' : ''})
 values ($1::uuid, $2::text, $3::text, $4::text, decode($5::text, 'hex'), $6::text, $7::text::jsonb${ordered ? ', $8::text' : ''})
 ${onConflict([event])}
 returning id, event_id, pg_backend_pid()`
-  return {
-    directName: statementName('insert', text),
-    text,
-    values: [eventId, topic, key, type, hex, contentType, headers, ...(ordered ? [ordering] : [])],
-  }
+  formsOf.set(names, forms)
+  return (forms[index] = { directName: statementName('insert', text), text })
 }
 
 /** An id that was generated for the call cannot exist already, and an insert without a conflict clause writes less WAL. */

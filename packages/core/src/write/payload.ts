@@ -1,6 +1,7 @@
 import { pointerStep, type Problem } from '../contract/errors.ts'
 import type { Serialize } from '../contract/event.ts'
 import { syncResult } from '../kit/user-functions.ts'
+import { isPlainJson } from './plain-json.ts'
 
 export interface EncodedPayload {
   readonly bytes: Uint8Array | null
@@ -61,7 +62,7 @@ function toJson(payload: unknown): Text {
     return problem === undefined ? value : null
   }
   try {
-    const text = JSON.stringify(payload, check)
+    const text = JSON.stringify(payload, isPlainJson(payload) ? undefined : check)
     return problem === undefined ? { bytes: Buffer.from(text) } : { problem }
   } catch (error) {
     return refused('', `cannot be turned into JSON: ${error instanceof Error ? error.message : String(error)}`)

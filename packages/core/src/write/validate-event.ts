@@ -112,7 +112,8 @@ export function checkEvent(input: EventInput, limits: EventLimits): Checked {
   if (delayMs !== undefined && availableAt !== undefined)
     refuse('/availableAt', 'cannot be given together with delayMs')
 
-  const headers = withContext(checkHeaders(input.headers, refuse), checkHeaders(limits.context, refuse))
+  const own = checkHeaders(input.headers, refuse)
+  const headers = limits.context === undefined ? own : withContext(own, checkHeaders(limits.context, refuse))
   const encoding = encodePayload(input.payload, limits.serialize)
   if ('problem' in encoding) refuse(`/payload${encoding.problem.path}`, encoding.problem.message)
   else if (encoding.encoded.bytes !== null && encoding.encoded.bytes.byteLength > limits.maxPayloadBytes) {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodePayload } from '../../src/write/payload.ts'
+import { isPlainJson } from '../../src/write/plain-json.ts'
 
 const bytesOf = (payload: unknown, serialize?: (payload: unknown) => string | Uint8Array): Uint8Array | null => {
   const encoding = encodePayload(payload, serialize)
@@ -110,6 +111,60 @@ describe('the first value without a JSON form is named by its JSON pointer', () 
       }),
     ).toBe('')
     expect(problemOf(Object(1n))).toBe('')
+  })
+})
+
+describe('the quick check of a plain payload', () => {
+  it('accepts an ordinary order', () => {
+    const order = {
+      id: 7,
+      at: new Date(0),
+      note: undefined,
+      lines: [{ sku: 'a', gift: false, tags: {} }],
+      coupon: null,
+    }
+    expect(isPlainJson(order)).toBe(true)
+  })
+
+  it('gives the same bytes or the same problem as the full check, which every proxy gets', () => {
+    const anything = fc.anything({
+      withBigInt: true,
+      withBoxedValues: true,
+      withDate: true,
+      withMap: true,
+      withNullPrototype: true,
+      withSparseArray: true,
+      withTypedArray: true,
+    })
+    fc.assert(
+      fc.property(anything, (value) => {
+        expect(encodePayload({ value }, undefined)).toEqual(encodePayload(new Proxy({ value }, {}), undefined))
+      }),
+      { numRuns: 2000, seed: 1 },
+    )
+  })
+
+  /** Returns 1 at its first call, and NaN afterwards. */
+  function fickle(): () => number {
+    let calls = 0
+    return () => (calls++ === 0 ? 1 : Number.NaN)
+  }
+
+  it.each<[string, (get: () => number) => unknown]>([
+    ['a getter', (get) => Object.defineProperty({}, 'x', { enumerable: true, get })],
+    ['a getter of a list', (get) => Object.defineProperty([0], 0, { get })],
+    ['a proxy', (get) => new Proxy({ x: 0 }, { get: (_, name) => (name === 'x' ? get() : undefined) })],
+    ['a toJSON', (toJSON) => Object.defineProperty({}, 'toJSON', { value: toJSON })],
+    ['a toJSON of a date', (toJSON) => Object.assign(new Date(0), { toJSON })],
+  ])('leaves %s to the full check, so its second answer cannot be written as null', (_, make) => {
+    expect(textOf([make(fickle())])).not.toContain('null')
+    expect(isPlainJson([make(fickle())])).toBe(false)
+  })
+
+  it('leaves a payload that contains itself to the full check', () => {
+    const order: Record<string, unknown> = {}
+    order['lines'] = [{ order }]
+    expect(problemOf(order)).toBe('')
   })
 })
 

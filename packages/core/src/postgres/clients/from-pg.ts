@@ -97,14 +97,15 @@ function sessionOn(tx: PgClient): SqlSession {
   const status = knownStatus(behindHandle(tx))
   if (status === 'E') throw failedTransaction()
   if (status === 'I') throw notInTransaction(calls)
-  const guarded = guardedSession(textQuery(tx), calls, tx)
+  let guarded: SqlSession | undefined
   let prompt = status === 'T'
-  queueMicrotask(() => {
+  // Node.js makes an AsyncResource for each `queueMicrotask`, so a promise is cheaper.
+  void Promise.resolve().then(() => {
     prompt = false
   })
   return {
     async run(statement) {
-      if (!prompt) return guarded.run(statement)
+      if (!prompt) return (guarded ??= guardedSession(textQuery(tx), calls, tx)).run(statement)
       prompt = false
       return runPg(behindHandle(tx), statement)
     },
