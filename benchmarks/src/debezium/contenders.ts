@@ -9,6 +9,8 @@ export interface Contender extends Pick<WriterOrders, 'tool' | 'checkout'> {
   readonly name: string
   /** The lowest level of the WAL that it works with. */
   readonly walLevel: 'replica' | 'logical'
+  /** The table that holds its events. */
+  readonly table: string
   /** These statements run before the first event is written. */
   readonly setupSql: readonly string[]
   /** Returns the insert of an event. `key` and `payload` are SQL. */
@@ -34,6 +36,7 @@ function inorder(name: string, client: 'kafkajs' | 'platformatic', checkout: str
     tool: 'inorder',
     checkout,
     walLevel: 'replica',
+    table: 'outbox.events',
     // The writers' process migrates, so that another checkout gets its own schema.
     setupSql: [],
     insertSql: (topic, key, payload) =>
@@ -118,6 +121,7 @@ function debezium(name: string, { javaOptions, worker, connector }: Tuning): Con
     tool: 'debezium',
     checkout: repository,
     walLevel: 'logical',
+    table: 'outbox',
     setupSql: [
       'create table outbox (id uuid primary key, aggregatetype varchar(255) not null, aggregateid varchar(255) not null, type varchar(255) not null, payload jsonb)',
       'create publication outbox for table outbox',

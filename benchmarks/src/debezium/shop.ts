@@ -20,6 +20,8 @@ export interface Shop {
   startRelay(): Promise<RelayProcess>
   /** Commits at least this many of the writers' transactions from inside the server, which is quicker. */
   fill(events: number): Promise<void>
+  /** Removes all orders and events. Call it only when every event has arrived. */
+  emptyTables(): Promise<unknown>
   write(load: Omit<Load, 'steps'>): Promise<Written>
   /** Commits an event of 2 MB with SQL, because `enqueue` would refuse it. It has its own key, and does not count in `events`. */
   writeOversize(): Promise<unknown>
@@ -67,6 +69,7 @@ export async function openShop(open: Disposal, contender: Contender, broker: str
       await Promise.all([fillHalf(0, lastStep), fillHalf(1, lastStep)])
       steps.fill(lastStep)
     },
+    emptyTables: () => sql.query(`truncate orders, ${contender.table} cascade`),
     async write(load) {
       const written = await writers.ask({ ...load, steps })
       for (const { key, step } of written.commits) steps[key] = step

@@ -23,6 +23,8 @@ export async function measureSpeed(shop: Shop, backlog: number, seconds: number)
   const [firstAt] = shop.arrivals.times
   if (firstAt === undefined) throw new Error(`No event has reached Kafka. The relay's log says:\n${relay.log()}`)
   const drained = await measureDrain(shop, relay)
+  // New rows would fill the gaps that the backlog has left, and each of those old pages would go into the WAL as a whole.
+  await shop.emptyTables()
   await settleDown(shop.sql)
   await shop.write({ seconds: seconds / 3 })
   await shop.arrivals.untilCount(shop.events)

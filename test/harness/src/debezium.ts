@@ -63,7 +63,9 @@ export async function startDebezium(options: DebeziumOptions): Promise<DebeziumS
       const files = ['worker', 'connector'].map((name) => join(folder, `${name}.properties`))
       return { program, args: [...java, '-cp', classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', ...files] }
     },
-    answers: async (_, port) => void (await taskAt(port)),
+    async answers(_, port) {
+      await taskAt(port)
+    },
   })
   return Object.assign(server, { task: () => taskAt(server.port) })
 }
