@@ -30,6 +30,14 @@ const throwing: Sickness['infect'] = (member) => {
   return () => member.send({ handlers: 'work' })
 }
 
+/** A new relay gets the connection for its heartbeats and no more, as in a rolling deployment near `max_connections`. */
+const crowded: Sickness['infect'] = (member) => {
+  const way = member.wayOfNewRelay
+  way.mostConnections = 1
+  member.send({ newRelayAt: way.port })
+  return () => (way.mostConnections = Infinity)
+}
+
 /** RabbitMQ delivers to the first process until that process leaves, so a fault of the database comes first. */
 export const sicknesses: readonly Sickness[] = [
   { name: 'database refuses one', strikes: 'one', infect: refused('database') },
@@ -39,4 +47,5 @@ export const sicknesses: readonly Sickness[] = [
   { name: 'broker silent for one', strikes: 'one', triesAgain: true, infect: silent('broker') },
   { name: 'broker refuses one', strikes: 'one', triesAgain: true, infect: refused('broker') },
   { name: 'handlers throw in one', strikes: 'one', triesAgain: true, infect: throwing },
+  { name: 'no free connections for one', strikes: 'one', infect: crowded },
 ]

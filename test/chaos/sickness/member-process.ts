@@ -1,10 +1,10 @@
 import { Socket } from 'node:net'
-import { createOutbox, fromDrizzle, fromPg, type SqlClient } from '@inorder/core'
+import { createOutbox, fromDrizzle, fromPg, type Relay, type SqlClient } from '@inorder/core'
 import { createConsumer } from '@inorder/core/consumer'
 import { liveWithParent, readOrders, tellParent } from '@inorder/harness'
 import { publisherFor, receiverFor } from '@inorder/harness-brokers'
 import { sql } from 'drizzle-orm'
-import { drizzle } from 'drizzle-orm/node-postgres'
+import { drizzle, type NodePgDatabase } from 'drizzle-orm/node-postgres'
 import pg from 'pg'
 import { consumerName } from '../effects/tables.ts'
 import type { FromMember, MemberOrders, ToMember } from './members.ts'
@@ -26,20 +26,41 @@ Socket.prototype.connect = function (this: Socket, ...given: unknown[]): Socket 
   return Reflect.apply(connect, this, given) as Socket
 }
 
-let handlers: ToMember['handlers'] = 'work'
-process.on('message', (message: ToMember) => ({ handlers } = message))
+let handlers: 'work' | 'throw' = 'work'
+process.on('message', (message: ToMember) => {
+  if ('handlers' in message) ({ handlers } = message)
+  else void replaceRelay(message.newRelayAt)
+})
 
-const pool = new pg.Pool({ connectionString: databaseUrl, max: 20, connectionTimeoutMillis: 5000 })
-pool.on('error', () => undefined)
-const db = drizzle(pool)
-const client: SqlClient<unknown, unknown> = library === 'drizzle' ? fromDrizzle(db) : fromPg(pool)
+function clientOf(connectionString: string): SqlClient<unknown, unknown> {
+  const pool = new pg.Pool({ connectionString, max: 20, connectionTimeoutMillis: 5000 }).on('error', () => undefined)
+  return library === 'drizzle' ? fromDrizzle(drizzle(pool)) : fromPg(pool)
+}
+
+async function startRelay(client: SqlClient<unknown, unknown>): Promise<Relay> {
+  const started = createOutbox({ client }).relay({
+    publisher: await publisherFor(broker),
+    onSignal(signal) {
+      if (signal.kind === 'slots') tell({ kind: 'note', what: `has ${signal.owned} slots of the outbox` })
+    },
+  })
+  await started.start()
+  return started
+}
+
+async function replaceRelay(port: number): Promise<void> {
+  await relay.stop()
+  relay = await startRelay(clientOf(Object.assign(new URL(databaseUrl), { port }).href))
+}
+
+const client = clientOf(databaseUrl)
 const consumer = createConsumer({
   name: consumerName,
   client,
   receiver: await receiverFor(broker, [topic], 'default'),
   handlers: {
     async [topic]({ eventId }, { tx }) {
-      const session = library === 'drizzle' ? (tx as typeof db) : drizzle({ client: tx as pg.PoolClient })
+      const session = library === 'drizzle' ? (tx as NodePgDatabase) : drizzle({ client: tx as pg.PoolClient })
       await session.execute(sql`insert into effects (event_id, replica) values (${eventId}, ${name})`)
       if (handlers === 'throw') throw new Error('PAYMENTS_URL is not set')
     },
@@ -51,11 +72,5 @@ const consumer = createConsumer({
 })
 await consumer.migrate()
 await consumer.start()
-const relay = createOutbox({ client }).relay({
-  publisher: await publisherFor(broker),
-  onSignal(signal) {
-    if (signal.kind === 'slots') tell({ kind: 'note', what: `has ${signal.owned} slots of the outbox` })
-  },
-})
-await relay.start()
+let relay = await startRelay(client)
 await tellParent({ kind: 'started' })

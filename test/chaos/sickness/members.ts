@@ -14,15 +14,18 @@ export interface MemberOrders {
   readonly proxyPorts: Readonly<Record<number, number>>
 }
 
-export interface ToMember {
-  readonly handlers: 'work' | 'throw'
-}
+export type ToMember =
+  | { readonly handlers: 'work' | 'throw' }
+  /** Replaces the relay, as a deployment does. The new relay reaches the database at this port, with its own pool. */
+  | { readonly newRelayAt: number }
 
 export type FromMember = { readonly kind: 'received' } | { readonly kind: 'note'; readonly what: string }
 
 /** One of the three processes, with its own ways to the servers. */
 export interface Member extends Child<ToMember> {
   readonly ways: Readonly<Record<'broker' | 'database', TcpProxy>>
+  /** Leads to the way to the database, for the connections of a new relay alone. */
+  readonly wayOfNewRelay: TcpProxy
   readonly isReleased: boolean
   /** When it last got messages from the broker. */
   receivedAt(): number
@@ -39,6 +42,7 @@ export async function startMember(
   if (realBroker === undefined) throw new Error('A sick process needs a real broker.')
   const [brokerPort, server] = [(realBroker.proxy ?? realBroker.server).port, pooler ?? postgres]
   const ways = { broker: open.use(await startProxy(brokerPort)), database: open.use(await startProxy(server.port)) }
+  const wayOfNewRelay = open.use(await startProxy(ways.database.port))
   const orders: MemberOrders = {
     name,
     databaseUrl: server.url(database),
@@ -57,5 +61,5 @@ export async function startMember(
   const ended = child.ended.then((how) => unexpected.push(`${name} ended with ${how}`))
   open.defer(() => (child.kill(), ended))
   await child.started
-  return { ...child, ways, isReleased: core !== undefined, receivedAt: () => receivedAt }
+  return { ...child, ways, wayOfNewRelay, isReleased: core !== undefined, receivedAt: () => receivedAt }
 }

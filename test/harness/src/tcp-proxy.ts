@@ -15,6 +15,8 @@ export interface TcpProxy extends AsyncDisposable {
   stallAt: string | undefined
   /** Delays all data in both directions by this many milliseconds. Default: 0. */
   delayMs: number
+  /** While it has this many connections, new connections are ended at once, as by a server that is full. Default: Infinity. */
+  mostConnections: number
   /**
    * Holds back the data of live connections from now on, but not of new ones. The returned function releases it, and
    * resolves when these connections have ended at both ends.
@@ -62,7 +64,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
   let frozen: { readonly end: Promise<void>; thaw(): void } | undefined
 
   const server = createServer({ allowHalfOpen: true }, (client) => {
-    if (refusing) {
+    if (refusing || proxy.connections() >= proxy.mostConnections) {
       client.resetAndDestroy()
       return
     }
@@ -122,6 +124,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     dropRequests: false,
     stallAt: undefined,
     delayMs: 0,
+    mostConnections: Infinity,
     holdBack() {
       const now = [...links]
       let letGo = (): void => undefined

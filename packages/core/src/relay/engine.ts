@@ -171,6 +171,7 @@ export class Engine {
 
   async #readForever(): Promise<void> {
     const { client, emit } = this.#options
+    const { reader, trouble } = this.stages
     const stopped = this.#halt.signal
     for (let failures = 0; !stopped.aborted; ) {
       // An answer in flight does not include events committed before a later call of `drain`.
@@ -179,11 +180,15 @@ export class Engine {
         await this.#readRound({ forDrain: drains.length > 0 })
         await this.#checkOtherSlots()
         if (failures > 0) emit({ kind: 'database', use: 'find', ok: true, cause: undefined })
+        // A survey that fails on the slow session fails only every second round, so a round alone does not show that all is well.
+        if (!reader.isSurveying) trouble?.databaseWorked('find', performance.now())
         if (!this.#isStopping && client.isEnding?.() === true) emit(endingPool)
         failures = 0
         await this.#rest(drains)
       } catch (cause) {
-        if (!this.#halt.signal.aborted) emit({ kind: 'database', use: 'find', ok: false, cause })
+        if (this.#halt.signal.aborted) return
+        emit({ kind: 'database', use: 'find', ok: false, cause })
+        trouble?.databaseFailed('find', cause, performance.now())
         await sleep(retryPauseMs(failures), stopped)
         failures += 1
       }

@@ -2,7 +2,7 @@ import { outageText } from '../postgres/connection/connection-errors.ts'
 import { slotCount } from '../postgres/schema/lane.ts'
 import type { RelaySignal, SignalEvent } from '../contract/signals.ts'
 import { isEvent } from '../postgres/schema/rows.sql.ts'
-import type { Vocabulary } from '../postgres/schema/vocabulary.ts'
+import { activities, type Vocabulary } from '../postgres/schema/vocabulary.ts'
 import { reasonOf, withCauses } from '../kit/reason-of.ts'
 import { plural } from '../kit/wording.ts'
 
@@ -15,15 +15,6 @@ export interface LogEntry {
   /** Of the entries of a series, only the first of each minute is worth a line. */
   readonly series?: string
 }
-
-/** What a relay was trying to do when its database failed. */
-const activities = {
-  find: 'look for events',
-  load: 'load payloads',
-  settle: 'store outcomes',
-  ownership: 'renew its lease',
-  purge: 'delete old events',
-} as const
 
 /**
  * The log line of a signal; undefined for polls and successful calls, which happen all the time. `textOf` turns a cause into
@@ -139,7 +130,7 @@ function asideEntry(
   const fields = { signal: kind, destination, open, aside: true }
   const back = unused === true ? 'has its share of the keys again, but has had no event to try' : 'works again'
   if (!open) return { level: 'info', message: `this ${relay} ${back}`, fields }
-  const message = `every event fails in this ${relay}, so it has stepped aside, and leaves its keys to the other ${relay}s. It tries again by itself. Its last error was: ${briefly(cause, textOf)}`
+  const message = `this ${relay} keeps failing, so it has stepped aside, and leaves its keys to the other ${relay}s. It tries again by itself. Its last error was: ${briefly(cause, textOf)}`
   return { level: 'warn', message, fields: { ...fields, cause: textOf(cause) } }
 }
 

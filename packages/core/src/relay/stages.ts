@@ -1,5 +1,6 @@
 import { reportPool } from '../postgres/connection/pool-report.ts'
 import type { Lender } from '../postgres/connection/pool.ts'
+import { sqlFault } from '../postgres/connection/sql-state.ts'
 import type { RelayState } from '../contract/relay-state.ts'
 import type { RelaySignal } from '../contract/signals.ts'
 import type { SqlConnector, SqlSession } from '../contract/sql-client.ts'
@@ -112,6 +113,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const link = new PublisherLink({ publisher, timeoutMs, emit, onReady: events.onChange })
   const purger = createPurger({ ...common, settings, session: sessions.load })
   const trouble = options.demand === undefined ? new TroubleAlarm(common) : undefined
+  const emitAndNote = trouble === undefined ? emit : watchSessions(sessions, trouble, emit)
   const lease = new Lease({
     ...common,
     session: sessions.lease,
@@ -144,11 +146,12 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     reader,
     scheduler,
     validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
-    load: createPayloadLoader({ session: sessions.load, names, ahead, emit }),
+    load: createPayloadLoader({ session: sessions.load, names, ahead, emit: emitAndNote }),
   })
   const retryRules = judgingRulesOf(settings)
   const settler = new Settler({
     ...common,
+    emit: emitAndNote,
     session: sessions.settle,
     lease,
     hasMore: () => scheduler.publishing + scheduler.keys.queued.usual > 0 || reader.isBacklog,
@@ -171,6 +174,22 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     retryRules,
     settler,
     purger,
+  }
+}
+
+/**
+ * Returns an `emit` that also tells the alarm when payloads cannot be loaded, or outcomes cannot be stored. An error of the statement
+ * itself does not count, because it is about one event, and would follow that event to the next relay. Any success of the session ends
+ * its failure, because a relay may not need another payload for hours.
+ */
+function watchSessions(sessions: Sessions, trouble: TroubleAlarm, emit: StageOptions['emit']): StageOptions['emit'] {
+  for (const need of ['load', 'settle'] as const)
+    sessions[need].onSuccess = () => trouble.databaseWorked(need, performance.now())
+  return (signal) => {
+    emit(signal)
+    if (signal.kind !== 'database' || signal.ok || sqlFault(signal.cause) !== 'connection') return
+    if (signal.use === 'load' || signal.use === 'settle')
+      trouble.databaseFailed(signal.use, signal.cause, performance.now())
   }
 }
 

@@ -9,6 +9,8 @@ export class Session implements SqlSession {
   readonly #borrower: Borrower
   readonly #closed = new AbortController()
   #last: Promise<unknown> = Promise.resolve()
+  /** Is called after each statement or transaction that has succeeded. */
+  onSuccess: (() => void) | undefined
 
   constructor(options: Omit<Borrower, 'closed'>, pool: Lender = sharedPool(options.client)) {
     this.#pool = pool
@@ -46,7 +48,7 @@ export class Session implements SqlSession {
 
   #inTurn<T>(work: (connection: Lent) => Promise<T>, statement?: Statement): Promise<T> {
     const answer = this.#last.then(() => this.#pool.lend(this.#borrower, work, statement))
-    this.#last = answer.catch(() => undefined)
+    this.#last = answer.then(this.onSuccess, () => undefined)
     return answer
   }
 }

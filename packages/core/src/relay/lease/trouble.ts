@@ -49,7 +49,8 @@ export type TroubleNews =
 
 /**
  * Decides whether a relay that achieves nothing should leave its slots to relays that are well. That is a guess, so it only decides who
- * works. The function has no I/O and no clock.
+ * works. The function has no I/O and no clock. `trouble-alarm.ts` applies it to the publish calls, and separately to each use of the
+ * database, whose failure counts like an unavailable broker.
  *
  * well: its latest call has succeeded, or only one key has failed since.
  * failing: nothing has succeeded since two keys failed, or since the whole broker was unavailable. It keeps its slots, but no other

@@ -1,6 +1,6 @@
 import { handlerNames } from '../../../contract/handler-set.ts'
 import type { UnavailableDestination } from '../../../contract/relay-state.ts'
-import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { activities, capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { named } from '../../../kit/wording.ts'
 import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
@@ -149,12 +149,23 @@ export function whyUnavailable(
   nowMs: number,
   terms: Vocabulary,
 ): WhyAnswer | undefined {
-  const { publisher = 'ready', publisherCause, unavailable: down = [], atMs = nowMs } = line?.owner?.state ?? {}
+  const {
+    publisher = 'ready',
+    publisherCause,
+    unavailable: down = [],
+    trouble,
+    atMs = nowMs,
+  } = line?.owner?.state ?? {}
   const answer = (what: string, fix = terms.fixBroker): WhyAnswer => ({
     state: 'unavailable',
     sentence: `${what}. This costs no attempts.`,
     action: `${fix}. The ${terms.relay} then ${terms.publishes} everything automatically, in order.`,
   })
+  if (trouble?.database !== undefined)
+    return answer(
+      `The database fails when the ${terms.relay} ${line?.owner?.relay ?? ''} tries to ${activities[trouble.database]}: ${trouble.cause?.replace(/\.$/, '') ?? ''}`,
+      'Fix what the error names',
+    )
   // Without a cause it is connecting for the first time.
   if (publisher !== 'ready' && typeof publisherCause === 'string')
     return answer(`The ${terms.relay} ${line?.owner?.relay ?? ''} ${terms.noConnection}: ${publisherCause}`)
