@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { closeOnSignal } from '@inorder/core'
@@ -51,6 +53,19 @@ test.concurrent.for([
     expect(await end).toMatchObject({ how: 0, stderr: '' })
   },
 )
+
+/** A listener for the parent's messages keeps the channel open, as in every worker of PM2 and `node:cluster`. */
+const worker = `import { closeOnSignal } from '@inorder/core'
+process.on('message', () => {})
+closeOnSignal(() => console.log('closed'))
+process.kill(process.pid, 'SIGINT')`
+
+test.concurrent('closeOnSignal ends a process that has a channel to its parent', { timeout: 90_000 }, async () => {
+  const [command = '', ...options] = node
+  const child = spawn(command, [...options, '--eval', worker], { stdio: ['ignore', 'pipe', 'pipe', 'ipc'] })
+  const [stdout, stderr] = [child.stdout, child.stderr].map((stream) => stream && text(stream))
+  expect(await Promise.all([once(child, 'exit'), stdout, stderr])).toEqual([[0, null], 'closed\n', ''])
+})
 
 test('closeOnSignal refuses what it cannot close', () => {
   expect(() => closeOnSignal(Promise.resolve() as never)).toThrow('argument 1. Await it')

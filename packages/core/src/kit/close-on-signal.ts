@@ -1,6 +1,6 @@
 import { subscribe } from 'node:diagnostics_channel'
 import { OutboxError } from '../contract/errors.ts'
-import { reasonOf } from './reason-of.ts'
+import { messageText } from './error-text.ts'
 import { ifAliveAfter, within } from './waits.ts'
 
 /** An outbox, a relay, a consumer, a server, a pool or an ORM. For anything else, a function that closes it. */
@@ -46,7 +46,7 @@ async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
   for (const [index, close] of steps.entries()) {
     const name = `argument ${String(index + 1)}`
     const closed = (async () => close())()
-      .catch((error: unknown) => fail(`${name} could not be closed: ${reasonOf(error)}`))
+      .catch((error: unknown) => fail(`${name} could not be closed: ${messageText(error)}`))
       .finally(() => open.delete(name))
     open.set(name, closed)
     await within(closed, leftMs(reservedMs * (1 - index / steps.length)))
@@ -54,6 +54,8 @@ async function closeAll(steps: readonly (() => unknown)[]): Promise<void> {
   await within(Promise.all(open.values()), leftMs())
   const [firstOpen] = open.keys()
   if (firstOpen !== undefined) exitDespite(firstOpen)
+  // A worker of PM2 or `node:cluster` has a channel to its parent, which would keep it alive. `exit` would cut off the end of a log.
+  process.channel?.unref()
   ifAliveAfter(leftMs(), () => exitDespite('something else'))
 }
 

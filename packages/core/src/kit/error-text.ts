@@ -27,6 +27,11 @@ export function errorText(error: unknown, characters: number = maxCharacters): s
   return outer + causeSeparator + cut(innermost, room - lengthOf(outer))
 }
 
+/** The same for the message of an error alone, for a sentence that has no use for its name and its causes. */
+export function messageText(error: unknown): string {
+  return errorText(reasonOf(error))
+}
+
 /** Knex, MikroORM and Prisma put the statement before the cause, in one message of an error with a code. MikroORM includes its values. */
 function apartFromStatement({ start, message }: Part): Part[] {
   const [, statement, cause] =
