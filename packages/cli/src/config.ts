@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import type { DestinationReader, Publisher, RelayOptions } from '@inorder/core'
 import type { Jiti } from 'jiti'
 import { CliError, exitCodes } from './io.ts'
+import { messageOf } from './message-of.ts'
 
 /** A value, or a function that creates it when a command needs it. */
 export type Made<T> = T | (() => T | Promise<T>)
@@ -93,7 +94,7 @@ export async function exportOf(file: string): Promise<unknown> {
     return await (await loaderFor(file)).import(file, { default: true })
   } catch (error) {
     // The first line names the missing module; the others are its stack.
-    const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
+    const reason = messageOf((error instanceof Error ? error.message : String(error)).split('\n')[0])
     const advice = reason.includes("module '@inorder/")
       ? '. Install it: see README.md#install in the Inorder repository.'
       : reason.includes('Cannot find module')

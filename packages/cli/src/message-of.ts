@@ -1,18 +1,12 @@
-import { redact } from '@inorder/core/redact'
+import { redact, redactForeign } from '@inorder/core/redact'
 
-/** The text of an error, in one line without the password of an address or the parameters that Drizzle appends. */
+/** Our own errors quote keys and commands, which must stay as they are even if they look like a token. */
+const ownErrors = new Set(['OutboxError', 'CliError'])
+
+/** The text of an error, in one line without secrets or the parameters that Drizzle appends. */
 export function messageOf(error: unknown): string {
-  return redact(textOf(error).replace(/\nparams: .*/s, '')).replaceAll(/\s*\n\s*/g, ' ')
-}
-
-/** The same with the innermost cause, unless the message quotes it. */
-export function messageWithCause(error: unknown): string {
-  let innermost = error
-  // Causes may refer to each other.
-  for (let depth = 0; depth < 32 && innermost instanceof Error && innermost.cause instanceof Error; depth++)
-    innermost = innermost.cause
-  const [message, cause] = [messageOf(error), messageOf(innermost)]
-  return message.includes(cause) ? message : `${message} (${cause})`
+  const withoutSecrets = error instanceof Error && ownErrors.has(error.name) ? redact : redactForeign
+  return withoutSecrets(textOf(error).replace(/\nparams: .*/s, '')).replaceAll(/\s*\n\s*/g, ' ')
 }
 
 /** Node wraps the errors of several addresses in one that has no text itself. */

@@ -1,9 +1,9 @@
 import type { RelaySignal } from '@inorder/core'
+import { errorText } from '@inorder/core/adapter'
 import { type LogEntry, logEntryOf, vocabularyOf } from '@inorder/core/watch'
-import { messageWithCause } from '../message-of.ts'
 
 const terms = vocabularyOf({ schema: 'outbox' })
 
 export function entryOf(signal: RelaySignal): LogEntry | undefined {
-  return logEntryOf(signal, terms, messageWithCause)
+  return logEntryOf(signal, terms, errorText)
 }

@@ -6,10 +6,16 @@ const longest = '4096'
 /** The @ before a host. Errors of this library also have one in advice, and in the names of its packages. */
 const beforeHost = String.raw`@(?!\s|inorder/)`
 
+/**
+ * This follows the `://` of a web or file address whose host ends before any @. A later @ then belongs to an email address or a package.
+ * A colon and then an @ before the first space may still be a password, as in `https://app:1234/abc@host`.
+ */
+const withoutLogin = String.raw`(?<=(?:https?|file)://)(?![^\s:]{0,${longest}}:\S{0,${longest}}@)(?:\[[\da-f:]{1,45}\]|[\w.-]{0,256})(?::\d{1,5}["'),.:;>]{0,3})?[/?#\s]`
+
 /** A password may have any character, so it ends at the last @ before the end of the line or the next address. */
 const inUrl = new RegExp(
-  String.raw`://(?:[^\s:/]{0,256}:(?:(?!://).){0,${longest}}|\S{0,${longest}})${beforeHost}`,
-  'g',
+  String.raw`://(?!${withoutLogin})(?:[^\s:/]{0,256}:(?:(?!://).){0,${longest}}|\S{0,${longest}})${beforeHost}`,
+  'gi',
 )
 
 /** Only before a port or a path, because a key may be `user:jane@example.com`. */
@@ -49,11 +55,21 @@ const secretField =
   /([\w-]{0,40}(?:password|passwd|secret|token|api[-_]?key|access[-_]?key|account[-_]?key|signature|authorization)[\w-]{0,40})(["']?\s{0,8}[:=]\s{0,8})(?:"[^"]*"?|'[^']*'?|(?:bearer|basic)\s+\S+|[^\s"',;&]+)/gi
 
 /**
+ * The query of a web address, whose names for secrets no list could cover. It can also begin at an &, if `redact` has taken its start
+ * for a password. It ends at a space, or at a quote that is not part of a value.
+ */
+const webQuery = /((?:http|ws)s?:\/\/[^\s?&"]{1,4096}[?&])((?:="[^"\n]*"|='[^'\n]*'|["'](?=\w)|[^\s"'<>])+)/gi
+
+/** Punctuation after an address belongs to the sentence. */
+const endOfClause = /[.,:;)\]]{0,4}$/
+
+/**
  * The same for a text of a broker, a driver or a user. It also removes the values of fields, parameters and headers with
- * names of secrets. It rather removes too much: an error without a harmless word still explains the fault.
+ * names of secrets, and the query of a web address. It rather removes too much: an error without a harmless word still explains the fault.
  */
 export function redactForeign(text: string): string {
   return redact(text)
     .replace(/\b(bearer|basic)\s+[\w.~+/=-]+/gi, '$1 ***')
     .replace(secretField, '$1$2***')
+    .replace(webQuery, (_, address: string, query: string) => `${address}***${endOfClause.exec(query)?.[0] ?? ''}`)
 }

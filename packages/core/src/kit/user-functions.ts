@@ -10,7 +10,7 @@
  * No kind leaves a rejection unhandled, because that ends the process.
  */
 import { functionOption, type OptionRule } from './option-table.ts'
-import { reasonOf } from './reason-of.ts'
+import { messageText } from './error-text.ts'
 import { printable } from './wording.ts'
 
 /** Longer than a query with a connection to open, and shorter than the 60 s after which a proxy answers in our place. */
@@ -133,7 +133,7 @@ export function warnOnce(name: string): (cause: unknown) => void {
     if (hasWarned) return
     hasWarned = true
     process.emitWarning(
-      `Inorder continues without the result of ${name}: ${printable(reasonOf(cause))}`,
+      `Inorder continues without the result of ${name}: ${printable(messageText(cause))}`,
       'InorderWarning',
     )
   }

@@ -151,6 +151,19 @@ describe('the text of an error', () => {
     ['an environment variable', 'PGPASSWORD=hunter2 psql', 'hunter2'],
     ['an account key', 'AccountKey=hunter2==', 'hunter2'],
     ['a signature', 'https://q/?X-Amz-Signature=hunter2', 'hunter2'],
+    ['a query', 'request to https://maps.example/json?address=Bern&key=hunter2 failed', 'hunter2'],
+    ['a quoted token in a query', 'GET https://maps.example/?token="correct hunter2" failed', 'hunter2'],
+    ['a quoted key in a query', 'GET https://maps.example/?key="correct hunter2"&x=1 failed', 'hunter2'],
+    ['a query with an apostrophe', "GET https://maps.example/?q=O'Hara&appid=hunter2 failed", 'hunter2'],
+    [
+      'a query behind a port and an email address',
+      'https://maps.example:8443/?for=a@shop.example&sig=hunter2',
+      'hunter2',
+    ],
+    ['a password that looks like a port and a path', 'https://app:1234/hunter2@host failed', 'hunter2'],
+    ['a token in place of a user', 'https://hunter2@git.example/shop failed', 'hunter2'],
+    ['an address of a broker that looks as if it had no login', 'redis://app:1234/x hunter2@cache failed', 'hunter2'],
+    ['a second address', 'http://mailer:8025/send uses amqp://app:hunter2@rabbit', 'hunter2'],
     ['a header without a scheme', 'authorization: hunter2', 'hunter2'],
     ['a quoted value of several words', 'password: "correct hunter2"', 'hunter2'],
     ['a setting', 'api_key = hunter2; region = eu', 'hunter2'],
@@ -158,6 +171,27 @@ describe('the text of an error', () => {
     const text = errorText(new Error(cause))
     expect(text).not.toContain(secret)
     expect(text).toContain('***')
+  })
+
+  it.each([
+    'POST http://mailer.internal:8025/send answered 550: the mailbox customer@shop.example is full',
+    'GET https://directory.example/v1/users/customer@shop.example/manager answered 404',
+    'The server "http://[::1]:8025" does not know customer@shop.example',
+    'Cannot find file:///app/node_modules/@shop/mail/index.js',
+    'Is it https://shop.example? Ask support@shop.example',
+  ])('keeps a web or file address without a login: %s', (text) => {
+    expect(errorText(text)).toBe(text)
+  })
+
+  it.each([
+    [
+      'request to https://maps.example/json?key=abc, reason: hang up',
+      'request to https://maps.example/json?***, reason: hang up',
+    ],
+    ['{"url":"https://maps.example/?sig=abc","status":500}', '{"url":"https://maps.example/?***","status":500}'],
+    ['GET https://maps.example/?token="abc" failed', 'GET https://maps.example/?*** failed'],
+  ])('keeps the text around a query: %s', (text, expected) => {
+    expect([errorText(text), errorText(expected)]).toEqual([expected, expected])
   })
 
   it('contains the call and the reason of a validation error of Prisma, and not its arguments', () => {

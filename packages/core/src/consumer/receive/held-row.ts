@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { OutboxEvent } from '../../contract/event.ts'
 import { mostBytes, rawJsonParts } from '../../kit/adapter/raw-message.ts'
-import { reasonOf } from '../../kit/reason-of.ts'
+import { messageText } from '../../kit/error-text.ts'
 import { damageType, inOrderHeader, kindOfRow, unreadableTopic } from '../../postgres/schema/rows.sql.ts'
 import type { ReceivedEvent } from './store-and-drop-duplicates.sql.ts'
 
@@ -22,12 +22,12 @@ const cutAdvice =
 
 /** Holds a message that could not be read or stored. `advice` replaces the usual advice to correct the option `decode`. */
 export function asUnreadable(raw: unknown, cause: unknown, advice?: string): HeldMessage {
-  return heldMessage('unreadable', raw, reasonOf(cause), { [inOrderHeader]: 'true', advice })
+  return heldMessage('unreadable', raw, messageText(cause), { [inOrderHeader]: 'true', advice })
 }
 
 /** Holds a receiver's report that events were lost or reordered at the broker. */
 export function asDamage(raw: unknown, report: unknown): HeldMessage {
-  return heldMessage('damage', raw, reasonOf(report), {})
+  return heldMessage('damage', raw, messageText(report), {})
 }
 
 /** The row has the message as its payload. It has no key, so it blocks no event. */

@@ -1,3 +1,4 @@
+import { errorText, messageText } from '../../kit/error-text.ts'
 import { orAbort } from '../../kit/waits.ts'
 import type { Publisher } from '../../contract/publisher.ts'
 import { advice, type CheckFinding } from './finding.ts'
@@ -20,16 +21,12 @@ async function askPublisher(publisher: Publisher, timeoutMs: number): Promise<Ch
     return findings.map(({ severity, what, fix }) => ({
       id: 'publisher',
       severity,
-      what: `${name}: ${what}.`,
+      what: `${name}: ${errorText(what)}.`,
       evidence: { publisher: name },
       fix: advice(fix),
     }))
   } catch (error) {
-    const cause = late.aborted
-      ? `it did not answer within ${timeoutMs} ms`
-      : error instanceof Error
-        ? error.message
-        : String(error)
+    const cause = late.aborted ? `it did not answer within ${timeoutMs} ms` : messageText(error)
     return [
       {
         id: 'publisher',

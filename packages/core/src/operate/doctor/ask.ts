@@ -1,3 +1,4 @@
+import { messageText } from '../../kit/error-text.ts'
 import type { Connection } from '../../postgres/connection/connection.ts'
 import { inTransaction } from '../../postgres/connection/transaction.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
@@ -37,7 +38,7 @@ export function isUnpublishable(error: unknown): boolean {
 export function couldNotLook(error: unknown, statementTimeoutMs: number): Found | undefined {
   const state = sqlState(error)
   if (state === undefined || sqlFault(error) === 'connection') return undefined
-  const said = error instanceof Error ? error.message : String(error)
+  const said = messageText(error)
   if (state === queryCanceled) {
     return {
       severity: 'warning',

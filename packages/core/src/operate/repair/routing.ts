@@ -1,5 +1,5 @@
 import { OutboxError } from '../../contract/errors.ts'
-import { reasonOf } from '../../kit/reason-of.ts'
+import { messageText } from '../../kit/error-text.ts'
 import { noop } from '../../kit/waits.ts'
 import { plural } from '../../kit/wording.ts'
 import type { ComparedInbox } from '../verify/all-inboxes.ts'
@@ -128,7 +128,7 @@ export class Routing {
     try {
       answer = this.#route?.({ outbox, eventId, topic, key, type, createdAt: new Date(sent.createdAt / 1000) })
     } catch (cause) {
-      throw refusal(`threw: ${reasonOf(cause)}`, cause)
+      throw refusal(`threw: ${messageText(cause)}`, cause)
     }
     if (answer === undefined) return undefined
     if (answer instanceof Promise) {
