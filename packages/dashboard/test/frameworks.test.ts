@@ -10,6 +10,7 @@ import { Hono } from 'hono'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Dashboard } from '../src/index.ts'
 import { type DashboardFixture, dashboardFixture } from './dashboard-fixture.ts'
+import { mountDashboard } from './in-express.ts'
 import { dashboardPlugin } from './in-fastify.ts'
 
 /** Each as the docs page shows it, with the dashboard below /outbox. */
@@ -73,6 +74,38 @@ describe.each(Object.entries(frameworks))('in %s', (_, listenerOf) => {
     expect(await answer.text()).toContain('Event #1 was deleted.')
     expect(await (await fetch(`${url}activity`, { headers })).text()).toContain('a test')
   })
+})
+
+it("with the page's sample for Express, each visitor acts under the name of their own login", async () => {
+  await using fixture = await dashboardFixture()
+  // This stands in for a login such as Passport's.
+  const app = express().use((request, _, next) => {
+    const email = request.get('cookie')
+    Object.assign(request, { user: email === undefined ? undefined : { email } })
+    next()
+  })
+  const dashboard = mountDashboard(app, fixture.pool)
+  const server = createServer(app).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  onTestFinished(() => {
+    server.close().closeAllConnections()
+    return dashboard.close()
+  })
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const pause = async (topic: string, login: Record<string, string>): Promise<number> => {
+    const body = new URLSearchParams({ verb: 'pause', topic })
+    return (await fetch(`${origin}/outbox/action`, { method: 'POST', body, headers: { origin, ...login } })).status
+  }
+  const visits = ['a', 'b'].map((name) => pause(name, { cookie: `${name}@shop.example` }))
+  expect(await Promise.all([...visits, pause('c', {})])).toEqual([200, 200, 403])
+  const { rows } = await fixture.pool.query('select topic, held_by actor from outbox.holds order by topic')
+  expect(rows).toEqual(['a', 'b'].map((topic) => ({ topic, actor: `${topic}@shop.example` })))
+})
+
+it('the page of an event shows the stored digits of a large id', async () => {
+  await using fixture = await dashboardFixture()
+  await fixture.pool.query(`select outbox.enqueue('orders', '7', '{"id": 1234567890123456789}')`)
+  expect((await fixture.get('event?id=1&content=yes')).text).toContain(': 1234567890123456789\n')
 })
 
 it('in node:http2 the dashboard takes a form, and keeps the cookies of the application', async () => {
