@@ -190,7 +190,7 @@ function createConnection(cluster: ReadableCluster, signal: AbortSignal): Connec
         try {
           current ??= cluster.open(requestTimeoutMs)
           const result = await orAbort(work(current), signal)
-          answered = true
+          answered = cluster.access.hasConnected = true
           return result
         } catch (error) {
           await close()

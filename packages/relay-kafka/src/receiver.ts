@@ -109,6 +109,7 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
             signal.throwIfAborted()
             throw receivingProblem(error, cluster.access, group, [topic])
           })
+          cluster.access.hasConnected = true
           const unchecked = `The consumer ${group} cannot check the settings of the topic ${topic}.`
           if (settings.config === undefined) notice?.(unchecked, 'Grant its user DescribeConfigs on the topic.')
           const refusal = refusalOf(settings, options.accept)

@@ -39,7 +39,9 @@ export function createSessions(cluster: Cluster, connectTimeoutMs: number): Sess
 
   async function openInTime(signals: readonly AbortSignal[]): Promise<Session> {
     try {
-      return await cluster.open([...signals, AbortSignal.timeout(connectTimeoutMs)])
+      const session = await cluster.open([...signals, AbortSignal.timeout(connectTimeoutMs)])
+      cluster.access.hasConnected = true
+      return session
     } catch (error) {
       const stopped = signals.find(({ aborted }) => aborted)
       throw stopped === undefined ? connectProblem(error, cluster.access, connectTimeoutMs) : error

@@ -156,3 +156,14 @@ it('the function that gives kafkajs a token is named with its error', async () =
   expect(await provide()).toEqual({ value: 'token' })
   await expect(provide()).rejects.toThrow('config.sasl.oauthBearerProvider failed: no vault')
 })
+
+it('a function for a token that never answers fails at the deadline of the login', async () => {
+  const oauthBearerProvider = (): Promise<never> => new Promise(() => undefined)
+  const { sasl } = saslOf({
+    brokers,
+    authenticationTimeout: 20,
+    sasl: { mechanism: 'oauthbearer', oauthBearerProvider },
+  })
+  const provide = (sasl as { oauthBearerProvider: () => Promise<unknown> }).oauthBearerProvider
+  await expect(provide()).rejects.toThrow('config.sasl.oauthBearerProvider failed: it did not answer within 20 ms')
+})

@@ -3,7 +3,7 @@ import { connect as connectTls } from 'node:tls'
 import { noop, syncResult } from '@inorder/core/adapter'
 import kafkajs, { type ISocketFactory, type ISocketFactoryArgs, type Kafka, type KafkaConfig } from 'kafkajs'
 import { shuffled } from '../session.ts'
-import { saslOf, sortedConfig } from './config.ts'
+import { inTime, saslOf, sortedConfig } from './config.ts'
 import { stopIdleTimer } from './idle-timer.ts'
 
 const { logLevel } = kafkajs
@@ -29,7 +29,8 @@ const keepAliveMs = 60_000
 /** Opens no connection yet. */
 export function createClient(config: KafkaConfig, requestTimeoutMs: number): Client {
   stopIdleTimer()
-  const listed = Array.isArray(config.brokers) ? config.brokers : []
+  const { brokers } = config
+  const listed = Array.isArray(brokers) ? brokers : []
   const sockets = createSockets(config.socketFactory ?? openSocket, listed)
   const kafka = new kafkajs.Kafka({
     clientId: 'inorder',
@@ -39,7 +40,7 @@ export function createClient(config: KafkaConfig, requestTimeoutMs: number): Cli
     ...sortedConfig(config).passed(),
     ...saslOf(config),
     // kafkajs starts with the first of the list, and keeps trying it even if it never answers.
-    brokers: Array.isArray(config.brokers) ? shuffled(config.brokers) : config.brokers,
+    brokers: Array.isArray(brokers) ? shuffled(brokers) : () => inTime(config, brokers),
     socketFactory: sockets.factory,
     requestTimeout: requestTimeoutMs,
     enforceRequestTimeout: true,

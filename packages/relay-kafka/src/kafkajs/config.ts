@@ -9,6 +9,7 @@ import {
   syncFunctionOption,
   syncResult,
   warnOnce,
+  withDeadline,
   withFallback,
 } from '@inorder/core/adapter'
 import type { KafkaConfig, logCreator, Mechanism, OauthbearerProviderResponse } from 'kafkajs'
@@ -68,17 +69,27 @@ interface Providers {
 }
 
 /** kafkajs passes on the error of a function for credentials as if the connection had failed. */
-export function saslOf({ sasl }: KafkaConfig): Pick<KafkaConfig, 'sasl'> {
+export function saslOf(config: KafkaConfig): Pick<KafkaConfig, 'sasl'> {
+  const { sasl } = config
   const { oauthBearerProvider: token, authenticationProvider: custom } = Object(sasl) as Providers
   const option = token === undefined ? 'authenticationProvider' : 'oauthBearerProvider'
   const named: Providers = {}
-  if (typeof token === 'function') named.oauthBearerProvider = naming(option, () => token.call(sasl))
+  if (typeof token === 'function')
+    named.oauthBearerProvider = naming(option, () => inTime(config, () => token.call(sasl)))
   // kafkajs prefers this one, and adds it to an object that a client of the application has used.
   if (typeof custom === 'function')
     named.authenticationProvider = (args) => ({
-      authenticate: naming(option, () => syncResult('it', custom.call(sasl, args)).authenticate()),
+      authenticate: naming(option, () =>
+        inTime(config, () => syncResult('it', custom.call(sasl, args)).authenticate()),
+      ),
     })
   return sasl === undefined || Object.keys(named).length === 0 ? {} : { sasl: { ...copyOf(sasl), ...named } }
+}
+
+/** kafkajs waits forever for a function of the user, and a session cannot end, or be replaced, while its client waits. */
+export function inTime<T>({ authenticationTimeout = 10_000 }: KafkaConfig, call: () => T | Promise<T>): Promise<T> {
+  const message = `it did not answer within ${authenticationTimeout} ms (config.authenticationTimeout)`
+  return withDeadline({ ms: authenticationTimeout, message }, async () => call())
 }
 
 function naming<T>(option: string, call: () => Promise<T>): () => Promise<T> {
