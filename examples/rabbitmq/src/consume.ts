@@ -14,7 +14,7 @@ const book = 'insert into ledger (order_id, entry, cents) values ($1, $2, $3)'
 const billing = createConsumer({
   name: 'billing',
   client: fromPg(pool),
-  // It declares a quorum queue with a single active consumer, and the exchange if that is missing.
+  // It declares a quorum queue with a single active consumer, and a durable exchange if that is missing.
   receiver: rabbitMqReceiver({
     url: setting('RABBITMQ_URL'),
     queue: 'billing',

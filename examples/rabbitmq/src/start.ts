@@ -1,11 +1,19 @@
 // For a first look: runs the three programs in one process, until Billing has booked what the shop wrote.
 import { setTimeout as delay } from 'node:timers/promises'
+import { connect } from 'amqplib'
 import pg from 'pg'
 import { setting } from './settings.ts'
 
 const interrupt = (): never => process.exit(143)
 process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
-const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
+// The consumer would create a missing exchange too, but it warns then, because the name may be mistyped.
+const connection = await connect(setting('RABBITMQ_URL'), { timeout: 10_000 })
+const channel = await connection.createChannel()
+await channel.assertExchange('shop', 'topic', { durable: true, autoDelete: false })
+await connection.close()
+// The consumer starts first because it binds its queue. Otherwise the relay would warn that no queue takes its events.
+await import('./consume.ts')
+const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts')])
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
 pool.on('error', (error) => console.error(error.message))

@@ -11,7 +11,8 @@ await outbox.migrate()
 
 // Each topic is a stream, which Redis creates with its first entry.
 const publisher = redisStreamsPublisher({ url: setting('REDIS_URL') })
-await outbox.relay({ publisher }).start()
+export const relay = outbox.relay({ publisher })
+await relay.start()
 console.log('The relay runs.')
 
 // Finishes what is in flight, and hands its keys to the other relays.

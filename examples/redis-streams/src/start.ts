@@ -5,7 +5,10 @@ import { setting } from './settings.ts'
 
 const interrupt = (): never => process.exit(143)
 process.once('SIGTERM', interrupt).once('SIGINT', () => process.exit(130))
-const [{ orders }] = await Promise.all([import('./write.ts'), import('./relay.ts'), import('./consume.ts')])
+const [{ orders }, { relay }] = await Promise.all([import('./write.ts'), import('./relay.ts')])
+// The consumer starts after the first events. Otherwise it would warn that its stream is empty, which may be a mistyped name.
+await relay.drain({ signal: AbortSignal.timeout(30_000) })
+await import('./consume.ts')
 
 const pool = new pg.Pool({ connectionString: setting('BILLING_DATABASE_URL') })
 pool.on('error', (error) => console.error(error.message))

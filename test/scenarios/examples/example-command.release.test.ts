@@ -43,7 +43,7 @@ describe('npm run example', () => {
 
   for (const name of ['redis-streams', 'sqs-fifo', 'rabbitmq', 'kafka'])
     test.skipIf(!canStart(variablesOf(exampleFolder(name))))(
-      `runs ${name} without a connection to any server that the shell names`,
+      `runs ${name} without a warning, and without a connection to any server that the shell names`,
       async () => {
         let connections = 0
         await using decoy = createServer((socket) => {
@@ -61,7 +61,7 @@ describe('npm run example', () => {
         const { how, stdout, stderr } = await program.end
         expect({ how, connections }, stderr).toEqual({ how: 0, connections: 0 })
         expect(stdout).toContain('Billing booked invoice, payment and refund of 10 orders')
-        expect(stderr).not.toContain('TimeoutNegativeWarning')
+        expect(stderr).not.toMatch(/TimeoutNegativeWarning|InorderWarning/)
       },
     )
 
