@@ -1,6 +1,6 @@
-import { kafkaPublisher, kafkaReceiver } from '@inorder/relay-kafka/platformatic'
+import { kafkaPublisher, kafkaReceiver } from '@inorder/relay-kafka'
 
-const config = { bootstrapBrokers: ['localhost:9092'], clientId: 'shop' }
+const config = { brokers: ['localhost:9092'], clientId: 'shop' }
 
 export const publisher = kafkaPublisher({ config })
 export const receiver = kafkaReceiver({ config, topic: 'orders' })

@@ -8,5 +8,11 @@ consumer.on(consumer.events.CRASH, () => process.exit(1))
 await consumer.connect()
 // Without `fromBeginning`, a new group would miss all events from before its first start.
 await consumer.subscribe({ topic: 'orders', fromBeginning: true })
-// kafkajs commits a record's offset only after this function has resolved.
-await consumer.run({ eachMessage: ({ message }) => apply(decodeRecord(message)) })
+await consumer.run({
+  // Some other clients would commit a record in the background, while `apply` is still retrying it.
+  autoCommit: false,
+  async eachMessage({ topic, partition, message }) {
+    await apply(decodeRecord(message))
+    await consumer.commitOffsets([{ topic, partition, offset: String(BigInt(message.offset) + 1n) }])
+  },
+})

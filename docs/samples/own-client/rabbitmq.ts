@@ -14,8 +14,13 @@ const connection = await connect(url.href, { timeout: 10_000 })
 const channel = await connection.on('error', exit).createChannel()
 channel.on('error', exit).on('close', () => exit('RabbitMQ has closed the channel.'))
 
-await channel.assertExchange('shop', 'topic')
+// If the exchange were not durable, a restart of RabbitMQ could delete it, and the bindings of all services with it.
+await channel.assertExchange('shop', 'topic', { durable: true, autoDelete: false })
 await channel.assertQueue('billing', {
+  durable: true,
+  exclusive: false,
+  autoDelete: false,
+  // With a single active consumer, only one of your processes gets messages.
   // Each exit counts as a delivery, and by default RabbitMQ 4 drops a message after 20 deliveries.
   arguments: { 'x-queue-type': 'quorum', 'x-single-active-consumer': true, 'x-delivery-limit': 1_000_000 },
 })
@@ -27,6 +32,6 @@ async function take(message: ConsumeMessage | null): Promise<void> {
   channel.ack(message)
 }
 
-// amqplib does not await the callback, so a higher prefetch would let events overtake each other.
+// With a higher prefetch, a client can run the callback for several messages at once, as amqplib does.
 await channel.prefetch(1)
-await channel.consume('billing', (message) => void take(message).catch(exit))
+await channel.consume('billing', (message) => void take(message).catch(exit), { noAck: false })

@@ -10,7 +10,7 @@ await redis.xgroup('CREATE', 'orders', 'billing', '0', 'MKSTREAM').catch((error:
 })
 
 async function read(from: '0' | '>') {
-  // All processes have the name 'shared'. With its own name, a dead process would keep its entries forever.
+  // All processes have the name 'shared'. With a name for each, they would overtake each other's entries.
   const group = ['GROUP', 'billing', 'shared'] as const
   const reply: unknown = await redis.xreadgroupBuffer(...group, 'COUNT', 100, 'BLOCK', 5000, 'STREAMS', 'orders', from)
   return (reply as [Buffer, [Buffer, Buffer[] | null][]][] | null)?.[0]?.[1] ?? []

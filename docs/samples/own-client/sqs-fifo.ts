@@ -11,6 +11,9 @@ for (;;) {
   // One answer can have several events of a key, so do not handle its messages in parallel.
   for (const message of Messages) {
     await apply(decodeMessage(message))
-    await sqs.deleteMessage({ QueueUrl, ReceiptHandle: message.ReceiptHandle })
+    await sqs.deleteMessage({ QueueUrl, ReceiptHandle: message.ReceiptHandle }).catch((error: unknown) => {
+      // AWS refuses the deletion after the visibility timeout. The message then comes again, and `apply` drops it.
+      if (!String(error).includes('receipt handle has expired')) throw error
+    })
   }
 }

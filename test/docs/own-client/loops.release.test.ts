@@ -4,9 +4,11 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { createDisposal } from '@inorder/harness'
 import { canStartBroker } from '@inorder/harness-brokers'
 import { Redis } from 'ioredis'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { printedPage } from '../printed-page.ts'
+import { dropBacklog } from './drop-backlog.ts'
 import { type BrokerName, brokers, openShop, patiently, type Shop } from './shop-fixture.ts'
+import { startStrictReceipts } from './strict-receipts.ts'
 import { supervise, superviseTwo } from './supervised-loop.ts'
 
 const page = printedPage('docs/topics/own-client.md')
@@ -57,12 +59,50 @@ function createTraffic(shop: Shop) {
   }
 }
 
+/** Runs a block of the page's commands, and returns what they have printed. */
+async function runAsPrinted(shop: Shop, block: string | undefined, since: Date): Promise<string> {
+  let printed = ''
+  for (const command of String(block).trim().split('\n')) {
+    const words = command.replace('"$LOST_SINCE"', since.toISOString()).split(' ').slice(2)
+    const { how, stdout, stderr } = await shop.inorder(...words, '--yes').end
+    expect(how, stderr).toBe(0)
+    printed += stdout
+  }
+  return printed
+}
+
 async function replayAsPrinted(shop: Shop, since: Date): Promise<void> {
-  const [command = ''] = page.section('Get lost events back').blocks('sh')
-  const words = command.trim().replace('"$LOST_SINCE"', since.toISOString()).split(' ').slice(2)
-  const { how, stdout, stderr } = await shop.inorder(...words, '--yes').end
-  expect(how, stderr).toBe(0)
-  expect(stdout).toMatch(/replay: [1-9]\d* events? changed/)
+  const [block] = page.section('Get lost events back').blocks('sh')
+  expect(await runAsPrinted(shop, block, since)).toMatch(/replay: [1-9]\d* events? changed/)
+}
+
+/** Places and pays a new order ten times a second. The returned function ends that, and gives the orders. */
+function keepOrdering(shop: Shop): () => Promise<number[]> {
+  const [ids, ending] = [[] as number[], new AbortController()]
+  const ordering = (async () => {
+    while (!ending.signal.aborted) {
+      const [id = 0] = newOrders(1)
+      for (const type of ['order.placed', 'order.paid']) await enqueue(shop, [eventOf(type, id)])
+      ids.push(id)
+      await delay(100)
+    }
+    return ids
+  })()
+  function end(): Promise<number[]> {
+    ending.abort()
+    return ordering
+  }
+  onTestFinished(async () => {
+    await end()
+  })
+  return end
+}
+
+/** Takes the place of the page's wait of a minute. A relay sees a pause within 5 seconds, even if it cannot poll. */
+async function untilRelayRests({ orders }: Shop): Promise<void> {
+  const resting = `select from outbox.relays, outbox.holds
+    where state->>'eventsInFlight' = '0' and to_timestamp((state->>'atMs')::float8 / 1000) > held_at + interval '5 s'`
+  await expect.poll(async () => (await orders.query(resting)).rowCount, patiently).toBe(1)
 }
 
 const consumerProgram = `import { fromPg } from '@inorder/core'
@@ -153,30 +193,65 @@ describe.each(Object.keys(brokers) as BrokerName[])('on %s', { timeout: 240_000 
       await traffic.expectOnceAndInOrder()
     })
 
-    // The first three of these tests do not depend on the broker, so the quickest broker is enough.
-    if (name === 'redis-streams') {
-      test("the page's steps free a loop that waits for a lost event, and keep the order of that key", async () => {
-        const [[stuck = 0, other = 0], since] = [newOrders(2), new Date()]
-        await shop.outbox.transaction(async (tx) => {
-          await shop.outbox.enqueue(tx, eventOf('order.placed', stuck))
-          // An event that the broker has lost counts as published, and has no message.
-          await tx.query("update outbox.events set status = 'published', published_at = now() where key = $1", [stuck])
-        })
-        await enqueue(shop, [eventOf('order.paid', stuck)])
-        const loop = supervise(shop)
-        await expect.poll(loop.printed, patiently).toContain(`of the key ${stuck} has failed`)
+    test("the page's steps free a loop that waits for five lost events, while new orders keep coming", async () => {
+      const [traffic, first, steps] = [createTraffic(shop), supervise(shop), page.section('If the loop is stuck')]
+      await traffic.expectOnceAndInOrder()
+      await first.stop()
+      const [lost, since] = [newOrders(5), new Date()]
+      await enqueue(
+        shop,
+        lost.map((id) => eventOf('order.placed', id)),
+      )
+      await shop.untilPublished()
+      await dropBacklog(shop, steps)
+      await enqueue(
+        shop,
+        lost.map((id) => eventOf('order.paid', id)),
+      )
+      const [stuck, endOrdering] = [supervise(shop), keepOrdering(shop)]
+      await expect.poll(stuck.printed, patiently).toContain('has no invoice')
+      await replayAsPrinted(shop, since)
 
-        const [, line = ''] = /`(if \(message\.key .*?)`/.exec(page.text) ?? []
-        const undo = shop.edit('apply.ts', 'const { eventId,', `${line.replace("'7'", `'${stuck}'`)}\n$&`)
-        await loop.crash()
-        await enqueue(shop, [eventOf('order.placed', other)])
-        await expect.poll(() => effectsOf(shop, [other]), patiently).toHaveLength(1)
-        undo()
-        await loop.crash()
-        await replayAsPrinted(shop, since)
-        await expect.poll(() => effectsOf(shop, [stuck]), patiently).toMatchObject([{ paid: false }, { paid: true }])
+      const [pause, preview, replay] = steps.blocks('sh')
+      await stuck.stop()
+      await runAsPrinted(shop, pause, since)
+      await untilRelayRests(shop)
+      expect(await runAsPrinted(shop, preview, since)).toMatch(/replay would change [1-9]\d+ events/)
+      await dropBacklog(shop, steps)
+      await runAsPrinted(shop, replay, since)
+      supervise(shop)
+
+      const ids = [...lost, ...(await endOrdering())]
+      const paidOf = async () => {
+        const effects = await effectsOf(shop, ids)
+        return ids.map((id) => effects.filter((effect) => effect.id === id).map(({ paid }) => paid))
+      }
+      await traffic.expectOnceAndInOrder()
+      await expect.poll(paidOf, patiently).toEqual(ids.map(() => [false, true]))
+    })
+
+    if (name === 'sqs-fifo')
+      test('the loop continues after a stand-in for AWS has refused an expired receipt', async () => {
+        await using aws = await startStrictReceipts(`http://127.0.0.1:${shop.broker.server.port}`, 6000)
+        const [traffic, slow] = [createTraffic(shop), await shop.billing.connect()]
+        onTestFinished(() => slow.release(true))
+        await slow.query('begin; lock table invoices')
+        await traffic.write(4)
+        const { process: loop, printed, end } = shop.startBilling('sqs-fifo.ts', { AWS_ENDPOINT_URL: aws.endpoint })
+        onTestFinished(async () => {
+          loop.kill()
+          await end
+        })
+        onTestFailed(() => console.error(printed()))
+        await expect.poll(() => aws.hasExpired(), patiently).toBe(true)
+        await slow.query('commit')
+        await expect.poll(() => aws.refusals() > 1 || loop.exitCode !== null, patiently).toBe(true)
+        expect(loop.exitCode, printed()).toBeNull()
+        await traffic.expectOnceAndInOrder()
       })
 
+    // The first two of these tests do not depend on the broker, so the quickest broker is enough.
+    if (name === 'redis-streams') {
       test("two loops with the page's plain SQL apply each event once and in order", async () => {
         const [create = '', insert = ''] = page.blocks('sql')
         await shop.billing.query(create)

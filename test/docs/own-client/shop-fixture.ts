@@ -115,7 +115,9 @@ export async function openShop(name: BrokerName, open: Disposal) {
     folder,
     edit,
     inorder,
-    startBilling: (file: string): Program => run([file], { DATABASE_URL: database.url() }),
+    orders,
+    startBilling: (file: string, env: NodeJS.ProcessEnv = {}): Program =>
+      run([file], { DATABASE_URL: database.url(), ...env }),
     async untilPublished(): Promise<void> {
       await expect.poll(pending, patiently).toBe(0)
     },
