@@ -25,6 +25,10 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
+      # The last step belongs to the release run, which fetches other versions of Node and RabbitMQ from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
       # The runner already has Java and Maven.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server pgbouncer pgpool2 rabbitmq-server
       - run: node tools/install-newest.mjs
