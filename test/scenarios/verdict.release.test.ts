@@ -8,6 +8,7 @@ import { redisStreamsPublisher } from '@inorder/relay-redis-streams'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { type DatabaseFixture, databaseFixture } from '../../packages/cli/test/database.ts'
 import { objects } from '../../packages/cli/test/terminal.ts'
+import { freshReports } from '../../packages/core/test/support/fresh-reports.ts'
 import { createDashboard } from '../../packages/dashboard/src/index.ts'
 
 interface Fixture extends DatabaseFixture {
@@ -312,14 +313,13 @@ describe.each(Object.entries(cases).filter(([, some]) => some.length > 0))('when
         expect(plain(section)).toMatch(quoted)
         expect(section).not.toContain('the insert failed')
 
-        const checks = async (): Promise<unknown[]> =>
-          objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
-            severity !== 'ok' && /^(relays|relay-publishers|topics|failed-events|stopped-lanes)$/.test(String(id))
-              ? id
-              : [],
-          )
-        // Until its second heartbeat, the doctor also says that a new relay is connecting.
-        await expect.poll(async () => [...new Set(await checks())]).toEqual(doctor)
+        await freshReports(pool)
+        const checks = objects(await cli('doctor', '--json')).flatMap(({ id, severity }) =>
+          severity !== 'ok' && /^(relays|relay-publishers|topics|failed-events|stopped-lanes)$/.test(String(id))
+            ? id
+            : [],
+        )
+        expect([...new Set(checks)]).toEqual(doctor)
 
         const probed = await cli('health')
         expect(probed.code).toBe(health)

@@ -1,5 +1,5 @@
 import { createOutbox, fromPg, type Relay } from '@inorder/core'
-import { freePort, freshDatabase, until } from '@inorder/harness'
+import { freePort, freshDatabase } from '@inorder/harness'
 import { memoryBroker, memoryPublisher } from '../../relay-memory/src/index.ts'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -11,6 +11,7 @@ import {
   message,
   type Replica,
 } from '../../core/test/support/consumer-fixture.ts'
+import { freshReports } from '../../core/test/support/fresh-reports.ts'
 import { createDashboard, type DashboardOptions } from '../src/index.ts'
 
 // Three outboxes, and billing with two inboxes, each in its own database. Every place has a row #1.
@@ -69,9 +70,8 @@ beforeAll(async () => {
   await poolOf('asia').query(
     `insert into outbox.events (topic, key, status, attempts, failed_at, last_error) values ('orders', 'h', 'held', 1, now(), 'too large')`,
   )
+  for (const [label, pool] of pools) await freshReports(pool, /east|west/.test(label) ? 'inbox_billing' : 'outbox')
   pools.set('dead', new pg.Pool({ connectionString: `postgres://jane:hunter2@127.0.0.1:${await freePort()}/shop` }))
-  // A first heartbeat can come before its relay or replica has connected, and the verdict is unknown until the next heartbeat.
-  await until(async () => expect(await ask('now')).not.toContain('connecting'), { timeoutMs: 20_000, everyMs: 200 })
 })
 afterAll(async () => {
   for (const each of running) await each[Symbol.asyncDispose]()

@@ -1,11 +1,12 @@
 import { freshDatabase } from '@inorder/harness'
 import { type BrokerName, canStartBroker } from '@inorder/harness-brokers'
 import { describe, expect, test } from 'vitest'
+import { freshReports } from '../../../packages/core/test/support/fresh-reports.ts'
 import { allTypes, ConsumerFixture } from '../../chaos/damage/consumer-fixture.ts'
 import { moveGroupToEnd } from '../../chaos/damage/damages.ts'
 import { hasPositions } from '../../chaos/damage/fan-out.ts'
 import { followAdvice } from '../../chaos/damage/follow-advice.ts'
-import { eventually, poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
+import { poolFor, ShopFixture } from '../../chaos/damage/shop-fixture.ts'
 import { PrintedRecipe, recipesPage } from './printed-recipe.ts'
 import {
   expireEvents,
@@ -110,10 +111,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
   'If the handler will not come back': {
     async follow(production) {
       production.billing.unwanted.push(...(await takeCanaryBack(production)))
-      // Until its next heartbeat, the remaining replica still reports that events wait for the canary's handler.
-      const reports = "select from inbox_billing.relays where jsonb_array_length(state->'unavailable') > 0"
-      const pool = poolFor(production.billing.deployment.url)
-      await eventually(async () => expect((await pool.query(reports)).rowCount).toBe(0))
+      await freshReports(poolFor(production.billing.deployment.url), 'inbox_billing')
       await production.commands.next()
     },
   },

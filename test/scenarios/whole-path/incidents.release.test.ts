@@ -118,7 +118,8 @@ describe.skipIf(!available('redis', { own: true })).each(incidents.map((each) =>
     afterAll(() => disposal.run())
 
     test('all commands, tabs and metrics agree', async () => {
-      // Pages, heartbeats and metrics are each up to a few seconds old.
+      await path.freshReports()
+      // Pages and metrics are each up to a few seconds old.
       await eventually(async () => expectAgreement(await askEverything(path, key, eventIds), incident))
       await eventually(async () => expectMetrics(await path.metrics.text(), incident))
       const probes = [

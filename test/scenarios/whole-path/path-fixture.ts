@@ -6,6 +6,7 @@ import { createMetrics } from '@inorder/telemetry/prometheus'
 import pg from 'pg'
 import { expect } from 'vitest'
 import { type Ended, inorder } from '../../../packages/cli/test/terminal.ts'
+import { freshReports } from '../../../packages/core/test/support/fresh-reports.ts'
 import { createDashboard } from '../../../packages/dashboard/src/index.ts'
 
 export type PathFixture = Awaited<ReturnType<typeof openPath>>
@@ -31,6 +32,7 @@ export async function openPath(disposal: Disposal, options: RetryOptions = {}) {
     new URL(await freshDatabase('create table effects (id serial, key text, type text)')),
   ]
   const billingNetwork = disposal.use(await startProxy(Number(billingUrl.port)))
+  const directBillingUrl = billingUrl.href
   billingUrl.port = String(billingNetwork.port)
   const connect = (connectionString: string): pg.Pool => {
     const pool = new pg.Pool({ connectionString, max: 20 }).on('error', () => undefined)
@@ -38,7 +40,8 @@ export async function openPath(disposal: Disposal, options: RetryOptions = {}) {
     return pool
   }
   const billingPool = connect(billingUrl.href)
-  const [shop, billing] = [fromPg(connect(shopUrl)), fromPg(billingPool)]
+  const [shopPool, directBillingPool] = [connect(shopUrl), connect(directBillingUrl)]
+  const [shop, billing] = [fromPg(shopPool), fromPg(billingPool)]
   const outbox = disposal.use(createOutbox({ client: shop }))
   await outbox.migrate()
 
@@ -94,6 +97,7 @@ export async function openPath(disposal: Disposal, options: RetryOptions = {}) {
 
   return {
     ...{ redis, billingNetwork, relay, consumer, handler, logs, metrics, write, effectsOf },
+    freshReports: () => Promise.all([freshReports(shopPool), freshReports(directBillingPool, 'inbox_billing')]),
     /** Writes the payment and the shipment of an order, and returns their event ids. */
     order: async (key: string): Promise<string[]> => [
       await write(key, 'order.paid'),

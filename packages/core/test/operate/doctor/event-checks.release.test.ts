@@ -1,8 +1,9 @@
-import { type PostgresServer, startPostgres, until } from '@inorder/harness'
+import { type PostgresServer, startPostgres } from '@inorder/harness'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { checkIds, diagnose } from '../../../src/entries/doctor.ts'
 import { createOutbox, fromPg } from '../../../src/index.ts'
 import { type DoctorFixture, doctorFixture } from '../../support/doctor-fixture.ts'
+import { freshReports } from '../../support/fresh-reports.ts'
 import { failed, insertEvents } from '../../support/outbox-fixture.ts'
 import { testPublisher } from '../../support/test-publisher.ts'
 
@@ -39,10 +40,8 @@ it('a healthy outbox has no findings, and every check reports one line', async (
   await using fixture = await doctorFixture(server)
   await using outbox = createOutbox({ client: fromPg(fixture.pool) })
   const publisher = testPublisher((run) => ({ acknowledged: run.length }))
-  // Its second heartbeat reports that its publisher is connected.
-  const relay = outbox.relay({ publisher, leaseMs: 3000 })
-  await relay.start()
-  await until(async () => expect(await fixture.look('relay-publishers')).toMatchObject(well), { timeoutMs: 30_000 })
+  await outbox.relay({ publisher }).start()
+  await freshReports(fixture.pool)
   const { severity, findings } = await diagnose({
     client: fromPg(fixture.pool),
     publishers: [testPublisher(() => ({ acknowledged: 0 }))],
