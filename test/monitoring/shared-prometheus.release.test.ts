@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { available, freePort, guardProcess, releaseProcess, startCommand } from '@inorder/harness'
+import { available, freePort, startGuarded } from '@inorder/harness'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { folderWithConfig, startInorder } from '../../packages/cli/test/program.ts'
@@ -30,13 +30,10 @@ async function startPrometheus(targets: readonly string[]): Promise<(query: stri
   writeFileSync(join(cwd, 'prometheus.yml'), JSON.stringify(config))
   writeFileSync(join(cwd, 'rules.yaml'), readFileSync(rulesFile, 'utf8').replaceAll(/ for: \w+/g, ' for: 3s'))
   const flags = ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`]
-  const server = startCommand(['prometheus', ...flags], {}, { cwd })
-  const { pid = 0 } = server.process
-  guardProcess(pid, 'SIGKILL')
+  const server = startGuarded(['prometheus', ...flags], {}, { cwd })
   onTestFinished(async () => {
     server.process.kill('SIGKILL')
     await server.end
-    releaseProcess(pid)
   })
   return async (query) => {
     const answer = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`)

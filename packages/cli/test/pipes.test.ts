@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { guardProcess, releaseProcess, startCommand } from '@inorder/harness'
+import { startGuarded } from '@inorder/harness'
 import { expect, onTestFinished, test } from 'vitest'
 import { bothEnds } from './both-ends.ts'
 import { databaseFixture, type DatabaseFixture, failed } from './database.ts'
@@ -23,13 +23,8 @@ const canRun = ({ reader }: { reader: Reader }): boolean => reader !== 'is a ful
 
 function start(line: string, reader: Reader, env: NodeJS.ProcessEnv, config?: string) {
   const words = ['bash', '-c', `exec "$@" ${readers[reader]}`, 'bash', ...node, ...line.split(' ')]
-  const program = startCommand(words, env, { cwd: folderWithConfig(config) })
-  const { pid = 0 } = program.process
-  guardProcess(pid, 'SIGKILL')
-  onTestFinished(() => {
-    program.process.kill('SIGKILL')
-    releaseProcess(pid)
-  })
+  const program = startGuarded(words, env, { cwd: folderWithConfig(config) })
+  onTestFinished(() => void program.process.kill('SIGKILL'))
   return program
 }
 

@@ -7,11 +7,9 @@ import { createOutbox, fromPg } from '@inorder/core'
 import {
   type Disposal,
   freshDatabase,
-  guardProcess,
   type Program,
   type RabbitMqServer,
-  releaseProcess,
-  startCommand,
+  startGuarded,
   startPostgres,
 } from '@inorder/harness'
 import { type Broker, startBroker } from '@inorder/harness-brokers'
@@ -66,10 +64,7 @@ export async function openShop(name: BrokerName, open: Disposal) {
   }
   function run(args: readonly string[], env: NodeJS.ProcessEnv): Program {
     const node = [process.execPath, '--conditions=@inorder/source', '--import', import.meta.resolve('tsx')]
-    const program = startCommand([...node, ...args], { ...variables, ...env }, { cwd: folder })
-    const { pid = 0 } = program.process
-    guardProcess(pid, 'SIGKILL')
-    program.process.once('exit', () => releaseProcess(pid))
+    const program = startGuarded([...node, ...args], { ...variables, ...env }, { cwd: folder })
     open.defer(() => {
       program.process.kill('SIGKILL')
       return program.end

@@ -1,4 +1,4 @@
-import { guardProcess, releaseProcess, startCommand } from '@inorder/harness'
+import { startGuarded } from '@inorder/harness'
 import { expect } from 'vitest'
 import { environmentWith } from './start-example.ts'
 
@@ -20,13 +20,8 @@ export function startProcess(
   variables: Readonly<Record<string, string>>,
 ): ExampleProcess {
   const command = [process.execPath, '--import', 'tsx', `src/${program}.ts`, ...args]
-  const { process: child, printed, end: closed } = startCommand(command, environmentWith(variables), { cwd: folder })
-  const { pid } = child
-  if (pid !== undefined) guardProcess(pid, 'SIGKILL')
-  const ended = closed.then(({ how }) => {
-    if (pid !== undefined) releaseProcess(pid)
-    return how
-  })
+  const { process: child, printed, end: closed } = startGuarded(command, environmentWith(variables), { cwd: folder })
+  const ended = closed.then(({ how }) => how)
   function end(signal: NodeJS.Signals): Promise<number | string> {
     child.kill(signal)
     return ended
