@@ -77,8 +77,8 @@ export const repeatedProjects: readonly Project[] = [
     exclude: [...patterns.unit, '**/conformance.*'],
     env: { INORDER_KAFKA_CLIENT: 'platformatic' },
   },
-  {
-    name: 'release-versions-postgres-14',
+  ...[14, 19].map((major) => ({
+    name: `release-versions-postgres-${major}`,
     // These folders test SQL that differs between the versions of PostgreSQL.
     include: [
       'packages/core/test/{relay/statements,postgres/migrations,consumer/process-once}/*.test.ts',
@@ -86,7 +86,7 @@ export const repeatedProjects: readonly Project[] = [
       'packages/core/test/consumer/handle/handler-relay.test.ts',
     ],
     exclude: patterns.unit,
-  },
+  })),
 ]
 
 /** The projects that can have a test of a mutant. */

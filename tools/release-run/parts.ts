@@ -24,7 +24,7 @@ export const parts: Readonly<Record<string, Command>> = {
   adapters: { about: 'Runs the release tests of the adapters and their brokers.', run: releaseTests('adapters') },
   rest: { about: 'Runs the release tests of the other packages, and the scenarios.', run: releaseTests('rest') },
   versions: {
-    about: "Repeats tests on PostgreSQL 14, on Redis 6.2, on RabbitMQ 4, and with Kafka's second client.",
+    about: "Repeats tests on PostgreSQL 14 and 19, on Redis 6.2, on RabbitMQ 4, and with Kafka's second client.",
     run: releaseTests('versions'),
   },
   model: {

@@ -14,16 +14,16 @@ declare module 'vitest' {
 }
 
 /**
- * Gives a project's tests one PostgreSQL: the one in INORDER_TEST_POSTGRES, else a private one. The projects for
- * PostgreSQL 14 always have a private one of that version.
+ * Gives a project's tests one PostgreSQL: the one in INORDER_TEST_POSTGRES, else a private one. A project whose name
+ * ends with a version of PostgreSQL always has a private server of that version.
  */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
   // INORDER_REQUIRE=all needs every server. Fetch them here, where no test has a time limit. The quick tier uses none of them.
   if (process.env.INORDER_REQUIRE === 'all' && project.name !== 'quick') await fetchServers()
   const databasePrefix = `inorder_${randomBytes(4).toString('hex')}_`
   project.provide('databasePrefix', databasePrefix)
-  const oldest = project.name.endsWith('postgres-14')
-  const given = oldest ? undefined : givenUrl('postgres')
+  const major = ([14, 19] as const).find((each) => project.name.endsWith(`postgres-${each}`))
+  const given = major === undefined ? givenUrl('postgres') : undefined
   if (given !== undefined) {
     project.provide('postgresUrl', given)
     return () => dropDatabases(given, databasePrefix)
@@ -32,7 +32,7 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
   // write-ahead log could take 1 GB of the temporary folder.
   const server = await startPostgres({
     settings: { autovacuum_naptime: '1d', max_wal_size: '96MB' },
-    ...(oldest ? { major: 14 } : {}),
+    ...(major && { major }),
   })
   project.provide('postgresUrl', server.url())
   return () => server.stop()

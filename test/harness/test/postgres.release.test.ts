@@ -34,7 +34,7 @@ test('a durable server syncs its commits, which a benchmark cannot notice', asyn
 test('an unsupported major version is refused', async () => {
   vi.stubEnv('INORDER_POSTGRES_MAJOR', '13')
   onTestFinished(() => void vi.unstubAllEnvs())
-  await expect(startPostgres()).rejects.toThrow("INORDER_POSTGRES_MAJOR is '13'. Choose one of 14, 15, 16, 17, 18.")
+  await expect(startPostgres()).rejects.toThrow("INORDER_POSTGRES_MAJOR is '13'. Choose one of 14, 15, 16, 17, 18, 19.")
 })
 
 test('a failed start shows the output of the server and leaves nothing', async () => {
