@@ -130,6 +130,11 @@ describe('kafkaPublisher and kafkaReader', () => {
     ],
     ['no TLS on a port with it', () => ({ brokers: [secured().tls] }), /closed the connection.*give config\.(ssl|tls)/],
     [
+      'a user without TLS on a port with it',
+      () => ({ brokers: [secured().saslTls], ...plain() }),
+      /closed the connection.*give config\.(ssl|tls)/,
+    ],
+    [
       'TLS on a port without it',
       () => ({ brokers: [server.broker], ssl: ssl() }),
       /no connection with TLS.*Check config\.(ssl|tls)/,

@@ -33,6 +33,10 @@ describe('an error of @platformatic/kafka', () => {
 
   it.each([
     ['give config.tls', wrapped(new UserError('Broker requires TLS.'))],
+    [
+      'If it expects TLS',
+      wrapped(new ProtocolError('NETWORK_EXCEPTION', 'Connection closed while waiting for ready.')),
+    ],
     ['Use Node.js 22.22', new TypeError('Promise.withResolvers is not a function')],
     ["Check config.bootstrapBrokers, and the broker's advertised.listeners", wrapped(failedWith('ENOTFOUND'))],
   ])('of a connection says what to do: %s', (advice, error) => {
