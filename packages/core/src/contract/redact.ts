@@ -23,7 +23,7 @@ const withoutScheme = /(?<![\w.-])[\w.-]{0,64}:(?!\/\/)[^\s*]{1,256}@(?=[\w.-]+(
 
 /** As libpq, a query and ADO.NET write it: in quotes, up to a semicolon before the next setting, or up to a space. */
 const inSettings =
-  /((?:password|pwd) {0,8}= {0,8})(?:'(?:\\.|[^'\\])*'|"[^"]*"|[^;=\n]{1,256}(?=;[\w ]+=)|\S{1,4096}?(?=['".,:)]{0,4}(?:\s|$)))/gi
+  /((?:password|pwd) {0,8}=>? {0,8})(?:'(?:\\.|[^'\\])*'|"[^"]*"|[^;=\n]{1,256}(?=;[\w ]+=)|\S{1,4096}?(?=['".,:)]{0,4}(?:\s|$)))/gi
 
 /** V8 quotes the text around the fault, which is a part of a payload. */
 const quotedByJsonParse = /(?:Unexpected token '.{1,2}', (?:\.{3})?)?".{0,64}"(?:\.{3})? is not valid JSON/gs
@@ -50,15 +50,24 @@ export function redact(text: string): string {
     .replace(rowByPostgres, '$1(***)')
 }
 
-/** A name with one of these words in it, `=` or `:`, and a value: quoted, or up to the next separator. */
+/** A name with one of these words in it, then `=`, `:`, `=>` or the end of a tag, and a value: quoted, or up to the next separator. */
 const secretField =
-  /([\w-]{0,40}(?:password|passwd|secret|token|api[-_]?key|access[-_]?key|account[-_]?key|signature|authorization)[\w-]{0,40})(["']?\s{0,8}[:=]\s{0,8})(?:"[^"]*"?|'[^']*'?|(?:bearer|basic)\s+\S+|[^\s"',;&]+)/gi
+  /([\w-]{0,40}(?:password|passwd|secret|token|api[-_]?key|access[-_]?key|account[-_]?key|signature|authorization)[\w-]{0,40})((?:\\?["'])?\s{0,8}(?:=>|[:=])\s{0,8}|>(?=[\w+/]))(?:"[^"]*"?|\\".*?(?:\\"|$)|'[^']*'?|(?:bearer|basic)\s+\S+|[^\s"',;&]+)/gi
+
+/** A value in a query ends at a space, or at a quote that is not a part of it. */
+const inQuery = String.raw`((?:="[^"\n]*"|='[^'\n]*'|["'](?=\w)|[^\s"'<>])+)`
 
 /**
- * The query of a web address, whose names for secrets no list could cover. It can also begin at an &, if `redact` has taken its start
- * for a password. It ends at a space, or at a quote that is not part of a value.
+ * The query of a web address, whose names for secrets no list could cover. The query can also begin at an &, if `redact` has taken its
+ * start for a password. Some clients escape the slashes, or quote only the host and the path.
  */
-const webQuery = /((?:http|ws)s?:\/\/[^\s?&"]{1,4096}[?&])((?:="[^"\n]*"|='[^'\n]*'|["'](?=\w)|[^\s"'<>])+)/gi
+const webQuery = new RegExp(
+  String.raw`((?:http|ws)s?:\\?/\\?/[^\s?&"]{1,${longest}}[?&]|(?<=^|[\s"'(])[\w.:-]{0,256}/(?!/)[^\s?"]{0,${longest}}\?(?=[\w-]{1,64}=))${inQuery}`,
+  'gi',
+)
+
+/** A query that was not encoded continues behind a space or a quote. */
+const restOfQuery = new RegExp(String.raw`(&(?<=[?&]\*{3}.{1,512})[\w-]{1,64}=)${inQuery}`, 'g')
 
 /** Punctuation after an address belongs to the sentence. */
 const endOfClause = /[.,:;)\]]{0,4}$/
@@ -71,5 +80,10 @@ export function redactForeign(text: string): string {
   return redact(text)
     .replace(/\b(bearer|basic)\s+[\w.~+/=-]+/gi, '$1 ***')
     .replace(secretField, '$1$2***')
-    .replace(webQuery, (_, address: string, query: string) => `${address}***${endOfClause.exec(query)?.[0] ?? ''}`)
+    .replace(webQuery, hideQuery)
+    .replace(restOfQuery, hideQuery)
+}
+
+function hideQuery(_: string, before: string, query: string): string {
+  return `${before}***${endOfClause.exec(query)?.[0] ?? ''}`
 }

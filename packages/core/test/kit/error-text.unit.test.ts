@@ -160,6 +160,14 @@ describe('the text of an error', () => {
       'https://maps.example:8443/?for=a@shop.example&sig=hunter2',
       'hunter2',
     ],
+    ['a query with a space', 'GET https://maps.example/?q=two words&key=hunter2 failed', 'hunter2'],
+    ['a query with JSON', 'GET https://maps.example/?filter={"a":1}&key=hunter2 failed', 'hunter2'],
+    ['an address with escaped slashes', String.raw`{"url":"https:\/\/maps.example\/v1?key=hunter2"}`, 'hunter2'],
+    ['a path with a query', 'POST /v1/send?key=hunter2 returned 403', 'hunter2'],
+    ['a host with a query', 'request to maps.example/v1?key=hunter2 failed', 'hunter2'],
+    ['JSON inside JSON', String.raw`body {\"password\":\"correct hunter2\"}`, 'hunter2'],
+    ['a tag', '<SessionToken>hunter2</SessionToken>', 'hunter2'],
+    ['a field with an arrow', 'password => hunter2', 'hunter2'],
     ['a password that looks like a port and a path', 'https://app:1234/hunter2@host failed', 'hunter2'],
     ['a token in place of a user', 'https://hunter2@git.example/shop failed', 'hunter2'],
     ['an address of a broker that looks as if it had no login', 'redis://app:1234/x hunter2@cache failed', 'hunter2'],
@@ -178,8 +186,9 @@ describe('the text of an error', () => {
     'GET https://directory.example/v1/users/customer@shop.example/manager answered 404',
     'The server "http://[::1]:8025" does not know customer@shop.example',
     'Cannot find file:///app/node_modules/@shop/mail/index.js',
+    'Cannot use postgres://db/shop?sslmode=require&connect_timeout=5',
     'Is it https://shop.example? Ask support@shop.example',
-  ])('keeps a web or file address without a login: %s', (text) => {
+  ])('keeps an address without a login: %s', (text) => {
     expect(errorText(text)).toBe(text)
   })
 
