@@ -130,7 +130,7 @@ function asideEntry(
   const fields = { signal: kind, destination, open, aside: true }
   const back = unused === true ? 'has its share of the keys again, but has had no event to try' : 'works again'
   if (!open) return { level: 'info', message: `this ${relay} ${back}`, fields }
-  const message = `this ${relay} keeps failing, so it has stepped aside, and leaves its keys to the other ${relay}s. It tries again by itself. Its last error was: ${briefly(cause, textOf)}`
+  const message = `this ${relay} keeps failing, so it has stepped aside, and hands each key to the other ${relay}s once nothing of it is in flight. It tries again by itself. Its last error was: ${briefly(cause, textOf)}`
   return { level: 'warn', message, fields: { ...fields, cause: textOf(cause) } }
 }
 

@@ -14,13 +14,15 @@ export function aside({ nowMs, relays, terms }: VerdictFacts): Judged[] {
     const database = databaseTrouble({ host, pid, state }, terms)
     const what =
       database?.what ?? `Every recent event has failed in the ${terms.relay} on ${host} (process ${String(pid)})`
-    const again = database === undefined ? 'which is now trying again' : 'and it is now trying again'
-    const now = phase === 'aside' ? `so it has left its keys to the other ${terms.relay}s` : again
+    const [away, back] =
+      database === undefined
+        ? [`so it has left its keys to the other ${terms.relay}s`, 'which is now trying again']
+        : ['so it has stepped aside', 'and it is now trying again']
     return {
       cause: 'unavailable',
       check: 'relay-publishers',
       severity: 'critical',
-      sentence: `${what}, ${now}.`,
+      sentence: `${what}, ${phase === 'aside' ? away : back}.`,
       sinceMs: atMs - forMs,
       error: cause,
       action:

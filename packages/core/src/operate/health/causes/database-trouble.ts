@@ -1,3 +1,4 @@
+import type { TroubleState } from '../../../contract/relay-state.ts'
 import { activities, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
 
@@ -8,6 +9,12 @@ export interface DatabaseTrouble {
   readonly action: string
 }
 
+/** A relay hands over no slot with an outcome that it has not stored, so only its end lets another relay take that slot. */
+export const fixDatabase = (need: NonNullable<TroubleState['database']>): string =>
+  need === 'settle'
+    ? 'Keys whose outcomes it has not stored stay with that process, so stop it, or fix what the error names'
+    : 'Fix what the error names'
+
 /** Words the trouble of a relay whose heartbeat works while another of its connections fails. Undefined if it has no such trouble. */
 export function databaseTrouble(
   { host, pid, state: { trouble } }: Pick<RelayFacts, 'host' | 'pid' | 'state'>,
@@ -15,13 +22,9 @@ export function databaseTrouble(
 ): DatabaseTrouble | undefined {
   if (trouble?.database === undefined) return undefined
   const { database, cause = null } = trouble
-  const stuck =
-    database === 'settle'
-      ? ' Keys whose outcomes it has not stored wait until then, or until you stop that process.'
-      : ''
   return {
     what: `The database fails when the ${relay} on ${host} (process ${String(pid)}) tries to ${activities[database]}`,
     error: cause,
-    action: `Fix what the error names. The ${relay} then continues by itself.${stuck}`,
+    action: `${fixDatabase(database)}. The ${relay} then continues by itself, and this report ends within about a minute.`,
   }
 }

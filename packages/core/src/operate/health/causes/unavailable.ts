@@ -8,6 +8,7 @@ import { groupsOf, handlersOf, isServed, longestDue, rowsIn, type VerdictFacts }
 import { time } from '../phrases.ts'
 import { type DoctorEntry, type Judged, severityOf } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
+import { fixDatabase } from './database-trouble.ts'
 
 /** A broker, a destination or a handler that relays cannot reach. */
 export function unavailable(all: VerdictFacts): Judged[] {
@@ -164,7 +165,7 @@ export function whyUnavailable(
   if (trouble?.database !== undefined)
     return answer(
       `The database fails when the ${terms.relay} ${line?.owner?.relay ?? ''} tries to ${activities[trouble.database]}: ${trouble.cause?.replace(/\.$/, '') ?? ''}`,
-      'Fix what the error names',
+      fixDatabase(trouble.database),
     )
   // Without a cause it is connecting for the first time.
   if (publisher !== 'ready' && typeof publisherCause === 'string')
