@@ -16,7 +16,7 @@ export interface Arrivals extends AsyncDisposable {
   untilCount(count: number, patienceMs?: number): Promise<void>
 }
 
-const source = fileURLToPath(new URL('Reader.java', import.meta.url))
+const source = fileURLToPath(new URL('reader.java', import.meta.url))
 /** This covers the start of a JVM, and the lease of a relay that was killed. */
 const usualPatienceMs = 120_000
 
