@@ -47,7 +47,7 @@ async function limitedRole({ url, pool: admin }: Pick<OutboxFixture, 'url' | 'po
   }
 }
 
-/** Starts a relay with such a role. It publishes to nowhere, so the fixture's deliveries are those of the other relays. */
+/** Starts a relay whose role has a connection limit. Its publisher discards events, so the fixture records only what other relays deliver. */
 async function limitedRelay(fixture: OutboxFixture, connections = -1) {
   const role = await limitedRole(fixture, connections)
   const signals: RelaySignal[] = []
