@@ -1,4 +1,4 @@
-import type { TroubleState } from '../../../contract/relay-state.ts'
+import type { DatabaseNeed } from '../../../contract/relay-state.ts'
 import { activities, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
 
@@ -9,8 +9,12 @@ export interface DatabaseTrouble {
   readonly action: string
 }
 
+/** `who` names the relay, as in "relay on web-1". */
+export const databaseFails = (who: string, need: DatabaseNeed): string =>
+  `The database fails when the ${who} tries to ${activities[need]}`
+
 /** A relay hands over no slot with an outcome that it has not stored, so only its end lets another relay take that slot. */
-export const fixDatabase = (need: NonNullable<TroubleState['database']>): string =>
+export const fixDatabase = (need: DatabaseNeed): string =>
   need === 'settle'
     ? 'Keys whose outcomes it has not stored stay with that process, so stop it, or fix what the error names'
     : 'Fix what the error names'
@@ -23,7 +27,7 @@ export function databaseTrouble(
   if (trouble?.database === undefined) return undefined
   const { database, cause = null } = trouble
   return {
-    what: `The database fails when the ${relay} on ${host} (process ${String(pid)}) tries to ${activities[database]}`,
+    what: databaseFails(`${relay} on ${host} (process ${String(pid)})`, database),
     error: cause,
     action: `${fixDatabase(database)}. The ${relay} then continues by itself, and this report ends within about a minute.`,
   }

@@ -1,6 +1,6 @@
 import { handlerNames } from '../../../contract/handler-set.ts'
 import type { UnavailableDestination } from '../../../contract/relay-state.ts'
-import { activities, capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
+import { capital, type Vocabulary } from '../../../postgres/schema/vocabulary.ts'
 import { named } from '../../../kit/wording.ts'
 import type { EventFacts, LineFacts } from '../../inspect/event-facts.sql.ts'
 import type { RelayFacts } from '../../inspect/list-relays.sql.ts'
@@ -8,7 +8,7 @@ import { groupsOf, handlersOf, isServed, longestDue, rowsIn, type VerdictFacts }
 import { time } from '../phrases.ts'
 import { type DoctorEntry, type Judged, severityOf } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
-import { fixDatabase } from './database-trouble.ts'
+import { databaseFails, fixDatabase } from './database-trouble.ts'
 
 /** A broker, a destination or a handler that relays cannot reach. */
 export function unavailable(all: VerdictFacts): Judged[] {
@@ -162,14 +162,15 @@ export function whyUnavailable(
     sentence: `${what}. This costs no attempts.`,
     action: `${fix}. The ${terms.relay} then ${terms.publishes} everything automatically, in order.`,
   })
+  const owner = `${terms.relay} ${line?.owner?.relay ?? ''}`
   if (trouble?.database !== undefined)
     return answer(
-      `The database fails when the ${terms.relay} ${line?.owner?.relay ?? ''} tries to ${activities[trouble.database]}: ${trouble.cause?.replace(/\.$/, '') ?? ''}`,
+      `${databaseFails(owner, trouble.database)}: ${trouble.cause?.replace(/\.$/, '') ?? ''}`,
       fixDatabase(trouble.database),
     )
   // Without a cause it is connecting for the first time.
   if (publisher !== 'ready' && typeof publisherCause === 'string')
-    return answer(`The ${terms.relay} ${line?.owner?.relay ?? ''} ${terms.noConnection}: ${publisherCause}`)
+    return answer(`The ${owner} ${terms.noConnection}: ${publisherCause}`)
   const mine =
     down.find(({ lanes }) => lanes?.includes(event.lane)) ?? down.find((each) => seemsToWait(event, line, each, atMs))
   if (mine === undefined) return undefined
