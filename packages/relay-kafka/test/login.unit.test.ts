@@ -20,8 +20,16 @@ it('the advice to leave the login out comes only if no login has succeeded yet',
 
 it('a function for the brokers that never answers does not keep a publisher from trying again', async () => {
   const publisher = kafkaPublisher({
-    config: { brokers: () => new Promise(() => undefined), authenticationTimeout: 20 },
+    config: { brokers: () => new Promise(() => undefined), authenticationTimeout: 200 },
+    connectTimeoutMs: 100,
   })
-  await expect(publisher.connect(soon())).rejects.toThrow('did not answer within 20 ms')
+  await expect(publisher.connect(soon())).rejects.toThrow('gave no usable connection within 100 ms')
+  await publisher.close()
+})
+
+it('a function for the brokers has all the time for connecting, even if authenticationTimeout is shorter', async () => {
+  const brokers = () => new Promise<never>((_, reject) => setTimeout(reject, 50, new Error('the registry is empty')))
+  const publisher = kafkaPublisher({ config: { brokers, authenticationTimeout: 1 } })
+  await expect(publisher.connect(soon())).rejects.toThrow('the registry is empty')
   await publisher.close()
 })

@@ -27,7 +27,11 @@ export const lookUpRetry = { retries: 2, initialRetryTime: 50, maxRetryTime: 200
 const keepAliveMs = 60_000
 
 /** Opens no connection yet. */
-export function createClient(config: KafkaConfig, requestTimeoutMs: number): Client {
+export function createClient(
+  config: KafkaConfig,
+  requestTimeoutMs: number,
+  connectMs: number = requestTimeoutMs,
+): Client {
   stopIdleTimer()
   const { brokers } = config
   const listed = Array.isArray(brokers) ? brokers : []
@@ -38,9 +42,9 @@ export function createClient(config: KafkaConfig, requestTimeoutMs: number): Cli
     // kafkajs writes every failed attempt to the console. To see these, set a level or a creator.
     ...(config.logCreator === undefined ? { logLevel: logLevel.NOTHING } : {}),
     ...sortedConfig(config).passed(),
-    ...saslOf(config),
+    ...saslOf(config, connectMs),
     // kafkajs starts with the first of the list, and keeps trying it even if it never answers.
-    brokers: Array.isArray(brokers) ? shuffled(brokers) : () => inTime(config, brokers),
+    brokers: Array.isArray(brokers) ? shuffled(brokers) : () => inTime(config, connectMs, brokers),
     socketFactory: sockets.factory,
     requestTimeout: requestTimeoutMs,
     enforceRequestTimeout: true,

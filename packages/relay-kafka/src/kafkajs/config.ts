@@ -69,27 +69,31 @@ interface Providers {
 }
 
 /** kafkajs passes on the error of a function for credentials as if the connection had failed. */
-export function saslOf(config: KafkaConfig): Pick<KafkaConfig, 'sasl'> {
+export function saslOf(config: KafkaConfig, connectMs = 0): Pick<KafkaConfig, 'sasl'> {
   const { sasl } = config
   const { oauthBearerProvider: token, authenticationProvider: custom } = Object(sasl) as Providers
   const option = token === undefined ? 'authenticationProvider' : 'oauthBearerProvider'
   const named: Providers = {}
   if (typeof token === 'function')
-    named.oauthBearerProvider = naming(option, () => inTime(config, () => token.call(sasl)))
+    named.oauthBearerProvider = naming(option, () => inTime(config, connectMs, () => token.call(sasl)))
   // kafkajs prefers this one, and adds it to an object that a client of the application has used.
   if (typeof custom === 'function')
     named.authenticationProvider = (args) => ({
       authenticate: naming(option, () =>
-        inTime(config, () => syncResult('it', custom.call(sasl, args)).authenticate()),
+        inTime(config, connectMs, () => syncResult('it', custom.call(sasl, args)).authenticate()),
       ),
     })
   return sasl === undefined || Object.keys(named).length === 0 ? {} : { sasl: { ...copyOf(sasl), ...named } }
 }
 
-/** kafkajs waits forever for a function of the user, and a session cannot end, or be replaced, while its client waits. */
-export function inTime<T>({ authenticationTimeout = 10_000 }: KafkaConfig, call: () => T | Promise<T>): Promise<T> {
-  const message = `it did not answer within ${authenticationTimeout} ms (config.authenticationTimeout)`
-  return withDeadline({ ms: authenticationTimeout, message }, async () => call())
+/**
+ * kafkajs waits forever for a function of the user, and a session cannot end, or be replaced, while its client waits. The deadline is
+ * never shorter than `connectMs`, the time that the caller allows for connecting, so it fails no function that answers within that time.
+ */
+export function inTime<T>(config: KafkaConfig, connectMs: number, call: () => T | Promise<T>): Promise<T> {
+  const ms = Math.max(config.authenticationTimeout ?? 10_000, connectMs)
+  const message = `it did not answer within ${ms} ms. If it needs longer, raise config.authenticationTimeout`
+  return withDeadline({ ms, message }, async () => call())
 }
 
 function naming<T>(option: string, call: () => Promise<T>): () => Promise<T> {
