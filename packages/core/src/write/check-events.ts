@@ -18,7 +18,17 @@ export async function checkEvents(
 ): Promise<NewEvent[]> {
   if (registry === undefined) return checkPlainEvents(inputs, limits)
   const outcomes: CheckedEvent[] = []
-  for (const input of inputs) outcomes.push(await checkTyped(input, limits, registry))
+  const written: unknown[] = []
+  // Nothing is awaited here unless a schema is asynchronous, so every payload is encoded before the caller can change it.
+  for (const input of inputs) {
+    const typing = typeEvent(input, registry)
+    const typed = typing instanceof Promise ? await typing : typing
+    outcomes.push('problems' in typed ? typed : checkEvent(typed.input, limits))
+    written.push('problems' in typed ? undefined : typed.input.payload)
+  }
+  for (const [index, checked] of outcomes.entries())
+    if ('event' in checked)
+      outcomes[index] = (await readBack(checked.event, written[index], registry, limits)) ?? checked
   return allOrNone(outcomes)
 }
 
@@ -46,11 +56,3 @@ function allOrNone(outcomes: readonly CheckedEvent[]): NewEvent[] {
 }
 
 type CheckedEvent = { readonly event: NewEvent } | { readonly problems: readonly Problem[]; readonly cause?: unknown }
-
-async function checkTyped(input: EventInput, limits: EventLimits, registry: EventRegistry): Promise<CheckedEvent> {
-  const typed = await typeEvent(input, registry)
-  if ('problems' in typed) return typed
-  const checked = checkEvent(typed.input, limits)
-  if ('problems' in checked) return checked
-  return (await readBack(checked.event, typed.input.payload, registry, limits)) ?? checked
-}

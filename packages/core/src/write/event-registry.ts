@@ -23,7 +23,10 @@ export interface EventDefinition<Schema extends StandardSchema = StandardSchema,
    * argument of `defineEvents`, or else the name of the type.
    */
   readonly topic?: string
-  /** The schema that validates the payload. It can be any Standard Schema, such as zod, valibot or arktype, and may be asynchronous. */
+  /**
+   * The schema that validates the payload. It can be any Standard Schema, such as zod, valibot or arktype, and may be asynchronous.
+   * With an asynchronous schema, leave the payloads of a call unchanged until `enqueue` has resolved.
+   */
   readonly schema: Schema
   /**
    * Returns the key of an event from its validated payload, as a string or a whole number: `(order) => order.id`. Return null

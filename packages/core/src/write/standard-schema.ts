@@ -35,14 +35,18 @@ export type Validation =
   | { readonly kind: 'invalid'; readonly problems: readonly Problem[] }
   | { readonly kind: 'threw'; readonly cause: unknown }
 
-/** Validates a payload, also with an asynchronous schema. Never rejects. */
-export async function validate(schema: StandardSchema, payload: unknown): Promise<Validation> {
+/** Validates a payload. It returns a promise only if the schema does, and never throws or rejects. */
+export function validate(schema: StandardSchema, payload: unknown): Validation | Promise<Validation> {
+  const threw = (cause: unknown): Validation => ({ kind: 'threw', cause })
+  const judge = (result: StandardResult<unknown>): Validation =>
+    result.issues === undefined
+      ? { kind: 'valid', value: result.value }
+      : { kind: 'invalid', problems: Array.from(result.issues, (issue) => toProblem(issue, payload)) }
   try {
-    const result = await awaited('The schema', schema['~standard'].validate(payload))
-    if (result.issues === undefined) return { kind: 'valid', value: result.value }
-    return { kind: 'invalid', problems: Array.from(result.issues, (issue) => toProblem(issue, payload)) }
+    const result = awaited('The schema', schema['~standard'].validate(payload))
+    return result instanceof Promise ? result.then(judge).catch(threw) : judge(result)
   } catch (cause) {
-    return { kind: 'threw', cause }
+    return threw(cause)
   }
 }
 

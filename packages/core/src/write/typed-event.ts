@@ -9,7 +9,7 @@ import {
   readPayload,
   textOf,
 } from './event-registry.ts'
-import { type InputOf, type StandardSchema, validate } from './standard-schema.ts'
+import { type InputOf, type StandardSchema, validate, type Validation } from './standard-schema.ts'
 import { awaited, syncResult } from '../kit/user-functions.ts'
 import type { NewEvent } from './insert-events.sql.ts'
 import { type EncodedPayload, encodePayload } from './payload.ts'
@@ -43,11 +43,10 @@ interface Refusal {
   readonly cause?: unknown
 }
 
-/** An event with topic and key from the registry, and the payload that the schema returns. No I/O. */
-export async function typeEvent(
-  input: Partial<EventInput>,
-  registry: EventRegistry,
-): Promise<Refusal | { readonly input: EventInput }> {
+type Typed = Refusal | { readonly input: EventInput }
+
+/** An event with topic and key from the registry, and the payload that the schema returns. It is a promise only if the schema is asynchronous. */
+export function typeEvent(input: Partial<EventInput>, registry: EventRegistry): Typed | Promise<Typed> {
   if (typeof input !== 'object' || (input as unknown) === null) return refused('', 'must be an object')
   const name = nameIn(registry, input.type, input.topic)
   const definition = name === undefined ? undefined : registry.definitions[name]
@@ -58,12 +57,15 @@ export async function typeEvent(
   const topic = input.topic ?? definition.topic ?? name
   if (definition.topic !== undefined && topic !== definition.topic)
     return refused('/topic', `must be left out: ${name} goes to ${definition.topic}`)
-  const validation = await validate(definition.schema, input.payload)
-  if (validation.kind === 'invalid') return { problems: validation.problems }
-  if (validation.kind === 'threw') return threw('/payload', `the schema of ${name}`, validation.cause)
-  const payload = validation.value
-  const found = keyOf(definition, name, payload, input.key)
-  return 'problems' in found ? found : { input: { ...input, topic, payload, ...found } }
+  const complete = (validation: Validation): Typed => {
+    if (validation.kind === 'invalid') return { problems: validation.problems }
+    if (validation.kind === 'threw') return threw('/payload', `the schema of ${name}`, validation.cause)
+    const payload = validation.value
+    const found = keyOf(definition, name, payload, input.key)
+    return 'problems' in found ? found : { input: { ...input, topic, payload, ...found } }
+  }
+  const validation = validate(definition.schema, input.payload)
+  return validation instanceof Promise ? validation.then(complete) : complete(validation)
 }
 
 function keyOf(

@@ -280,3 +280,14 @@ describe('a key function', () => {
     ).toBe('')
   })
 })
+
+it('stores each payload as it was at the call, even if the caller changes it before it awaits the result', async () => {
+  const schema = z.object({ id: z.string(), step: z.number(), details: z.unknown() })
+  const registry = defineEvents({ changed: { schema, key: ({ id }) => id } })
+  const payload = { id: 'order-1', step: 1, details: { step: 1 } }
+  const input = { type: 'changed', payload } as EventInput
+  const checking = checkEvents([input, input], limits, registry)
+  payload.step = payload.details.step = 2
+  const stored = (await checking).map((event) => Buffer.from(event.payload ?? []).toString())
+  expect(stored).toEqual(Array(2).fill('{"id":"order-1","step":1,"details":{"step":1}}'))
+})
