@@ -84,7 +84,7 @@ function titlesOf(turns: Turns): string[] {
 
 function tableOf(title: string, turns: Turns): Table {
   function cell(values: readonly Values[string][]): string {
-    if (!values.every((value) => typeof value === 'number')) return values.join()
+    if (!values.every((value) => typeof value === 'number')) return [...new Set(values)].join()
     const { least, most } = spreadOf(values)
     return [...new Set([rounded(least), rounded(most)])].join(' to ')
   }

@@ -49,10 +49,12 @@ async function measureDrain(shop: Shop, relay: RelayProcess): Promise<Values> {
   await pause(tailMs)
   const { relaySeconds, cpuSeconds } = await readCost()
   const ms = (arrivals.times.at(-1) ?? Number.NaN) - (arrivals.times[warmUp - 1] ?? Number.NaN)
+  // A small backlog arrives in so few batches that most of it is there before the measurement begins.
+  const measured = (value: number): number | string => (arrived > events / 2 ? 'too few --rows' : value)
   return {
-    'events a second': (1000 * (events - warmUp)) / ms,
-    "relay's CPU µs for an event": (1e6 * relaySeconds) / (events - arrived),
-    "PostgreSQL's CPU µs for an event": (1e6 * cpuSeconds) / (events - arrived),
+    'events a second': measured((1000 * (events - warmUp)) / ms),
+    "relay's CPU µs for an event": measured((1e6 * relaySeconds) / (events - arrived)),
+    "PostgreSQL's CPU µs for an event": measured((1e6 * cpuSeconds) / (events - arrived)),
     "relay's most memory in MB": await megabytesOf(relay, 'VmHWM'),
   }
 }
