@@ -136,7 +136,7 @@ async function metricsOf(
   return createMetrics(client, schema, (error) => {
     const cause = messageOf(error)
     log.write(
-      entry('warn', `cannot read the backlog for the metrics: ${cause}. The next sample tries again`, { cause }),
+      entry('warn', `cannot read the backlog for the metrics, and tries again at the next sample: ${cause}`, { cause }),
     )
   })
 }
