@@ -160,7 +160,7 @@ describe('probes', () => {
     expect(await asked.answers.metrics.text()).toContain('outbox_slots_owned{')
     expect([asked.answers.post.status, asked.answers.post.headers.get('allow')]).toEqual([405, 'GET, HEAD'])
     expect(asked.answers.other.status).toBe(404)
-    expect(asked.stderr).toMatch(/warn {2}own is unavailable: ECONNREFUSED broker\. Its events wait/)
+    expect(asked.stderr).toMatch(/warn {2}own is unavailable: Error: ECONNREFUSED broker\. Its events wait/)
   })
 
   /** Asks while the relay runs in this process, then interrupts it. */
