@@ -31,6 +31,16 @@ export function within<T>(work: T | PromiseLike<T>, ms: number): Promise<{ reado
   }).finally(() => clearTimeout(timer))
 }
 
+/** Returns a function that runs work one at a time, in the order of its calls. A failure does not stop the later work. */
+export function createTurns(): <T>(work: () => Promise<T>) => Promise<T> {
+  let last: Promise<unknown> = Promise.resolve()
+  return (work) => {
+    const done = last.then(work)
+    last = done.catch(noop)
+    return done
+  }
+}
+
 /** Calls `check` every `ms` until `work` has settled, or until `check` returns false. */
 export function checkWhilePending(work: Promise<unknown>, ms: number, check: () => boolean): void {
   const timer = setInterval(() => {

@@ -42,7 +42,8 @@ export function createSessions(
   { onWakeUp, onSlotsFreed }: { readonly onWakeUp: (wakeUp: WakeUp) => void; readonly onSlotsFreed: () => void },
 ): Sessions {
   const isAlone = ofMany === undefined
-  const open = (more: Partial<Borrower> = {}): Session => new Session({ client, timeoutMs, ...more }, ofMany)
+  const open = (more: Partial<Borrower> = {}): Session =>
+    new Session({ client, timeoutMs, option: 'statementTimeoutMs', ...more }, ofMany)
   function onNotification(channel: string, payload?: string): void {
     if (channel === names.channel) onWakeUp(readWakeUp(payload))
     else if (channel === names.slotsChannel) onSlotsFreed()
@@ -53,9 +54,9 @@ export function createSessions(
     return { read, settle: read, lease: read, load: read }
   const lease = open({
     // A renewal that takes longer than half a lease would come too late.
-    timeoutMs: Math.min(timeoutMs, leaseMs / 2),
+    ...(leaseMs / 2 <= timeoutMs && { timeoutMs: leaseMs / 2, option: 'leaseMs' }),
     // The heartbeat that reads the slots also registers the new process, before others consider this relay dead.
-    lease: isAlone ? { onEnd: onSlotsFreed } : undefined,
+    lease: { onEnd: isAlone ? onSlotsFreed : undefined },
   })
   return { read, settle: open(), lease, load: open() }
 }

@@ -29,6 +29,7 @@ import type { RateBudget } from './schedule/rate-budget.ts'
 import { Scheduler } from './schedule/scheduler.ts'
 import { waitingFor } from './schedule/waiting-for.ts'
 import { createSessions, type Sessions } from './sessions.ts'
+import { Slowness } from './slowness.ts'
 import { type JudgingRules, judgingRulesOf } from './settle/decide-outcome.ts'
 import { createPurger, type Purger } from './settle/purger.ts'
 import { Settler, type SettlerOptions } from './settle/settler.ts'
@@ -114,6 +115,10 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
   const purger = createPurger({ ...common, settings, session: sessions.load })
   const trouble = options.demand === undefined ? new TroubleAlarm(common) : undefined
   const emitAndNote = trouble === undefined ? emit : watchSessions(sessions, trouble, emit)
+  const slowness = new Slowness(emit)
+  sessions.settle.onAnswer = (ms) => slowness.note('commit', ms, performance.now())
+  if (sessions.lease !== sessions.settle)
+    sessions.lease.onAnswer = (ms) => slowness.note('answer', ms, performance.now())
   const lease = new Lease({
     ...common,
     session: sessions.lease,
@@ -123,10 +128,14 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     trouble,
     purger,
     inFlight: scheduler.inFlight,
-    state: () => ({ ...stateOf(options, { scheduler, link, trouble }), pool: reportPool(options.client) }),
+    state: () => ({
+      ...stateOf(options, { scheduler, link, trouble }),
+      pool: reportPool(options.client),
+      slow: slowness.report(performance.now(), sessions.settle.sentAt),
+    }),
     rules: rules.lease,
   })
-  const suspects = new Suspects({ ...common, session: sessions.lease, lease, slots, isolation })
+  const suspects = new Suspects({ ...common, lease, slots, isolation })
   const checkServer = (): Promise<void> => checkSchema(sessions.read)
   const reader = new Reader({
     ...common,
@@ -146,7 +155,7 @@ export function createStages(options: StageOptions, events: StageEvents): Stages
     reader,
     scheduler,
     validate: withoutPromise(`validate of ${publisher.name}`, (event) => publisher.validate?.(event), undefined),
-    load: createPayloadLoader({ session: sessions.load, names, ahead, emit: emitAndNote }),
+    load: createPayloadLoader({ ...common, session: sessions.load, ahead, emit: emitAndNote }),
   })
   const retryRules = judgingRulesOf(settings)
   const settler = new Settler({

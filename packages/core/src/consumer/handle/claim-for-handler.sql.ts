@@ -103,10 +103,16 @@ export const endedState = '34000'
 /** Succeeds as long as the session and its transaction are usable. */
 export const probeStatement: Statement = { text: 'select 1', values: [] }
 
-/** Ends the session of a claim, given a row of its answer, if it still runs that transaction. */
-export function endClaimStatement(claimed: readonly unknown[]): Statement {
-  const text =
-    'select pg_terminate_backend(pid) from pg_stat_activity where backend_xid::text = $1::text and pid = $2::int'
+/**
+ * Ends the session of a claim, given a row of its answer, if it still runs that transaction.
+ *
+ * A commit that waits for the disk or a standby must not be ended, because it would become visible although a failover can lose it. So
+ * after a COMMIT, the session must evidently wait for something else: for its client, for a lock or a sleep in a deferred trigger, or
+ * for a worker of Citus.
+ */
+export function endClaimStatement(claimed: readonly unknown[], stage: 'before commit' | 'committing'): Statement {
+  const isStuck = stage === 'committing' ? ` and wait_event_type in ('Client', 'Lock', 'Timeout', 'Extension')` : ''
+  const text = `select pg_terminate_backend(pid) from pg_stat_activity where backend_xid::text = $1::text and pid = $2::int${isStuck}`
   return { text, values: claimed.slice(-2) }
 }
 

@@ -1,6 +1,8 @@
 import type { HandlerSet } from '../../contract/handler-set.ts'
 import type { PositionSpan, ReceivedMessage } from '../../contract/receiver.ts'
+import { mostBatchBytes, splitBySize } from '../../kit/split-by-size.ts'
 import { rawSize } from '../../kit/adapter/raw-message.ts'
+import { Portion } from '../../postgres/connection/portion.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { sqlState } from '../../postgres/connection/sql-state.ts'
 import { maxPurge } from '../../postgres/retention/purge.sql.ts'
@@ -14,7 +16,6 @@ import { judgeDuplicate } from './false-duplicates.ts'
 import { asDamage, asUnreadable } from './held-row.ts'
 import { countBacklogStatement, readNumber } from './inbox-state.sql.ts'
 import { evidenceOfMessages, storeLateEvents } from './late/place-late-events.ts'
-import { splitBySize } from './message-size.ts'
 import { MessageReader, type ReadMessage } from './read-message.ts'
 import { startsOf } from './positions/batch-positions.ts'
 import { advanceStatement, type GroupSpans, readSpanCheck, type SpanCheck } from './positions/positions.sql.ts'
@@ -32,6 +33,8 @@ import { mostUnreadable, UnreadableMessages } from './unreadable-messages.ts'
 
 export interface InboxWriterOptions {
   readonly session: Session
+  /** The deadline of the session, in ms. */
+  readonly timeoutMs: number
   readonly names: Names
   readonly settings: ConsumerSettings
   readonly handlers: HandlerSet
@@ -89,12 +92,14 @@ export class InboxWriter {
     'withSpans' | 'withRecord' | 'withoutRecord',
     ReturnType<typeof storeEventsStatement>
   >
+  readonly #portion: Portion
   #backlog = { events: 0, countedAt: -Infinity }
   #forgetAt: number
 
   constructor(options: InboxWriterOptions) {
     const { session, names, settings, handlers, notices } = options
     this.#options = options
+    this.#portion = new Portion(options.timeoutMs)
     this.#reader = new MessageReader(settings, handlers)
     this.#unreadable = new UnreadableMessages(session, names, notices.inform, this.#reader)
     const rules = {
@@ -122,7 +127,7 @@ export class InboxWriter {
     const problem = problems.includes(undefined) ? undefined : problems[0]
     let added = 0
     const progress: WriteProgress = { spans, messages: messages.length }
-    for (const batch of splitBySize(entries, problem === undefined ? mostRows : mostUnreadable, sizeOf)) {
+    for (const batch of this.#split(entries, problem === undefined ? mostRows : mostUnreadable)) {
       if (problem !== undefined) await this.#unreadable.requireRoom(problem)
       added += await this.#insertOrHalve(batch, progress)
     }
@@ -152,7 +157,7 @@ export class InboxWriter {
     await this.#unreadable.readAgain(async (messages) => {
       const entries = messages.map((message) => ({ message }))
       const readable = entries.filter(({ message }) => message.kind !== 'unreadable')
-      await this.#insertEach(splitBySize(readable, mostRows, sizeOf))
+      await this.#insertEach(this.#split(readable))
       return entries.map(problemOf)
     })
   }
@@ -202,6 +207,10 @@ export class InboxWriter {
     if (readPurgedInbox(rows) === maxPurge) this.#forgetAt = 0
   }
 
+  #split(entries: readonly Entry[], rows = mostRows): Entry[][] {
+    return splitBySize(entries, this.#portion.of(rows), sizeOf, this.#portion.of(mostBatchBytes))
+  }
+
   /** This method and those below it resolve with the number of new rows. */
   async #insertEach(batches: readonly (readonly Entry[])[], progress?: WriteProgress): Promise<number> {
     let added = 0
@@ -236,7 +245,7 @@ export class InboxWriter {
     for (let conflicts = 0; ; conflicts++) {
       try {
         const stored = await record.using((access) =>
-          this.#store(rows, access, this.#groupSpansOf(spans, access, progress.server)),
+          this.#portion.watch(this.#store(rows, access, this.#groupSpansOf(spans, access, progress.server))),
         )
         if (stored.check !== undefined) requireNoGap(this.#gapsOf(spans, stored.check))
         progress.server ??= stored.check?.server
@@ -279,7 +288,7 @@ export class InboxWriter {
       entry.message = held
       toHold.push(entry)
     }
-    return this.#insertEach(splitBySize(toHold, mostRows, sizeOf), progress)
+    return this.#insertEach(this.#split(toHold), progress)
   }
 }
 

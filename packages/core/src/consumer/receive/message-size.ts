@@ -28,28 +28,3 @@ export function payloadProblem(bytes: number): string | undefined {
   if (bytes <= mostBytes) return undefined
   return `Its payload is too large: it has ${bytes} bytes, and the limit is ${mostBytes} (64 MiB)`
 }
-
-/** The most bytes that one statement carries, unless a single item is larger. */
-const mostBatchBytes = 8 * mebibyte
-
-/** Splits a list into batches for one statement each, and keeps its order. */
-export function splitBySize<T>(
-  items: readonly T[],
-  mostItems: number,
-  sizeOf: (item: T) => number,
-  batchBytes: number = mostBatchBytes,
-): T[][] {
-  const batches: T[][] = []
-  let bytes = 0
-  for (const item of items) {
-    const size = sizeOf(item)
-    const last = batches.at(-1)
-    bytes += size
-    if (last !== undefined && last.length < mostItems && bytes <= batchBytes) last.push(item)
-    else {
-      batches.push([item])
-      bytes = size
-    }
-  }
-  return batches
-}

@@ -12,7 +12,8 @@ import {
   unreadableRowsStatement,
 } from './unreadable-rows.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import { heapProblem, splitBySize } from './message-size.ts'
+import { splitBySize } from '../../kit/split-by-size.ts'
+import { heapProblem } from './message-size.ts'
 import type { MessageReader, ReadMessage } from './read-message.ts'
 
 /** An inbox that has never had an event takes this many unreadable messages. More suggest a wrong queue or a wrong `decode`. */

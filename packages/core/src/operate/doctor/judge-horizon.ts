@@ -1,4 +1,5 @@
 import { plural } from '../../kit/wording.ts'
+import { bringStandbyBack } from '../health/causes/slow-database.ts'
 import { dropSlotSql, grantStatisticsSql, rollbackPreparedSql, terminateSql } from './repair-schema.sql.ts'
 import type { HorizonHolder, HorizonHolders, ReplicationSlot } from './vacuum.sql.ts'
 import type { DiagnoseLimits } from './diagnose-options.ts'
@@ -119,7 +120,8 @@ function holds({ kind, holder, who, openMs, transactions, state, writes }: Horiz
   }
 }
 
-function fixOf({ kind, holder, state }: HorizonHolder): Found['fix'] {
+function fixOf({ kind, holder, state, waitsForStandby }: HorizonHolder): Found['fix'] {
+  if (waitsForStandby === true) return advice(`Its commit waits for a synchronous standby. ${bringStandbyBack}`)
   if (kind === 'session') return endSession(holder, state)
   if (kind === 'slot' && state === 'inactive') return dropSlot(holder)
   return advice(

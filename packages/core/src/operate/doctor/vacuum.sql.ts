@@ -57,6 +57,8 @@ export interface HorizonHolder {
   readonly state: string | null
   /** Whether it has uncommitted writes. */
   readonly writes: boolean
+  /** Whether its commit waits for a synchronous standby. */
+  readonly waitsForStandby?: boolean
 }
 
 export interface HorizonHolders {
@@ -82,15 +84,17 @@ export const horizonHoldersStatement: Statement = {
 holders as (
   select case backend_type when 'walsender' then 'standby' else 'session' end kind, pid::text holder, concat_ws(' ', usename, nullif(application_name, '')) who,
     case when application_name is distinct from 'Citus Maintenance Daemon' then xact_start end began_at,
-    greatest(age(backend_xmin), age(backend_xid)) later_transactions, state, backend_xid is not null writes
+    greatest(age(backend_xmin), age(backend_xid)) later_transactions, state, backend_xid is not null writes,
+    wait_event is not distinct from 'SyncRep' waits_for_standby
   from sessions where (backend_xmin is not null or backend_xid is not null) and backend_type <> 'autovacuum worker'
     and (datname = current_database() or backend_type = 'walsender')
-  union all select 'prepared', gid, owner, prepared, age(transaction), null, true from pg_prepared_xacts where database = current_database()
-  union all select 'slot', slot_name, coalesce(plugin, slot_type), null, age(xmin), case when active then 'active' else 'inactive' end, false
+  union all select 'prepared', gid, owner, prepared, age(transaction), null, true, false from pg_prepared_xacts where database = current_database()
+  union all select 'slot', slot_name, coalesce(plugin, slot_type), null, age(xmin), case when active then 'active' else 'inactive' end, false, false
   from pg_replication_slots where xmin is not null)
 select (select count(*) from sessions where query = '<insufficient privilege>' and datname = current_database()), current_user, coalesce((
   select jsonb_agg(jsonb_build_object('kind', kind, 'holder', holder, 'who', who, 'openMs', extract(epoch from clock_timestamp() - began_at) * 1000,
-    'transactions', coalesce(later_transactions, 0), 'state', state, 'writes', writes) order by later_transactions desc nulls last, began_at) from holders), '[]')`,
+    'transactions', coalesce(later_transactions, 0), 'state', state, 'writes', writes, 'waitsForStandby', waits_for_standby)
+    order by later_transactions desc nulls last, began_at) from holders), '[]')`,
   values: [],
 }
 

@@ -37,7 +37,7 @@ export function listRelaysStatement(names: Names): Statement {
   'startedAtMs', ${millisSql('r.started_at')}, 'live', r.expires_at > clock_timestamp(), 'leaseUntilMs', ${millisSql('r.expires_at')},
   'slots', (select count(*) from ${names.table('slots')} s where s.owner = r.id),
   'topics', (select case when bool_and(t.topic is not null) then jsonb_agg(t.topic order by t.topic) end from ${names.table('group_topics')} t where t.relay_group = r.relay_group),
-  'state', r.state - 'process' - 'pool')
+  'state', r.state - 'process' - 'pool' - 'slow')
 from ${names.table('relays')} r order by r.expires_at > clock_timestamp() desc, r.relay_group, r.started_at, r.id limit 1000`
   return { text, values: [] }
 }

@@ -1,5 +1,7 @@
 import type { EventKind } from '../../contract/handler-set.ts'
 import type { Statement } from '../../contract/sql-client.ts'
+import { standbyWaitSql } from '../../postgres/connection/session.sql.ts'
+import type { SlowReport } from '../../postgres/connection/slow-limits.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { endedSetsOf, rowSets, type RowSource, scanSql } from '../../postgres/schema/rows.sql.ts'
 import { holdsSql } from './blocked-keys.sql.ts'
@@ -15,14 +17,24 @@ export interface Milestones {
   readonly firstFailedAtMs: number | null
   /** Whether the server or the database is read-only. A setting of the operator's own role or session does not count. */
   readonly isReadOnly?: boolean
+  /** How long the oldest commit has waited for a synchronous standby. Null if none waits, or this role may not see that. */
+  readonly standbyWaitMs?: number | null
+  /** The reports of slow waits in the heartbeats of the last minute. A relay whose lease has expired since is included. */
+  readonly slowReports?: readonly SlowReport[]
 }
 
-/** Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed` or `failed_events`, at most 1,000 entries. Locks: none. */
+/**
+ * Reads the milestones. No parameters. Indexes: `published`, its last entry; `failed` or `failed_events`, at most 1,000 entries.
+ * It also reads `relays` and the sessions of the server. Locks: none.
+ */
 export function milestonesStatement(names: Names, source: RowSource = {}): Statement {
   const events = names.table('events')
   const text = `select jsonb_build_object('nowMs', ${millisSql('clock_timestamp()')},
   'isReadOnly', pg_is_in_recovery() or current_setting('default_transaction_read_only')::boolean and exists (
     select from pg_settings where name = 'default_transaction_read_only' and source not in ('user', 'database user', 'client', 'session')),
+  'standbyWaitMs', ${standbyWaitSql},
+  'slowReports', array(select state -> 'slow' from ${names.table('relays')}
+    where state -> 'slow' is not null and expires_at > clock_timestamp() - interval '1 minute'),
   'lastPublishedAtMs', (select ${millisSql('published_at')} from ${events} published
     where status = 'published' and published_at is not null order by published_at desc limit 1),
   'firstFailedAtMs', (select ${millisSql('failed_at')} from (

@@ -5,6 +5,8 @@ import { type ErrorContext, explainConnection } from './connection-errors.ts'
 export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
   /** How long connecting and the answer to each statement may take, in ms. */
   readonly timeoutMs: number
+  /** Names the option behind `timeoutMs` in the error of a missed deadline. */
+  readonly option?: string | undefined
   /** Ends every wait immediately, which rejects with the reason of the signal. */
   readonly signal?: AbortSignal | undefined
 }
@@ -15,7 +17,7 @@ export interface ConnectionOptions extends Pick<ErrorContext, 'afterOutage'> {
  */
 export interface Connection extends SqlConnection {
   /** `timeoutMs` replaces the deadline of the connection for this statement. Infinity: only the signal ends the wait. */
-  run(statement: Statement, timeoutMs?: number): Promise<RowSet>
+  run(statement: Statement, timeoutMs?: number, option?: string): Promise<RowSet>
   /** Never rejects. */
   close(): Promise<void>
 }
@@ -28,13 +30,18 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
   const { timeoutMs, signal, afterOutage } = options
   let silence: unknown
 
-  async function inTime<T>(during: ErrorContext['during'], start: () => Promise<T>, ms: number): Promise<T> {
+  async function inTime<T>(
+    during: ErrorContext['during'],
+    start: () => Promise<T>,
+    ms: number,
+    option = options.option,
+  ): Promise<T> {
     signal?.throwIfAborted()
     try {
       if (silence !== undefined) throw silence as Error
       const answer = await within(signal === undefined ? start() : orAbort(start(), signal), ms)
       if (answer !== undefined) return answer.value
-      silence = silenceError(during, ms, afterOutage)
+      silence = silenceError(during, { timeoutMs: ms, option, afterOutage })
       throw silence
     } catch (error) {
       signal?.throwIfAborted()
@@ -52,7 +59,7 @@ export async function openConnection(client: SqlConnector, options: ConnectionOp
     ...(opened.processId !== undefined && { processId: opened.processId }),
     ...(opened.onNotification && { onNotification: opened.onNotification.bind(opened) }),
     ended: opened.ended,
-    run: (statement, ms = timeoutMs) => inTime('statement', () => opened.run(statement), ms),
+    run: (statement, ms = timeoutMs, option) => inTime('statement', () => opened.run(statement), ms, option),
     close: () => close(opened),
     ...(opened.release && { release: async () => opened.release?.().catch(() => undefined) }),
   }
@@ -78,9 +85,13 @@ export async function withConnection<T>(
 class Silence extends Error {}
 
 /** The error of a wait that has reached its deadline. */
-export function silenceError(during: ErrorContext['during'], ms: number, afterOutage?: string): unknown {
+export function silenceError(
+  during: ErrorContext['during'],
+  { timeoutMs, option, afterOutage }: ConnectionOptions,
+): unknown {
   const what = during === 'login' ? 'no connection was opened or became free' : 'it did not answer'
-  return explainConnection(new Silence(`${what} within ${String(ms)} ms`), { during, afterOutage })
+  const limit = `${String(timeoutMs)} ms${option === undefined ? '' : `, which ${option} sets`}`
+  return explainConnection(new Silence(`${what} within ${limit}`), { during, afterOutage })
 }
 
 /** Whether this error comes from `silenceError`, and not from the server or the network. */

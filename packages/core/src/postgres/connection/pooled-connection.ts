@@ -1,19 +1,28 @@
 import type { RowSet, SqlConnector, SqlSession, Statement } from '../../contract/sql-client.ts'
 import { sqlFault } from './sql-state.ts'
-import { applySettingsStatement, type ServerSettings } from './session.sql.ts'
+import { applySettingsStatement, serverLimitsStatement, type ServerSettings } from './session.sql.ts'
 import { listenStatement } from './wake.sql.ts'
-import { type Connection, openConnection } from './connection.ts'
+import { type Connection, type ConnectionOptions, openConnection } from './connection.ts'
 import { explainConnection } from './connection-errors.ts'
 import { keepsSession } from './keeps-session.ts'
 import { noteLogin } from './pool-report.ts'
 import { requireWritable } from './require-writable.ts'
 import { inTransaction } from './transaction.ts'
 
+/** The statements of one transaction. */
+export interface TransactionSession extends SqlSession {
+  /** `moreMs` extends the deadline of a statement that is expected to wait on the server. */
+  run(statement: Statement, options?: { readonly moreMs: number }): Promise<RowSet>
+}
+
+/** How long a borrower waits for each answer. */
+export type Patience = Pick<ConnectionOptions, 'timeoutMs' | 'option'>
+
 /** A connection while one borrower has it. */
 export interface Lent extends SqlSession {
   readonly processId: number | undefined
   /** `work` may run twice. Only its second transaction then commits. */
-  transaction<T>(work: (session: SqlSession) => Promise<T>): Promise<T>
+  transaction<T>(work: (session: TransactionSession) => Promise<T>): Promise<T>
 }
 
 export interface PooledConnectionOptions {
@@ -38,7 +47,9 @@ export class PooledConnection implements Lent {
   readonly #options: PooledConnectionOptions
   readonly #ended = new AbortController()
   #connection: Connection | undefined
-  #timeoutMs = 0
+  #patience: Patience = { timeoutMs: 0 }
+  /** Whether the server limits the waits of the current borrower too. */
+  #limitsServer = false
   /** Set if a single statement needs a transaction too: the statements that begin each one. */
   #prelude: readonly Statement[] | undefined
   #prepares = true
@@ -53,9 +64,10 @@ export class PooledConnection implements Lent {
     return this.#connection?.processId
   }
 
-  /** Prepares it for a borrower, whose statements may each take this long. */
-  async ready(timeoutMs: number): Promise<void> {
-    this.#timeoutMs = timeoutMs
+  /** Prepares it for a borrower. */
+  async ready(patience: Patience): Promise<void> {
+    this.#patience = patience
+    this.#limitsServer = false
     if (this.#connection !== undefined) return
     try {
       await this.#logIn()
@@ -65,16 +77,23 @@ export class PooledConnection implements Lent {
     }
   }
 
+  /** Until the next borrower comes, each statement runs in a transaction in which the server gives up waiting for a lock. */
+  limitServer(): void {
+    this.#limitsServer = true
+  }
+
   run(statement: Statement): Promise<RowSet> {
-    if (this.#prelude !== undefined) return this.transaction((session) => session.run(statement))
+    if (this.#prelude !== undefined || this.#limitsServer) return this.transaction((session) => session.run(statement))
     return this.#orUnprepared(() => this.#send(statement))
   }
 
-  transaction<T>(work: (session: SqlSession) => Promise<T>): Promise<T> {
-    const session = { run: (statement: Statement) => this.#send(statement), close: () => this.close() }
+  transaction<T>(work: (session: TransactionSession) => Promise<T>): Promise<T> {
+    const run: TransactionSession['run'] = (statement, options) => this.#send(statement, options?.moreMs)
+    const session = { run, close: () => this.close() }
     return this.#orUnprepared(() =>
       inTransaction(session, {}, async () => {
         for (const statement of this.#prelude ?? []) await session.run(statement)
+        if (this.#limitsServer) await session.run(serverLimitsStatement(this.#patience.timeoutMs))
         return work(session)
       }),
     )
@@ -105,7 +124,8 @@ export class PooledConnection implements Lent {
   async #logIn(): Promise<void> {
     const { client, settings, onNotification } = this.#options
     const { signal } = this.#ended
-    const connection = await openConnection(client, { timeoutMs: this.#timeoutMs, signal })
+    const { timeoutMs, option } = this.#patience
+    const connection = await openConnection(client, { timeoutMs, option, signal })
     this.#connection = connection
     if (signal.aborted) await connection.close()
     // The application's pool counts a broken connection as used until it is closed.
@@ -134,12 +154,13 @@ export class PooledConnection implements Lent {
     }
   }
 
-  async #send(statement: Statement): Promise<RowSet> {
+  async #send(statement: Statement, moreMs = 0): Promise<RowSet> {
+    const { timeoutMs, option } = this.#patience
     const { name, ...unnamed } = statement
     if (name !== undefined && this.#prepares) this.prepared.add(name)
     try {
       if (this.#connection === undefined) throw new TypeError('The connection is not ready.')
-      const answer = await this.#connection.run(this.#prepares ? statement : unnamed, this.#timeoutMs)
+      const answer = await this.#connection.run(this.#prepares ? statement : unnamed, timeoutMs + moreMs, option)
       this.answeredAt = performance.now()
       return answer
     } catch (error) {

@@ -27,6 +27,46 @@ export function statementTimeoutStatement(statementTimeoutMs: number): Statement
   }
 }
 
+/**
+ * A condition that is always true. Once it is evaluated, the commit of its transaction waits for neither the disk nor a standby. The
+ * setting ends with the transaction, so it reaches no other statement, also behind a pooler.
+ *
+ * A crash or a failover can lose such a commit. Use it only for what a running relay stores again by itself, such as its lease.
+ */
+export const withoutFlushSql = `(select set_config('synchronous_commit', 'off', true) is not null)`
+
+/** An expression that limits each wait for a lock until its transaction ends. A lower limit of the role or the session stays. */
+export function lockLimitSql(ms: string): string {
+  const before = `nullif(extract(epoch from current_setting('lock_timeout')::interval) * 1000, 0)`
+  return `set_config('lock_timeout', ceil(least(${ms}::float8, ${before}))::text, true)`
+}
+
+/**
+ * Makes the server give up on this transaction no later than its client does: after half of the client's deadline if it waits for a
+ * lock, and after two deadlines if the client is gone. Neither limit can end a commit.
+ *
+ * Parameters: $1 the deadline in ms. Reads no table. Locks: none.
+ */
+export function serverLimitsStatement(timeoutMs: number): Statement {
+  return {
+    text: `select ${lockLimitSql('$1::float8 / 2')},
+  set_config('idle_in_transaction_session_timeout', ceil(least($1::float8 * 2, 2147483647))::text, true)`,
+    values: [timeoutMs],
+  }
+}
+
+/**
+ * An expression for how long the oldest commit in this database has waited for a synchronous standby, in ms, or null. A role sees
+ * that only for its own sessions, unless it has `pg_read_all_stats`.
+ */
+export const standbyWaitSql = `(select floor(extract(epoch from clock_timestamp() - min(query_start)) * 1000) from pg_stat_get_activity(null)
+    where wait_event = 'SyncRep' and datid = (select oid from pg_database where datname = current_database()))`
+
+/** Reads `standbyWaitSql` on the primary. No parameters. Reads the sessions of the server. Locks: none. */
+export function standbyWaitStatement(): Statement {
+  return { text: `select ${standbyWaitSql}, ${onPrimarySql}`, values: [] }
+}
+
 /** Reads the id of the server's process for this session. No parameters. Reads no table. Locks: none. */
 export const backendPidStatement: Statement = { text: 'select pg_backend_pid()', values: [] }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { defaultRetainMs, type RelayRetention, type PurgeScope, type Wish } from './retention.ts'
 import type { Row, Statement } from '../../contract/sql-client.ts'
+import { withoutFlushSql } from '../connection/session.sql.ts'
 import { type Names, quoteLiteral } from '../schema/names.ts'
 
 /** What the database knows about retention. */
@@ -84,6 +85,9 @@ export function scopeKey({ isExcept, topics }: PurgeScope): string {
  * Parameters: $1 relay group, $2 topics or null for all, $3 retention in ms or null for the default. Locks: those rows.
  *
  * A relay for all topics also publishes those that its group named earlier, so their rows get the wish too.
+ *
+ * A registration needs these rows, so neither this statement nor `storeCursorStatement` keeps them locked until a standby has answered.
+ * A running relay stores a lost wish again.
  */
 export function storeWishStatement(names: Names, { group, topics, retainPublishedMs }: RelayRetention): Statement {
   const retentions = names.table('retentions')
@@ -91,7 +95,7 @@ export function storeWishStatement(names: Names, { group, topics, retainPublishe
     text: `insert into ${retentions} as stored (relay_group, topic, retain_ms)
 select $1::text, topic, $3::text::float8 from (
   select unnest(coalesce($2::text[], array[''])) topic union select topic from ${retentions} where relay_group = $1::text and $2::text[] is null) topics
-order by topic
+where ${withoutFlushSql} order by topic
 on conflict (relay_group, topic) do update set retain_ms = excluded.retain_ms
 where excluded.retain_ms is not null or stored.retain_ms < ${defaultMs}`,
     values: [group, topics ?? null, retainPublishedMs?.toString() ?? null],
@@ -123,7 +127,7 @@ export function storeCursorStatement(names: Names, scope: PurgeScope, to: string
   const retentions = names.table('retentions')
   return {
     text: `update ${retentions} set purged_scope = $1, purged_to = least($2::text::timestamptz, now() - interval '30 s')
-where (relay_group, topic) in (
+where ${withoutFlushSql} and (relay_group, topic) in (
   select relay_group, topic from ${retentions} where (topic = any($3::text[])) <> ($4::int = 1) for update skip locked)`,
     values: [scopeKey(scope), to, scope.topics, Number(scope.isExcept)],
   }

@@ -1,7 +1,7 @@
 import { OutboxError } from '../../contract/errors.ts'
 import type { RelaySignal } from '../../contract/signals.ts'
 import type { SqlSession } from '../../contract/sql-client.ts'
-import { within } from '../../kit/waits.ts'
+import { afterThisTurn, createTurns, within } from '../../kit/waits.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import type { EventRow } from '../read/event-row.sql.ts'
 import { readSuspected, type SuspectEntry, suspectStatement } from './slots.sql.ts'
@@ -86,10 +86,9 @@ export class Isolation {
 }
 
 export interface SuspectsOptions {
-  readonly session: SqlSession
   readonly names: Names
   readonly group: string
-  readonly lease: { readonly relay: string }
+  readonly lease: SqlSession & { readonly relay: string }
   readonly slots: SlotTable
   readonly isolation: Isolation
   readonly emit: (signal: RelaySignal) => void
@@ -98,7 +97,8 @@ export interface SuspectsOptions {
 /** Stores which event each isolated slot is publishing. */
 export class Suspects {
   readonly #options: SuspectsOptions
-  /** Entries of one turn of the event loop share a statement, because many slots may be isolated at the same time. */
+  readonly #inTurn = createTurns()
+  /** Entries share a statement until the previous statement has ended, because many slots may be isolated at the same time. */
   #next: { readonly entries: Map<number, SuspectEntry>; readonly owned: Promise<ReadonlySet<number>> } | undefined
 
   constructor(options: SuspectsOptions) {
@@ -152,12 +152,14 @@ export class Suspects {
     return (await owned).has(entry.slot)
   }
 
-  async #flush(): Promise<ReadonlySet<number>> {
-    const { session, names, group, lease } = this.#options
-    await new Promise((resolve) => setImmediate(resolve))
-    const entries = [...(this.#next?.entries.values() ?? [])]
-    this.#next = undefined
-    return readSuspected((await session.run(suspectStatement(names)(group, lease.relay, entries))).rows)
+  #flush(): Promise<ReadonlySet<number>> {
+    const { names, group, lease } = this.#options
+    return this.#inTurn(async () => {
+      await afterThisTurn()
+      const entries = [...(this.#next?.entries.values() ?? [])]
+      this.#next = undefined
+      return readSuspected((await lease.run(suspectStatement(names)(group, lease.relay, entries))).rows)
+    })
   }
 }
 

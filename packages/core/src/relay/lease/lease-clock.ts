@@ -25,6 +25,8 @@ export class LeaseClock {
   #nextBeat = 0
   #nextLook = Infinity
   #isHurried = false
+  /** Until this time, heartbeats name no process. */
+  #slowUntil = -Infinity
 
   constructor(leaseMs: number) {
     this.#leaseMs = leaseMs
@@ -45,6 +47,27 @@ export class LeaseClock {
 
   holds(now: number): boolean {
     return this.hasJoined && now < Math.min(this.#expiresAt, this.#ranAt + goneMs)
+  }
+
+  /** Whether the latest renewal is so old that the next one must go before any other statement. */
+  needsRenewal(now: number): boolean {
+    return now >= this.#expiresAt - this.#leaseMs + this.beatMs
+  }
+
+  mayNameProcess(now: number): boolean {
+    return now >= this.#slowUntil
+  }
+
+  /**
+   * Takes the times of a heartbeat or a look. A relay that has named its process must see that process again within `goneMs`, which
+   * needs two answers in that time. After a slower answer, it names none for one lease, and works as it does behind a pooler.
+   */
+  answered(asked: number, now: number): void {
+    const tookMs = now - asked
+    this.#nextLook = Math.min(this.#nextLook, this.#ranAt + goneMs - 2 * tookMs)
+    if (tookMs <= goneMs / 2) return
+    this.#slowUntil = now + this.#leaseMs
+    if (this.#ranAt < Infinity) this.hurry()
   }
 
   /** It holds nothing until it has registered and joined again. */
@@ -79,8 +102,8 @@ export class LeaseClock {
   }
 
   /** Another lease that expires before the next heartbeat is checked when it does: its owner may be dead. */
-  endBeat(otherExpiresAt: number, now: number): void {
-    this.#nextBeat = Math.min(now + this.beatMs, otherExpiresAt + afterExpiryMs)
+  endBeat(otherExpiresAt: number, sent: number): void {
+    this.#nextBeat = Math.min(sent + this.beatMs, otherExpiresAt + afterExpiryMs)
   }
 
   /**

@@ -2,13 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import { OutboxError } from '../../contract/errors.ts'
 import type { Names } from '../../postgres/schema/names.ts'
-import {
-  forgetDeadStatements,
-  overlapStatement,
-  readOverlap,
-  registerStatements,
-  registrationLock,
-} from './relays.sql.ts'
+import { overlapStatement, readOverlap, registerStatement, registrationLock } from './relays.sql.ts'
 import type { Purger } from '../settle/purger.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import { version } from './version.ts'
@@ -18,19 +12,25 @@ export interface Registration {
   readonly group: string
   readonly topics: readonly string[] | null
   readonly leaseMs: number
+  readonly statementTimeoutMs: number
   readonly purger: Pick<Purger, 'register' | 'deregistration'>
 }
 
-/** Registers this relay, in one transaction with the check that no other group serves the same topics. */
+/**
+ * Registers this relay, in one transaction with the check that no other group serves the same topics.
+ *
+ * On a slow database each answer counts. Relays that start together wait for each other's whole transaction, so that wait has a longer
+ * deadline than a heartbeat. The relay's row comes last, or its lease would be over before its first heartbeat.
+ */
 export async function registerRelay(
   session: Session,
-  { names, group, topics, leaseMs, purger }: Registration,
+  { names, group, topics, leaseMs, statementTimeoutMs, purger }: Registration,
 ): Promise<string> {
   const id = `${hostname()}:${String(process.pid)}:${randomUUID().slice(0, 8)}`
   const progress = { mayHaveCommitted: false }
   try {
     await session.transaction(async (tx) => {
-      await tx.run(registrationLock(names))
+      await tx.run(registrationLock(names, statementTimeoutMs), { moreMs: statementTimeoutMs })
       const overlap = readOverlap((await tx.run(overlapStatement(names, group, topics))).rows)
       if (overlap !== undefined) {
         throw new OutboxError(
@@ -39,9 +39,8 @@ export async function registerRelay(
         )
       }
       const relay = { id, group, host: hostname(), pid: process.pid, version }
-      for (const statement of forgetDeadStatements(names, group)) await tx.run(statement)
-      for (const statement of registerStatements(names, relay, topics, leaseMs)) await tx.run(statement)
       await purger.register((statement) => tx.run(statement))
+      await tx.run(registerStatement(names, relay, topics, leaseMs))
       progress.mayHaveCommitted = true
     })
     return id

@@ -1,5 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import { type KnownAnswer, unlessKnownSql } from '../../postgres/connection/known-answers.sql.ts'
+import { lockLimitSql, withoutFlushSql } from '../../postgres/connection/session.sql.ts'
 import { type Names, statementName } from '../../postgres/schema/names.ts'
 
 export interface RelayIdentity {
@@ -13,22 +14,31 @@ export interface RelayIdentity {
 /**
  * Locks the registration of relays until the transaction ends, so that two groups cannot both find a topic free.
  *
- * Parameters: $1 name of the advisory lock. Locks: that one.
+ * Parameters: $1 name of the advisory lock, $2 how long to wait for it in ms. Locks: that one.
+ *
+ * The commit waits for no standby. If a failover loses it, the next heartbeat finds no row, and the relay registers again.
  */
-export function registrationLock(names: Names): Statement {
-  return { text: `select pg_advisory_xact_lock(hashtextextended($1, 8))`, values: [`inorder:${names.schema}`] }
+export function registrationLock(names: Names, waitMs: number): Statement {
+  return {
+    text: `select pg_advisory_xact_lock(hashtextextended($1, 8)) where (select ${lockLimitSql('$2')} is not null) and ${withoutFlushSql}`,
+    values: [`inorder:${names.schema}`, waitMs],
+  }
 }
 
 /**
- * Lists topics that another group with a live relay already publishes.
+ * Lists topics that another group with a live relay already publishes. It also deletes relays that died more than a day ago, and the
+ * topics of this group unless the group has a live relay.
  *
- * Parameters: $1 relay group, $2 topics or null for all. Reads `group_topics` and `relays`. Locks: none.
+ * Parameters: $1 relay group, $2 topics or null for all. Reads `group_topics` and `relays`. Locks: the deleted rows.
  */
 export function overlapStatement(names: Names, group: string, topics: readonly string[] | null): Statement {
+  const [relays, groupTopics] = [names.table('relays'), names.table('group_topics')]
+  const isLive = `exists (select 1 from ${relays} r where r.relay_group = t.relay_group and r.expires_at > clock_timestamp())`
   return {
-    text: `select distinct t.relay_group, coalesce(t.topic, 'all topics') from ${names.table('group_topics')} t
-where t.relay_group <> $1 and ($2::text[] is null or t.topic is null or t.topic = any($2::text[]))
-  and exists (select 1 from ${names.table('relays')} r where r.relay_group = t.relay_group and r.expires_at > clock_timestamp())`,
+    text: `with forgotten_relays as (delete from ${relays} where expires_at < clock_timestamp() - interval '1 day'),
+forgotten_topics as (delete from ${groupTopics} t where t.relay_group = $1 and not ${isLive})
+select distinct t.relay_group, coalesce(t.topic, 'all topics') from ${groupTopics} t
+where t.relay_group <> $1 and ($2::text[] is null or t.topic is null or t.topic = any($2::text[])) and ${isLive}`,
     values: [group, topics],
   }
 }
@@ -39,44 +49,25 @@ export function readOverlap(rows: readonly Row[]): { group: string; topic: strin
 }
 
 /**
- * Deletes relays that died more than a day ago, and the topics of the group unless it has a live relay.
+ * Inserts the relay, the topics of its group and the 256 slots of its group. The relay's first lease begins with this statement.
  *
- * Parameters: $1 relay group, in the second statement. Locks: the deleted rows.
+ * Parameters: $1 to $5 the relay, $6 the lease in ms, $7 the topics. Locks: the new rows.
  */
-export function forgetDeadStatements(names: Names, group: string): readonly Statement[] {
-  const relays = names.table('relays')
-  return [
-    { text: `delete from ${relays} where expires_at < clock_timestamp() - interval '1 day'`, values: [] },
-    {
-      text: `delete from ${names.table('group_topics')} where relay_group = $1
-  and not exists (select 1 from ${relays} r where r.relay_group = $1 and r.expires_at > clock_timestamp())`,
-      values: [group],
-    },
-  ]
-}
-
-/** Inserts the relay, the topics of its group and the 256 slots of its group. Locks: the new rows. */
-export function registerStatements(
+export function registerStatement(
   names: Names,
   relay: RelayIdentity,
   topics: readonly string[] | null,
   leaseMs: number,
-): readonly Statement[] {
-  return [
-    {
-      text: `insert into ${names.table('relays')} (id, relay_group, host, pid, version, expires_at)
-values ($1, $2, $3, $4, $5, clock_timestamp() + $6::float8 * interval '1 ms')`,
-      values: [relay.id, relay.group, relay.host, relay.pid, relay.version, leaseMs],
-    },
-    {
-      text: `insert into ${names.table('group_topics')} (relay_group, topic) select $1, topic from unnest($2::text[]) topic on conflict do nothing`,
-      values: [relay.group, topics ?? [null]],
-    },
-    {
-      text: `insert into ${names.table('slots')} (relay_group, slot) select $1, slot from generate_series(0, 255) slot on conflict do nothing`,
-      values: [relay.group],
-    },
-  ]
+): Statement {
+  return {
+    text: `with new_topics as (
+  insert into ${names.table('group_topics')} (relay_group, topic) select $2::text, topic from unnest($7::text[]) topic on conflict do nothing),
+new_slots as (
+  insert into ${names.table('slots')} (relay_group, slot) select $2::text, slot from generate_series(0, 255) slot on conflict do nothing)
+insert into ${names.table('relays')} (id, relay_group, host, pid, version, expires_at)
+values ($1, $2::text, $3, $4, $5, clock_timestamp() + $6::float8 * interval '1 ms')`,
+    values: [relay.id, relay.group, relay.host, relay.pid, relay.version, leaseMs, topics ?? [null]],
+  }
 }
 
 /**
@@ -90,7 +81,7 @@ export function deregisterStatement(names: Names, relay: string, restoreWishSql?
   return {
     text: `with released as (update ${names.table('slots')} set owner = null, released_at = clock_timestamp(),
   crashes = case when suspicions = '{}' then 0 else crashes end where owner = $1)${restored}
-delete from ${names.table('relays')} where id = $1`,
+delete from ${names.table('relays')} where ${withoutFlushSql} and id = $1`,
     values: [relay],
   }
 }
@@ -130,7 +121,8 @@ export function readNotedProcesses(rows: readonly Row[], known: KnownAnswer): No
 /** Ends the lease of a dead relay, unless it has noted another process since. $1 relay, $2 process. Locks: its row. */
 export function endLeaseStatement(names: Names, { relay, process }: NotedProcess): Statement {
   return {
-    text: `update ${names.table('relays')} set expires_at = clock_timestamp() where id = $1 and state->>'process' = $2 and expires_at > clock_timestamp()`,
+    text: `update ${names.table('relays')} set expires_at = clock_timestamp()
+where id = $1 and state->>'process' = $2 and expires_at > clock_timestamp() and ${withoutFlushSql}`,
     values: [relay, process],
   }
 }

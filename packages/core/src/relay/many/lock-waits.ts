@@ -151,13 +151,13 @@ export function createLockWaits(client: SqlConnector, pool: Lender, onChange: ()
   async function retry<T>(
     names: Names,
     statement: Statement,
-    { closed, timeoutMs }: Borrower,
+    { closed, timeoutMs, option }: Borrower,
     send: () => Promise<Attempt<T>>,
   ): Promise<T> {
     const endsAt = performance.now() + timeoutMs
     for (;;) {
       const leftMs = endsAt - performance.now()
-      if (leftMs <= 0) throw silenceError('statement', timeoutMs)
+      if (leftMs <= 0) throw silenceError('statement', { timeoutMs, option })
       const mustWait = !closed.aborted && (blocks(names, statement) || timeoutsOf(names, statement) > 0)
       const isRetry = mustWait && (await wait(names, statement, closed, leftMs))
       const result = await send().catch((error: unknown) => {

@@ -1,7 +1,6 @@
 import type { Row, Statement } from '../../contract/sql-client.ts'
 import type { TableName } from '../../postgres/schema/names.ts'
 import { relayAccesses } from '../start/schema-access.sql.ts'
-import { notifyStatement } from '../../postgres/connection/wake.sql.ts'
 
 /**
  * Lists the tables of this database for which a relay would wait. A lock that is not granted yet counts, because later
@@ -31,7 +30,7 @@ export function readLockedTables(rows: readonly Row[]): Map<string, TableName[]>
   return locked
 }
 
-/** Whether the caller prefers an error to a wait for a lock: the statement sets its own timeout, or is only a hint. */
+/** Whether the caller prefers an error to a wait for a lock, which it shows by setting its own timeout. */
 export function expectsLockTimeout({ text }: Statement): boolean {
-  return text.includes(`set_config('lock_timeout'`) || text === notifyStatement('').text
+  return text.includes(`set_config('lock_timeout'`)
 }

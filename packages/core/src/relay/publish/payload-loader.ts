@@ -1,5 +1,7 @@
 import type { RelaySignal } from '../../contract/signals.ts'
+import type { Row } from '../../contract/sql-client.ts'
 import { coalesce } from '../../kit/coalesce.ts'
+import { splitBySize } from '../../kit/split-by-size.ts'
 import {
   bytesOfRows,
   type EventRow,
@@ -8,6 +10,7 @@ import {
   readPayloads,
 } from '../read/event-row.sql.ts'
 import type { Names } from '../../postgres/schema/names.ts'
+import { Portion } from '../../postgres/connection/portion.ts'
 import type { Session } from '../../postgres/connection/session.ts'
 import type { Batch } from '../schedule/in-flight.ts'
 import type { PayloadsAhead, WantedRows } from './payloads-ahead.ts'
@@ -17,6 +20,8 @@ export type LoadPayloads = (rows: readonly EventRow[], batch: Batch) => Promise<
 
 export interface PayloadLoaderOptions {
   readonly session: Session
+  readonly statementTimeoutMs: number
+  readonly batchBytes: number
   readonly names: Names
   readonly ahead: PayloadsAhead
   readonly emit: (signal: RelaySignal) => void
@@ -32,14 +37,20 @@ const worthwhileBytes = 256 * 1024
  * All loads of a relay use one connection, so their number must follow their bytes, and not the number of keys or publish calls.
  * Calls that wait at the same time therefore share a statement, and a small statement also loads what the next calls will need.
  */
-export function createPayloadLoader({ session, names, ahead, emit }: PayloadLoaderOptions): LoadPayloads {
+export function createPayloadLoader(options: PayloadLoaderOptions): LoadPayloads {
+  const { session, statementTimeoutMs, batchBytes, names, ahead, emit } = options
+  const portion = new Portion(statementTimeoutMs)
   const statement = loadPayloadsStatement(names)
   // A stop closes the session, which ends the loads that still wait.
   const { signal: never } = new AbortController()
 
   async function load(rows: readonly EventRow[]): Promise<Payloads | undefined> {
     try {
-      const payloads = readPayloads((await session.run(statement(rows.map(({ id }) => id)))).rows)
+      const mostBytes = portion.of(Math.max(batchBytes, mostSharedBytes))
+      const answers: Row[] = []
+      for (const part of splitBySize(rows, Infinity, ({ size }) => size ?? 0, mostBytes))
+        answers.push(...(await portion.watch(session.run(statement(part.map(({ id }) => id))))).rows)
+      const payloads = readPayloads(answers)
       emit({ kind: 'database', use: 'load', ok: true, cause: undefined })
       return payloads
     } catch (cause) {

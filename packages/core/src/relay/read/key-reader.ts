@@ -14,6 +14,7 @@ import {
   type Swept,
 } from './read-keys.sql.ts'
 import { KnownAnswers } from '../../postgres/connection/known-answers.sql.ts'
+import { Portion } from '../../postgres/connection/portion.ts'
 import type { Names } from '../../postgres/schema/names.ts'
 import { isOtherServer } from './server-name.sql.ts'
 import type { SlotTable } from '../lease/slot-table.ts'
@@ -25,6 +26,7 @@ export interface KeyReaderOptions {
   readonly session: SqlSession
   /** For what may take seconds, so that no poll waits behind it. */
   readonly slowSession: SqlSession
+  readonly statementTimeoutMs: number
   readonly names: Names
   readonly topics: readonly string[] | null
   readonly limits: Limits
@@ -49,23 +51,26 @@ export class KeyReader {
   readonly #firstEventsSql: ReturnType<typeof firstEventsStatement>
   readonly #sweepSql: ReturnType<typeof sweepStatement>
   readonly #sweptKeys = new KnownAnswers()
+  readonly #portion: Portion
   #sweptTo = firstLane(0)
 
   constructor(options: KeyReaderOptions) {
     this.#options = options
+    this.#portion = new Portion(options.statementTimeoutMs)
     this.#keysSql = readKeysStatement(options.names, options.limits.inlineBytes)
     this.#firstEventsSql = firstEventsStatement(options.names)
     this.#sweepSql = sweepStatement(options.names)
   }
 
-  /** Reads the next events of these keys. False if another server has answered. */
-  async read(due: readonly Key[], server: Server): Promise<boolean> {
+  /** Reads the next events of these keys, or after a timeout only of the first keys. False if another server has answered. */
+  async read(allDue: readonly Key[], server: Server): Promise<boolean> {
     const { topics, limits, slots, scheduler } = this.#options
+    const due = allDue.slice(0, this.#portion.of(limits.keysPerRead))
     if (due.length >= limits.keysPerRead) limits.onReached?.('keysPerRead')
     const events = this.#eventsOfEach(due)
     const epochs = due.map(({ slot }) => slots.epoch(slot))
     const lanes = due.map(({ lane }) => lane)
-    const rows = await this.#run(this.#keysSql(lanes, events, topics, server))
+    const rows = await this.#portion.watch(this.#run(this.#keysSql(lanes, events, topics, server)))
     if (rows === undefined) return false
     const now = performance.now()
     const pages = new Map(readKeyPages(rows, now).map((page) => [page.lane, page]))
@@ -140,7 +145,7 @@ export class KeyReader {
   #eventsOfEach(due: readonly Key[]): number {
     const { limits, scheduler } = this.#options
     const free = limits.queue - (due.some(({ budget }) => budget === 'slow') ? scheduler.keys.queued.slow : 0)
-    const events = Math.max(free * partOfARead, limits.queue * leastPartOfARead)
+    const events = this.#portion.of(Math.max(free * partOfARead, limits.queue * leastPartOfARead))
     return Math.min(maxEventsOfAKey, Math.max(2, Math.ceil(events / due.length)))
   }
 

@@ -6,6 +6,7 @@ import { isServed, longestDue, rowsIn, sightedRows, total, type VerdictFacts } f
 import { events, time } from '../phrases.ts'
 import { type DoctorEntry, type Judged, lateMs } from '../problem.ts'
 import type { WhyAnswer } from '../why-answer.ts'
+import { findSlowDatabase } from './slow-database.ts'
 
 /**
  * A new event is no problem yet: `relayMany` starts the relay of an outbox when it has work. An inbox needs no event for it:
@@ -39,31 +40,39 @@ export function noRelay(facts: VerdictFacts): Judged | undefined {
       })),
     }
   }
-  if (facts.isReadOnly === true) return { ...judged, ...readOnly(facts, effect) }
+  const obstacle =
+    facts.isReadOnly === true ? readOnly(terms) : lastLeaseMs === undefined ? undefined : findSlowDatabase(facts)
+  // Relays that run cannot renew their leases in such a database, so to start one would not help.
+  if (obstacle !== undefined)
+    return {
+      ...judged,
+      sentence: `${obstacle.what}, and no ${terms.relay} has renewed its lease${effect}.`,
+      action: obstacle.action,
+      check: 'relays',
+      entries: [{ ...noneAlive(facts), advice: obstacle.action }],
+    }
   const isIdle = !terms.isInbox && unserved.length === 0 && rowsIn(counted, 'ready').length === 0
   // A replica that stops in an orderly way leaves no lease.
   const last = lastPublishedAtMs === null ? '' : ` The last event was handled ${span(nowMs - lastPublishedAtMs)} ago.`
+  // A relay that gets no answer in time cannot report that, and leaves the same trace as one that has crashed.
+  const ifRunning =
+    lastLeaseMs === undefined
+      ? ''
+      : ` If a ${terms.relay} is running, its log says why it has no lease, for example because the database is slow or does not answer it.`
   return {
     ...judged,
     sentence: terms.isInbox
       ? 'No replica of the consumer is running, so no event is received or handled.'
       : `No relay is running${effect}.`,
-    action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}`,
+    action: `${terms.startRelay}${terms.isInbox && judged.sinceMs === null ? last : ''}${ifRunning}`,
     check: 'relays',
     entries: [{ ...noneAlive(facts), ...(isIdle && { advice: adviceWhenIdle(terms) }) }],
   }
 }
 
-/** Relays that run cannot renew their leases in such a database, so to start one would not help. */
-function readOnly(facts: VerdictFacts, effect: string): Pick<Judged, 'sentence' | 'action' | 'check' | 'entries'> {
-  const { relay } = facts.terms
+function readOnly({ relay }: Vocabulary): { readonly what: string; readonly action: string } {
   const action = `If this server is a standby, ask its primary. Otherwise make the database writable, and running ${relay}s continue by themselves.`
-  return {
-    sentence: `The database is read-only, and no ${relay} has renewed its lease${effect}.`,
-    action,
-    check: 'relays',
-    entries: [{ ...noneAlive(facts), advice: action }],
-  }
+  return { what: 'The database is read-only', action }
 }
 
 const topicsOf = (rows: readonly CountedRow[]): string[] => [...new Set(rows.map(({ topic }) => topic))]
