@@ -1,6 +1,7 @@
 import { KnownAnswers } from '../../postgres/connection/known-answers.sql.ts'
 import { Pool } from '../../postgres/connection/pool.ts'
 import { fixedReservation } from '../../postgres/connection/pool-budget.ts'
+import { Portion } from '../../postgres/connection/portion.ts'
 import { Session } from '../../postgres/connection/session.ts'
 import type { SqlConnector } from '../../contract/sql-client.ts'
 import { sqlFault } from '../../postgres/connection/sql-state.ts'
@@ -55,6 +56,7 @@ export function createWorkFinder(
   const purgeMs = purges ? retainPublishedMs + purgeSlackMs(retainPublishedMs) : undefined
   const thoroughly = rememberStatements({ purgeMs })
   const answers = new KnownAnswers()
+  const portion = new Portion(timeoutMs)
   let channels: readonly string[] = []
   let thoroughAt = 0
   let isThorough = false
@@ -91,7 +93,7 @@ export function createWorkFinder(
     const known = answers.to('database')
     const statement = (wereIdle && !isThorough ? briefly : thoroughly)(outboxes)(ranges, known)
     try {
-      const workAt = readFoundWork((await session.run(statement)).rows, known)
+      const workAt = readFoundWork((await portion.watch(session.run(statement))).rows, known)
       for (const [place, names] of outboxes.entries()) {
         if (!asked.has(names)) continue
         const work = workAt(place)
@@ -128,8 +130,9 @@ export function createWorkFinder(
       if (listen) channels = all.flatMap(({ channel, slotsChannel }) => [channel, slotsChannel])
       const found = new Set([...asked].filter((names) => refused.has(names)))
       const together = all.filter((names) => !refused.has(names))
-      for (let first = 0; first < together.length; first += mostTogether)
-        await findIn(together.slice(first, first + mostTogether), asked, found)
+      const size = portion.of(mostTogether)
+      for (let first = 0; first < together.length; first += size)
+        await findIn(together.slice(first, first + size), asked, found)
       if (channels.length > 0) await session.connect()
       return found
     },
