@@ -15,6 +15,11 @@ export interface TcpProxy extends AsyncDisposable {
   stallAt: string | undefined
   /** Delays all data in both directions by this many milliseconds. Default: 0. */
   delayMs: number
+  /**
+   * The server's data reaches the client this many milliseconds after it was sent, in order. With `delayMs`, each piece of data also waits
+   * for the delay of the piece before it, so a long answer or a steady stream takes longer than the delay. Default: 0.
+   */
+  replyLatencyMs: number
   /** While it has this many connections, new connections are ended at once, as by a server that is full. Default: Infinity. */
   mostConnections: number
   /**
@@ -92,6 +97,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
 
   async function carry(link: Link, from: Socket, to: Socket, dropping: () => boolean): Promise<void> {
     let stalled = false
+    const later = createDelayLine(() => (from === link.upstream ? proxy.replyLatencyMs : 0))
     try {
       for await (const piece of from as AsyncIterable<Buffer>) {
         if (proxy.delayMs > 0) await delay(proxy.delayMs)
@@ -101,9 +107,9 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
         const end = from === link.client && proxy.stallAt !== undefined ? piece.indexOf(proxy.stallAt) : -1
         stalled = end >= 0
         count(link, from, piece)
-        to.write(stalled ? piece.subarray(0, end) : piece)
+        later(() => to.write(end >= 0 ? piece.subarray(0, end) : piece))
       }
-      if (!link.stranded) to.end()
+      if (!link.stranded) later(() => to.end())
     } catch {
       // One side was reset: the other side learns it the same way.
       if (!link.stranded) to.resetAndDestroy()
@@ -124,6 +130,7 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     dropRequests: false,
     stallAt: undefined,
     delayMs: 0,
+    replyLatencyMs: 0,
     mostConnections: Infinity,
     holdBack() {
       const now = [...links]
@@ -181,6 +188,25 @@ export async function startProxy(targetPort: number): Promise<TcpProxy> {
     [Symbol.asyncDispose]: () => proxy.close(),
   }
   return proxy
+}
+
+/** Runs each step after the latency that held when it was added, and never before an earlier step. */
+function createDelayLine(latencyMs: () => number): (step: () => void) => void {
+  let last = Promise.resolve()
+  let waiting = 0
+  return (step) => {
+    const ms = latencyMs()
+    if (ms === 0 && waiting === 0) {
+      step()
+      return
+    }
+    waiting += 1
+    // The sockets keep the process alive while they are open, and a closed proxy must not.
+    last = Promise.all([last, delay(ms, undefined, { ref: false })]).then(() => {
+      waiting -= 1
+      step()
+    })
+  }
 }
 
 async function listen(server: Server): Promise<number> {

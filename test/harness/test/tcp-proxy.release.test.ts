@@ -152,3 +152,20 @@ test('a delay applies to each chunk', async () => {
   // There and back; timers may fire a millisecond early.
   expect(performance.now() - begin).toBeGreaterThan(115)
 })
+
+test('replies with a latency do not wait for the latency of earlier replies, and keep their order', async () => {
+  const { proxy, heard, open } = await echoBehindProxy()
+  const socket = await open()
+  let replies = ''
+  socket.on('data', (piece) => (replies += piece.toString()))
+  const begin = performance.now()
+  for (const [letter, latencyMs] of Object.entries({ a: 2000, b: 2000, c: 0 })) {
+    proxy.replyLatencyMs = latencyMs
+    socket.write(letter)
+    await expect.poll(() => proxy.takeTraffic().replyBytes).toBe(1)
+  }
+  expect({ heard, replies }).toEqual({ heard: ['a', 'b', 'c'], replies: '' })
+  await expect.poll(() => replies).toBe('abc')
+  expect(performance.now() - begin).toBeGreaterThan(1990)
+  expect(performance.now() - begin).toBeLessThan(3990)
+})
