@@ -7,10 +7,12 @@ import { openFixture, serverSettings } from '../fixture.ts'
 import { countEach } from '../judge.ts'
 import type { Program } from '../program.ts'
 import { createSteps, readCommitted } from '../steps.ts'
+import { lasting } from '../tempo.ts'
 import { marked, writeMarked } from '../write-marked.ts'
 import { type ConsumerCounts, createConsumers } from './consumers.ts'
 import { breakProcesses, breakServers, type Durations, type FaultParts, version } from './faults.ts'
 import type { EffectsEvidence } from './judge.ts'
+import { withSlowCommits } from './slow-commits.ts'
 import {
   consumerName,
   countAccounted,
@@ -26,6 +28,8 @@ export interface EffectsPlan extends Durations {
   /** Relays and consumers meet all their faults again until the writers have committed this many events. */
   readonly events: number
   readonly bulkPauseMs: number
+  /** How long commits are slow before the campaign checks that events still take effect. */
+  readonly slowMs: number
   /** How long the campaign waits without progress. Then it judges what it has. */
   readonly standstillMs: number
   readonly seed: number
@@ -100,13 +104,18 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
     ...Array.from({ length: options.relays }, () => relays.start()),
     ...Array.from({ length: replicas }, () => consumers.start(version)),
   ])
-  await Promise.all(Array.from({ length: options.writers }, () => writers.start()))
-  say(`${options.writers} writers, ${options.relays} relays and ${replicas} consumers are at work`)
   using _progress = repeat(async () => {
     const applied = await countAccounted(db).catch(() => 'unknown')
     say(`committed ${writers.ledger.committed}  received ${consumers.counts.received}  applied ${applied}`)
   })
 
+  // This phase comes first, so that no lost lease, crash or backlog of another fault can reach into it.
+  const slowCommits = await withSlowCommits({ fixture, consumers, consumerPostgres, consumerDb: db }, async () => {
+    await Promise.all(Array.from({ length: options.writers }, () => writers.start()))
+    say(`${options.writers} writers, ${options.relays} relays and ${replicas} consumers are at work`)
+    await lasting(plan.slowMs, signal)
+    await noting(flow(signal))
+  })
   await noting(flow(signal))
   // Both stay held through all other faults.
   const poison = { eventId: await writeMarked(fixture, 'poison', poisonHeader), lane: marked.lane }
@@ -131,7 +140,7 @@ export async function runEffects(plan: EffectsPlan, { say, signal }: Program): P
 
   const [effects, unhandled] = [await readEffects(db), await readUnhandled(db)]
   return {
-    evidence: { committed, effects, poison, beforeRequeue, foreign, unhandled },
+    evidence: { committed, effects, poison, beforeRequeue, foreign, unhandled, slowCommits },
     faults: countEach(faults.all.map(({ kind }) => kind).sort()),
     consumers: consumers.counts,
     unexpected: [...unexpected, ...writers.unexpected, ...relays.unexpected, ...consumers.unexpected],

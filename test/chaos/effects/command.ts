@@ -12,8 +12,8 @@ const brokers = ['redis', 'rabbitmq-quorum', 'rabbitmq-classic', 'kafka', 'sqs']
 
 const sizes = {
   // The freeze is also longer than each broker waits for a silent receiver.
-  full: { events: 20_000, freezeMs: 10_000, outageMs: 30_000, bulkPauseMs: 200_000 },
-  short: { events: 1, freezeMs: 3500, outageMs: 2500, bulkPauseMs: 0 },
+  full: { events: 20_000, freezeMs: 10_000, outageMs: 30_000, slowMs: 30_000, bulkPauseMs: 200_000 },
+  short: { events: 1, freezeMs: 3500, outageMs: 2500, slowMs: 4000, bulkPauseMs: 0 },
 } as const
 
 interface Options {
@@ -85,6 +85,7 @@ async function play(broker: EffectsPlan['broker'], options: Options, program: Pr
     settings: { replicas, ...timing, freezeMs: size.freezeMs, outageMs: size.outageMs },
     faults,
     consumers,
+    slowCommits: evidence.slowCommits,
     ...judged,
     broken,
   }

@@ -14,6 +14,18 @@ export interface EffectsEvidence {
   readonly foreign: string
   /** The inbox at the end. */
   readonly unhandled: readonly UnhandledEvent[]
+  readonly slowCommits: SlowCommits
+}
+
+/** What happened while the standbys of both databases lagged. */
+export interface SlowCommits {
+  readonly lagMs: number
+  /** How long a commit took at the end of the phase, in the quicker of the two databases. */
+  readonly commitMs: number
+  /** Leases that replicas lost. */
+  readonly leasesLost: number
+  /** Crashes that the slots of the inbox and of the outbox counted. */
+  readonly crashes: number
 }
 
 export interface EffectsJudgement {
@@ -82,6 +94,7 @@ export function judgeEffects(evidence: EffectsEvidence): EffectsJudgement {
       ...ledger.broken,
       ...none('of other keys not applied while the poison event was held', others.map(named)),
       ...findNotHeld(evidence),
+      ...findHarmOfSlowCommits(evidence.slowCommits),
     ],
   }
 }
@@ -96,6 +109,14 @@ function findNotHeld({ poison, beforeRequeue, foreign, unhandled }: EffectsEvide
       'left in the inbox',
       unhandled.filter((event) => event !== kept).map(({ eventId, status }) => `${eventId} (${status})`),
     ),
+  ]
+}
+
+function findHarmOfSlowCommits({ lagMs, commitMs, leasesLost, crashes }: SlowCommits): string[] {
+  return [
+    ...(commitMs < 0.9 * lagMs ? [`a slow commit took only ${commitMs} ms instead of ${lagMs} ms`] : []),
+    ...(leasesLost > 0 ? [`replicas lost ${leasesLost} leases while commits were slow`] : []),
+    ...(crashes > 0 ? [`slots counted ${crashes} crashes while commits were slow`] : []),
   ]
 }
 

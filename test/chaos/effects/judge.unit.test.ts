@@ -6,6 +6,7 @@ const written = ['a1', 'p1', 'b1', 'a2', 'p2', 'b2']
 const foreign = { eventId: 'f', status: 'held', unreadable: '{"text":"hello"}' }
 const poison = { eventId: 'p1', status: 'held', unreadable: null }
 const early = ['b1', 'a1', 'a2', 'b2']
+const slowCommits = { lagMs: 1200, commitMs: 1203, leasesLost: 0, crashes: 0 }
 const good: EffectsEvidence = {
   committed: written.map((eventId, index) => ({
     eventId,
@@ -19,6 +20,7 @@ const good: EffectsEvidence = {
   beforeRequeue: { effects: early, unhandled: [poison, foreign] },
   foreign: 'hello',
   unhandled: [foreign],
+  slowCommits,
 }
 const clean = { lost: 0, doubled: 0, outOfOrder: 0, phantoms: 0 }
 
@@ -52,6 +54,24 @@ describe('the judge of effects', () => {
     ],
     ['a foreign message that was dropped', { unhandled: [] }, {}, 'the foreign message is not held'],
     ['an event that stays in the inbox', { unhandled: [foreign, poison] }, {}, '1 left in the inbox: p1 (held)'],
+    [
+      'commits that were not slow',
+      { slowCommits: { ...slowCommits, commitMs: 3 } },
+      {},
+      'a slow commit took only 3 ms instead of 1200 ms',
+    ],
+    [
+      'leases that slow commits have cost',
+      { slowCommits: { ...slowCommits, leasesLost: 2 } },
+      {},
+      'replicas lost 2 leases while commits were slow',
+    ],
+    [
+      'slow commits that count as crashes',
+      { slowCommits: { ...slowCommits, crashes: 85 } },
+      {},
+      'slots counted 85 crashes while commits were slow',
+    ],
   ])('finds %s', (_, change, counts, text) => {
     expect(judgeEffects({ ...good, ...change })).toMatchObject({ ...clean, ...counts, broken: [text] })
   })

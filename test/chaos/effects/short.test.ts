@@ -14,6 +14,6 @@ test.skipIf(!available('redis', { own: true }))(
     const some = expect.toSatisfy((count: number) => count > 0) as unknown
     expect(verdict).toMatchObject({ consumers: { duplicates: some, leasesLost: some }, poison: { waited: some } })
     expect(verdict.events).toBeGreaterThan(500)
-    expect(Object.keys(verdict.faults)).toHaveLength(15)
+    expect(Object.keys(verdict.faults)).toHaveLength(16)
   },
 )
