@@ -53,7 +53,10 @@ export function readChaosOptions(args: readonly string[], list: string): ChaosOp
     .option('--unavailable <share>', 'share of attempts that are answered unavailable', share)
     .option('--lease-ms <ms>', 'lease of a relay', whole(300))
     .option('--backoff-ms <ms>', 'first wait after a rejection', whole(0))
-    .addHelpText('after', `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help`)
+    .addHelpText(
+      'after',
+      `\nPresets:\n${list}\n\nFrom commit to effect: npm run campaign -- effects --help\nA slow database: npm run campaign -- slow --help`,
+    )
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' })
   const { minutes, events, kill, lostAcks, timeout, seed, json, publisher, ...fixture } = command.opts<Given>()

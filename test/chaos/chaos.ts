@@ -11,6 +11,7 @@ import { runProgram } from './program.ts'
 import type { FaultInFlight } from './relays.ts'
 import { printVerdict } from './report.ts'
 import { runPreset } from './run-preset.ts'
+import { runSlowCommand } from './slow/command.ts'
 
 // `npm run campaign -- NAME`. Exit codes: 0 every promise was kept, 1 one was not, 2 wrong options, 130 interrupted.
 
@@ -18,6 +19,7 @@ forgetShellServers()
 if (process.argv[2] === 'effects') await runEffectsCommand(process.argv.slice(3))
 if (process.argv[2] === 'deployments') await runDeploymentsCommand(process.argv.slice(3))
 if (process.argv[2] === 'citus') await runCitusCommand(process.argv.slice(3))
+if (process.argv[2] === 'slow') await runSlowCommand(process.argv.slice(3))
 
 const list = presets.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join('\n')
 const options = readChaosOptions(process.argv.slice(2), list)

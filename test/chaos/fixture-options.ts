@@ -31,6 +31,13 @@ export interface FixtureOptions {
   readonly broker: 'memory' | BrokerName
   /** How relays and writers reach the database; behind a pooler there is a proxy too. */
   readonly route: 'direct' | 'proxy' | 'pooler'
+  /** Whether writers bypass the route and do not wait for a standby, so that a slow database does not lower the load. */
+  readonly steadyWriters: boolean
+  /**
+   * Whether relays run as in an application: with the default options, and without asking the campaign before they hear an
+   * acknowledgement. No fault can then strike in flight. The judge still reads `leaseMs` and `publishTimeoutMs`.
+   */
+  readonly defaultRelays: boolean
   readonly leaseMs: number
   /** First wait after a rejection. */
   readonly backoffMs: number
@@ -66,6 +73,8 @@ export const defaultFixture: FixtureOptions = {
   serializeWrites: false,
   broker: 'memory',
   route: 'direct',
+  steadyWriters: false,
+  defaultRelays: false,
   leaseMs: 2000,
   backoffMs: 50,
   publishTimeoutMs: 2000,

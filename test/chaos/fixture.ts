@@ -37,6 +37,8 @@ export interface Fixture extends AsyncDisposable {
   readonly postgres: PostgresServer
   /** Sessions with the primary that faults do not affect. */
   readonly db: pg.Pool
+  /** How relays reach the database. */
+  readonly databaseUrl: string
   readonly databaseProxy: TcpProxy | undefined
   readonly pooler: PgBouncerServer | undefined
   /** The broker, if it is a real one. */
@@ -60,7 +62,7 @@ export const database = 'chaos'
 /** A standby needs the WAL from the time of its copy. */
 export const serverSettings = { wal_keep_size: '256MB', max_connections: '300', track_commit_timestamp: 'on' } as const
 /** How long the in-process broker has an event before its relay knows, as with a broker behind a network. */
-const acknowledgeAfterMs = 15
+export const acknowledgeAfterMs = 15
 
 /** Starts the servers and creates an empty outbox, without relays and writers. */
 export async function openFixture(
@@ -107,7 +109,10 @@ async function build(
   if (options.released) for (const commit of releases) releasedCores.push(open.use(await extractReleasedCore(commit)))
   const relays = await createRelays(options, { databaseUrl, broker, releasedCores, seed, faults, say })
   open.defer(() => relays.end())
-  const writers = await createWriters(options, { databaseUrl, random, faults })
+  const writersUrl = options.steadyWriters
+    ? `${first.url(database)}?options=-c%20synchronous_commit%3Dlocal`
+    : databaseUrl
+  const writers = await createWriters(options, { databaseUrl: writersUrl, random, faults })
   open.defer(() => writers.end())
   const failovers: Failover[] = []
 
@@ -119,6 +124,7 @@ async function build(
     relays,
     writers,
     broker,
+    databaseUrl,
     databaseProxy,
     pooler,
     realBroker,

@@ -3,6 +3,7 @@ import type { BrokerAddress } from '@inorder/harness-brokers'
 import type { PublishReply, PublishRequest } from '../../packages/cli/src/demo/remote-publisher.ts'
 import type { Answer } from './faulty-publisher.ts'
 import type { Lies } from './lying-publisher.ts'
+import type { SlowTurnsOrder } from './slow-turns.ts'
 
 /** The settings of a relay process. */
 export interface RelayOrders {
@@ -15,6 +16,8 @@ export interface RelayOrders {
   readonly rejected: number
   readonly unavailable: number
   readonly relayOptions: Partial<RelayOptions>
+  /** Whether the relay hears the broker's answer only after the parent has replied to `answered`. */
+  readonly waitsForParent: boolean
   /** Makes the relay's publisher break its contract. */
   readonly lies: Lies | undefined
 }
@@ -24,6 +27,7 @@ export type ToRelay =
   /** The reply to `answered`: whether the acknowledgement gets lost. */
   | { readonly kind: 'heard'; readonly lost: boolean }
   | { readonly kind: 'look' }
+  | SlowTurnsOrder
   | { readonly kind: 'stop' }
 
 /** The state that a relay process reports. */
@@ -34,6 +38,8 @@ export interface Look {
   readonly leaseHolds: boolean
   /** Bytes of its heap; garbage counts only where node was not started with `--expose-gc`. */
   readonly heap: number
+  /** How long slow turns have blocked its event loop so far, in ms. */
+  readonly blockedMs: number
 }
 
 export type FromRelay =

@@ -7,6 +7,7 @@ import { remotePublisher } from '../../packages/cli/src/demo/remote-publisher.ts
 import { type Answer, faultyPublisher } from './faulty-publisher.ts'
 import { lyingPublisher } from './lying-publisher.ts'
 import type { FromRelay, Look, RelayOrders, ToRelay } from './relay-messages.ts'
+import { createSlowTurns } from './slow-turns.ts'
 
 // One relay in its own process, as an application would run it, with a publisher that fails on purpose.
 
@@ -14,6 +15,7 @@ liveWithParent()
 const orders = readOrders() as RelayOrders
 /** Answers that the parent has not replied to, oldest first: it replies in their order. */
 const unheard: ((lost: boolean) => void)[] = []
+const slowTurns = createSlowTurns()
 
 function tell(message: FromRelay): void {
   void tellParent(message)
@@ -22,7 +24,8 @@ function tell(message: FromRelay): void {
 /** The parent decides: it may lose the acknowledgement, or kill this process before the relay hears of it. */
 function isLost(answer: Answer): Promise<boolean> {
   return new Promise((resolve) => {
-    unheard.push(resolve)
+    if (orders.waitsForParent) unheard.push(resolve)
+    else resolve(false)
     tell({ kind: 'answered', ...answer })
   })
 }
@@ -39,8 +42,6 @@ pool.on('error', () => undefined)
 const outbox = createOutbox({ client: fromPg(pool) })
 const relay = outbox.relay({
   publisher: faultyPublisher(broker, { ...orders, die, isLost }),
-  breakerMinMs: 20,
-  breakerMaxMs: 200,
   ...orders.relayOptions,
   onSignal: report,
 })
@@ -66,7 +67,7 @@ function look(): Look {
   const { lanesInFlight, eventsInFlight, slots, leaseHolds } = relay.health()
   globalThis.gc?.()
   const heap = process.memoryUsage().heapUsed
-  return { lanes: lanesInFlight, events: eventsInFlight, slots, leaseHolds, heap }
+  return { lanes: lanesInFlight, events: eventsInFlight, slots, leaseHolds, heap, blockedMs: slowTurns.blockedMs }
 }
 
 function countResources(): Map<string, number> {
@@ -99,6 +100,7 @@ process.on('message', (message: ToRelay) => {
   if (message.kind === 'published') remote.answer(message)
   else if (message.kind === 'heard') unheard.shift()?.(message.lost)
   else if (message.kind === 'look') tell({ kind: 'looked', ...look() })
+  else if (message.kind === 'slow-turns') slowTurns.follow(message)
   else void stop()
 })
 

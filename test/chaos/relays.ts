@@ -31,6 +31,8 @@ export interface Relays {
   /** SIGSTOP and SIGCONT. */
   pause(name: string): void
   resume(name: string): void
+  /** From now on, each turn of the event loop takes this long in every running relay. 0 ends that. */
+  slowTurns(ms: number): void
   /** Resolves when it has stopped on request. */
   stop(name: string): Promise<void>
   look(): Promise<ReadonlyMap<string, Look>>
@@ -60,6 +62,22 @@ const portions = [
   { maxRun: 5, findLimit: 5, maxInFlight: 50 },
   { maxRun: 100, findLimit: 50, maxInFlight: 1000 },
 ] as const
+
+function tunedOptions(options: FixtureOptions, number: number): RelayOrders['relayOptions'] {
+  return {
+    breakerMinMs: 20,
+    breakerMaxMs: 200,
+    leaseMs: options.leaseMs,
+    /* eslint-disable @typescript-eslint/no-deprecated -- the released relay knows no other names */
+    backoffBaseMs: options.backoffMs,
+    backoffCapMs: options.backoffMs * 20,
+    /* eslint-enable @typescript-eslint/no-deprecated */
+    publishTimeoutMs: options.publishTimeoutMs,
+    statementTimeoutMs: options.statementTimeoutMs,
+    ...(options.heldAfter === undefined ? {} : { maxAttempts: options.heldAfter, onExhausted: 'hold' }),
+    ...portions[number % portions.length],
+  }
+}
 
 export async function createRelays(options: FixtureOptions, parts: RelaysParts): Promise<Relays> {
   const source = new URL('./relay-process.ts', import.meta.url)
@@ -97,17 +115,8 @@ export async function createRelays(options: FixtureOptions, parts: RelaysParts):
       rejected: options.rejected,
       unavailable: options.unavailable,
       lies: options.lies,
-      relayOptions: {
-        leaseMs: options.leaseMs,
-        /* eslint-disable @typescript-eslint/no-deprecated -- the released relay knows no other names */
-        backoffBaseMs: options.backoffMs,
-        backoffCapMs: options.backoffMs * 20,
-        /* eslint-enable @typescript-eslint/no-deprecated */
-        publishTimeoutMs: options.publishTimeoutMs,
-        statementTimeoutMs: options.statementTimeoutMs,
-        ...(options.heldAfter === undefined ? {} : { maxAttempts: options.heldAfter, onExhausted: 'hold' }),
-        ...portions[number % portions.length],
-      },
+      relayOptions: options.defaultRelays ? {} : tunedOptions(options, number),
+      waitsForParent: !options.defaultRelays,
     }
     const skewMs = options.skewMs[number % Math.max(1, options.skewMs.length)] ?? 0
     const skew = skewMs === 0 ? [] : ['--import', new URL(`./skew-clock.mjs?ms=${skewMs}`, import.meta.url).href]
@@ -226,6 +235,9 @@ export async function createRelays(options: FixtureOptions, parts: RelaysParts):
       children.get(name)?.resume()
       paused.get(name)?.()
       paused.delete(name)
+    },
+    slowTurns(ms) {
+      for (const child of children.values()) child.send({ kind: 'slow-turns', ms })
     },
     async stop(name) {
       const child = children.get(name)

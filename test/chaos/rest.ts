@@ -51,7 +51,7 @@ export async function findLeftovers(fixture: Fixture, firstHeaps: ReadonlyMap<st
 }
 
 /** All 256 have an owner, and no relay has two more than another. */
-function unevenSlots(looks: ReadonlyMap<string, Look>): string[] {
+export function unevenSlots(looks: ReadonlyMap<string, Look>): string[] {
   const slots = [...looks.values()].map((look) => look.slots)
   if (slots.length === 0) return []
   const sum = slots.reduce((total, count) => total + count, 0)
