@@ -5,6 +5,7 @@ import { operating } from './catalogue/operating.ts'
 import { reading } from './catalogue/reading.ts'
 import { settling } from './catalogue/settling.ts'
 import { slots } from './catalogue/slots.ts'
+import { slowness } from './catalogue/slowness.ts'
 import { writing } from './catalogue/writing.ts'
 import type { Mutant } from './mutant.ts'
 
@@ -18,4 +19,5 @@ export const catalogue: readonly Mutant[] = [
   ...operating,
   ...limitsAndChanges,
   ...consuming,
+  ...slowness,
 ]

@@ -77,7 +77,7 @@ describe('a failover that loses the latest commits of the leases', () => {
     await fixture.pool.query('set local synchronous_commit = local; delete from outbox.holds')
     await fixture.deliveries(100)
 
-    expect(await cluster.failOver(`${ownersIn('outbox')}`)).toEqual([{ owners: 1 }])
+    expect(await cluster.failOver(ownersIn('outbox'))).toEqual([{ owners: 1 }])
     await expect.poll(() => fixture.pool.query('delete from outbox.holds')).toBeDefined()
     await expect.poll(() => fixture.states(), { timeout: 60_000 }).toEqual({ published: 400 })
     expect(byKey([...new Set(fixture.delivered.map(Number))])).toEqual(byKey(upTo(400)))

@@ -2,24 +2,29 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { describe, it } from 'vitest'
 import { overview } from '../../../src/entries/watch.ts'
 import { fromPg, type Relay, type RelaySignal } from '../../../src/index.ts'
-import { aroundStatements } from '../../support/around-statements.ts'
+import { aroundStatements, purposeOf } from '../../support/around-statements.ts'
 import { insertEvents, type OutboxFixture, outboxFixture } from '../../support/outbox-fixture.ts'
 
 interface SlowFixture extends OutboxFixture {
-  /** From now on, each answer of the real server reaches the relays this much later. */
-  slowDown(ms: number): void
+  /** From now on, each answer of the real server reaches the relays this much later, or only the answers with one purpose. */
+  slowDown(ms: number, purpose?: string): void
+  /** How often the relays have looked for dead relays. */
+  looks(): number
 }
 
 async function slowFixture(): Promise<SlowFixture> {
-  let delayMs = 0
+  let slow: { readonly ms: number; readonly purpose?: string | undefined } = { ms: 0 }
+  let looks = 0
   const fixture = await outboxFixture(undefined, {
     alter: (client) =>
-      aroundStatements(client, async (_, run) => {
-        const [answer] = await Promise.all([run(), delay(delayMs)])
+      aroundStatements(client, async (statement, run) => {
+        const purpose = purposeOf(statement)
+        const [answer] = await Promise.all([run(), delay(purpose === (slow.purpose ?? purpose) ? slow.ms : 0)])
+        looks += Number(purpose === 'processes')
         return answer
       }),
   })
-  return { ...fixture, slowDown: (ms) => void (delayMs = ms) }
+  return { ...fixture, slowDown: (ms, purpose) => void (slow = { ms, purpose }), looks: () => looks }
 }
 
 const lostLeases = ({ signals }: OutboxFixture): RelaySignal[] => signals.filter(({ kind }) => kind === 'lease-lost')
@@ -55,6 +60,25 @@ describe.concurrent('on a database whose answers are slow', () => {
     await fixture.when(() => slotsOf(relays).join() === '85,85,86')
     await fixture.deliveries(50)
     expect(lostLeases(fixture)).toEqual([])
+  })
+
+  it('a relay keeps its lease although its heartbeat is followed by many other statements', async ({ expect }) => {
+    await using fixture = await slowFixture()
+    const relay = await fixture.polling({ leaseMs: 4000 })
+    // Seven other relays have named processes that run, and then end together. Each of their leases takes a statement to end.
+    const session = await fixture.pool.connect()
+    await session.query(`
+      insert into outbox.relays (id, relay_group, host, pid, version, expires_at, state)
+      select n, 'default', 'web-1', n, '0', now() + interval '1 hour',
+        jsonb_build_object('process', concat(pid, ' ', floor(extract(epoch from backend_start) * 1000)))
+      from generate_series(1, 7) n, pg_stat_activity where pid = pg_backend_pid()`)
+    await fixture.when(() => fixture.looks() >= 2)
+    session.release(true)
+    fixture.slowDown(1000, 'update')
+    const live = 'select from outbox.relays where expires_at > now()'
+    const before = relay.health().relay
+    await expect.poll(async () => (await fixture.pool.query(`${live} and host = 'web-1'`)).rowCount).toBe(0)
+    expect((await fixture.pool.query(`${live} and id = $1`, [before])).rowCount).toBe(1)
   })
 
   it('a relay with isolated slots keeps its lease, and ends the isolation', async ({ expect }) => {
