@@ -137,8 +137,28 @@ async function withFollower<T>(signal: AbortSignal, work: (follower: AbortSignal
   return work(follower.signal).finally(() => follower.release())
 }
 
-/** Asks one node at a time, until one answers that can see the cluster. */
+/** A frozen node must not delay the others, so each node first gets only this long for a step of its connection. */
+const firstTryMs = 1000
+
+/**
+ * Asks one node at a time, until one answers that can see the cluster. If none answers, a higher `connectTimeoutMs` than the default
+ * gives them a second try with a fifth of that time.
+ */
 export async function findSlots(
+  settings: Asking,
+  places: readonly At[],
+  signals: readonly AbortSignal[],
+): Promise<readonly SlotRange[]> {
+  const askWithin = (connectTimeoutMs: number): Promise<readonly SlotRange[]> =>
+    askInTurn({ ...settings, connectTimeoutMs }, places, signals)
+  const secondTryMs = settings.connectTimeoutMs / 5
+  return askWithin(Math.min(firstTryMs, settings.connectTimeoutMs)).catch((error: unknown) => {
+    if (secondTryMs <= firstTryMs) throw error
+    return askWithin(secondTryMs)
+  })
+}
+
+async function askInTurn(
   settings: Asking,
   places: readonly At[],
   signals: readonly AbortSignal[],
@@ -177,11 +197,9 @@ async function askSlots(
   at: At,
   signals: readonly AbortSignal[],
 ): Promise<{ sound: boolean; ranges: SlotRange[] }> {
-  // A slower node is asked again later, after the others.
-  const limits = [...signals, AbortSignal.timeout(Math.min(1000, settings.connectTimeoutMs))]
-  return openConnection(settings, at, `${settings.name}-slots`, limits, async (redis) => {
-    const state = await redis.cluster('INFO')
-    const reply = (await redis.cluster('SLOTS')) as unknown as [number, number, [string | null, number]][]
+  return openConnection(settings, at, `${settings.name}-slots`, signals, async (redis) => {
+    const [state, slots] = await Promise.all([redis.cluster('INFO'), redis.cluster('SLOTS')])
+    const reply = slots as unknown as [number, number, [string | null, number]][]
     destroy(redis)
     const ranges = reply.flatMap(([first, last, [host, port]]) => {
       const owner = addressOf(settings, host, port, at)

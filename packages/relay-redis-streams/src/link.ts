@@ -26,8 +26,7 @@ const mostRedirects = 3
 export async function openLink(settings: ReceiverSettings, place: Place, signal: AbortSignal): Promise<Link> {
   const { where, name, connectTimeoutMs } = settings
   const open = async (at: Place) => {
-    const limits = [signal, AbortSignal.timeout(connectTimeoutMs)]
-    const redis = await openConnection(settings, at, `${name}-receiver`, limits, (ready) => Promise.resolve(ready))
+    const redis = await openConnection(settings, at, `${name}-receiver`, [signal], (ready) => Promise.resolve(ready))
     const silence = new AbortController()
     redis.stream.on('timeout', () =>
       silence.abort(new Error(`no answer for ${connectTimeoutMs} ms (connectTimeoutMs)`)),

@@ -35,8 +35,7 @@ export interface NodeHooks {
 export function createNode(settings: Settings, at: Required<Address> | undefined, hooks: NodeHooks): Node {
   const unfenced = new Set<Session>()
   const kept = keepConnected<Session>({
-    open: (signals) =>
-      openSession(settings, at, unfenced, [...signals, AbortSignal.timeout(settings.connectTimeoutMs)]),
+    open: (signals) => openSession(settings, at, unfenced, signals),
     onOpen(session) {
       const ended = (): void => retire(session, new Error('The connection to Redis was lost'))
       if (session.redis.status === 'ready') session.redis.once('end', ended)

@@ -81,7 +81,10 @@ export interface RedisStreamsOptions {
    * `ce_`, or if its key or type has a character that CloudEvents forbids. Default: off.
    */
   readonly cloudEvents?: CloudEventsOptions
-  /** How long it may take to open a connection, in milliseconds. Raise it on a slow network. Default: 5 seconds. */
+  /**
+   * How long each step of opening a connection may take, such as the login, in milliseconds. Raise it on a slow network.
+   * Default: 5 seconds.
+   */
   readonly connectTimeoutMs?: number
   /**
    * Prevents a publish call that timed out from reaching the stream after newer events. With `'same-relay'`, the publisher

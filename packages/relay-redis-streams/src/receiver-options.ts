@@ -53,7 +53,7 @@ export interface RedisStreamsReceiverOptions {
    */
   readonly name?: string
   /**
-   * How long it may take to open a connection, and how long the receiver waits for an overdue answer from Redis, in
+   * How long each step of opening a connection may take, and how long the receiver waits for an overdue answer from Redis, in
    * milliseconds. Default: 5 seconds.
    */
   readonly connectTimeoutMs?: number

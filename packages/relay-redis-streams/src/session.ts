@@ -45,27 +45,20 @@ export async function openSession(
 ): Promise<Session> {
   const clientName = `${settings.name}-${randomUUID()}`
   return openConnection(settings, at, clientName, signals, async (redis) => {
-    // Only the fence needs CLIENT, which some proxies and users do not support.
-    const clientId = settings.fence === 'none' ? '' : String(await redis.client('ID'))
-    await redis.script('LOAD', appendScript)
-    await mustWait(redis, settings.wait)
-    if (settings.fence !== 'none') {
-      // Tests the fence's commands while nothing depends on them, so a user without the permission is refused here and
-      // not after the first timeout. No client has this id. ioredis ignores a refused client name.
-      await redis.client('KILL', 'ID', '9223372036854775807')
-      if (!(await isListed(redis, clientId, clientName))) {
-        throw new Error("The server does not show this connection's name: allow CLIENT SETNAME, or set fence to 'none'")
-      }
-      for (const session of unfenced) {
-        await fence(redis, session)
-        unfenced.delete(session)
-      }
-    }
+    // These are sent together, so they take the time of two answers. In sequence they would need up to eight.
+    const [clientId, , , maxBulkBytes = Infinity] = await Promise.all([
+      // Only the fence needs CLIENT, which some proxies and users do not support.
+      settings.fence === 'none' ? '' : fenceableId(redis, clientName),
+      redis.script('LOAD', appendScript),
+      mustWait(redis, settings.wait),
+      readMaxBulkBytes(redis),
+      fenceAll(redis, unfenced),
+    ])
     return {
       redis,
       clientName,
       clientId,
-      maxBulkBytes: (await readMaxBulkBytes(redis)) ?? Infinity,
+      maxBulkBytes,
       inFlight: 0,
       fenceWait: undefined,
       fenced: noop,
@@ -75,33 +68,59 @@ export async function openSession(
   })
 }
 
-/** Opens a connection and prepares it. Closes it when that fails, or when any of the signals aborts. */
+/**
+ * Returns the id of a connection, and tests the fence's commands while nothing depends on them. A user without the permission is
+ * therefore refused here, and not after the first timeout.
+ */
+async function fenceableId(redis: Redis, clientName: string): Promise<string> {
+  const idOfNoClient = '9223372036854775807'
+  const [id] = await Promise.all([redis.client('ID'), redis.client('KILL', 'ID', idOfNoClient)])
+  // ioredis ignores a refused client name.
+  if (!(await isListed(redis, String(id), clientName)))
+    throw new Error("The server does not show this connection's name: allow CLIENT SETNAME, or set fence to 'none'")
+  return String(id)
+}
+
+/**
+ * Opens a connection and prepares it. Closes it when that fails, or when any of the signals aborts.
+ *
+ * Reaching the server, logging in and `prepare` each have `connectTimeoutMs`. One deadline for all three would never let a slow
+ * server connect. A deadline for each answer would never end while a server loads its data, because ioredis keeps asking it.
+ */
 export async function openConnection<T>(
-  { where }: Pick<Settings, 'where'>,
+  { where, connectTimeoutMs }: Pick<Settings, 'where' | 'connectTimeoutMs'>,
   at: Required<Address> | undefined,
   clientName: string,
-  // A listener on each: on Node 20 AbortSignal.any never fires when a garbage collection took its timeout signal.
-  signals: readonly AbortSignal[],
+  given: readonly AbortSignal[],
   prepare: (redis: Redis) => Promise<T>,
 ): Promise<T> {
-  for (const signal of signals) signal.throwIfAborted()
+  for (const signal of given) signal.throwIfAborted()
+  const late = new AbortController()
+  const timeout = (): Error => new DOMException('The operation was aborted due to timeout', 'TimeoutError')
+  const deadline = setTimeout(() => late.abort(timeout()), connectTimeoutMs).unref()
+  // A listener on each: on Node 20 AbortSignal.any never fires when a garbage collection took its timeout signal.
+  const signals = [...given, late.signal]
   const opening = orAbort(clientOf(where, clientName, at), ...signals)
   const redis = await opening.catch((error: unknown) => {
+    clearTimeout(deadline)
     throw connectingError(where, at, error, false)
   })
   let problem: unknown
   redis.on('error', (error) => (problem = error))
+  redis.once('connect', () => deadline.refresh())
   const giveUp = (): void => destroy(redis)
   for (const signal of signals) signal.addEventListener('abort', giveUp, { once: true })
   try {
     await redis.connect()
     mustHaveDatabase(problem)
+    deadline.refresh()
     return await prepare(redis)
   } catch (error) {
     destroy(redis)
     const reason: unknown = signals.find((signal) => signal.aborted)?.reason
     throw connectingError(where, at, problem ?? reason ?? error, where.options.tls !== undefined)
   } finally {
+    clearTimeout(deadline)
     for (const signal of signals) signal.removeEventListener('abort', giveUp)
   }
 }
@@ -140,12 +159,15 @@ function hintAt(cause: unknown, tls: boolean): string {
 }
 
 /**
- * Ensures that nothing of a retired session can arrive: its bytes may still wait in a buffer of the server or of the
+ * Ensures that nothing of any retired session can arrive: its bytes may still wait in a buffer of the server or of the
  * network. Its name is compared because a restarted server reuses client ids.
  */
-async function fence(redis: Redis, session: Session): Promise<void> {
-  if (await isListed(redis, session.clientId, session.clientName)) await redis.client('KILL', 'ID', session.clientId)
-  session.fenced()
+async function fenceAll(redis: Redis, unfenced: Set<Session>): Promise<void> {
+  for (const session of unfenced) {
+    if (await isListed(redis, session.clientId, session.clientName)) await redis.client('KILL', 'ID', session.clientId)
+    session.fenced()
+    unfenced.delete(session)
+  }
 }
 
 async function isListed(redis: Redis, clientId: string, clientName: string): Promise<boolean> {
