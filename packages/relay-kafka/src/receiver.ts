@@ -14,6 +14,7 @@ import {
 } from '@inorder/core/adapter'
 import type { Access } from './failure.ts'
 import { readTopic } from './findings.ts'
+import { FetchSize } from './receive/fetch-size.ts'
 import { answerMs, type GroupClient, inTime } from './receive/group-client.ts'
 import { runMember } from './receive/membership.ts'
 import { messageOf, type Start } from './receive/partitions.ts'
@@ -32,7 +33,8 @@ export interface ReceiverOptions<Config> {
   /**
    * How long Kafka waits for a killed or frozen replica before it gives the partitions to other replicas, in milliseconds.
    * With a shorter time, even a brief pause of your process can cause a rebalance. The minimum is 3,000, and Kafka also
-   * refuses values below its `group.min.session.timeout.ms`, which is usually 6,000. Default: 10 seconds.
+   * refuses values below its `group.min.session.timeout.ms`, which is usually 6,000. Above 10 seconds, it is also how long a
+   * fetch may take, so raise it if large records do not arrive on a slow network. Default: 10 seconds.
    */
   readonly sessionTimeoutMs?: number
   /**
@@ -74,6 +76,7 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
   const topics = [...new Set([options.topic].flat())]
   /** By the time of `startAt`. */
   const starts = new Map<number, readonly Start[]>()
+  const fetchSize = new FetchSize(sessionTimeoutMs)
 
   /** Read once, by the first check: a record that comes after `start` then counts, whatever time its producer gives it. */
   async function startsOf({ name: group, startAt, signal }: Omit<ReceiverContext, 'store'>): Promise<readonly Start[]> {
@@ -123,10 +126,11 @@ export function createReceiver(options: ReceiverOptions<unknown>, cluster: Recei
     },
     async receive(context) {
       const { name: group, signal } = context
-      // Long enough for a join. Other requests have their own deadline.
+      // Long enough for a join and for a fetch. Other requests have their own deadline.
       const client = cluster.open(sessionTimeoutMs + answerMs)
       try {
-        await runMember({ ...context, client, starts: await startsOf(context) }, { topics, sessionTimeoutMs }, signal)
+        const reading = { ...context, client, fetchSize, starts: await startsOf(context) }
+        await runMember(reading, { topics, sessionTimeoutMs }, signal)
       } catch (error) {
         if (!signal.aborted) throw receivingProblem(error, cluster.access, group, topics)
       } finally {

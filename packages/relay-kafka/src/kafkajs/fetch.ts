@@ -30,8 +30,12 @@ const readCommitted = 1
  * Fetches partitions of one leader, even if compaction or a transaction left nothing to read there. The results have the
  * order of `places`. Undefined when one of the partitions has no such offset.
  */
-export async function fetchRecords(broker: Broker, places: readonly Place[]): Promise<Fetched[] | undefined> {
-  const { maxBytes, partitionBytes, maxWaitMs: maxWaitTime } = fetchLimits
+export async function fetchRecords(
+  broker: Broker,
+  places: readonly Place[],
+  maxBytes: number = fetchLimits.maxBytes,
+): Promise<Fetched[] | undefined> {
+  const { partitionBytes, maxWaitMs: maxWaitTime } = fetchLimits
   const topics = places.map(({ topic, partition, from }) => ({
     topic,
     partitions: [{ partition, fetchOffset: String(from), maxBytes: places.length === 1 ? maxBytes : partitionBytes }],

@@ -43,7 +43,7 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
       const partitions = [...known.findTopicPartitionMetadata(topic)]
       return partitions.sort((a, b) => a.partitionId - b.partitionId).map(({ leader }) => leader)
     },
-    fetch: async (leader, places) => fetchRecords(await brokerOf(leader), places),
+    fetch: async (leader, places, maxBytes) => fetchRecords(await brokerOf(leader), places, maxBytes),
     async coordinator(groupId) {
       // The cluster's own lookup hides why it failed, such as a missing right.
       const any = await brokerOf(shuffled(known?.getNodeIds() ?? [])[0])

@@ -16,8 +16,12 @@ const logAppendTime = 0b1000
  * The consumer of the client does the same, but an abort marker can end the process there. This version of the request
  * is the last with names of topics; Kafka has it since 2.7.
  */
-export async function fetchRecords(leader: Connection, places: readonly Place[]): Promise<Fetched[] | undefined> {
-  const { maxBytes, partitionBytes, maxWaitMs } = fetchLimits
+export async function fetchRecords(
+  leader: Connection,
+  places: readonly Place[],
+  maxBytes: number = fetchLimits.maxBytes,
+): Promise<Fetched[] | undefined> {
+  const { partitionBytes, maxWaitMs } = fetchLimits
   const partitionMaxBytes = places.length === 1 ? maxBytes : partitionBytes
   // The first partitions can use up `maxBytes`, so each must sometimes be among them.
   const topics = shuffled(places).map(({ topic, partition, from }) => ({

@@ -48,10 +48,10 @@ export function createGroupClient(config: KafkaConfig, requestTimeoutMs: number)
       clusterId = metadata.id
       return (metadata.topics.get(topic)?.partitions ?? []).map(({ leader }) => leader)
     },
-    fetch: (leader, places) =>
+    fetch: (leader, places, maxBytes) =>
       fetching
         .connect(brokers.get(leader))
-        .then((connection) => fetchRecords(connection, places))
+        .then((connection) => fetchRecords(connection, places, maxBytes))
         .catch(rethrow),
     coordinator: (groupId) => findCoordinator(groupId).catch(rethrow),
     async close() {

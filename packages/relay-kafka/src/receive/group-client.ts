@@ -16,7 +16,7 @@ export interface GroupClient {
   /** With `since`, `from` is the first record that is not older, or -1. It is read after `end`. */
   ranges(topic: string, since?: Date): Promise<readonly Range[]>
   /** The results have the order of `places`. Undefined when one of the partitions has no such offset. */
-  fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[] | undefined>
+  fetch(leader: number, places: readonly Place[], maxBytes: number): Promise<readonly Fetched[] | undefined>
   /** Finds the broker that coordinates a group. Call it after `leaders`. */
   coordinator(groupId: string): Promise<Coordinator>
   close(): Promise<void>
@@ -49,7 +49,7 @@ export interface MemberBytes {
   readonly bytes: Buffer
 }
 
-/** Timeout of one answer. Only a dead connection or a frozen broker reaches it. */
+/** Timeout of one answer. Except in a fetch, only a dead connection or a frozen broker reaches it. */
 export const answerMs = 10_000
 
 /** The answer to a request. Rejects when `signal` aborts, or after `ms`. */

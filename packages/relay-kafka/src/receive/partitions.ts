@@ -7,6 +7,7 @@ import type { Place, Range, ReadRecord } from '../reader.ts'
 import { decodeRecord, headerPairs } from '../record.ts'
 import type { Assignment } from './assignment.ts'
 import type { MarkedPlace } from './commit-mark.ts'
+import type { FetchSize } from './fetch-size.ts'
 import { type Coordinator, type GroupClient, inTime } from './group-client.ts'
 import type { MovedKeys } from './moved-keys.ts'
 import { positionsBehind, recordMarks, resetPositions, spanOf } from './positions.ts'
@@ -29,6 +30,7 @@ export interface Start extends Place {
 
 export interface Reading extends Omit<ReceiverContext, 'signal'> {
   readonly client: GroupClient
+  readonly fetchSize: FetchSize
   /** A newer partition has none, and is read from the oldest record. */
   readonly starts: readonly Start[]
 }
@@ -187,11 +189,11 @@ async function readLeader(
   leader: number,
   start: readonly MarkedPlace[],
 ): Promise<void> {
-  const { client, store, positions } = reading
+  const { client, fetchSize, store, positions } = reading
   const { ended } = generation
   let checkAt = performance.now() + checkIdleEveryMs
   for (let places = start; !ended.aborted; ) {
-    const fetched = await inTime(client.fetch(leader, places), ended)
+    const fetched = await fetchSize.fetch((maxBytes) => client.fetch(leader, places, maxBytes), ended)
     if (fetched === undefined) return
     const messages = places.flatMap(
       (place, index) => fetched[index]?.records.map((each) => receivedOf(place, each)) ?? [],
